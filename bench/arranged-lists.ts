@@ -1,6 +1,6 @@
-// Compares every list that can be sorted and counted with the same list unarranged, by processor time. The office has
-// 5,000 officials with as many posts and rule results, and 1,000 findings.
-// Usage: `node bench/arranged-lists.ts [the beginning of a list's address]`
+// Compares the CPU time of each sorted or grouped list with that of the same list in its default form. The office has
+// 5,000 officials with as many positions and rule results, and 1,000 findings.
+// Usage: `node bench/arranged-lists.ts [prefix of a list's path]`
 import {sql} from 'kysely'
 import {type Client, serve} from '../test/support/app.ts'
 import {arrangedLists} from '../test/support/arranged-lists.ts'
@@ -25,7 +25,7 @@ async function measureOpening(client: Client, path: string): Promise<number> {
   return (user + system) / 1000
 }
 
-/** Opens both addresses in turn, and compares their quickest openings. The first opening fills the cache. */
+/** Requests both URLs alternately and compares their fastest times. The first request fills the cache. */
 async function compare(client: Client, plainPath: string, href: string) {
   const first = await measureOpening(client, href)
   let plain = Number.POSITIVE_INFINITY
@@ -46,7 +46,7 @@ const nobody = await serve(t, deps)
 const chosenLists = arrangedLists.filter(({isMain, path}) => isMain && path.startsWith(process.argv[2] ?? '/'))
 
 for (const {account, path: listPath} of chosenLists) {
-  // The tests read only a part of the staff list.
+  // The tests' URL filters the staff list, so the filter is removed to measure the whole list.
   const path = listPath.replace(/^(\/personnel\/officials)\?.*/, '$1')
   const client = await signedIn(deps, nobody, account)
   const {headings, menus} = (await client.getJson(path)).json().arrangement

@@ -10,7 +10,7 @@ import {median, report} from './ratio.ts'
 const rounds = 9
 const each = 400
 
-// on the disk that the real database would use, not in memory
+// The folder is on the disk that the real database would use, not in memory.
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const db = openDatabase(await databaseUrlIn(folder))
 try {

@@ -1,6 +1,7 @@
-// Compares a full check of 5,000 officials, from stored facts to stored results, with two others: the rules engine
-// judging the same facts in memory, and simply reading the facts and inserting the rows; and a forecast and
-// the impact of a changed number with a check. Usage: `node bench/compliance.ts [officials]`
+// Compares a full compliance check of 5,000 officials with two baselines: the rules engine evaluating the same facts in
+// memory, and only reading the facts and inserting the result rows. Also compares a forecast, and the impact
+// calculation for a changed parameter, with a check.
+// Usage: `node bench/compliance.ts [officials]`
 
 import {randomBytes} from 'node:crypto'
 import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs'
@@ -32,7 +33,7 @@ const rounds = officials > 10_000 ? 1 : 5
 const today = '2027-01-15'
 const longestBlock = 50
 
-/** One official in twenty breaks a rule, as in a well-kept register. */
+/** Builds an official's row. About one official in twenty breaks a rule, as in a well-kept register. */
 function official(keys: Deps['keys'], unitId: string, place: number) {
   const birthDate = addDays('1967-01-01', place % 12_000)
   const base = {title: 'นาย', firstName: 'สมชาย', surname: `ทดสอบ${place}`, birthDate, enteredOn: '2010-01-01'} as const
@@ -149,7 +150,7 @@ async function impactOfChange(deps: Deps): Promise<() => Promise<void>> {
 
 type Results = Database['ruleResult'][]
 
-/** Writes and removes the results with nothing else around it. */
+/** The SQLite baseline: inserts and deletes the result rows directly, without any application code. */
 function bareFile(file: string, rows: Results) {
   const bare = new DatabaseSync(file)
   bare.exec('pragma synchronous = full; pragma cache_size = -16000')
@@ -185,7 +186,7 @@ const db = openDatabase(process.env.TEST_DATABASE_SERVER ? await freshDatabaseUr
 try {
   await migrate(db)
   const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
-  // the other modules keep only what is judged, so that their listeners are not measured
+  // The other modules are reduced to their rule subjects, so that their listeners are not measured.
   const judging = modules.map(({name, ruleSubjects = []}) =>
     name === compliance.name ? compliance : {name, ruleSubjects},
   )

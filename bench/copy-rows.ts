@@ -2,7 +2,10 @@
 import {type RawBuilder, sql} from 'kysely'
 import {type Deps, isServer} from '#core'
 
-/** The columns in which a copy differs from its model. `nth` is its number. */
+/**
+ * SQL expressions for the columns in which a copy differs from its source row. They can use `nth`, the number of the
+ * copy.
+ */
 type OwnColumns = Record<string, RawBuilder<unknown>>
 
 /** Adds `count` copies of the rows that meet a condition, taking these in turn. */
@@ -27,7 +30,10 @@ export async function copyRows(
   await updateStatistics(db, table)
 }
 
-/** A server does so by itself, but only some time after many rows have come. */
+/**
+ * Updates the query planner's statistics. A database server does this automatically, but only some time after a bulk
+ * insert.
+ */
 export async function updateStatistics(db: Deps['db'], ...tables: string[]): Promise<void> {
   if (isServer(db)) for (const table of tables) await sql`analyze table ${sql.table(table)}`.execute(db)
 }

@@ -13,7 +13,9 @@ import {updateStatistics} from './copy-rows.ts'
 /** Fills an empty, migrated database. @returns the session cookie for the requests */
 export type Fill = (db: Kysely<Database>) => Promise<string>
 
-/** `cookies`: session cookies of the same person, one for each connection, as if as many people were at work. */
+/**
+ * A filled database. `cookies` holds one session of the same account for each connection, to simulate that many users.
+ */
 export type Filled = {url: string; cookies: [string, ...string[]]}
 
 export const connections = 16
@@ -44,7 +46,7 @@ async function filled(url: string, fill: Fill, tables: string[]): Promise<Filled
   }
 }
 
-/** Uses an embedded database, in memory if the machine allows it. */
+/** Fills a temporary embedded database, in memory if possible, and runs `use` on it. */
 export async function onEmbedded<T>(fill: Fill, use: (on: Filled) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-bench-'))
   try {

@@ -34,7 +34,10 @@ deps.config.mail = server
 for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await giveAddress(deps, id, mailOf(id))
 const client = await signedIn(deps, await serve(t, deps), 'hr-officer')
 
-/** The mean, since a page that waits behind the digests is what people feel. */
+/**
+ * Opens pages while `goesOn` returns true, and returns the mean response time. The mean is used because users notice
+ * the occasional page that waits behind the digests.
+ */
 async function pagesWhile(goesOn: (opened: number) => boolean | Promise<boolean>): Promise<number> {
   let opened = 0
   let sum = 0

@@ -1,5 +1,5 @@
-// Measures the lists of dockets among 20,000 complaints and 3,000 cases against their SQL run plainly, and what it takes
-// to look through all of them when an office changes hands.
+// Compares the docket lists with their raw SQL, among 20,000 complaints and 3,000 cases. Also measures rechecking all
+// dockets when a post holder changes.
 
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
@@ -25,7 +25,7 @@ const count = complaints + cases
 const recorded = {recordedAt: deps.clock.now(), recordedByName: '-'}
 const subjects = ['เรียกรับเงินจากผู้รับจ้าง', 'มาทำงานสายเป็นประจำ', 'ใช้รถราชการในกิจส่วนตัว', 'พูดจาไม่สุภาพต่อประชาชน']
 
-/** Ten years of them; those of the last half year are open, and one in a hundred concerns the head of HR. */
+/** Ten years of dockets. Those of the last six months are open, and one in a hundred concerns the head of HR. */
 const dockets = Array.from({length: count}, (_, nth) => {
   const age = Math.floor(((count - nth) * 3650) / count)
   const receivedOn = addDays(today, -age)
@@ -81,7 +81,7 @@ for (const [name, who] of Object.entries({head, officer, governor, investigator}
     const {sql, parameters} = listQuery(db, ability, wanted, valuesOf(wanted)).compile()
     const acts = [() => listed(db, ability, wanted), () => rawQuery(db, sql, parameters), () => who.get(path)]
     const taken = acts.map((): number[] => [])
-    // each twice in a row, because the first run after another act pays for that one
+    // Each action runs twice in a row, because its first run is slowed by the preceding action.
     for (let round = 0; round < rounds; round++)
       for (const [at, act] of acts.entries()) taken[at]?.push(Math.min(await timeOf(act), await timeOf(act)))
     const [own = 0, bare = 0, page = 0] = taken.map(median)

@@ -56,7 +56,7 @@ async function plainTable(db: PlainDatabase): Promise<void> {
   await sql.raw(`create table plain (id varchar(20) primary key, ${columns})`).execute(db)
 }
 
-/** Only finding the table, matching its columns and telling its records from other lines. */
+/** Measures only the parsing stage: locating the table, matching its columns and separating records from other rows. */
 async function measureFinding(file: string): Promise<void> {
   const sheets = await parseSheets(readFileSync(file))
   const known = exampleUnits()
@@ -65,7 +65,10 @@ async function measureFinding(file: string): Promise<void> {
   process.stdout.write(JSON.stringify({ms: performance.now() - start, mb: 0} satisfies Run))
 }
 
-/** Each run has a process of its own, so that its memory can be measured. The settings name its database. */
+/**
+ * Performs one measurement in this process. Each run has its own process so that its memory can be measured;
+ * environment variables select the database.
+ */
 async function measureHere(how: string, file: string): Promise<void> {
   const bytes = readFileSync(file)
   const run = await withDeps(async (deps, caller) => {
@@ -170,7 +173,7 @@ async function compare({name, fresh}: Place, file: string, many: string): Promis
 }
 
 async function compareAll(): Promise<void> {
-  // on the disk that the real database would use, not in memory
+  // The folder is on the disk that the real database would use, not in memory.
   const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
   const server = await privateServer()
   try {

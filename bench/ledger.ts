@@ -22,7 +22,7 @@ import {report, startFlags} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 500_000)
 const kind = process.argv.includes('contracts') ? 'contracts' : 'payments'
-// on the disk that the real database would use, not in memory
+// The folder is on the disk that the real database would use, not in memory.
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const mariadb = process.argv.includes('mariadb') ? await privateServer() : null
 const url = await newDatabase('bench')
@@ -87,7 +87,7 @@ async function throughPages(bytes: Buffer) {
   }
   const waits: number[] = []
   let mb = 0
-  /** Asks for a page until its job is done. */
+  /** Polls a page until its background job is done. */
   async function finished(path: string) {
     for (;;) {
       const from = performance.now()
@@ -129,7 +129,7 @@ async function throughPages(bytes: Buffer) {
   }
 }
 
-/** The cells as they are, in a table without checks, and one question over all of them. */
+/** The baseline: inserts the raw cells into a table without validation, and runs one aggregate query over them. */
 async function plainly(bytes: Buffer) {
   const db = openDatabase(`sqlite:${join(folder, 'plain.db')}`)
   const others = kind === 'contracts' ? 'method, budget, ceiling, price, amount, status' : 'account, amount'

@@ -1,4 +1,4 @@
-// Measures the centre's desk, search and month's table among 100,000 matters against their SQL run plainly.
+// Compares the Damrongtham centre's desk page, search and monthly report with their raw SQL, among 100,000 matters.
 import type {Compilable} from 'kysely'
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
@@ -28,7 +28,7 @@ const {places, topics, channels} = await listsOn(db, today)
 const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
 const pick = <T>(list: readonly T[], nth: number) => list[nth % list.length] as T
 
-/** Ten years of them; those of the last two months are open. */
+/** Ten years of matters. Those of the last two months are open. */
 const rows = Array.from({length: count}, (_, nth) => {
   const age = Math.floor(((count - nth) * 3650) / count)
   const receivedOn = addDays(today, -age)

@@ -133,7 +133,7 @@ function official(at: number, units: readonly Unit[], byId: ReadonlyMap<string, 
   ]
 }
 
-/** Each office has its own way of writing. */
+/** The date formats that different offices use in their workbooks. */
 const dayStyles: readonly ((day: Day) => WrittenCell)[] = [
   (day) => formatDay(day, 'th', 'short'),
   (day) => formatDay(day, 'th', 'numeric'),
@@ -157,7 +157,10 @@ function positionOf(random: Random): {
   return {personnelType: 'ข้าราชการ', type, level, salary: Math.floor((ceiling * (60 + random.below(40))) / 1000) * 10}
 }
 
-/** Begins with 9, which is issued to nobody. The running number makes every id different. */
+/**
+ * Generates a valid national ID number. It begins with 9, which is never issued, and the running number makes it
+ * unique.
+ */
 function nationalId(at: number, random: Random): string {
   const digits = `9${String(at).padStart(7, '0')}${String(random.below(10_000)).padStart(4, '0')}`
   let sum = 0

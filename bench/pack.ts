@@ -1,4 +1,5 @@
-// The pack of 30 PDFs with 300 pages for 15 members, against joining the same files plainly with the same library.
+// Compares building a meeting pack (30 PDFs, 300 pages, 15 members) with simply merging the same files using the same
+// library.
 import {equal} from 'node:assert/strict'
 import {PDFDocument} from '@cantoo/pdf-lib'
 import type {ExecutionContext} from 'ava'

@@ -16,10 +16,10 @@ import {processorClock} from './people/usage.ts'
 import {report} from './ratio.ts'
 
 const limit = 3
-/** A page that seems to grow by more than this is opened again, and its quickest opening counts. */
+/** A page whose time grows by more than this factor is measured again, and its fastest time counts. */
 const notable = 1.5
 const repeats = 4
-/** These list or count everybody, so they may grow. */
+/** Pages that list or count all officials, whose time may therefore grow with the office. */
 const ofEverybody =
   /^\/duties\/decorations$|^\/personnel\/(.+\/)?(statistics|duplicates|contracts|lists|chart|retirements|probations)$/
 
@@ -33,7 +33,10 @@ const linksOn = (html: string, kind = ''): string[] =>
     .map(([, href]) => href ?? '')
     .filter((href) => !/[0-9A-Z]{26}|\d{4}$|^\/help\/|\/rules\/.+\//.test(href))
 
-/** On a server, `seeded` would give both offices the same database. */
+/**
+ * Creates a separate database with the example province. On a server, `seeded` would give both offices the same
+ * database.
+ */
 async function province() {
   if (!process.env.TEST_DATABASE_SERVER) return seeded(t, exampleProvince)
   const url = await emptyDatabaseUrl()
@@ -48,7 +51,8 @@ async function office(officials: number) {
   const deps = await province()
   const examples = await deps.db.selectFrom('official').select('id').execute()
   await copyOfficials(deps, officials - examples.length)
-  // in a real office, hundreds share neither a post nor a name
+  // The copies get no position and distinct sort keys, because in a real office hundreds of people do not share a
+  // position or a name.
   await deps.db
     .updateTable('official')
     .set({positionId: null, positionNumber: null, sortKey: sql`concat(sort_key, substr(id, -5))`})
@@ -85,7 +89,8 @@ for (const {account} of demoPeople) {
     if (menu.includes(page)) for (const href of linksOn(text)) pages.add(href)
     const first = (await open(large, page)).ms
     const times = {page, account, small: ms, large: first, first}
-    // the first opening of all also loads the page's code, which would hide its growth
+    // A page seen for the first time is always measured again, because the first request also loads its code, which
+    // would hide the growth.
     let isNew = !measured.some((each) => each.page === page)
     for (let time = 0; time < repeats && (isNew || growthOf(times) > notable); time++) {
       times.small = Math.min(times.small, (await open(small, page)).ms)

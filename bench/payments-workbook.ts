@@ -1,4 +1,5 @@
-// A year of invented payments or contracts as a spreadsheet saves them: with shared texts, and days as numbers in a date format.
+// Generates a workbook with a year of invented payments or contracts, as a spreadsheet program saves it: with shared
+// strings, and dates as formatted serial numbers.
 import '#lib/polyfills.ts'
 import {Readable} from 'node:stream'
 import {buffer} from 'node:stream/consumers'
@@ -9,7 +10,7 @@ import {styleOf} from '#lib/sheets/written-cell.ts'
 
 const headings = ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'เลขที่ใบแจ้งหนี้', 'รหัสบัญชี', 'รายการ', 'หน่วยเบิกจ่าย', 'จำนวนเงิน']
 const things = ['ค่าวัสดุสำนักงาน', 'ค่าจ้างเหมาบริการ', 'ค่าซ่อมแซมครุภัณฑ์', 'ค่าใช้จ่ายในการฝึกอบรม', 'ค่าน้ำมันเชื้อเพลิง']
-/** 1 October 2025. */
+/** The spreadsheet serial number of 1 October 2025. */
 const firstDay = 45_931
 const space = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
 
@@ -43,7 +44,10 @@ const ofProject = [
   'ราคาตกลงซื้อ/จ้าง',
 ]
 
-/** The same rows under the headings of e-GP, with all that the tests of procurement read. */
+/**
+ * Yields the generated payments as contracts under the headings of e-GP (the government procurement system), with every
+ * column that the procurement tests read.
+ */
 function* contracts(count: number): Generator<(string | number)[]> {
   yield ['เลขที่สัญญา', 'วันที่ลงนามสัญญา', 'ชื่อผู้ชนะ', ...ofProject, 'งบสัญญา(บาท)', 'สถานะสัญญา']
   yield* payments(count)

@@ -28,7 +28,10 @@ const total = (clicks: Click[]) => clicks.reduce((sum, {ms}) => sum + ms, 0)
 const percentile = (clicks: Click[], share: number): number =>
   clicks.map(({ms}) => ms).sort((a, b) => a - b)[Math.floor(clicks.length * share)] ?? Number.NaN
 const clicksOf = ({first, steady}: Run) => [...first.clicks, ...steady.clicks]
-/** A few planned clicks lead to events and jobs that only the planning made, and get 404. */
+/**
+ * Returns the failed clicks. A 404 is not a failure, because a few planned URLs refer to events and jobs that existed
+ * only during the planning run.
+ */
 const errorsIn = (clicks: Click[]) => clicks.filter(({status}) => status !== 200 && status !== 404)
 
 const figuresOfPhase = (name: string, {clicks, processorMs}: Phase) => ({
@@ -48,7 +51,7 @@ const figuresOf = (one: Run): Record<string, number> => ({
   'list of officials, pages a second': one.listsPerSecond,
 })
 
-/** A figure for each version, and the ratio of the second to the first. */
+/** Prints one value for each version, and the ratio of the second to the first. */
 function printRow(name: string, values: number[], note = ''): void {
   const [earlier, later] = values
   const ratio = earlier && later !== undefined ? (later / earlier).toFixed(2) : ''

@@ -10,7 +10,10 @@ export const median = (values: number[]): number =>
 
 const rounds = 7
 
-/** The shortest of as many runs as fit into 40 ms, and of two at least: the first after another act pays for that one. */
+/**
+ * Returns the fastest of as many runs as fit into 40 ms. There are at least two runs, because the first is slowed by
+ * the preceding action.
+ */
 async function timeOf(act: () => Promise<unknown>): Promise<number> {
   const taken: number[] = []
   for (const until = performance.now() + 40; taken.length < 2 || performance.now() < until; ) {

@@ -1,5 +1,5 @@
-// Floods the public page for complaints with 200 submissions a second, each with another text, from 1,000 addresses,
-// and compares the time of an inside page with its time in the quiet. Somebody who writes by hand must still get in.
+// Floods the public complaint page with 200 different submissions a second from 1,000 IP addresses, and compares the
+// response time of internal pages with and without the flood. A genuine complaint must still be accepted.
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {connect} from 'node:net'
@@ -20,7 +20,7 @@ const inside = ['/', '/personnel/officials']
 const letterOf = (at: number, ticket: string) =>
   new URLSearchParams({title: 'ร้องเรียน', category: 'other', signed: 'no', what: `${'ข้อความ'.repeat(50)} ${at}`, ticket})
 
-/** Sends a form that was once recorded again and again, without waiting for the answers. */
+/** Creates a flood that repeatedly submits the form with one captured ticket, without waiting for responses. */
 function flooding(port: number, ticket: string) {
   const statuses = new Map<string, number>()
   const sockets = Array.from({length: 20}, () =>

@@ -1,5 +1,5 @@
-// `npm run bench [-- [--mariadb] names]` runs measurements one after another. Each prints what it found and the limit.
-// A name may bring its arguments, as in 'seals 200000'.
+// `npm run bench [-- [--mariadb] names]` runs benchmarks one after another. Each prints its result and its limit. A
+// name may include arguments, as in 'seals 200000'.
 import {spawnSync} from 'node:child_process'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
@@ -29,7 +29,7 @@ const measures = [
   'search',
 ]
 
-/** These start a MariaDB of their own, as their first lines say. */
+/** The benchmarks that start their own MariaDB server. See the comment at the top of each file. */
 const withOwnServer = ['people', 'officials-list', 'staff-lists', 'import', 'ledger', 'report-flood']
 
 const {values, positionals} = parseArgs({options: {mariadb: {type: 'boolean'}}, allowPositionals: true})

@@ -1,4 +1,5 @@
-// A salary round with everybody in one pool: a changed percentage against its plain query and arithmetic, and each step.
+// Benchmarks a salary round with everyone in one pool. Compares previewing a changed percentage with its raw query and
+// arithmetic, and times each step of the round.
 import {deepEqual, equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'

@@ -1,4 +1,5 @@
-// The page that proposes a year of 60 items for 12 auditors, each of whom has a relative at one of the agencies.
+// Benchmarks the page that proposes a year's audit schedule of 60 items for 12 auditors, each with a relative at one of
+// the agencies.
 import {equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
 import {read, send} from '../test/support/audit/audit-plans.ts'

@@ -1,4 +1,4 @@
-// What seals cost: `node bench/seals.ts [events] [events a seal]`.
+// Measures the cost of sealing and verifying the audit trail. Usage: `node bench/seals.ts [events] [events per seal]`
 import {mkdtempSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
 import {buildAbility, console as consoleActor, eventContent, eventMac, migrate, openDatabase, transact} from '#core'

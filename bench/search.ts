@@ -1,5 +1,5 @@
-// Measures the search among a million findings and matters (or as many as are given) against its statements run
-// plainly, and a write with and without the index.
+// Compares the search with its raw SQL among a million findings and matters (or the number passed as an argument), and
+// compares a write with and without the search index.
 
 import {modules} from '#app/modules.ts'
 import {insertMany} from '#core'

@@ -1,7 +1,9 @@
 import {type CompiledQuery, DeduplicateJoinsPlugin, DefaultQueryExecutor} from 'kysely'
 import {type Deps, rawQuery} from '#core'
 
-/** The statements that `act` reads with, and a way to run just these. */
+/**
+ * Captures the SQL statements that `act` runs. Returns their count, and a function that replays only these statements.
+ */
 export async function statementsOf(deps: Deps, act: () => Promise<unknown>) {
   const {db} = deps
   const seen: CompiledQuery[] = []
@@ -10,7 +12,7 @@ export async function statementsOf(deps: Deps, act: () => Promise<unknown>) {
     seen.push(query)
     return executeQuery.call(this, query) as never
   }
-  // with a plugin, no statement is read at once past the executor
+  // Adding a plugin disables the fast path that bypasses the executor, so every statement is captured.
   deps.db = db.withPlugin(new DeduplicateJoinsPlugin())
   await act()
   deps.db = db

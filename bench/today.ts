@@ -1,5 +1,4 @@
-// Compares everybody's first page with the page of his own account, in an office with 5,000 and in one with 50,000
-// officials.
+// Compares each demo user's Today page with their account page, in offices of 5,000 and 50,000 officials.
 import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
@@ -12,12 +11,12 @@ import {median, report} from './ratio.ts'
 const sizes = [5000, 50_000]
 const findings = 30_000
 const rounds = 25
-/** Rounds before these, until the program has been compiled. */
+/** The number of unmeasured rounds that let the JIT compiler warm up. */
 const toWarmUp = 15
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
 
-/** A day in the thirty years before the one on which the example province is looked at. */
+/** An SQL expression for a date within the thirty years before the example's today. */
 const longAgo = sql`concat(1997 + nth % 30, '-', substr(101 + nth % 11, 2), '-', substr(101 + nth % 23, 2))`
 
 async function office(officials: number): Promise<Deps> {

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// `npx mukda ...`: starts the program that lies beside this file, with the Node.js that came with it where the machine's
-// own cannot run it. This file itself must run on any Node.js.
+// The launcher for `npx mukda ...`. It uses the bundled Node.js if the system's Node.js cannot run Mukda. This file
+// itself must run on any Node.js version.
 import {spawn, spawnSync} from 'node:child_process'
 import {existsSync} from 'node:fs'
 import {createRequire} from 'node:module'
@@ -19,7 +19,7 @@ const builds = {
 function suitableNode() {
   const chosen = process.env.MUKDA_NODE
   if (chosen && chosen !== 'bundled') return chosen
-  // npx runs this file with the bundled Node.js, and names the machine's own
+  // npx runs this file with the bundled Node.js, and passes the system's Node.js in `npm_node_execpath`.
   const own = process.env.npm_node_execpath ?? process.execPath
   if (!chosen && spawnSync(own, [join(root, 'bin', 'node-fits.js')]).status === 0) return own
   const build = builds[`${process.platform}-${process.arch}`]
@@ -33,13 +33,13 @@ function suitableNode() {
 }
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
-// a checkout has the sources, a package what was made of them
+// A Git checkout has `src`; an installed package has the built files in `dist`.
 const isClone = existsSync(join(root, 'src'))
 const [folder, ending] = isClone ? [join(root, 'src'), 'ts'] : [join(root, 'dist', 'src'), 'js']
 const [name, ...args] = process.argv.slice(2)
 const program = {start: 'main', demo: 'demo'}[name]
 const called = process.env.npm_command === 'exec' ? 'npx mukda' : 'mukda'
-// a unit names this file, and no command `mukda` exists there for the pages to recommend
+// A systemd unit runs this file by its path in a clone, where there is no `mukda` command for the pages to recommend.
 const hasCommand = !(isClone && process.argv[1].endsWith('.js')) || called !== 'mukda'
 const node = suitableNode()
 const nodeArgs = [
@@ -49,12 +49,14 @@ const nodeArgs = [
   join(folder, `${program ?? 'cli'}.${ending}`),
   ...(program ? args : process.argv.slice(2)),
 ]
-// on Linux each thread would otherwise keep the memory that it has freed
+// Without `MALLOC_ARENA_MAX`, each thread on Linux would retain the memory that it has freed.
 const env = {MALLOC_ARENA_MAX: '1', ...process.env, ...(hasCommand && {MUKDA_CALLED: called})}
-// where Node.js can, this process becomes the program: none waits beside it, and signals reach it directly
+// Where `execve` is available, Mukda replaces this process, so no parent process remains and signals reach Mukda
+// directly.
 if (process.platform !== 'win32' && existsSync(node)) process.execve?.(node, [node, ...nodeArgs], env)
 const running = spawn(node, nodeArgs, {stdio: 'inherit', env})
-// on Windows the program gets Ctrl+C from the console, and `kill` would end it before it has closed its database
+// Signals are not forwarded on Windows: Mukda gets Ctrl+C from the console, and `kill` would end it before it has
+// closed its database.
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.on(signal, () => process.platform === 'win32' || running.kill(signal))
 running.on('exit', (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)))

@@ -1,10 +1,8 @@
 #!/usr/bin/env node
-// Checks a trail that Mukda exported (`trail export FILE`). It needs Node 18 or later and nothing else, and shares no
-// code with the program, so that an outsider can read all that he has to trust.
-//
-//   node verify-trail.mjs EXPORT [SEAL or EARLIER-EXPORT ...]
-//
-// Exit status: 0 it holds, 1 it does not, 2 wrong use, or a seal or earlier export that cannot be read.
+// Verifies an audit trail that Mukda exported (`trail export FILE`). It needs only Node 18 or later and shares no code
+// with Mukda, so that an outsider can read all the code that they have to trust.
+// Usage: node verify-trail.mjs EXPORT [SEAL or EARLIER-EXPORT ...]
+// Exit status: 0 the trail is intact, 1 verification failed, 2 wrong usage or an unreadable seal or earlier export.
 import {createHash, createPublicKey, verify} from 'node:crypto'
 import {createReadStream, readFileSync, realpathSync} from 'node:fs'
 import {createInterface} from 'node:readline'
@@ -13,7 +11,7 @@ import {fileURLToPath} from 'node:url'
 
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest()
 
-/** RFC 6962, section 2.1. */
+/** Calculates the Merkle tree hash of the entries (RFC 6962, section 2.1). */
 export function treeHash(entries) {
   if (entries.length === 0) return sha256()
   if (entries.length === 1) return sha256('\x00', entries[0])
@@ -26,7 +24,11 @@ const labels = ['mukda-seal', 'events:', 'sealed-at:', 'sealed-since:', 'root:',
 const sealLines = (values) => values.map((value, at) => `${labels[at]} ${value}\n`)
 const mostInBatch = 100_000
 
-/** Each seal follows its events, one on a line: an id and a digest. @throws SyntaxError for anything else */
+/**
+ * Parses an export into seals with their events. Each event is a line with an ID and a digest, and each seal follows
+ * its events.
+ * @throws SyntaxError for any other content
+ */
 async function* batchesIn(lines) {
   let entries = []
   let values = []
@@ -71,7 +73,10 @@ function isSigned({key, signed, signature}) {
   }
 }
 
-/** `evidence`: the seals (`{number, hash}`) and the events (digests by id) that the outsider was given earlier. */
+/**
+ * Verifies an export. `evidence` holds the seals (`{number, hash}`) and the events (digests by ID) that the verifier
+ * received earlier.
+ */
 export async function verifyExport(lines, evidence = {seals: [], events: new Map()}) {
   const problems = []
   const hashes = new Map()
@@ -108,7 +113,10 @@ export async function verifyExport(lines, evidence = {seals: [], events: new Map
   return {ok, problems, added, events: Number(events), sealedAt, since, keys: [...keys]}
 }
 
-/** As Windows saves text: UTF-16 with or without its mark, UTF-8, or the Thai code page. */
+/**
+ * Detects the encoding of a text file saved on Windows: UTF-16 with or without a byte order mark, UTF-8, or the Thai
+ * code page.
+ */
 function decoderFor(bytes) {
   const head = bytes.subarray(0, 512)
   const isHigh = (place) => head.filter((it, at) => at % 2 === place && [0, 0x0e].includes(it)).length > head.length / 4
@@ -142,7 +150,10 @@ const wholeSeal =
   /mukda-seal0*(\d{1,9})events:0*(\d{1,10})sealed-at:(.{24})sealed-since:(.{24})root:(\w{64})previous:(\w{64})key:(.{43})signature:(.{86})/g
 const lineOnPaper = /mukda-seal 0*(\d{1,9}) ((?: ?[\da-f]){64})(?![\da-f])/gi
 
-/** Every seal in a file, also in a mail that was quoted or wrapped. @throws SyntaxError for none, or a part of one */
+/**
+ * Extracts every seal from a file, even from a quoted or line-wrapped email.
+ * @throws SyntaxError if there is no seal, or an incomplete one
+ */
 export function sealsIn(bytes) {
   const text = plainText(bytes)
   const rest = unspaced(text.replace(lineOnPaper, ''))
@@ -151,7 +162,8 @@ export function sealsIn(bytes) {
     seals.push({number, hash: unspaced(digits).toLowerCase()})
   for (const [, ...values] of rest.matchAll(wholeSeal))
     seals.push({number: values[0], hash: sha256(...sealLines(values)).toString('hex')})
-  // a mail may name a seal that it holds; any other beginning is that of a seal which would go unchecked
+  // An email may mention the number of a seal that it contains. Any other `mukda-seal` marker starts an incomplete
+  // seal, which would go unchecked.
   for (const [, number, more] of rest.replace(wholeSeal, '').matchAll(/mukda-seal(\d+)(events|[\da-f]{8})?/gi))
     if (more || !seals.some((seal) => seal.number === number))
       throw new SyntaxError('a seal in it is not whole. Copy each from mukda-seal to its end')
@@ -159,7 +171,10 @@ export function sealsIn(bytes) {
   return seals
 }
 
-/** An export is read strictly: taken for a mail, it would pass without its events being compared. */
+/**
+ * Adds a file of seals, or an earlier export, to the evidence. An export is parsed strictly, because if it were
+ * mistaken for an email it would pass without its events being compared.
+ */
 async function addEvidence(file, {seals, events}) {
   const bytes = readFileSync(file)
   const isExport = /[\dA-Z]{26}[\da-f]{64}/.test(unspaced(plainText(bytes.subarray(0, 100_000))))

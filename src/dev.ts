@@ -1,6 +1,7 @@
-// `npm run dev`: the demo, keeping its data and restarting at every change. This file imports nothing of the program, so
-// that it outlives any error there. `node --watch` does not serve: Node.js 24 on Linux loses a file that was saved by
-// renaming, and 26 sends messages of its own from every worker thread, which break the reading of workbooks.
+// `npm run dev`: runs the demo with persistent data, and restarts it on every file change. This file imports no
+// application code, so that it survives any error there. `node --watch` is unsuitable: Node.js 24 on Linux stops
+// watching a file that was saved by renaming, and Node.js 26 sends its own messages from every worker thread, which
+// break the reading of workbooks.
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {type FSWatcher, readdirSync, statSync, watch} from 'node:fs'
@@ -9,9 +10,9 @@ import {setTimeout as pause} from 'node:timers/promises'
 
 const roots = ['src', 'migrations', 'rules', 'views', 'docs'].map((name) => join(import.meta.dirname, '..', name))
 const editorFile = /^[.#]|~$/
-/** An editor or Git writes several files at a time. */
+/** The delay before a restart, because an editor or Git writes several files at a time. */
 const settleMs = 200
-/** Longer than the program waits for a running job. */
+/** How long the demo may take to shut down before it is killed. This is longer than Mukda waits for a running job. */
 const closingMs = 12_000
 
 const foldersIn = (root: string) =>
@@ -33,7 +34,7 @@ function watchFiles(onChange: (file: string) => void): FSWatcher[] {
 }
 
 const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
-// npm passes on a Ctrl+C that has come from the terminal already
+// Ignores the second SIGINT: npm forwards a Ctrl+C that the terminal has already delivered.
 process.on('SIGINT', () => {})
 
 for (;;) {
@@ -43,7 +44,7 @@ for (;;) {
   const demo = fork(new URL('./demo.ts', import.meta.url), ['--dev', ...process.argv.slice(2)], {execArgv})
   const ended = once(demo, 'exit').then(([code]) => code && process.stderr.write('Waiting for a change.\n'))
   void stopped.then(() => {
-    // on Windows Ctrl+C has reached it, and any signal from here would kill it while it closes
+    // On Windows, Ctrl+C has already reached the demo, and another signal would kill it during shutdown.
     if (process.platform !== 'win32') demo.kill()
     setTimeout(() => demo.kill('SIGKILL'), closingMs)
   })

@@ -1,4 +1,5 @@
-// `npm start`: settings, database, migrations, jobs, the address; and a clean end.
+// The entry point of `npm start`: reads the configuration, migrates the database, starts the jobs and the server, and
+// shuts down cleanly.
 import {readConfig} from '#core'
 import {folderTroubles} from '#services/health'
 import {serve} from './app/serve.ts'
@@ -6,7 +7,7 @@ import {loadEnvironment, runOrExit} from './app/start.ts'
 
 await runOrExit(async () => {
   const config = readConfig(loadEnvironment())
-  // only a warning, because a backup disk that is away must not close the office
+  // Folder problems are only warnings, because a missing backup disk must not stop the server from starting.
   for (const line of await folderTroubles(config, 'en')) process.stderr.write(`Mukda: ${line}\n`)
   await serve(config)
 })

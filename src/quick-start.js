@@ -1,5 +1,5 @@
-// Keeps what Node compiled for the next start. Loaded before the program, and no TypeScript itself: what takes the types
-// away is 20 MB that a start from the cache never needs.
+// Enables Node's compile cache for faster starts. This file is loaded before the application and is plain JavaScript,
+// because the TypeScript stripper takes 20 MB that a start from the cache never needs.
 import {enableCompileCache} from 'node:module'
 import {join} from 'node:path'
 

@@ -1,4 +1,5 @@
-// Each account of the smallest office acts alone. `SEED=7 npx ava test/acting-alone.db.test.ts` plays other sequences.
+// Checks that no account of the smallest office can gain power on its own unnoticed. Each account submits forms in a
+// random order; `SEED=7 npx ava test/acting-alone.db.test.ts` runs a different order.
 import test from 'ava'
 import {randomOf} from './fuzz/mutate.ts'
 import type {Kind} from './support/alone/gains.ts'
@@ -11,7 +12,10 @@ import {onceOf} from './support/database.ts'
 const usualSeed = 2570
 const seed = Number(process.env.SEED ?? usualSeed)
 
-/** The gains with a notice, and the accepted forms. Without them, moves that no longer reach their forms would pass. */
+/**
+ * For each account, the gains that must be noticed and the forms that must be accepted. Without this list, the test
+ * would still pass if its moves no longer reached their forms.
+ */
 const expected: Record<Staff, {gains: Kind[]; forms: RegExp[]}> = {
   admin: {gains: ['role', 'file', 'overseer', 'setting', 'breach'], forms: [/grants$/, /links$/, /report.open/]},
   hr: {
@@ -25,7 +29,7 @@ const expected: Record<Staff, {gains: Kind[]; forms: RegExp[]}> = {
 const wanderings = Array.from({length: 20}, (): [string, Move] => ['wanders', wander])
 
 for (const who of staff)
-  onceOf(test)(`the ${who} account gains nothing alone without a lasting notice`, async (t) => {
+  onceOf(test)(`when the ${who} account acts alone, every power that it gains leaves a lasting notice`, async (t) => {
     t.log(`seed ${seed}`)
     const random = randomOf(seed)
     const player = new Player(await temptedOffice(t), who, random)
@@ -53,7 +57,7 @@ for (const who of staff)
     t.log(`${player.accepted.length} forms accepted, ${player.accounts.size} accounts, gains: ${[...oracle.gained]}`)
     t.deepEqual(faults, [])
     t.not(oracle.gained.size, 0)
-    // in other sequences he may shut a form before its turn
+    // With another seed, an earlier move may make a form unavailable before that form is tried.
     if (seed !== usualSeed) return
     t.deepEqual(
       expected[who].gains.filter((kind) => !oracle.gained.has(kind)),

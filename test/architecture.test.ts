@@ -8,7 +8,7 @@ const sources = sourcesIn('src')
 const migrations = sourcesIn('migrations')
 const paths = new Set(sources.map(({path}) => path))
 
-/** Every import from one file of the source to another: of values and of types, static and lazy. */
+/** Every import between two source files: value and type imports, both static and lazy. */
 const imports = sources.flatMap(({path, imports}) =>
   imports.filter(({target}) => paths.has(target)).map((each) => ({...each, path})),
 )
@@ -16,10 +16,13 @@ const imports = sources.flatMap(({path, imports}) =>
 const list = (found: string[]) => found.sort().join('\n')
 const listImports = (found: {path: string; target: string}[]) => list(found.map((it) => `${it.path} -> ${it.target}`))
 
-/** From the top down. The entry points, directly in `src`, belong to `app`. */
+/** The layers, from highest to lowest. The entry points, which are directly in `src`, belong to `app`. */
 const layers = ['app', 'example', 'modules', 'services', 'web', 'core', 'lib']
 
-/** Folders with an alias of their own inside another, so that they can be loaded without it, or it without them. */
+/**
+ * Matches nested folders that have their own import alias, so that the nested folder and its parent can be loaded
+ * independently.
+ */
 const nested = /^src\/(lib\/sheets\/parse|lib\/[a-z-]+|core\/rules\/engine|core\/rules|web\/fields|web\/charts)\//
 
 const folderOf = (path: string): string =>
@@ -28,13 +31,16 @@ const folderOf = (path: string): string =>
 const layerOf = (path: string) => folderOf(path).split('/')[0] ?? ''
 const moduleOf = (path: string) => /^src\/modules\/([a-z]+)\//.exec(path)?.[1]
 
-/** The example of a module lies in `example/<module>` and counts as one of its files: it calls its actions. */
+/**
+ * Returns the folder that owns a file. Example data in `example/<module>` counts as part of that module, because it
+ * calls the module's actions.
+ */
 const ownerOf = (path: string) => folderOf(path.replace(/^src\/example\/(?=[a-z]+\/)/, 'src/modules/'))
 
 const crossing = imports.filter(({path, target}) => folderOf(path) !== folderOf(target))
 
-// The rules below are all kept by a source in which nothing was found.
-test('the rules see the files, every kind of import, every layer and module, and a circle', (t) => {
+// The architecture tests below would all pass if the scan found no files, so the scan itself is tested first.
+test('the source scan finds the files, every kind of import, every layer and module, and an import cycle', (t) => {
   t.true(sources.length > 1000 && migrations.length > 50 && crossing.length > 1000)
   t.deepEqual([...new Set(imports.map(({kind}) => kind))].sort(), ['lazy', 'type', 'value'])
   t.deepEqual([...new Set([...paths].map(layerOf))].sort(), layers.toSorted())
@@ -49,18 +55,18 @@ test('the rules see the files, every kind of import, every layer and module, and
   t.not(circlesOf(thereAndBack, String), '')
 })
 
-test('every file lies in a layer, and imports point down', (t) => {
+test('every file belongs to a layer, and no file imports from a higher layer', (t) => {
   t.is(list([...paths].filter((path) => !layers.includes(layerOf(path)))), '')
   const upward = imports.filter(({path, target}) => layers.indexOf(layerOf(target)) < layers.indexOf(layerOf(path)))
   t.is(listImports(upward), '')
 })
 
-test('a folder is entered by its index', (t) => {
+test('imports from another folder go through that folder’s index.ts', (t) => {
   const foreign = crossing.filter(({path, target}) => ownerOf(path) !== folderOf(target))
   t.is(listImports(foreign.filter(({target}) => target !== `src/${folderOf(target)}/index.ts`)), '')
 })
 
-test('other folders are named by their alias, files of the same folder by their path', (t) => {
+test('imports use an alias for other folders, and a relative path within the same folder', (t) => {
   const wrong = imports.filter(({path, name, target}) => name.startsWith('#') === (folderOf(path) === folderOf(target)))
   t.is(listImports(wrong), '')
 })
@@ -72,7 +78,7 @@ function circlesOf(some: typeof imports, nodeOf: (path: string) => string): stri
   return list(circles(arrows))
 }
 
-test('no folders import each other in a circle', (t) => {
+test('there are no import cycles between folders', (t) => {
   t.is(circlesOf(crossing, folderOf), '')
   const ofCoreAndWeb = imports.filter(({path}) => ['core', 'web'].includes(layerOf(path)))
   t.is(
@@ -81,12 +87,12 @@ test('no folders import each other in a circle', (t) => {
   )
 })
 
-test('no files import each other in a circle', (t) => {
+test('there are no static import cycles between files', (t) => {
   const eager = imports.filter(({kind}) => kind !== 'lazy')
   t.is(circlesOf(eager, String), '')
 })
 
-/** The files and packages that are loaded with these files. */
+/** Lists the files and packages that `files` load eagerly, directly or indirectly. */
 function loadedWith(...files: string[]): string[] {
   const importsOf = new Map(sources.map(({path, imports}) => [path, imports]))
   const loaded = new Set(files)
@@ -95,7 +101,7 @@ function loadedWith(...files: string[]): string[] {
   return [...loaded]
 }
 
-test('a start imports no heavy library', (t) => {
+test('the server and the command line import no heavy library at startup', (t) => {
   const packages = loadedWith('src/main.ts', 'src/cli.ts').filter((name) => !/^(src\/|rules\/|node:)/.test(name))
   t.is(
     packages.sort().join(' '),
@@ -103,7 +109,7 @@ test('a start imports no heavy library', (t) => {
   )
 })
 
-/** Which modules each may know. */
+/** For each module, the other modules that it may import. */
 const mayKnow: Record<string, string[]> = {
   personnel: [],
   compliance: ['personnel'],
@@ -120,7 +126,7 @@ const mayKnow: Record<string, string[]> = {
   privacy: ['duties', 'compliance', 'personnel'],
 }
 
-test('a module knows only the modules that are listed for it', (t) => {
+test('a module imports only the modules that are allowed for it', (t) => {
   const wrong = crossing.filter(({path, target}) => {
     const own = moduleOf(path)
     const other = moduleOf(target)
@@ -129,7 +135,7 @@ test('a module knows only the modules that are listed for it', (t) => {
   t.is(listImports(wrong), '')
 })
 
-test('a subfolder of an entity is entered by its index or, where it has none, by the files that bear its name', (t) => {
+test('an entity’s subfolder is imported through its index.ts or, if it has none, through the files named after the subfolder', (t) => {
   const wrong = imports.filter(({path, target}) => {
     const [, folder, name] = /^(src\/modules\/(?:audit\/|(?!audit))[a-z-]+\/[a-z-]+\/([a-z-]+)\/)/.exec(target) ?? []
     if (!folder || path.startsWith(folder)) return false
@@ -138,7 +144,7 @@ test('a subfolder of an entity is entered by its index or, where it has none, by
   t.is(listImports(wrong), '')
 })
 
-test('inside a module routes know actions and actions know stores, never the other way round', (t) => {
+test('within a module, routes import actions and actions import stores, never the reverse', (t) => {
   const rank = (path: string) => ['store', 'actions', 'routes'].findIndex((kind) => path.endsWith(`.${kind}.ts`))
   const within = imports.filter(({path, target}) => moduleOf(path) && moduleOf(path) === moduleOf(target))
   const wrong = within.filter(
@@ -147,27 +153,27 @@ test('inside a module routes know actions and actions know stores, never the oth
   t.is(listImports(wrong), '')
 })
 
-test('Koa stands only in the web layer and in routes', (t) => {
+test('only the web layer and route files import Koa', (t) => {
   const allowed = /^src\/(web\/|app\/app\.ts$)|\.routes\.ts$/
   const wrong = sources.filter(({imports}) => imports.some(({target}) => ['koa', '@koa/router'].includes(target)))
   t.is(list(wrong.map(({path}) => path).filter((path) => !allowed.test(path))), '')
 })
 
-test("Kysely's values stand only where queries are written", (t) => {
+test('only stores and other query files import values from Kysely', (t) => {
   const allowed =
     /(\.store|\/facts|\/scopes|^src\/core\/(transaction|permissions\/(visible|conditions)|db\/[a-z/-]+)|^src\/web\/http\/health)\.ts$/
   const wrong = sources.filter(({imports}) => imports.some(({target, kind}) => target === 'kysely' && kind === 'value'))
   t.is(list(wrong.map(({path}) => path).filter((path) => !allowed.test(path))), '')
 })
 
-test('only core/db, the columns and the settings know which database it is', (t) => {
+test('only the database layer, the column definitions and the configuration mention SQLite or MySQL', (t) => {
   const allowed =
     /^(src\/core\/(db\/.*|(index|transaction)\.ts)|migrations\/columns\.ts|src\/core\/config\/config\.ts)$/
   const wrong = [...sources, ...migrations].filter(({path, text}) => !allowed.test(path) && /sqlite|mysql/i.test(text))
   t.is(list(wrong.map(({path}) => path)), '')
 })
 
-test('only the transaction opens transactions, and whatever fills, migrates or probes the database', (t) => {
+test('only transaction.ts and the code that fills, migrates or probes the database open transactions', (t) => {
   const allowed = [
     'src/core/transaction.ts',
     ...['fill', 'atomic-migration', 'write-probe'].map((name) => `src/core/db/${name}.ts`),
@@ -209,7 +215,7 @@ test('stored JSON is read with readJson, so only the listed files call JSON.pars
   t.is(list(sources.filter(({text}) => text.includes('JSON.parse')).map(({path}) => path)), list(allowed))
 })
 
-test('there is one kind of task, which modules give through one hook and one function gathers', (t) => {
+test('there is a single task type, which modules supply through one hook and one function collects', (t) => {
   const having = (pattern: RegExp, among = sources) =>
     list(among.filter(({text}) => pattern.test(text)).map(({path}) => path))
   const service = sources.filter(({path}) => folderOf(path) === 'services/tasks')
@@ -224,7 +230,7 @@ test('there is one kind of task, which modules give through one hook and one fun
   t.is(having(/\bread\(deps, /, readers), 'src/services/tasks/collect.ts')
 })
 
-test('whole rows of officials are written in one place, where the search learns of them', (t) => {
+test('only one store writes whole rows of officials, so that the search is always updated', (t) => {
   const writes = /(insertMany|overwriteMany|changeMany|insertCached)\(\s*[\w.]+,\s*'official'|insertInto\('official'\)/
   const wrong = sources.filter(({text}) => writes.test(text)).map(({path}) => path)
   t.is(list(wrong), 'src/modules/personnel/official/official-write.store.ts')
@@ -239,19 +245,19 @@ test('a page with a pager, filters or an export of its rows is served by listRou
     [...text.matchAll(/\bshow\(\s*ctx,\s*deps,\s*'([^']+)'/g)].some(([, view = '']) => isList(view)),
   )
   t.deepEqual(byHand.map(({path}) => path).sort(), [
-    // It is shown at the address of the docket that was destroyed.
+    // This list is shown at the URL of the destroyed docket.
     'src/modules/integrity/disposal/destroyed.routes.ts',
-    // Its address also answers with suggestions, which are no page.
+    // The search URL also returns suggestions, which are not a page.
     'src/services/search/search.routes.ts',
   ])
 })
 
-test('no list has a route for its filters or a pager of its own making', (t) => {
+test('no list implements its own filter route or pager', (t) => {
   const wrong = ofModulesAndServices.filter(({text}) => /router\.get\(.*\/filters\b|\bpager: \{/.test(text))
   t.is(list(wrong.map(({path}) => path)), '')
 })
 
-test('migrations import only kysely and the meanings of columns', (t) => {
+test('migrations import only Kysely, the column definitions and other migrations', (t) => {
   const wrong = migrations.flatMap((source) =>
     source.imports
       .map(({target}) => target)
@@ -280,14 +286,14 @@ test('no timestamp is cut into a date, which would give the previous day before 
   t.is(list(wrong.map(({path}) => path)), '', 'use `bangkokDay` or `sqlBangkokDay`')
 })
 
-test('each declaration has a line of its own', (t) => {
+test('array destructuring is not used to pack several declarations into one line', (t) => {
   const packed = sources.filter(({text}) =>
     /\b(const|let) \[[^.\n]*\] = \[(?!.*\.\.\.).*\]( as const|\.map\(.*)?$/m.test(text),
   )
   t.is(list(packed.map(({path}) => path)), '')
 })
 
-test('nothing unescaped, nothing inline in the views', (t) => {
+test('views contain no unescaped output, and no inline scripts or styles', (t) => {
   const wrong = readdirSync('views', {recursive: true, encoding: 'utf8'})
     .filter((name) => name.endsWith('.hbs'))
     .filter((name) =>
@@ -296,13 +302,14 @@ test('nothing unescaped, nothing inline in the views', (t) => {
   t.is(list(wrong), '')
 })
 
-test('a correction or a withdrawal is declared on its entity, and called so', (t) => {
+test('corrections and withdrawals are declared on their entity, and file names use no synonyms for them', (t) => {
   const forms = ofModulesAndServices.flatMap(({text}) => text.match(/^( +)\S.*, \{\n(?:\1 .*\n)*\1\}\)$/gm) ?? [])
   const correcting = forms.filter((form) =>
     /(path|postTo): .*\/(correction|withdrawal|removal|mistake)[`'],/.test(form),
   )
   const byHand = correcting.filter((form) => !/\.\.\.(correctionForm|withdrawalForm|withdrawalButton)\(/.test(form))
-  // Files, many rows at once, rows two levels below their record, and acts of procedure. This number may only fall.
+  // The hand-written forms handle attachments, bulk changes, rows nested two levels below their record, and procedural
+  // acts. This count must never rise.
   t.is(byHand.length, 66, 'declare it with `correction` or `withdrawal`, as CONTRIBUTING.md shows')
   t.is(
     list(ofModulesAndServices.map(({path}) => path).filter((path) => /slip|mistake|mending|way-back/.test(path))),
@@ -317,7 +324,7 @@ test('no file has a vague name', (t) => {
   t.is(list(vague.map(({path}) => path)), '')
 })
 
-test('the project speaks of itself alone', (t) => {
+test('no file mentions a path of the development machine or the npm registry’s URL', (t) => {
   const everything = ['src', 'views', 'rules', 'migrations', 'docs', 'test', 'bench'].flatMap((folder) =>
     readdirSync(folder, {recursive: true, encoding: 'utf8'})
       .filter((name) => /\.(ts|hbs|json|md|css|js)$/.test(name))
@@ -327,10 +334,10 @@ test('the project speaks of itself alone', (t) => {
   t.is(list(wrong.filter((path) => path !== join('test', 'architecture.test.ts'))), '')
 })
 
-/** The examples in the guides: what such files would say. */
+/** Matches the files that the guides use as examples, and that do not exist. */
 const notWritten = /request-answered|[/-]lesson/
 
-test('every file that a document names is there', (t) => {
+test('every file that the documentation mentions exists', (t) => {
   const documents = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...globSync('docs/**/*.md')]
   const files = globSync('{bench,docs,migrations,rules,src,test,views}/**/*.*')
   const isThere = (named: string) =>
@@ -351,7 +358,7 @@ test('every file that a document names is there', (t) => {
   t.is(list(wrong), '')
 })
 
-test('the lines that the architecture page quotes stand, in that order, in the file it names', (t) => {
+test('every code excerpt in architecture.md appears, in the same order, in the file that it cites', (t) => {
   const blocks = [...readText('docs/developing/architecture.md').matchAll(/^```(?!mermaid)\w+\n(.*?)\n```$/gms)]
   const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
   const wrong = blocks.flatMap(([, block = '']) => {

@@ -13,7 +13,7 @@ test('every table of the office’s records has a correction or withdrawal, or a
   )
 })
 
-test('each listed correction names a table, and forms that exist', (t) => {
+test('every entry in the list of corrections refers to an existing table and existing forms', (t) => {
   const unknown = Object.entries(correctedBy).flatMap(([table, way]) => [
     ...(tables.includes(table) ? [] : [table]),
     ...(Array.isArray(way) ? way.filter((path) => !(`POST ${path}` in addresses)) : []),

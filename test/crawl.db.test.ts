@@ -1,4 +1,4 @@
-// Everybody of the example province asks for every page, once. The tests of this file share the answers.
+// Requests every page once as every user of the example province. The tests in this file share the responses.
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
@@ -12,10 +12,13 @@ import {signedIn} from './support/people.ts'
 import {withoutReplay} from './support/replay.ts'
 import {workbook} from './support/traces.ts'
 
-/** A record with a secret part: words that stand in no other, its own page, and what its addresses name. */
+/**
+ * A confidential record: text that occurs in no other record (`words`), the record's own page, and the IDs that fill
+ * its route parameters (`named`).
+ */
 type Secret = {what: string; words: string; page: string; named: Record<string, string>}
 
-/** One of each kind in the example province. */
+/** Finds one confidential record of each type in the example province. */
 async function secretsIn({db}: Deps, member: Client): Promise<Secret[]> {
   const item = await db
     .selectFrom('agendaItem')
@@ -92,7 +95,9 @@ async function secretsIn({db}: Deps, member: Client): Promise<Secret[]> {
   ]
 }
 
-/** Every address that can be asked for: those without a record, and those of the secret records. */
+/**
+ * Lists the paths to request: all non-public GET routes without parameters, and the routes of the confidential records.
+ */
 function pathsFor(secrets: readonly Secret[]): string[] {
   const found = new Set<string>()
   const paths = Object.entries(addresses).flatMap(([address, may]) =>
@@ -109,10 +114,13 @@ function pathsFor(secrets: readonly Secret[]): string[] {
   return [...found]
 }
 
-/** A page in all its forms: as JSON, as HTML and in Word, or the text of its file. */
+/**
+ * Fetches a path in every format (JSON, HTML and Word, or the download's own format) and returns the statuses and
+ * texts.
+ */
 async function read(client: Client, path: string): Promise<{statuses: number[]; texts: string[]}> {
   const first = await (path.endsWith('.xlsx') ? workbook(client, path) : client.getJson(path))
-  // a refusal comes before the form of the answer is chosen
+  // Access is checked before the format is chosen, so a denied request need not be repeated in other formats.
   if (first.status >= 400 || /\.(xlsx|csv)$/.test(path)) return {statuses: [first.status], texts: [first.text]}
   if (path.endsWith('.pdf')) return {statuses: [first.status], texts: await pagesAt(client, path)}
   const page = await client.get(path)
@@ -124,7 +132,7 @@ async function read(client: Client, path: string): Promise<{statuses: number[]; 
   return {statuses: [first.status, page.status], texts}
 }
 
-/** A PDF breaks its lines where it must. */
+/** Removes all whitespace, because a PDF may break a line anywhere. */
 const squeezed = (text: string) => text.replaceAll(/\s+/g, '')
 
 type Visit = {account: Who; path: string; statuses: number[]; found: Secret[]}
@@ -154,14 +162,20 @@ async function crawl(t: ExecutionContext) {
 
 let crawled: ReturnType<typeof crawl> | undefined
 
-// who may read what is decided by the same conditions on every database
+/**
+ * Defines a test over the shared crawl results. It runs on one database only, because read permissions use the same
+ * conditions on every database.
+ */
 const afterCrawl = (title: string, check: (t: ExecutionContext, result: Awaited<ReturnType<typeof crawl>>) => void) =>
   onceOf(test)(title, async (t) => {
     crawled ??= crawl(t)
     check(t, await crawled)
   })
 
-/** Beyond their roles, people open pages by a seat or an assignment, or because there is now something to print. */
+/**
+ * Pages that accounts can open beyond their roles: through a committee seat or an assignment, or because the example
+ * has data to print.
+ */
 const byRecords: [RegExp, Who[]][] = [
   [
     /^\/(committees|meetings|resolutions(\/tasks)?(\/export\.xlsx)?)$/,
@@ -179,16 +193,16 @@ const byRecords: [RegExp, Who[]][] = [
   ],
 ]
 
-/** The example's risk assessment is concluded, which shuts these forms. */
+/** Forms that return 409, because the example's risk assessment is finalised. */
 const shut = ['/audit/universe/duties', '/audit/universe/new', '/audit/risk/carry']
 
-afterCrawl('each role opens what its work needs and nothing else, as a page and as JSON', (t, {visits}) => {
+afterCrawl('each role can open exactly the pages listed for it, as HTML and as JSON', (t, {visits}) => {
   const wrong = visits.filter(({account, path, statuses}) => {
     const may = addresses[`GET ${path}`]
     if (!may) return statuses.some((status) => status >= 500)
     const isAllowed =
       who(may, account) || byRecords.some(([pages, people]) => pages.test(path) && people.includes(account))
-    // 303 is the way to one's own page
+    // A 303 redirects users to their own page.
     const opened = shut.includes(path) ? [409] : [200, 303]
     const expected = isAllowed ? opened : [403, 404]
     return statuses.some((status) => !expected.includes(status))
@@ -200,7 +214,7 @@ afterCrawl('each role opens what its work needs and nothing else, as a page and 
   t.true(visits.length > 300 * demoPeople.length)
 })
 
-afterCrawl('nobody finds in any form what he may not read on the page of its record', (t, {secrets, visits}) => {
+afterCrawl('confidential text appears in no page or export for a user who cannot read it on the record’s own page', (t, {secrets, visits}) => {
   for (const secret of secrets) {
     const finds = visits.filter(({found}) => found.includes(secret))
     const readers = finds.filter(({path}) => path === secret.page).map(({account}) => account)

@@ -1,4 +1,4 @@
-// Holds the files of `deploy/` against the program and against each other.
+// Checks that the files in `deploy/` are consistent with the program and with each other.
 
 import {execFile, spawn} from 'node:child_process'
 import {once} from 'node:events'
@@ -24,14 +24,14 @@ const unit = readText('deploy/mukda.service')
 const dockerfile = readText('deploy/Dockerfile')
 const compose = readText('deploy/compose.yaml')
 
-quick(testOnce)('the example settings are valid, and are all that the program reads', (t) => {
+quick(testOnce)('.env.example is valid and lists exactly the settings that the program reads', (t) => {
   const names = new Set(['MUKDA_LANG'])
   const everything = uncommented(example)
   readConfig(new Proxy(everything, {get: (env, name: string) => names.add(name) && env[name]}))
   t.deepEqual([...Object.keys(everything), 'TODAY'].sort(), [...names].sort())
 })
 
-quick(testOnce)('the unit and the container may write to each folder of the example settings', (t) => {
+quick(testOnce)('the systemd unit and the container can write to every folder in .env.example', (t) => {
   const folders = [settings.DATA_DIR, posix.dirname(settings.SECRET_FILE!), settings.BACKUP_DIR]
   const pathsIn = (text: string, line: RegExp) => line.exec(text)?.[0].match(/\/[\w/-]+/g)
   t.deepEqual(pathsIn(unit, /^ReadWritePaths=.*/m), folders)
@@ -43,7 +43,7 @@ quick(testOnce)('the unit and the container may write to each folder of the exam
     for (const text of [dockerfile, compose]) t.regex(text, new RegExp(`${name}(=|: )${settings[name]}\\s`))
 })
 
-quick(testOnce)('each proxy finds Mukda, and is the one that it trusts', (t) => {
+quick(testOnce)('the nginx and Caddy configurations point to Mukda’s port, and match TRUSTED_PROXIES', (t) => {
   const {host, port, publicUrl, trustedProxies} = readConfig(settings)
   const site = readText('deploy/nginx.conf')
   t.true(site.includes(`proxy_pass http://${host}:${port};`))
@@ -53,7 +53,7 @@ quick(testOnce)('each proxy finds Mukda, and is the one that it trusts', (t) => 
   t.true(compose.includes(`TRUSTED_PROXIES: ${/ipv4_address: (.*)/.exec(compose)?.[1]}\n`))
 })
 
-quick(testOnce)('compose asks only for what the example names, and has no password of its own', (t) => {
+quick(testOnce)('the Compose files use only variables from .env.example, and have no default passwords', (t) => {
   const both = compose + readText('deploy/compose.mariadb.yaml')
   const {COMPOSE_FILE = '', ...own} = uncommented(`#${composeExample}`)
   t.deepEqual(all(both, /(?<=\$\{)\w+/g), [...Object.keys(own), 'BACKUP_DIR', 'PUBLIC_URL'].sort())
@@ -67,7 +67,7 @@ quick(testOnce)('compose asks only for what the example names, and has no passwo
 })
 
 quick(testOnce)(
-  'the image has the folders and the Node.js of the package, and the package the files of the guide',
+  'the Docker image has the package’s folders and Node.js version, and the package includes the files that the installation guide links to',
   (t) => {
     const folders = all(/folder of \[(.*)\]/.exec(readText('bin/build.js'))![1]!, /\w+/g)
     t.deepEqual(all(readText('.dockerignore'), /(?<=^!)[a-z]+$/gm), ['bin', ...folders])

@@ -17,13 +17,16 @@ type Reader = {who: Who; client: Client; ability: Awaited<ReturnType<Deps['abili
 
 type House = {deps: Deps; readers: Reader[]; nobody: Client}
 
-/** For what is refused before any record is read. */
+/** Runs a test on one database only, for requests that are rejected before any record is read. */
 const once = onceOf(test)
 
 const closing: (() => unknown)[] = []
 let house: House
 
-/** The example province with somebody of every role, and nobody: built once, it takes seconds. */
+/**
+ * Seeds the example province once, because that takes seconds, and creates a client for every role and for a signed-out
+ * visitor.
+ */
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
   const deps = await seeded(t, seedProvince)
@@ -53,18 +56,21 @@ const methodsOf = ({stack}: Router) =>
 
 const json = {accept: 'application/json'}
 const onServer = Boolean(process.env.TEST_DATABASE_SERVER)
-/** As a page and as JSON; both are made from the same records, so on a server one is enough. */
+/**
+ * The request headers for HTML and for JSON. Both formats read the same records, so JSON alone is enough on a database
+ * server.
+ */
 const forms = onServer ? [json] : [{}, json]
 
-quick(test.serial)('every address is known to this test, with who may open it', async (t) => {
+quick(test.serial)('every route is listed in the access table, with the roles that may open it', async (t) => {
   const {deps} = house
   const forStrangers = await Promise.all(portalsOf(deps).map((portal) => routesBehind(portal, deps)))
   const found = [...new Set([await routesOf(deps), publicRoutesOf(deps), ...forStrangers].flatMap(methodsOf))].sort()
   t.deepEqual(found, Object.keys(addresses).sort())
 })
 
-test.serial('a page is found by the first word of its address', async (t) => {
-  // the tours have their pages only in the demo
+test.serial('each module declares exactly the first path segments of its routes', async (t) => {
+  // The tour routes exist only in the demo.
   const deps = {...house.deps, config: {...house.deps.config, demo: true}}
   for (const module of deps.modules) {
     const words = (await routesOf(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
@@ -72,7 +78,7 @@ test.serial('a page is found by the first word of its address', async (t) => {
   }
 })
 
-test.serial('no address is taken by another one that stands before it', async (t) => {
+test.serial('no route is shadowed by an earlier route', async (t) => {
   const {deps} = house
   const routes = [...publicRoutesOf(deps).stack, ...(await routesOf(deps)).stack]
   for (const route of routes) {
@@ -84,9 +90,9 @@ test.serial('no address is taken by another one that stands before it', async (t
   }
 })
 
-once('nobody gets past the door: pages lead to the sign-in, programs hear 401', async (t) => {
+once('without a session, every private route redirects to sign-in, or returns 401 for JSON', async (t) => {
   const {deps, nobody} = house
-  // for machines /health answers with one word before the door
+  // `/health` is excluded, because it gives monitoring tools a one-word status without sign-in.
   for (const address of methodsOf(await routesOf(deps)).filter((each) => each !== 'GET /health')) {
     const [method = '', path = ''] = address.split(' ')
     const target = path.replace(/:\w+/g, newId())
@@ -99,13 +105,14 @@ once('nobody gets past the door: pages lead to the sign-in, programs hear 401', 
   }
 })
 
-test.serial('every page opens in a province that has only its people', async (t) => {
+test.serial('every page opens in a province that has only units, officials and accounts', async (t) => {
   const pages = Object.entries(addresses).filter(([address, may]) => /^GET [^:]*$/.test(address) && may !== 'public')
   for (const [address, may] of pages) {
-    // the contact reads others' leave only while acting for his head, and this province has no such order
+    // The auditee contact can read other people's leave only while acting for the unit head, and this province has no
+    // acting order.
     const onlyActing = address.startsWith('GET /personnel/leave/officials') && 'unit-contact'
     const allowed = house.readers.filter((each) => who(may, each.who) && each.who !== onlyActing)
-    // on the embedded database `crawl.db.test.ts` asks in every role
+    // One role is enough on the embedded database, where `crawl.db.test.ts` already tries every role.
     for (const reader of onServer ? allowed : allowed.slice(0, 1))
       for (const headers of forms) {
         const {status} = await reader.client.get(address.slice(4), headers)
@@ -114,7 +121,7 @@ test.serial('every page opens in a province that has only its people', async (t)
   }
 })
 
-once('nothing anybody sends makes a fault, and no empty form makes a record', async (t) => {
+once('malformed input causes no server error on any private POST route', async (t) => {
   const {readers} = house
   const changes = Object.entries(addresses).filter(([address, may]) => address.startsWith('POST ') && may !== 'public')
   for (const [address, may] of changes) {
@@ -130,7 +137,7 @@ once('nothing anybody sends makes a fault, and no empty form makes a record', as
   }
 })
 
-once("another's official answers exactly as one that does not exist", async (t) => {
+once('an official whom the user may not read gets the same response as a nonexistent official', async (t) => {
   const {deps, readers} = house
   const rows = await deps.db.selectFrom('official').selectAll().orderBy('id').limit(400).execute()
   for (const reader of readers) {
@@ -138,14 +145,18 @@ once("another's official answers exactly as one that does not exist", async (t) 
     const seen = rows.find((row) => can(reader.ability, 'read', 'Official', row))
     if (seen) t.is((await reader.client.get(`/personnel/officials/${seen.id}`)).status, 200, reader.who)
     if (!hidden) continue
-    // a handover also opens for those who may pass on what he holds, such as a role
+    // The handover page also opens for users who may reassign something that the official has, such as a role. It is
+    // therefore tested with another official.
     const idle = rows.findLast((row) => !can(reader.ability, 'read', 'Official', row))
     for (const [address] of Object.entries(addresses).filter(([each]) => each.includes('/personnel/officials/:id')))
       await sameAsAbsent(t, reader, address, address.includes('/handover') ? (idle ?? hidden).id : hidden.id)
   }
 })
 
-/** The same status, words and headers, but for the ids of request and record themselves. */
+/**
+ * Asserts that a hidden record gets the same status, body and header names as a nonexistent record, ignoring the
+ * request and record IDs.
+ */
 async function sameAsAbsent(t: ExecutionContext, reader: Reader, address: string, hidden: string) {
   const [method = '', pattern = ''] = address.split(' ')
   const ask = async (id: string) => {

@@ -6,7 +6,10 @@ import {runs} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
 import {signedIn} from './support/people.ts'
 
-/** Who reads each kind of paper that goes out, and where. Letters of resolutions, which the example has not, are tested apart. */
+/**
+ * For each type of issued document, an account that may read it and its URL. Notices of resolution are not in the
+ * example and are tested separately.
+ */
 const places: Record<string, [reader: string, address: (id: string) => string]> = {
   order: ['hr-head', (id) => `/personnel/orders/${id}/print`],
   agenda: ['secretary', (id) => `/meetings/${id}/print`],
@@ -46,13 +49,16 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'duty-year': ['hr-head', (id) => `/duties/years/${id}/print`],
 }
 
-/** These name nobody whose record could change, and are read in the tests of consumers and permissions. */
+/**
+ * Document types that mention no one whose record could change. The tests of consumer disputes and permit applications
+ * cover them.
+ */
 const ofTheCounter = [
   ...['consumer-evidence', 'mediation-invitation', 'mediation-record', 'consumer-agreement', 'consumer-referral'],
   ...['permission-note', 'permission-delay', 'permission-result'],
 ]
 
-/** What happens to people, offices and records after a paper went out. */
+/** Changes to people, units and records that can happen after a document has been issued. */
 const changes = {
   'people take other names': ({db}: Deps, word: string) => db.updateTable('official').set({surname: word}).execute(),
   'people move': async ({db}: Deps, word: string) => {
@@ -70,7 +76,7 @@ const changes = {
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html
 
-/** The first paper of each kind in the example province. */
+/** Lists one issued document of each type in the example province. */
 async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string; address: string; client: Client}[]> {
   const nobody = await serve(t, deps)
   const forms = await Promise.all(deps.modules.flatMap(({issuedDocuments: sends}) => (sends ? [sends()] : [])))
@@ -122,7 +128,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
   return found
 }
 
-test('every paper stays as it went out, whatever happens to those it names', async (t) => {
+test('an issued document does not change when the people, units or records that it mentions change', async (t) => {
   t.timeout(120_000)
   const deps = await seeded(t, exampleProvince)
   const papers = await papersOf(t, deps)

@@ -1,5 +1,5 @@
-// Starts the program on a machine whose own Node.js is 24, and runs there the tests of what depends on the version.
-// That Node.js comes from conda-forge, unless the folder of another is given.
+// Starts Mukda with Node.js 24 as the system's Node.js, and runs the version-dependent tests under it. Node.js 24 is
+// installed from conda-forge, unless the first argument gives the folder of an installation.
 import {equal, match} from 'node:assert/strict'
 import {execFileSync, spawn} from 'node:child_process'
 import {once} from 'node:events'

@@ -16,7 +16,7 @@ async function provinceOn(t: ExecutionContext, today: string) {
   return {deps, as, read: async (name: string, path: string) => (await (await as(name)).getJson(path)).json()}
 }
 
-test('the page of the present year leads to what earlier years left open, and that of another year does not', async (t) => {
+test('only the current year’s pages link to unfinished work from earlier years', async (t) => {
   const {deps, as, read} = await provinceOn(t, '2028-10-05')
   const {committeeId} = await deps.db.selectFrom('oversightProject').selectAll().executeTakeFirstOrThrow()
   await past(deps, async (db) => {
@@ -74,7 +74,7 @@ test('on 1 October every unfinished audit is in the list, the schedule and the o
   t.truthy((await read('chief-auditor', '/audit/schedule/proposal')).timeline)
 })
 
-test('on 5 October the governor reads last year’s score under its year, and an agency only its own late reports', async (t) => {
+test('on 5 October the governor sees last year’s agreement score labelled with its year, and an agency sees only its own overdue reports', async (t) => {
   const {as, read} = await provinceOn(t, '2027-10-05')
   const card = (await read('governor', '/overview')).cards.find(({id}: Row) => id === 'agreement')
   t.regex(card.title, /2570/)

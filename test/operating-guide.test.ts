@@ -16,7 +16,7 @@ for (const folder of ['docs/operating', 'docs/th'])
     t.deepEqual(missing(`${folder}/commands.md`, Object.keys(commands)), [])
   })
 
-test('the version has the number of the last migration, and heads both changelogs', (t) => {
+test('the package’s minor version equals the last migration number, and the version is first in both changelogs', (t) => {
   const {version} = JSON.parse(readText('package.json')) as {version: string}
   const numbers = readdirSync('migrations').map((file) => Number.parseInt(file, 10) || 0)
   t.is(Number(version.split('.')[1]), Math.max(...numbers))

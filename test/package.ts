@@ -19,7 +19,8 @@ const run = (program: string, args: string[], cwd = office) => execFileSync(prog
 
 const quietly = ['--silent', '--no-audit', '--no-fund', '--prefer-offline']
 
-// When npm builds does not depend on what it builds: a program of one line, with the real scripts, spares two installations.
+// Checks when npm runs the build, using a one-line program with the real scripts. That timing does not depend on the
+// program, and the stub avoids two full installations.
 const small = join(folder, 'small')
 cpSync(join(root, 'bin'), join(small, 'bin'), {recursive: true})
 const withoutPackages = {...manifest, dependencies: {}, devDependencies: {}, optionalDependencies: {}}
@@ -38,7 +39,7 @@ writeFileSync(join(fromGit, 'package.json'), '{}')
 run('npm', ['install', ...quietly, address], fromGit)
 equal(run(process.execPath, ['node_modules/mukda/dist/src/main.js'], fromGit), 'built')
 
-// an earlier build would hide that packing makes none
+// Removes any earlier build, which would mask a failure of `npm pack` to build.
 removeFolder(join(root, 'dist'))
 run('npm', ['pack', '--silent', '--pack-destination', folder], root)
 const [packed = ''] = readdirSync(folder).filter((name) => name.endsWith('.tgz'))

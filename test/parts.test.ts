@@ -1,4 +1,5 @@
-// A test's part must be visible from its file, and no test may fall between the parts.
+// The test suite is split into parts that run separately. Each test's part must follow from its file, and every test
+// must belong to a part.
 import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {readText} from '#lib'
@@ -8,7 +9,7 @@ import {allTestFiles} from './support/test-files.ts'
 
 const files = allTestFiles()
 
-test('the name of the file and the marks decide the part of a test', (t) => {
+test('a test’s file name and marks determine which part of the suite runs it', (t) => {
   const cases: [file: string, marks: Mark[], part: Part, onMariadb?: Part][] = [
     ['test/lib/a.test.ts', [], 'quick'],
     ['test/lib/a.test.ts', ['slow'], 'embedded'],
@@ -33,14 +34,14 @@ test('the name of the file and the marks decide the part of a test', (t) => {
   }
 })
 
-test('each module marks at least two tests as quick, for its main workflow and for its secrets', (t) => {
+test('each module marks at least two tests as quick, for its main workflow and its confidentiality rules', (t) => {
   for (const module of readdirSync('src/modules')) {
     const sources = files.filter((file) => file.startsWith(`test/modules/${module}/`)).map(readText)
     t.true((sources.join().match(/\bquick\(/g) ?? []).length >= 2, module)
   }
 })
 
-test('the guide describes every part', (t) => {
+test('the testing guide describes every part of the test suite', (t) => {
   const guide = readText('docs/developing/tests.md')
   t.deepEqual(
     allParts.filter((part) => !guide.includes(`| \`${part}\``)),

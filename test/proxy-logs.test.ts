@@ -23,7 +23,10 @@ const {cert, key} = certificateFor(host)
 const visitorAddress = '127.0.0.77'
 const link = '/link/one-time-secret'
 
-/** The log level is `info`, at which nginx also reports TLS errors and malformed requests. */
+/**
+ * Builds the main nginx configuration around `site`. The log level is `info`, at which nginx also reports TLS errors
+ * and malformed requests.
+ */
 const mainConfiguration = (
   site: string,
   httpPort: number,
@@ -37,7 +40,7 @@ http {
 
 async function startNginx(t: ExecutionContext, site: string) {
   const folder = tempFolder(t)
-  // When root starts nginx, the workers run as another user.
+  // The folder must be readable by everyone, because the workers run as another user when root starts nginx.
   chmodSync(folder, 0o755)
   const ports = {http: await freePort(), https: await freePort(), mukda: await freePort()}
   const localSite = site
@@ -62,7 +65,7 @@ async function startNginx(t: ExecutionContext, site: string) {
   return {ports, stopAndReadLogs}
 }
 
-/** Sends raw text from the visitor's address, and returns the status of the answer, or 0 without one. */
+/** Sends raw text from the visitor's IP address. Returns the HTTP status, or 0 if there is no response. */
 async function send(port: number, text: string, useTls = false): Promise<number> {
   const plain = connect({host: '127.0.0.1', port, localAddress: visitorAddress})
   const socket = useTls ? connectTls({socket: plain, servername: host, ca: cert}) : plain
@@ -95,7 +98,7 @@ async function logsAfterRequests(t: ExecutionContext, site: string): Promise<str
 }
 
 for (const file of ['deploy/nginx.conf', 'docs/operating/scale.md'])
-  withNginx(`with the configuration in ${file}, nginx logs no link and no address of a visitor`, async (t) => {
+  withNginx(`with the configuration in ${file}, nginx logs neither one-time links nor visitors' IP addresses`, async (t) => {
     const text = readText(file)
     const site = /```nginx\n(.*?)```/s.exec(text)?.[1] ?? text
     const logs = await logsAfterRequests(t, site)

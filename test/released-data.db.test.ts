@@ -16,7 +16,7 @@ import {longJobs, releasedDatabase, releasedFile, upgraded} from './support/rele
 import {type ReleasedFormat, releasedFormats} from './support/released-formats.ts'
 import {isMysqlPass} from './support/servers/mariadb.ts'
 
-/** Lists of work to do, which get shorter as it is done. */
+/** Tables of queued work and sessions, which may legitimately lose rows during an upgrade. */
 const worked = new Set(['job', 'check_pending', 'session'])
 
 async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<Deps['db']> {
@@ -27,9 +27,11 @@ async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<De
   return db
 }
 
-/** Upgrades the database, and fails if a table has lost rows or a page of somebody's first page does not open. */
+/**
+ * Upgrades a released database. Fails if a table has lost rows, or if any link on any user's home page does not open.
+ */
 async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<Deps> {
-  // Formats 1 to 3 never ran on MySQL, so their data gets there by a backup.
+  // Formats 1 to 3 never ran on MySQL, so their data is loaded into MySQL from a backup.
   const viaBackup = isMysqlPass && format <= 3
   const old = viaBackup ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
   const tables = (await tablesOf(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
@@ -47,7 +49,7 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   const deps = await upgraded(db, longJobs)
   await confirmTables(db)
   const after = await counted(db)
-  // auditors' leave has moved into the record of leave
+  // A migration moved auditors' leave into `officialLeave`, so those rows are counted there.
   after.auditor_leave! += (await db.selectFrom('officialLeave').select('id').execute()).length
   t.deepEqual(
     tables.filter((name) => (after[name] ?? 0) < (before[name] ?? 0)),
@@ -68,18 +70,18 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   const {events} = await sealTrail(deps)
   t.true(events >= (before.event ?? Number.NaN))
   const found = await verifyTrail(deps)
-  // the first release's example dated some of its events ahead
+  // Time problems are ignored, because the first release's example gave some events future dates.
   t.deepEqual([found.sealedEvents, found.problems.filter(({problem}) => problem !== 'time')], [found.events, []])
   return deps
 }
 
 for (const format of releasedFormats.filter((each) => each > 1))
-  test.serial(`format ${format}: the stored data opens whole`, async (t) => {
+  test.serial(`a database of format ${format} upgrades without losing data or breaking pages`, async (t) => {
     await opensWhole(t, format)
   })
 
-// The first format passes through every migration, so every change tries this upgrade on MariaDB too.
-onBoth(test)('format 1: the stored data opens whole, with renewed keys and a new search index', async (t) => {
+// Format 1 passes through every migration, so this upgrade also runs on MariaDB for every change.
+onBoth(test)('a database of format 1 upgrades without losing data, and its search keys and index are rebuilt', async (t) => {
   const deps = await opensWhole(t, 1)
   const {db} = deps
   const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
@@ -98,7 +100,7 @@ onBoth(test)('format 1: the stored data opens whole, with renewed keys and a new
   t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
 })
 
-onceOf(test)('its report on the way is still signed, and its engagement that awaits answers is reported', async (t) => {
+onceOf(test)('after upgrading format 1, a pending audit report can be signed and an engagement awaiting responses can be reported', async (t) => {
   const db = await releasedDatabase(t, 1)
   await migrate(db)
   const deps = depsOn(db, {keys})

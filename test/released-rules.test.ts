@@ -74,7 +74,7 @@ async function differenceFrom(rule: string, {asOf, facts, expect, missed, dueOn,
     .join(', ')
 }
 
-test('every released case gets its released answer, except for the listed corrections', async (t) => {
+test('every released rule test case still gets its released outcome, except for the listed corrections', async (t) => {
   const all = editions.flatMap(({file, cases}) => cases.map((ruleCase) => ({rule: file.id, ruleCase})))
   const found = new Set<string>()
   for (const {rule, ruleCase} of distinct(all, (item) => item)) {
@@ -86,7 +86,7 @@ test('every released case gets its released answer, except for the listed correc
   t.is(releases[2]?.rules.flatMap(({cases}) => cases).length, 1257)
 })
 
-test('former facts are validated, and current facts take precedence over them', async (t) => {
+test('facts in an older release’s format are validated, and current facts take precedence over them', async (t) => {
   const former = {independenceConfirmedOn: '2026-10-15'}
   t.like(await evaluateFacts(independence, former), {outcome: 'met', dueOn: null, nextOn: '2027-10-15'})
   for (const facts of [{independenceConfirmedOn: '2569-10-15'}, {...former, typo: 1}, {...former, doneOn: null}, null])
@@ -107,7 +107,7 @@ test('every released subject, fact, coded value and term is still declared', (t)
   )
 })
 
-test('every released number and setting keeps the name under which offices store their values', (t) => {
+test('every released rule parameter and setting keeps the name under which offices store their values', (t) => {
   const namesIn = ({id, versions}: RuleFile) =>
     versions.flatMap(({parameters, settings}) => [
       ...Object.keys(parameters)
@@ -142,7 +142,10 @@ test('the rules folder of every release loads', (t) => {
   }
 })
 
-/** The sentences of these two files named unavailable facts, which their own commit refused too. */
+/**
+ * Two rule files, as `commit rule`, that were never valid: their messages named unavailable facts, so even their own
+ * commit rejected them.
+ */
 const neverValid = ['cc9a7b07 civil-service/pay-rise-base-and-ceiling', 'cc9a7b07 civil-service/pay-rise-times-absent']
 
 test('every released rule file can be imported', async (t) => {
@@ -158,7 +161,7 @@ test('every released rule file can be imported', async (t) => {
   t.deepEqual(refused, [])
 })
 
-test('a stored import of any released rule keeps its numbers and dates, and gets the current conditions', (t) => {
+test('a stored import of any released rule keeps its parameters and dates, and gets the current conditions', (t) => {
   for (const {commit, file, cases} of editions) {
     const last = file.versions.at(-1)!
     const numbers = Object.fromEntries(
@@ -183,7 +186,7 @@ test('a stored import of any released rule keeps its numbers and dates, and gets
   }
 })
 
-test('an upgraded import passes its cases, takes later corrections, and can be exported and imported again', async (t) => {
+test('an upgraded rule import passes its test cases, accepts later corrections, and can be exported and imported again', async (t) => {
   const {file, cases} = firstEdition(independence)
   const versions = file.versions.map((version) => ({...version, parameters: {months: 6}}))
   const stored: Edit = {kind: 'import', file: {...file, versions}, cases}
@@ -218,7 +221,7 @@ test('an old rule file is refused if its conditions were never released or its c
   )
 })
 
-test('a confirmation holds for an equivalent edition of its rule, and lapses for any other', (t) => {
+test('an office’s confirmation of a rule stays valid for an equivalent edition, and lapses for any other', (t) => {
   const content = JSON.stringify({kind: 'confirm', instrument: 'ระเบียบ', clause: 'ข้อ 1', reviewBy: '2030-09-30'})
   for (const [ruleId, [released = '']] of Object.entries(equivalentEditions)) {
     const certaintyAfter = (fingerprint: string) => {

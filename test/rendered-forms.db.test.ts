@@ -1,4 +1,4 @@
-// Other tests write the bodies that they post. These take each form from its page, as a browser does.
+// Submits each form exactly as its page renders it, as a browser does. Other tests build their request bodies by hand.
 import test, {type ExecutionContext} from 'ava'
 import {type Module, translator} from '#core'
 import {demoPeople} from '#example/people.ts'
@@ -16,12 +16,15 @@ import {signedIn} from './support/people.ts'
 
 const thai = translator('th')
 
-/** Any message that no form gives by itself. */
+/** A sentinel message key that marks the test's own rollback. Any key that no form produces would do. */
 const rolledBack = 'refusal.demoOnlyHere'
 const otherStale = ['official.form', 'order.problem', 'import.problem'].map((area) => thai(`${area}.changedMeanwhile`))
 const absentField = {field: 'absent', message: {key: 'form.pageIncomplete'}}
 
-/** Refuses a form that is sent with `probe` for a field that no page has, and tells the version of its record. */
+/**
+ * A test module that rejects any form posted with `probe`, with an error at a non-existent field, and returns the
+ * record's version in a header.
+ */
 const probing = (router: Router): Module => ({
   name: 'probing',
   middleware: () => async (ctx, next) => {
@@ -36,7 +39,10 @@ const probing = (router: Router): Module => ({
   },
 })
 
-/** Those who keep the records go first, since a page that had nothing new for its first readers is not opened again. */
+/**
+ * Matches the accounts that maintain records. They are crawled first, because a page that showed its first readers
+ * nothing new is not opened again.
+ */
 const keepers = /^(chief-auditor|hr-head|centre-head|secretary|control-secretary|privacy-officer)$/
 
 async function crawlExample(t: ExecutionContext) {
@@ -57,17 +63,20 @@ async function crawlExample(t: ExecutionContext) {
   for (const user of users) await crawler.crawl(user, ['/', '/sign-in'])
   await crawler.guess(users)
   const declared = new Map(routes.flatMap(({path, form}) => (form ? [[path, form]] : [])))
-  // These would sign the reader out.
+  // Skips the forms that would sign the user out.
   const forms = [...crawler.formVariants.values()].filter(
     ({form}) => !/^\/(sign-out|account\/sessions)/.test(form.action),
   )
   return {deps, figures, declared, forms}
 }
 
-/** Tried one after the other in each field that is refused. */
+/** Values to try in turn in each rejected field. */
 const guesses = ['1', '15/1/2570', 'ข้อความสำหรับทดลองกรอกแบบฟอร์ม']
 
-/** Sends the form as it stands, then with guesses where it is refused, because versions are compared only after that. */
+/**
+ * Submits the form as rendered, then retries with guessed values in the rejected fields, because versions are compared
+ * only after validation passes.
+ */
 async function fillAndSend({user, form}: FoundForm) {
   let {fields} = form
   for (let turn = 0; ; turn++) {
@@ -88,13 +97,16 @@ async function fillAndSend({user, form}: FoundForm) {
 const intended = [
   // A button without fields, which nothing can make invalid.
   '/account/calendar does not say why it is refused',
-  // The refusal names what is still to be written on the report's own page.
+  // The error names a field that must be filled in on the report's own page.
   '/agreements/{id}/reports/{period}/sending lacks achievements',
-  // It saves while one types, and sends the earlier text in place of a version.
+  // The note autosaves, and sends its previous text instead of a version.
   "/meetings/{id}/items/{item}/note sends version '' for 0",
 ]
 
-/** Conditions on numbers that are never 0, or that count something which is then left out. So is any named `count`. */
+/**
+ * Template conditions that may treat 0 as absent, because the number is never 0 or a zero count should be hidden.
+ * Conditions named `count` are always allowed.
+ */
 const zeroMeansNone = [
   'audit/analysis/_hits: more',
   'audit/risk/index: unscored',
@@ -123,7 +135,7 @@ const zeroMeansNone = [
 ]
 
 onceOf(test)(
-  'every form of the example has its required fields and shows any refusal, and no page drops a zero',
+  'every form in the example renders its required fields and shows errors, and no page hides a value of zero',
   async (t) => {
     // On a slow machine this test comes close to the ten minutes that AVA waits for a result.
     t.timeout(20 * 60_000)
@@ -131,7 +143,7 @@ onceOf(test)(
     const routeOf = routeMatcher([...declared.keys()])
     const wrong = new Set<string>()
 
-    // Nothing is saved, so that each form meets the record that its page showed.
+    // Rolls back every write, so that each form is submitted against the record as its page showed it.
     deps.listeners.unshift({
       listen() {
         throw conflict(rolledBack)
@@ -148,11 +160,12 @@ onceOf(test)(
       const {version} = probe.headers
       if (version) versioned++
       const sent = form.fields.filter(({name}) => name === 'version').map(({value}) => value)
-      // The public's pages are answered before any module's middleware, so they are refused for their empty fields.
+      // Public pages are handled before module middleware, so the probe misses them and they are rejected for their
+      // empty fields instead.
       const saysWhy = probe.body.includes(version === undefined ? 'id="errors"' : thai(absentField.message.key))
       const isStale = message === thai('refusal.changed') || (sent.length === 0 && otherStale.includes(message))
       const faults = [
-        // A group of choices is on the page even while there is nothing to choose.
+        // A group of choices counts as present even when it has no options.
         ...unseen.filter((name) => !probe.body.includes(`id="f-${name}"`)).map((name) => `lacks ${name}`),
         ...(version && String(sent) !== version ? [`sends version '${sent}' for ${version}`] : []),
         ...(saysWhy ? [] : ['does not say why it is refused']),

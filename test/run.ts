@@ -22,9 +22,9 @@ const {values: options, positionals: names} = parseArgs({
   },
   allowPositionals: true,
 })
-// the same Node.js on every machine; `node-24.ts` tries the oldest
+// Uses the same Node.js version on every machine. `node-24.ts` tests the oldest supported version.
 process.env.MUKDA_NODE ??= 'bundled'
-// code from the cache has no counters for its branches
+// Coverage needs the compile cache off, because cached code has no branch counters.
 if (process.env.NODE_V8_COVERAGE) process.env.NODE_DISABLE_COMPILE_CACHE = '1'
 const begun = performance.now()
 
@@ -63,7 +63,7 @@ function requestedParts(): readonly Part[] {
 
 const parts = requestedParts()
 
-/** The chosen files that may have tests in those of the candidate parts that were requested. */
+/** Lists the selected test files that may have tests in any requested part among `candidates`. */
 function filesOf(candidates: Part[], partOfTest = partOf): string[] {
   const wanted = candidates.filter((part) => parts.includes(part))
   if (wanted.length === 0) return []
@@ -82,18 +82,18 @@ function skip(title: string, advice: string): void {
 
 const common = {
   NODE_ENV: 'test',
-  // many processes load the whole program; a shared cache of compiled code halves the time that takes
+  // Many processes load the whole program, and a shared compile cache halves their loading time.
   NODE_COMPILE_CACHE: resolve('node_modules', '.cache', 'mukda'),
   TZ: 'America/New_York',
   TEST_PARTS: parts.join(),
 }
 
-/** Windows takes 32,767 characters in a variable. */
+/** Keeps `TEST_FILES` within the Windows limit of 32,767 characters per environment variable. */
 const maxFilesInProcess = 400
 
 /** Splits files among few processes, because loading the program and warming it up take longer than most tests. */
 function splitAmongProcesses(files: string[]): string[][] {
-  // these come last, so that nobody waits while the provinces are built
+  // Files that use the example provinces run last, so that no process sits idle while the provinces are built.
   const last = importersOf('test/support/example.ts', files)
   const count = Math.max(Math.min(atOnce, Math.ceil(files.length / 8)), Math.ceil(files.length / maxFilesInProcess))
   return dealt([...files.filter((file) => !last.includes(file)), ...last], count)
@@ -127,7 +127,7 @@ async function browser(): Promise<unknown> {
   if (filesOf(browserParts).length === 0) return
   if (!installed('chromium-headless-shell') && !installed('chromium'))
     return skip('browser', byApt('chromium-headless-shell fonts-thai-tlwg'))
-  // the walks through all pages take longest, so they begin first and by themselves
+  // The tests that visit every page take longest, so they start first, each in its own process.
   const walks = filesOf(['every-page']).map((file) => together(file, [file]))
   return Promise.all([...walks, together('browser', filesOf(['browser-main', 'browser-rest']))])
 }
@@ -141,7 +141,7 @@ async function mariadb(): Promise<void> {
   await together('MariaDB', files, env).finally(server.stop)
 }
 
-/** These tests start their own servers. */
+/** Runs the Galera cluster tests, which start their own servers. */
 async function galera(): Promise<unknown> {
   const files = filesOf(['galera'])
   if (files.length === 0) return
@@ -149,7 +149,10 @@ async function galera(): Promise<unknown> {
   return hasGalera ? together('Galera', files) : skip('Galera', byApt('mariadb-server galera-4 rsync lsof'))
 }
 
-/** Where MySQL differs from MariaDB, and a few tests that send many statements: three minutes at most. */
+/**
+ * The tests that also run on MySQL: those where it differs from MariaDB, and a few that send many statements. They take
+ * at most three minutes.
+ */
 const mysqlPart = [
   ...['cached-query', 'columns', 'changes-at-once', 'insert-many', 'server-guide', 'server-tls'].map(
     (name) => `core/db/${name}`,
@@ -192,7 +195,7 @@ function installations(): Promise<unknown> {
 }
 
 function runParts(): Promise<unknown> {
-  // a build that fails is reported by the tests that need it
+  // Starts building the database images early. A failed build is reported by the tests that need it.
   if (isWhole) void Promise.allSettled([imageOf('example'), imageOf('province')])
   process.stdout.write(`Running: ${parts.join(', ')}.\n`)
   return Promise.all([embedded(), browser(), mariadb(), mysql(), galera(), isWhole && installations()])

@@ -1,4 +1,4 @@
-// The shortcuts of the test runner, on which all other tests rely.
+// Tests the harness features that all other tests rely on: database reuse and the automatic permission check.
 import test from 'ava'
 import {depsOn, serve, testDeps} from './support/app.ts'
 import {freshDatabaseUrl, onceOf} from './support/database.ts'
@@ -8,7 +8,7 @@ import {borrowDatabase} from './support/reused-database.ts'
 
 const newFile = async () => (await freshDatabaseUrl()).slice('sqlite:'.length)
 
-onceOf(test)('a database that has served a test is empty for the next, and its trail is still protected', async (t) => {
+onceOf(test)('a reused test database is empty for the next test, and its trail is still protected from deletion', async (t) => {
   const [first, giveBack] = await borrowDatabase(newFile)
   await province(depsOn(first))
   t.not((await first.selectFrom('event').select('id').execute()).length, 0)
@@ -22,7 +22,7 @@ onceOf(test)('a database that has served a test is empty for the next, and its t
   await t.throwsAsync(first.selectFrom('unit').select('id').execute())
 })
 
-onceOf(test)('a form that lacks its permission fails the test that sends it', async (t) => {
+onceOf(test)('the harness fails a test that submits a form with no effective permission check', async (t) => {
   const deps = await testDeps(t)
   const admin = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(admin.cookie)
@@ -30,7 +30,7 @@ onceOf(test)('a form that lacks its permission fails the test that sends it', as
   t.is((await add('21/1/2570')).status, 303)
   t.is((await deps.db.selectFrom('account').select('id').execute()).length, 1, 'the strangers have left')
 
-  // roles that no other test combines, so that this process has not tried them yet
+  // No other test combines these roles, so the harness has not yet checked this combination in this process.
   await person(deps, {roles: ['centre-contact', 'front-office', 'privacy-officer']})
   deps.abilityOf = async () => admin.caller.ability
   await t.throwsAsync(add('22/1/2570'), {message: /must refuse.*a colleague.*"event"/})

@@ -7,7 +7,7 @@ import {exampleProvince, seeded} from './support/example.ts'
 import {signedIn} from './support/people.ts'
 
 for (const today of ['2027-01-15', '2027-09-30', '2027-10-05'])
-  test(`a figure is the same wherever it stands, on ${today}`, async (t) => {
+  test(`each audit and compliance figure is the same on every page that shows it, on ${today}`, async (t) => {
     const deps = await seeded(t, exampleProvince, {today})
     await checkAll(deps, {full: true})
     const nobody = await serve(t, deps)

@@ -1,4 +1,4 @@
-// Each kind of paper whose sources can change while it waits, signed on screen and in ink.
+// Tests each document type whose source data can change while it awaits signature, signed both on screen and on paper.
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {runJobs} from '#services/jobs'
@@ -17,7 +17,10 @@ import {conclude, practice, score} from './support/quality/assessments.ts'
 import {decidingOffice, reduction, reprimand} from './support/services/decided.ts'
 import {scan} from './support/services/pen-office.ts'
 
-/** A paper that waits for its last signature. `isNew`: whether what is archived or in force has the change. */
+/**
+ * A document that awaits its last signature. `isNew` returns whether the archived or effective version includes the
+ * change.
+ */
 type Waiting = {
   deps: Deps
   office: Client
@@ -174,7 +177,7 @@ async function hasChange({deps, shows, isNew}: Waiting) {
 }
 
 for (const [name, propose] of Object.entries(kinds)) {
-  test(`${name} is signed on screen only once the differences are taken over`, async (t) => {
+  test(`${name} can be signed on screen only after the request is updated with the changed data`, async (t) => {
     const waiting = await propose(t)
     const {paper, answer} = await changed(t, waiting)
     t.is((await waiting.signer.post(`${paper}/signature`, answer)).status, 409)
@@ -184,7 +187,7 @@ for (const [name, propose] of Object.entries(kinds)) {
     t.true(await hasChange(waiting))
   })
 
-  test(`${name} counts as it was signed in ink, and is to be amended`, async (t) => {
+  test(`${name} takes effect as it was signed on paper, and creates a task to amend it`, async (t) => {
     const waiting = await propose(t)
     const {deps, office, second = waiting.signer} = waiting
     const {paper, answer} = await changed(t, waiting)

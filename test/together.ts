@@ -1,17 +1,19 @@
-// Runs the test files named in TEST_FILES in one process: loading the program takes longer than most tests.
+// Runs the test files named in `TEST_FILES` in one process, because loading Mukda takes longer than most tests.
 import {registerHooks} from 'node:module'
 import {relative} from 'node:path'
 import {fileURLToPath, pathToFileURL} from 'node:url'
 import fc from 'fast-check'
 import {declareAll} from './support/collected.ts'
 
-// the same cases in every run; a file that is run alone tries new ones
+// A fixed seed gives property tests the same cases in every run. A file that is run alone gets new cases.
 fc.configureGlobal({seed: 2570})
 
 const own = 'tests-of:'
 const collected = JSON.stringify(new URL('support/collected.ts', import.meta.url))
 
-/** The test file that a module is loaded for: itself, or the one its address names. */
+/**
+ * Returns the test file for which a module is loaded: the module itself, or the file named in its URL's `of` parameter.
+ */
 const testFileOf = (address = '') =>
   /^[^?]*\.test\.ts$/.test(address) ? address : decodeURIComponent(address.split('?of=')[1] ?? '')
 
@@ -20,7 +22,8 @@ registerHooks({
     const file = testFileOf(context.parentURL)
     if (name === 'ava' && file) return {url: own + file, shortCircuit: true}
     const found = next(name, context)
-    // the helpers of the browser tests declare hooks and tests, so each file has them to itself
+    // The support modules of the browser tests declare hooks and tests, so each test file needs its own instance of
+    // them.
     const declares = file && /\/browser\/(support|every-page)\.ts$/.test(found.url)
     return declares ? {...found, url: `${found.url}?of=${encodeURIComponent(file)}`} : found
   },

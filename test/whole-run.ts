@@ -1,4 +1,5 @@
-// What must hold of all tests together. It runs after them, because it reads their records.
+// Coverage checks across the whole test run. They run after all other tests, because they read the records that those
+// tests write.
 import test from 'ava'
 import {openAcrossAgencies, refusedByField} from './support/across-agencies.ts'
 import {addresses} from './support/addresses.ts'
@@ -8,7 +9,7 @@ import {isReplayed} from './support/replay.ts'
 
 const writes = readRecords('forms')
 
-test('every form has refused those who may not send it, and taken the same input from somebody who may', (t) => {
+test('during the test run, every form rejected unauthorised users and accepted the same input from an authorised user', (t) => {
   const guarded = new Set(readRecords('guarded'))
   const forms = Object.keys(addresses).filter((address) => address.startsWith('POST') && isReplayed(address))
   t.true(forms.length > 800)
@@ -18,7 +19,7 @@ test('every form has refused those who may not send it, and taken the same input
   )
 })
 
-test('for every table, a test has sent one of its corrections, and the form has written that table', (t) => {
+test('for every correctable table, some test submitted one of its correction forms, and that form wrote to the table', (t) => {
   const unproven = Object.entries(correctedBy).flatMap(([table, way]) => {
     if (!Array.isArray(way)) return []
     const listed = new RegExp(`^(${way.join('|').replace(/:\w+/g, '[^/]+')})$`)
@@ -27,7 +28,7 @@ test('for every table, a test has sent one of its corrections, and the form has 
   t.deepEqual(unproven, [])
 })
 
-test('the forms that agencies use have refused the same role in another agency, and every exception is an address', (t) => {
+test('the forms that agencies use rejected the same role in another agency, and every listed exception is an existing route', (t) => {
   const forms = [...new Set(readRecords('agency-guarded'))].filter((address) => address.startsWith('POST'))
   t.true(forms.length >= 80, `Only ${forms.length} forms were tried.`)
   const areas = [

@@ -14,13 +14,15 @@ const root = join(import.meta.dirname, '..')
 const repository = snapshotOf(root)
 const env = {PATH: process.env.PATH, MUKDA_NODE: process.execPath, NODE_DISABLE_COMPILE_CACHE: '1', PORT: '0'}
 
-/** @param attributes overrule .gitattributes */
+/**
+ * Clones the repository as Git does on Windows, and returns the clone's folder. `attributes` override .gitattributes.
+ */
 function clone(attributes = ''): string {
   const cwd = join(tempFolder(), 'งานตรวจสอบ ภายใน')
   git(repository, 'clone', '--shared', '--no-checkout', '--config', 'core.autocrlf=true', '.', cwd)
   writeFileSync(join(cwd, '.git/info/attributes'), attributes)
   git(cwd, 'checkout')
-  // as after `npm ci`, but with this checkout's packages
+  // Simulate `npm ci` by linking to this checkout's packages.
   mkdirSync(join(cwd, 'node_modules/.bin'), {recursive: true})
   for (const each of globSync('node_modules/*', {cwd: root})) symlinkSync(join(root, each), join(cwd, each), 'junction')
   execSync('npm run prepare', {cwd, env})

@@ -7,15 +7,15 @@ import {onceOf} from './support/database.ts'
 import {tempFolder} from './support/folder.ts'
 
 const guide = readText('CONTRIBUTING.md')
-/** The files that the guide shows whole, by their path. */
+/** The files whose full content CONTRIBUTING.md shows, with their paths. */
 const shown = [...guide.matchAll(/^`([^`\n]+)`[^`]*?(?:`[^`\n]+`[^`]*?)?:\n\n```(?:ts|json)\n(.*?)^```$/gms)].map(
   ([, path = '', text = '']) => ({path: path.replace('NNNN', '9000'), text}),
 )
 
-onceOf(test)('the new kind of record that the guide shows works as it stands there', (t) => {
+onceOf(test)('the worked example of a new record type in CONTRIBUTING.md works exactly as written', (t) => {
   const files = shown.filter(({path}) => path.includes('lesson'))
   t.is(files.length, 4)
-  // The messages count twice, for English; the module's index gets two lines.
+  // The messages file is counted twice to include its English version, and two lines are added for the module's index.
   const counted = [...files, ...files.filter(({path}) => path.endsWith('.json'))]
   const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 2
   t.true(lines <= 125, `${lines} lines`)

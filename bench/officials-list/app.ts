@@ -1,4 +1,4 @@
-// The product itself, on the database of DATABASE_URL. It runs until its parent tells it to stop.
+// Runs the Mukda server on `DATABASE_URL` as a benchmark's child process, until the parent tells it to stop.
 import {randomBytes} from 'node:crypto'
 import type {AddressInfo} from 'node:net'
 import {pino} from 'pino'
@@ -19,7 +19,7 @@ const server = createServer(createApp(deps).callback())
 server.keepAliveTimeout = 60_000
 useLittleMemory()
 server.listen(0, '127.0.0.1', () => process.send?.({port: (server.address() as AddressInfo).port}))
-// the parent process has ended
+// Exits when the parent process has ended.
 process.on('disconnect', () => process.exit())
 process.on('message', (asked) => {
   if (asked === 'memory') process.send?.({rss: process.memoryUsage.rss()})

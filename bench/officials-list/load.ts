@@ -1,4 +1,4 @@
-// Sends many requests at once over open connections, with as little work as possible on this side.
+// A minimal load generator that sends concurrent requests over persistent connections.
 import {connect, type Socket} from 'node:net'
 
 export type Load = {perSecond: number; answers: number; bytes: number}

@@ -4,7 +4,7 @@ import {demoPeople} from '#example/people.ts'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 
-/** How many people are like each example account. There is one like each of the others. */
+/** How many simulated users copy each demo account. Accounts that are not listed are copied once. */
 const shares: Record<string, number> = {
   official: 40,
   'unit-contact': 12,
@@ -23,15 +23,18 @@ const mix = demoPeople.flatMap(({account}) => Array<string>(shares[account] ?? 1
 /** A prime that does not divide the length of the mix, so that people of one kind do not all come in a row. */
 const stride = 37
 
-/** People whose numbers differ by this are of one kind. */
+/** The period of the user mix: users whose indexes differ by this number copy the same demo account. */
 export const kindsRepeat = mix.length
 
-/** The same in every run, so that a planned click finds its record. */
+/** Builds an ID that is the same in every run, so that planned URLs still find their records. */
 const idOf = (letter: string, nth: number) => `01${letter}${String(nth).padStart(23, '0')}`
 
 export type Person = {like: string; accountId: string; officialId: string; cookie: string}
 
-/** Each person has the roles of an example account, and a file like that account's or like the ordinary official's. */
+/**
+ * Adds simulated users. Each copies a demo account's roles and personnel file, or the ordinary official's file if that
+ * account has none.
+ */
 export async function addPeople({db, clock}: Pick<Deps, 'db' | 'clock'>, count: number): Promise<Person[]> {
   const accounts = new Map((await db.selectFrom('account').selectAll().execute()).map((row) => [row.accountName, row]))
   const grants = Map.groupBy(await db.selectFrom('roleGrant').selectAll().execute(), ({accountId}) => accountId)

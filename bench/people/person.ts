@@ -6,7 +6,7 @@ import {gunzipSync} from 'node:zlib'
 import {newId} from '#lib'
 import type {Person} from './office.ts'
 
-/** `status` is 0 when no answer came. `at` is when it was asked for. */
+/** One measured page request. `status` is 0 if there was no response; `at` is the time at which the request started. */
 export type Click = {page: string; status: number; ms: number; at: number}
 
 const arrivalMs = 10_000
@@ -14,10 +14,16 @@ const thinkingMs = 10_000
 const patienceMs = 45_000
 const shareOfForms = 1 / 20
 
-/** A request to HR: it is in everybody's power, and becomes somebody else's task. */
+/**
+ * The form that simulated users submit: a correction request, which every official may send and which creates a task
+ * for HR.
+ */
 const form = '/personnel/officials/{official}/correction-requests/file'
 
-/** Links to pages: not to files, the switch of language, or the help, which would make the load lighter. */
+/**
+ * Extracts a page's links, except those to files, the language switch and the help, which would make the load
+ * unrealistically light.
+ */
 const linksOn = (html: string): string[] =>
   [...html.matchAll(/<a [^>]*?href="(\/[^"]*)"/g)]
     .map(([, href = '']) => href.replaceAll('&amp;', '&').replaceAll('&#x3D;', '=').replace(/#.*/, ''))
@@ -41,7 +47,7 @@ const pageOf = (path: string): string =>
 export function browserOf(origin: string, person: Person) {
   const agent = new Agent({keepAlive: true, timeout: patienceMs})
 
-  /** `flash`: the cookies that a redirect has set for the page it leads to. */
+  /** Sends one request. `flash` holds the cookies that a redirect has set for its target page. */
   function send(path: string, body?: string, flash: string[] = []): Promise<IncomingMessage> {
     const cookie = [person.cookie, ...flash.map((each) => each.split(';')[0])].join('; ')
     const headers = {cookie, origin, accept: 'text/html', 'accept-encoding': 'gzip'}
@@ -52,7 +58,7 @@ export function browserOf(origin: string, person: Person) {
     )
   }
 
-  /** A click lasts until the page that it leads to has arrived. */
+  /** Performs one step and measures the time until the final page has arrived, including redirects. */
   async function click(step: string): Promise<Click & {html(): string}> {
     const path = step.replaceAll('{official}', person.officialId).replaceAll('{account}', person.accountId)
     const fields = {submission: newId(), request: 'โปรดแก้ไขหมายเลขโทรศัพท์ในทะเบียนประวัติ'}
@@ -74,7 +80,10 @@ export function browserOf(origin: string, person: Person) {
   return {click, [Symbol.dispose]: () => agent.destroy()}
 }
 
-/** The addresses that a person will open, which also suit others of his kind. Nothing is saved meanwhile. */
+/**
+ * Plans the URLs that a user will open by following random links. The plan also works for other users with the same
+ * roles. No form is submitted during planning.
+ */
 export async function planWalk(origin: string, person: Person, seed: number, length: number): Promise<string[]> {
   const random = randomFrom(seed)
   using browser = browserOf(origin, person)
@@ -88,7 +97,10 @@ export async function planWalk(origin: string, person: Person, seed: number, len
   return walk
 }
 
-/** The moments of the clicks do not depend on the answers, so a slow version is asked as much as a quick one. */
+/**
+ * Replays a planned sequence of URLs for `forMs`. Clicks are scheduled independently of response times, so a slow
+ * version gets the same load as a fast one.
+ */
 export async function work(
   origin: string,
   person: Person,

@@ -1,5 +1,6 @@
-// Runs in the tree of the version that is measured: `prepare.ts <database url> [<folder> [<officials>]]`. It migrates the
-// database and, with a folder, does the night's work. With a number, the database is first made from the example province.
+// Prepares a database, running in the source tree of the measured version: `prepare.ts <database url> [<folder>
+// [<officials>]]`. It migrates the database and, with a folder, runs the nightly jobs. With a number of officials, it
+// first creates the database from the example province.
 import {copyFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {migrate, openDatabase} from '#core'

@@ -10,7 +10,10 @@ import {start, type Version} from './version.ts'
 
 export type Load = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
 export type Phase = {clicks: Click[]; processorMs: number}
-/** `alone`: further clicks, made one at a time so that the processor's time can be put down to them. */
+/**
+ * The results of one run. `alone` holds extra clicks made one at a time, so that CPU time can be attributed to each
+ * page.
+ */
 export type Run = {first: Phase; steady: Phase; megabytes: number; alone: Click[]; listsPerSecond: number}
 
 const afterStartMs = 5000
@@ -19,7 +22,7 @@ const walkLength = 14
 
 const list = `/personnel/officials?${new URLSearchParams({kind: 'ข้าราชการ', status: 'ปฏิบัติราชการ'})}`
 
-/** Further people take the walks of those of their kind. */
+/** The maximum number of planned click sequences. Further users reuse the sequences of users with the same roles. */
 const maxWalks = 4 * kindsRepeat
 
 export async function walksOn(version: Version, people: number): Promise<string[][]> {

@@ -1,4 +1,4 @@
-// What `npm start` runs, but on the day of the example province.
+// Starts the server like `npm start`, but with today's date set to that of the example province.
 import {serve} from '#app/serve.ts'
 import {readConfig} from '#core'
 

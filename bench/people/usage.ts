@@ -1,9 +1,9 @@
-// What a process and its children have used, as Linux tells it.
+// Reads the CPU time and memory of a process and its children from Linux's `/proc`.
 import {readdirSync, readFileSync} from 'node:fs'
 
 const sum = (values: number[]) => values.reduce((all, each) => all + each, 0)
 
-/** Empty for a thread or process that has just ended. */
+/** Reads a file under `/proc`. Returns an empty string for a thread or process that has just ended. */
 function told(path: string): string {
   try {
     return readFileSync(`/proc/${path}`, 'utf8')
@@ -17,7 +17,10 @@ export const withChildren = (pid: number): number[] => [
   ...(told(`${pid}/task/${pid}/children`).match(/\d+/g) ?? []).map(Number),
 ]
 
-/** A clock of processor milliseconds. It remembers the threads that have ended since it was last read. */
+/**
+ * Returns a function that gives the total CPU milliseconds of these processes, including threads that have ended since
+ * an earlier reading.
+ */
 export function processorClock(pids: number[]): () => number {
   const byThread = new Map<string, number>()
   return () => {

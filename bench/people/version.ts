@@ -1,4 +1,5 @@
-// A version of the program with its office: the working tree, or a commit. What is made for a commit is kept for later runs.
+// Prepares and starts a version of Mukda with its test data: the working tree, or a commit. A commit's checkout and
+// data are cached for later runs.
 import {execFileSync, spawn} from 'node:child_process'
 import {hash} from 'node:crypto'
 import {once} from 'node:events'
@@ -15,7 +16,7 @@ import {updateStatistics} from '../copy-rows.ts'
 import {startFlagsOf} from '../ratio.ts'
 import {addPeople} from './office.ts'
 
-/** `office`: a data folder, of which every run gets a copy. */
+/** A version to measure. `tree` is its source folder; `office` is a data folder that is copied for every run. */
 export type Version = {name: string; tree: string; office: string}
 
 const root = join(import.meta.dirname, '..', '..')
@@ -46,7 +47,10 @@ export function committedVersion(name: string, officials: string): Version {
   return {name, tree, office}
 }
 
-/** Beside an earlier version it has that one's office, upgraded, so that the same addresses open the same records. */
+/**
+ * Prepares the working tree for measurement. When compared with an earlier version, it uses a migrated copy of that
+ * version's data, so that the same URLs open the same records.
+ */
 export function workingVersion(office: string, officials: string, earlier?: Version): Version {
   if (earlier) fs.cpSync(earlier.office, office, {recursive: true})
   prepare(root, urlIn(office), office, ...(earlier ? [] : [officials]))
@@ -64,7 +68,7 @@ async function moveTo(address: string, tree: string, folder: string): Promise<st
   return url
 }
 
-/** The allocator's setting in a version's command `mukda`, if it has one. */
+/** Reads the `MALLOC_ARENA_MAX` setting from a version's `bin/mukda.js`, if it has one. */
 const allocatorOf = (tree: string) => ({
   MALLOC_ARENA_MAX: /MALLOC_ARENA_MAX: '(\d+)'/.exec(fs.readFileSync(join(tree, 'bin', 'mukda.js'), 'utf8'))?.[1],
 })

@@ -1,8 +1,12 @@
-// Abilities, given the modules that the office uses. They are kept between requests, so that costs a page no query.
+// Builds abilities from the modules that the office has enabled. Abilities are cached between requests, so this adds no
+// query to a page.
 import {type DefineAbilities, type Deps, limitModules, type Module} from '#core'
 import {abilitiesOver} from '#services/accounts'
 
-/** A module that is off allows nothing, so its records show nowhere. What it forbids stays forbidden. */
+/**
+ * Creates the function that builds a user's ability. A disabled module grants no permissions, so its records appear
+ * nowhere, but its prohibitions still apply.
+ */
 export function abilitiesInUse(deps: Pick<Deps, 'db' | 'clock' | 'modules' | 'modulesOff'>): Deps['abilityOf'] {
   const builders = new Map<string, Deps['abilityOf']>()
   return async (actor, db = deps.db) => {
@@ -25,7 +29,7 @@ function allowingNothing({abilities, records = {}, ...module}: Module): Module {
   const parts = [abilities, ...Object.values(records).map((kind) => kind.abilities)]
   const onlyForbids: DefineAbilities = (define) => {
     for (const part of parts) part?.({...define, allow: () => {}})
-    // its papers that were on their way to a signature wait until it is on again
+    // The module's pending approval requests are blocked until the module is enabled again.
     const papers = {matter: {$in: Object.keys(module.approvalKinds ?? {})}}
     define.forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', papers)
     define.forbid(['read', 'recall'], 'Decision', papers)

@@ -31,11 +31,12 @@ import {hideEmptyInboxes, showCounts} from './task-counts.ts'
 type Options = {shedsLoad?: boolean; watchesRestore?: boolean; countsTasks?: boolean; distribute?: Middleware}
 
 /**
- * The whole application: what happens to a request, from top to bottom.
- * @param shedsLoad false in tests, whose answers must not depend on the speed of the machine
- * @param watchesRestore false in most tests, whose counts of queries must not depend on it either
- * @param countsTasks false in most tests, for the same reason: only Today then has counts in its navigation
- * @param distribute passes some requests on to other processes
+ * Creates the Koa application. Requests pass through the middleware in the order listed.
+ * @param shedsLoad rejects requests under overload; false in tests, whose results must not depend on machine speed
+ * @param watchesRestore rejects requests during a restore; false in most tests, to keep query counts deterministic
+ * @param countsTasks shows task counts in every page's navigation, not only on Today; false in most tests, to keep
+ * query counts deterministic
+ * @param distribute forwards some requests to other processes
  */
 export function createApp(
   deps: Deps,
@@ -54,14 +55,14 @@ export function createApp(
   app.use(failures(deps))
   if (deps.config.demo) app.use(localhostOnly())
   if (watchesRestore) app.use(refuseWhileRestoring(deps))
-  // before anybody is looked up, so that the traffic log also has those who are refused at once
+  // This runs before authentication, so that the traffic log also includes requests that are rejected immediately.
   app.use(noteRequests(deps))
   if (shedsLoad) app.use(shedLoad(undefined, () => isClusterSilent(deps.db)))
   app.use(bearer(deps))
   app.use(sameOrigin(deps.config))
   app.use(portals(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
-  // after the session, so that the cache is never older than the reader's permissions
+  // This runs after the session is loaded, so that the read cache is never older than the user's permissions.
   app.use((ctx, next) => (ctx.method === 'GET' ? asReadingRequest(next) : next()))
   app.use(body({fileMegabytes: uploadMegabytes}))
   if (countsTasks) app.use(showCounts(deps)).use(hideEmptyInboxes(deps))

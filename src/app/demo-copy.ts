@@ -5,10 +5,16 @@ import {rm} from 'node:fs/promises'
 import {basename, dirname, join, relative} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 
-/** Templates count too, because issued papers are stored as they were rendered. */
+/**
+ * The folders included in the fingerprint. Templates are included, because issued documents are stored as they were
+ * rendered.
+ */
 const programFolders = ['src', 'migrations', 'rules', 'views']
 
-/** Changes with the day and with any file of the program in `root`, which is a checkout or the `dist` of a package. */
+/**
+ * Hashes the date and all program files under `root`, which is a checkout or a package's `dist`. The hash identifies a
+ * prepared demo.
+ */
 export function fingerprintOf(root: string, day: string): string {
   const files = programFolders
     .flatMap((folder) => readdirSync(join(root, folder), {recursive: true, withFileTypes: true}))
@@ -22,10 +28,13 @@ export function fingerprintOf(root: string, day: string): string {
 
 type Write = (folder: string) => Promise<void>
 
-/** On Windows a virus scanner holds new files open for a moment, and so long they can be neither removed nor moved. */
+/** How often a move or removal is retried. On Windows, a virus scanner briefly locks new files. */
 const maxRetries = 10
 
-/** Not `rmSync`, which in some versions of Node.js 24 fails on Windows for a path with Thai letters. */
+/**
+ * Removes a file or folder recursively. Avoids `rmSync`, which in some versions of Node.js 24 fails on Windows for
+ * paths with Thai characters.
+ */
 export const remove = (path: string) => rm(path, {recursive: true, force: true, maxRetries})
 
 async function rename(from: string, to: string): Promise<void> {
@@ -39,14 +48,16 @@ async function rename(from: string, to: string): Promise<void> {
   }
 }
 
-/** Makes the folder with `write`, unless it has a database. `write` must close its files. */
+/**
+ * Creates the folder's content with `write`, unless the folder already has a database. `write` must close its files.
+ */
 export async function writeOnce(folder: string, write: Write): Promise<void> {
   if (existsSync(join(folder, 'mukda.db'))) return
   const parent = dirname(folder)
   const prefix = `${basename(folder)}-unfinished-`
   mkdirSync(parent, {recursive: true})
   for (const name of readdirSync(parent)) if (name.startsWith(prefix)) await remove(join(parent, name))
-  // it gets its name only when it is whole, so an interrupted preparation is never used
+  // Write to a temporary folder and rename it when complete, so that an interrupted preparation is never used.
   const unfinished = mkdtempSync(join(parent, prefix))
   await write(unfinished)
   await remove(folder)

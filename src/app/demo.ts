@@ -1,4 +1,4 @@
-// The port is opened first, so the modules are loaded only afterwards: with cold caches that takes seconds.
+// Starts the demo. The port is opened before the modules are loaded, because loading takes seconds with cold caches.
 import {once} from 'node:events'
 import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
@@ -11,19 +11,22 @@ import {listen, urlOf} from './listen.ts'
 import {type Progress, preparingApp} from './preparing.routes.ts'
 import {loadEnvironment, runOrExit} from './start.ts'
 
-/** The legal day in the demo, unless `TODAY` says otherwise: within fiscal year 2570. */
+/** The date that the demo treats as today, unless `TODAY` overrides it. It falls in fiscal year 2570. */
 const exampleDay = '2027-01-15'
 
-/** The first day of that year. The tests write the example as of both days, so any other can fall back on them. */
+/**
+ * The first day of fiscal year 2570. Tests generate the example as of this date and `exampleDay`, so both are safe
+ * fallbacks for other dates.
+ */
 const firstDay = '2026-10-01'
 
-/** Lies beside the database, and holds the last day for which it was written or caught up. */
+/** The file beside the database that stores the date up to which the demo data was generated or updated. */
 const dayFile = 'day'
 
-// Unknown options have always been ignored.
+// Unknown options are ignored, for backward compatibility.
 const {values: options} = parseArgs({options: {dev: {type: 'boolean'}, lang: {type: 'string'}}, strict: false})
 
-/** For `npm run dev`, which keeps its data. */
+/** True when started by `npm run dev`, which keeps its data between starts. */
 const isDev = options.dev === true
 
 let progress: Progress = {step: 'database', percent: 0}
@@ -42,7 +45,7 @@ async function start(): Promise<void> {
   const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, PROCESSES: _many, ...others} = input
   const configIn = (folder: string) =>
     readConfig({LOG_LEVEL: 'warn', TODAY: exampleDay, ...others, DATA_DIR: folder}, {demo: true, demoLang})
-  // a folder of its own inside the data folder, so that an office's own data are never overwritten
+  // The demo uses its own subfolder of the data folder, so that an office's real data is never overwritten.
   const folderName = `${isDev ? 'dev' : 'demo'}${demoLang === 'en' ? '-en' : ''}`
   const config = configIn(join(input.DATA_DIR || 'data', folderName))
   const today = config.today ?? systemClock().today()
@@ -50,7 +53,8 @@ async function start(): Promise<void> {
   const server = await listen(config, preparingApp(config, () => progress).callback())
   const write = (folder: string) => {
     process.stdout.write('Mukda: preparing the example province. Later starts skip this.\n')
-    // not on standard output, whose first address tells programs that the demo is ready
+    // Write to standard error, because scripts take the first URL on standard output as the sign that the demo is
+    // ready.
     process.stderr.write(`You can open ${urlOf(config, server)} already.\n`)
     return writeProvince(configIn(folder), today)
   }
@@ -65,10 +69,12 @@ async function start(): Promise<void> {
 async function writeProvince(config: Config, today: string): Promise<void> {
   const failure = await runWorker({...config, today})
   if (!failure) return writeFileSync(join(config.dataDir, dayFile), today)
-  // time can pass after the example was written, but what it did on a later day cannot be undone
+  // Prefer a fallback date before today: the example can catch up with a later date, but its later events cannot be
+  // undone.
   const fallback = today < exampleDay ? firstDay : exampleDay
   if (today === fallback) throw failure
-  // the stories obey the law, and on a distant day their people are not yet appointed or have retired
+  // The example's scenarios follow the law, so they fail on a distant date when their people are not yet appointed or
+  // have retired.
   process.stderr.write(
     `The example cannot be written as of ${today} (${failure.message}). Taking that of ${fallback}.\n`,
   )
@@ -76,7 +82,10 @@ async function writeProvince(config: Config, today: string): Promise<void> {
   return writeProvince(config, fallback)
 }
 
-/** Also after a failure it waits until the thread has ended, because Windows neither moves nor removes open files. */
+/**
+ * Generates the example in a worker thread and returns its error, if any. Always waits for the thread to exit, because
+ * Windows cannot move or remove open files.
+ */
 function runWorker(config: Config): Promise<Error | undefined> {
   const env = {...process.env, MUKDA_EXAMPLE_LANG: config.demoLang}
   const worker = new Worker(new URL('./demo.worker.ts', import.meta.url), {workerData: config, env})
@@ -91,7 +100,10 @@ function runWorker(config: Config): Promise<Error | undefined> {
   return new Promise((resolve) => worker.on('exit', () => resolve(failure)))
 }
 
-/** Nights come by the real clock, so a change of `TODAY` would pass without one. */
+/**
+ * Runs the nightly jobs if `TODAY` has changed. They are scheduled by the real clock, so they would otherwise not run
+ * for the new date.
+ */
 async function catchUp(deps: Deps): Promise<void> {
   const file = join(deps.config.dataDir, dayFile)
   const today = deps.clock.today()

@@ -1,4 +1,4 @@
-// Writes the example province, in a thread of its own so that the page which shows the progress is answered meanwhile.
+// Generates the example province in a worker thread, so that the progress page stays responsive.
 import {parentPort, workerData} from 'node:worker_threads'
 import {type Config, connectUnsynced, openDatabase} from '#core'
 import {giveAddresses, writeExample} from '#example'

@@ -29,7 +29,7 @@ export function createDeps(
   return deps
 }
 
-/** A database error carries its statement and values; names and ids do not belong in a log. */
+/** Serialises an error without its SQL statement and values, so that names and ids are not logged. */
 function withoutStatement(error: Error) {
   const {sql: _sql, sqlMessage: _message, ...told} = stdSerializers.err(error) as unknown as Record<string, unknown>
   return told

@@ -1,4 +1,4 @@
-// The cards that Today had before it became one queue. They are released fields of its JSON, so programs still get them.
+// The cards that the Today page had before it became a single queue. They remain in its JSON for API compatibility.
 
 import type {Message} from '#lib'
 import type {BriefingNews} from '#services/briefing'
@@ -25,7 +25,9 @@ const folded = <T>(rows: T[], shown: number) => ({
   moreCount: Math.max(0, rows.length - shown),
 })
 
-/** Without a last day, what the law finds comes first, then what has waited longest. */
+/**
+ * Returns a task's sort key: by due date, then undated compliance breaches, then the tasks that have waited longest.
+ */
 const rank = ({dueOn, tone, cameOn}: Task) => dueOn ?? `${tone === 'breached' ? 'a' : 'b'}${cameOn ?? 'z'}`
 
 const namedFirst = (one: Task, other: Task) => Number(one.count !== undefined) - Number(other.count !== undefined)
@@ -44,7 +46,7 @@ export function releasedCards(found: Found, reader: TodayReader) {
   }
 
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
-  // The tasks of setting up were released as tasks, so they stay although they are first steps too.
+  // Setup tasks stay in the list although they repeat first steps, because the released API includes them.
   const repeatsStep = ({href, count, dueOn, about}: Task) =>
     count === undefined && !dueOn && openSteps.includes(href) && about?.key !== 'health.first.about'
   const all = toDo(tasks)
@@ -102,7 +104,7 @@ export function releasedCards(found: Found, reader: TodayReader) {
   }
 }
 
-/** This week and the next ones, from Sunday. */
+/** Builds a calendar of this week and the following weeks, starting on Sunday. */
 function weeksFrom(marked: ReadonlySet<Day>, {today, t}: TodayReader) {
   const sunday = addDays(today, -weekdayOf(today))
   return {

@@ -1,4 +1,4 @@
-// Fields that the JSON of the home page has had since its release, and that Today itself does not show.
+// Fields that remain in the home page's JSON for API compatibility, although the Today page does not show them.
 
 import {type Actor, type Deps, type Grant, modulesFor, recordKinds, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
@@ -8,12 +8,12 @@ import {addDays, type Day, daysBetween, formatDay, type Lang} from '#thai'
 import {type Ctx, entriesFor, groupIcons, translatorFor} from '#web'
 import {dayText} from './today.page.ts'
 
-/** How many days ahead have a heading each. What is due later is folded. */
+/** How many upcoming days get their own heading. Tasks due later go into one collapsed group. */
 const daysAhead = 14
 
 type Item = {label: string; note: string | null; href: string; tone: string}
 
-/** The labels that were released in `awaits` although they count nothing. */
+/** Matches the labels of tasks that the released API lists in the `awaits` field although they have no count. */
 const awaitsLabels = /\.tile\b|^(minutes\.remarkTile|personnel\.first|health)\b/
 
 const isInAwaits = ({count, label}: Task) => count !== undefined || awaitsLabels.test(label.key)

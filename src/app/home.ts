@@ -22,7 +22,10 @@ export const home: Module = {
   nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line', '/new-year'], shows: () => true}],
 }
 
-/** An office that has named the day on which its records begin. Others were at work before there were first steps. */
+/**
+ * Returns whether the office has set the date on which its records begin. Offices without that setting were already
+ * using Mukda before the setup checklists existed.
+ */
 const isNewOffice = async ({db, clock}: Deps): Promise<boolean> =>
   (await readSetting(db, 'records.office', clock.today())) !== ''
 

@@ -4,10 +4,12 @@ import type {RequestListener, Server} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import type {Config} from '#core'
 
-// importing it would load fetch and WebSocket too: 8 MB that nothing here uses
+// A normal import of `node:http` would also load fetch and WebSocket, which take 8 MB and are not used here.
 const {createServer} = process.getBuiltinModule('node:http')
 
-/** On a slow phone line a recording of 25 MB takes longer than the usual five minutes. */
+/**
+ * Longer than the default five minutes, which is too short to upload a 25 MB recording over a slow phone connection.
+ */
 const requestTimeout = 20 * 60_000
 
 export async function listen({tls, port, host}: Config, answer: RequestListener): Promise<Server> {

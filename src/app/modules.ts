@@ -46,7 +46,7 @@ const searchPages: Module = {
   searchPages: async () => (await import('./search-pages.ts')).pages,
 }
 
-/** All modules, lower ones first: a department may use only those before it. */
+/** All modules in dependency order: a module may use only those listed before it. */
 export const modules: Module[] = [
   home,
   accounts,

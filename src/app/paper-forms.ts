@@ -1,4 +1,4 @@
-// The kinds of paper that 'Record from paper' offers, each to those who may record it.
+// The document types listed under 'Record from paper', each shown to the users who may record it.
 import {paperForm} from '#services/approvals'
 
 const inList = {choosesRecord: true}

@@ -17,7 +17,10 @@ import {type Keys, readKeys, systemClock} from '#lib'
 import {copyBeforeUpgrade, type OnProgress, progressText} from '#services/backup'
 import type {Lang} from '#thai'
 
-/** `confirmed`: false for the command that takes over new keys. `keys`: read from their file if they are needed. */
+/**
+ * Options for preparing the database. `confirmed: false` skips the encryption key check, for the command that adopts
+ * new keys. If `keys` is omitted, they are read from the key file when needed.
+ */
 type Options = {lang?: Lang; confirmed?: boolean; makesCopy?: boolean; keys?: Keys}
 
 /**
@@ -54,7 +57,10 @@ export function printBackupProgress(lang: Lang): OnProgress {
   }
 }
 
-/** Copies the data and migrates it, saying so on standard error. @returns the names of the migrations */
+/**
+ * Backs up the data and runs the pending migrations, reporting progress on standard error.
+ * @returns the names of the migrations that ran
+ */
 export async function upgrade(config: Config, db: Deps['db'], options: Options): Promise<string[]> {
   const {lang = 'en', confirmed = true, makesCopy = true} = options
   const t = translator(lang)

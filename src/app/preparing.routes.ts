@@ -1,10 +1,11 @@
-// What the demo answers at every address until its province is ready. It needs no database and no module.
+// The progress page that the demo serves for every URL until the example province is ready. It needs no database or
+// modules.
 import Koa from 'koa'
 import {type Config, translator} from '#core'
 import {Refusal, statusOf} from '#lib'
 import {assets, begin, chosenLang, createRenderer, localhostOnly, type State, securityHeaders, wantsJson} from '#web'
 
-/** `step` is under way, and has the message `preparing.step.<step>`. */
+/** The progress of preparing the demo. `step` is the current step, labelled by the message `preparing.step.<step>`. */
 export type Progress = {step: string; percent: number}
 
 const retrySeconds = '2'
@@ -29,7 +30,7 @@ export function preparingApp(config: Config, progress: () => Progress): Koa<Stat
     const title = t('preparing.title')
     const {step, percent} = progress()
     ctx.status = 503
-    // The browser asks again until the program itself answers. Without `url` it would only scroll to a `#fragment`.
+    // The browser reloads until the real application answers. Without `url`, it would only scroll to a `#fragment`.
     ctx.set({'Retry-After': retrySeconds, Refresh: `${retrySeconds}; url=${ctx.href}`})
     if (ctx.path === '/health') ctx.body = {status: 'preparing'}
     else if (wantsJson(ctx)) ctx.body = {error: {kind: 'unavailable', message: title, fields: {}}, step, percent}

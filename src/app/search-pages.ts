@@ -11,7 +11,10 @@ const may =
   (ability: Ability) =>
     canSome(ability, action, subject)
 
-/** Only for modules that are always on. One that is switched off grants no permission, which hides its pages. */
+/**
+ * Shows a page to every user. Use this only for modules that cannot be disabled, because a disabled module's pages are
+ * hidden through their permissions.
+ */
 const everybody: Shows = () => true
 
 const pagesFor = (shows: Shows, ...rows: Row[]): SearchPage[] =>

@@ -15,10 +15,16 @@ import {prepare} from './prepare.ts'
 import {warmUp} from './warm-up.ts'
 import {workersOf} from './workers.ts'
 
-/** Reading the rules takes a while, so it is delayed to let the first request be answered before. */
+/**
+ * How long loading the rules is delayed after startup. Loading is slow, and the first request should be answered before
+ * it.
+ */
 const firstPageMs = 300
 
-/** `listening`: a server that has the port already. It is taken over, so that no connection is refused in between. */
+/**
+ * Options for `serve`. `listening` is a server that already has the port; it is reused so that no connection is refused
+ * during the switch.
+ */
 type Options = {listening?: Server; beforeJobs?(deps: Deps): Promise<void>}
 
 /**
@@ -27,7 +33,7 @@ type Options = {listening?: Server; beforeJobs?(deps: Deps): Promise<void>}
  */
 export async function serve(config: Config, {listening, beforeJobs}: Options = {}): Promise<string> {
   refuseBuddhistClock()
-  // files created from here on are readable by this user alone
+  // Files created from here on are readable only by the current user.
   process.umask(0o077)
   const deps = createDeps(config, modules)
   if (!isOnlyServer(config.databaseUrl))
@@ -35,7 +41,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
   await prepare(deps)
-  // the demo has a day of its own, and its copy may have lain for months
+  // The demo skips the clock check, because it uses a simulated date and its prepared data may be months old.
   const stopWatching = config.demo ? null : await watchClock(deps)
   flushCompileCache()
   const workers = workersOf(deps)
@@ -57,10 +63,15 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   return path
 }
 
-/** Windows has no SIGTERM. It sends SIGHUP when the window is closed, and SIGBREAK for Ctrl+Break. */
+/**
+ * The shutdown signals. Windows has no SIGTERM; it sends SIGHUP when the window is closed, and SIGBREAK for Ctrl+Break.
+ */
 const signals = process.platform === 'win32' ? ['SIGINT', 'SIGHUP', 'SIGBREAK'] : ['SIGINT', 'SIGTERM']
 
-/** One Ctrl+C arrives several times: from the terminal, and from each parent that passes it on. A later one kills. */
+/**
+ * Repeated signals within this time are ignored, because one Ctrl+C arrives from the terminal and from each parent
+ * process. A later signal kills the process.
+ */
 const sameSignalMs = 1000
 
 function closeOnSignal(server: Server, deps: Deps, stopWork: () => Promise<unknown>) {

@@ -13,7 +13,8 @@ import {warmUp} from './warm-up.ts'
 
 const {createServer} = process.getBuiltinModule('node:http')
 
-// Ctrl+C and systemd signal all processes, but a worker ends with its channel, also when the main process is killed.
+// Ignore the signals that Ctrl+C and systemd send to all processes. A worker exits when its IPC channel closes, which
+// also happens if the main process is killed.
 for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => {})
 if (!process.connected) process.exit(0)
 const disconnected = once(process, 'disconnect')
@@ -25,7 +26,7 @@ const stopWatching = await watchClock(deps)
 const started = modules.filter(({name}) => name !== 'mail' && name !== 'seals')
 for (const module of started) await module.start?.(deps)
 loadRules(deps)
-// the main process keeps the time limits
+// Timeouts are disabled here, because the main process enforces them.
 const server = createServer({requestTimeout: 0, keepAliveTimeout: 0}, createApp(deps, {shedsLoad: true}).callback())
 await once(server.listen(0, '127.0.0.1'), 'listening')
 useLittleMemory()

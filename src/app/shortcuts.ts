@@ -1,4 +1,4 @@
-// The three shortcuts above the queue on Today: what somebody in each role most often starts by himself.
+// The three shortcuts above the queue on the Today page: the activities that each role most often starts.
 import {type Action, type Caller, canSome, type Role, type Subject, type Translate} from '#core'
 import type {Task} from '#services/tasks'
 
@@ -63,10 +63,13 @@ const ofCentre = [
   referrals,
 ]
 
-/** These fill the places that remain for somebody without a personnel file, such as the head of another agency. */
+/** Shortcuts that fill the remaining slots for a user without a personnel file, such as the head of another agency. */
 const fallbacks = [assignments, control]
 
-/** Of somebody's roles, the one that comes first here gives its shortcuts first. Those of an official fill the rest. */
+/**
+ * The shortcuts of each role, in priority order for users with several roles. `officialShortcuts` fill any remaining
+ * slots.
+ */
 const byRole: [Role, Shortcut[]][] = [
   ['governor', ofExecutives],
   ['deputy-governor', ofExecutives],

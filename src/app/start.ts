@@ -5,15 +5,15 @@ import {ConfigError} from '#core'
 /** The environment. Variables that are not set are taken from `.env` in the current folder. */
 export function loadEnvironment(): NodeJS.ProcessEnv {
   if (!existsSync('.env')) return process.env
-  // Notepad puts a byte order mark before the first name
+  // Strip the byte order mark that Notepad writes at the start of the file.
   const written = parseEnv(readFileSync('.env', 'utf8').replace(/^\uFEFF/, ''))
   for (const [name, value] of Object.entries(written)) process.env[name] ??= value
   return process.env
 }
 
 /**
- * Runs the program. A wrong setting, or whatever else prevents the start, is reported in plain words and ends it.
- * @param showsStack for developers, who need the place of an error
+ * Runs `program`. If startup fails, for example because of an invalid setting, prints a readable message and exits.
+ * @param showsStack prints the stack trace, for developers
  */
 export async function runOrExit(program: () => Promise<void>, {showsStack = false} = {}): Promise<void> {
   try {

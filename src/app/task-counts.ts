@@ -1,5 +1,5 @@
-// The counts in the navigation, and the task that is offered after a form was saved. The counts are cached, because
-// working them out costs as much as Today itself.
+// The task counts in the navigation, and the next task suggested after a form is saved. The counts are cached, because
+// calculating them costs as much as the Today page.
 
 import type {Ability, Deps} from '#core'
 import {availableTasks, buildQueue, type QueuedTask, type Task} from '#services/tasks'
@@ -16,18 +16,21 @@ import {
   wantsJson,
 } from '#web'
 
-/** What others have done shows after this time at the latest. The reader's own changes show at once. */
+/**
+ * How long counts are cached, and so the longest delay before other users' changes appear. The user's own changes
+ * appear immediately.
+ */
 const freshForMs = 5 * 60_000
 
 const mostAccounts = 5000
 
 type Cached = {
   counts: NavCounts
-  /** How many things of each kind were in the queue, by the key of their label. */
+  /** The number of queued items of each task type, by label key. */
   totals: ReadonlyMap<string, number>
-  /** The paths that the rows of the queue opened. */
+  /** The paths that the queued tasks link to. */
   forms: ReadonlySet<string>
-  /** The path to which the reader has sent a form since. */
+  /** The path of the form that the user last submitted after the counts were cached. */
   sentTo?: string
   ability: WeakRef<Ability>
   until: number
@@ -49,9 +52,9 @@ function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
 }
 
 /**
- * Returns the next step of the record that is shown, or another task of the kind that the reader has just finished, or
- * else the first of the queue. A change that had nothing to do with the queue, such as adding the third of ten agenda
- * items, is not followed by an offer.
+ * Chooses the task to suggest: the next step of the current record, another task of the type just finished, or else the
+ * first in the queue. Suggests nothing after a change unrelated to the queue, such as adding the third of ten agenda
+ * items.
  */
 function findNextTask(path: string, queue: readonly QueuedTask[], before?: Cached): QueuedTask | undefined {
   const nextStep = queue.find(({isNextStep, href}) => isNextStep && href === path)
@@ -69,7 +72,7 @@ function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedT
   if (next) ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: addressOf(next)}
 }
 
-/** Returns the queue that was counted. */
+/** Calculates and caches the user's navigation counts, and returns the task queue that was counted. */
 export function rememberCounts({state}: {state: State}, deps: Deps, tasks: readonly Task[]): QueuedTask[] {
   const {account, caller} = state
   if (!account) return []
@@ -90,11 +93,11 @@ export function rememberCounts({state}: {state: State}, deps: Deps, tasks: reado
   return queue
 }
 
-/** Images, parts of pages and answers to programs have no navigation. */
+/** Returns whether the request is for a full HTML page. Images, page fragments and API responses have no navigation. */
 const wantsPage = (ctx: Pick<Ctx, 'get' | 'accepts'>): boolean =>
   ctx.get('Accept').includes('text/html') && !wantsJson(ctx) && ctx.get('HX-Request') === ''
 
-/** Gives every page the counts. They are worked out for the first, and again when they may have changed. */
+/** Middleware that adds the navigation counts to every page, recalculating them when they may have changed. */
 export const showCounts = (deps: Deps): Middleware =>
   async function setCounts(ctx, next) {
     const {account, caller} = ctx.state
@@ -103,21 +106,26 @@ export const showCounts = (deps: Deps): Middleware =>
     const isSameReader = cached !== undefined && cached.ability.deref() === caller.ability
     if (isSameReader) ctx.state.navCounts = cached.counts
     if (ctx.method !== 'GET') {
-      // marked afterwards, or a page opened meanwhile would renew them before the change is saved
+      // Invalidate the counts after the request, or a page opened in the meantime would refresh them before the change
+      // is saved.
       const sentTo = ctx.path
       return next().finally(() => Object.assign(byAccount.get(account.id) ?? {}, {until: 0, sentTo}))
     }
-    // `followsChange` also knows of a change that another program of a cluster has saved
+    // `followsChange` also detects a change saved by another process in a cluster.
     const isStale = !isSameReader || performance.now() > cached.until || followsChange(ctx)
     if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx)) {
       const queue = rememberCounts(ctx, deps, (await availableTasks(deps, caller)).tasks)
-      // Signing in is a change too, but it has no message and no reader yet.
+      // Signing in also counts as a change, but leads to no suggestion because it sets neither a flash message nor
+      // `sentTo`.
       if (hasFlash(ctx) || (followsChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)
     }
     return next()
   }
 
-/** Tells every page which inboxes are empty. Other people fill an inbox, so the reader's own changes keep the cache. */
+/**
+ * Middleware that marks the empty inboxes for the navigation. Other people fill an inbox, so the user's own changes do
+ * not invalidate this cache.
+ */
 export function hideEmptyInboxes(deps: Deps): Middleware {
   const cache = new Map<string, {paths: ReadonlySet<string>; until: number}>()
   return async function setEmptyInboxes(ctx, next) {

@@ -7,10 +7,13 @@ import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#
 import type {NavEntry} from '#web'
 import {entryOf} from './task-counts.ts'
 
-/** So many tasks of one kind share a row. Documents to sign keep their own rows a little longer. */
+/**
+ * The number of tasks of one type from which they are grouped into one row. The threshold is higher for documents to
+ * sign.
+ */
 const minGroupSize = {signature: 4, other: 3}
 
-/** So many rows are sure to be on the first screen of a small PC. */
+/** The number of rows that are visible without scrolling on a small PC screen. */
 const firstScreenRows = 7
 
 const icons: Record<Section, string> = {
@@ -54,7 +57,7 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
   const {actor, today, lang, t} = reader
   const text = ({key, values}: Message) => t(key, values)
   const total = (some: readonly Task[]) => some.reduce((sum, {count = 1}) => sum + count, 0)
-  /** A task that names no record shows its entry of the navigation instead. */
+  /** Returns the name of a task's record, or the label of its navigation entry if it names no record. */
   const recordOf = ({about, href}: Task) => {
     if (about) return text(about)
     const entry = entryOf(href, entries)
@@ -73,7 +76,10 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
     ...timing(task, reader),
   })
   const groupLabel = (task: Task) => text(task.groupLabel ?? task.verb ?? task.label)
-  /** A shared row has the place and the date of its most urgent task, and unfolds into its tasks. */
+  /**
+   * Builds the queue's rows, grouping similar tasks. A group has the position and date of its most urgent task, and
+   * expands to show its tasks.
+   */
   const rowsOf = (queued: readonly QueuedTask[]) => {
     const kinds = Map.groupBy(queued, (task) => `${task.section} ${groupLabel(task)}`)
     return queued.flatMap((task) => {
@@ -108,7 +114,7 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
     today,
     greeting: t('home.greeting', {name: actor.name}),
     counted: counted && t('home.counted', {entry: t(counted.label), count: total(queued)}),
-    // the briefing links to `/#overdue`
+    // The briefing links to the anchor `/#overdue`.
     queue: rows.map((row) => ({...row, anchor: row === firstOverdue ? 'overdue' : null})),
     later:
       later.length === 0

@@ -1,29 +1,33 @@
-// Loads and exercises the program after a start, so that people do not queue while each page's code is loaded and
-// their permissions are worked out.
+// Warms up the application after startup, so that the first users do not wait for page code to load and permissions to
+// be calculated.
 import {flushCompileCache} from 'node:module'
 import {asReadingRequest, type Deps} from '#core'
 import {cachedCaller, mostCachedCallers, recentlySeenAccounts} from '#services/accounts'
 import {availableTasks} from '#services/tasks'
 import {entriesFor, pagesFirst, preloadPages} from '#web'
 
-/** Enough to meet most roles, and for the engine to optimise what the first page runs. */
+/**
+ * The number of accounts whose tasks are loaded: enough to cover most roles and for V8 to optimise the home page's
+ * code.
+ */
 const accountsToTry = 60
 
-/** So many abilities are built between two looks for requests. */
+/** The number of abilities built before yielding to requests. */
 const atOnce = 10
 
-/** Each step waits so long at most for the requests that are under way. */
+/** The longest that each warm-up step waits for requests in progress. */
 const patienceMs = 50
 
 export async function warmUp(deps: Deps): Promise<void> {
   const stepAside = () => {
-    // Until it is written, Node keeps a copy of all compiled code. Freed in one go, those 30 MB would stay with the process.
+    // Node keeps a copy of all compiled code until the cache is flushed. Flush often, because 30 MB freed at once would
+    // not be returned to the system.
     flushCompileCache()
     return pagesFirst(patienceMs)()
   }
   await stepAside()
   const accounts = await recentlySeenAccounts(deps.db, mostCachedCallers)
-  // a new installation may still be restoring a backup, and nobody is waiting for it
+  // Skip a new installation, which has no users yet and may still be restoring a backup.
   if (accounts.length === 0) return
   const callerOf = (account: (typeof accounts)[number]) => cachedCaller(deps, account, deps.clock.today())
   for (const account of accounts.slice(0, accountsToTry)) {

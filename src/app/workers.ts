@@ -1,5 +1,6 @@
-// Spreads signed-in people over several processes. node:cluster would spread connections, but a session must stay with
-// the process that holds its counts and packs, and the public pages with the one that holds their rate limits.
+// Distributes signed-in sessions over several processes. `node:cluster` distributes connections instead, but a session
+// must stay with the process that caches its task counts and meeting packs, and public pages with the process that
+// holds their rate limits.
 import {type ChildProcess, fork} from 'node:child_process'
 import type {IncomingHttpHeaders} from 'node:http'
 import {pipeline} from 'node:stream'
@@ -12,10 +13,16 @@ const {Agent, request} = process.getBuiltinModule('node:http')
 
 const restartMs = 5000
 
-/** Every request passes the main process. From so many processes on, it keeps no sessions for itself. */
+/**
+ * From this number of processes on, the main process serves no sessions itself, because it already forwards every
+ * request.
+ */
 const dedicatedFrom = 4
 
-/** Without a `port`, as while its worker starts, a share is served by the main process. */
+/**
+ * A worker's share of the sessions. While `port` is unset, as during the worker's startup, the main process serves
+ * those sessions.
+ */
 type Share = {child?: ChildProcess; port?: number | undefined}
 
 export function workersOf(deps: Deps) {
@@ -70,17 +77,17 @@ function forward(ctx: Parameters<Middleware>[0], port: number): Promise<void> {
   ctx.respond = false
   const headers = {...endToEnd(req.headers), 'x-forwarded-for': ctx.state.address}
   const sent = request({host: '127.0.0.1', port, agent, method: req.method, path: req.url, headers}, (answer) => {
-    // a proxy that speaks HTTP/1.0 cannot take chunks
+    // Drop `Transfer-Encoding`, because an HTTP/1.0 proxy cannot accept a chunked response.
     const {'transfer-encoding': _, ...own} = endToEnd(answer.headers)
     pipeline(answer, res.writeHead(answer.statusCode ?? 502, own), () => {})
   })
-  // Nobody knows whether a worker that died had saved, so the connection breaks as it would with a single process.
+  // It is unknown whether a crashed worker saved the change, so drop the connection, as a single crashed process would.
   sent.on('error', () => res.headersSent || res.destroy())
   req.pipe(sent)
   return new Promise((resolve) =>
     res.once('close', () => {
       if (!res.writableFinished || !sent.writableEnded) sent.destroy()
-      // the rest of an upload that was refused early
+      // Drain the rest of an upload that was rejected early.
       req.unpipe(sent).resume()
       resolve()
     }),

@@ -1,27 +1,36 @@
-// The two ways to put right what was recorded: a correction changes a row, a withdrawal takes it back. Both lock it,
-// check permission, version and state, and put the reason into the trail.
+// The two ways to fix a recorded error: a correction changes a row, and a withdrawal retracts it. Both lock the row,
+// check permission, version and status, and record the reason in the audit trail.
 import type {Reader} from './db/database.ts'
 import type {Deps} from './module.ts'
 import type {Tx} from './transaction.ts'
 
-/** `parentId`: of the record that an entry belongs to. A `version` of null is not compared. */
+/**
+ * The row to correct or withdraw. `parentId` is the ID of its parent record, if any. A null `version` skips the check
+ * for concurrent changes.
+ */
 type Target = {id: string; parentId?: string; version: number | null}
 
 /** The input of a form that asks for no more than the reason. */
 export type Reasoned = {reason: string}
 
 type Declaration<Row, Input, Result, Parent> = {
-  /** Whose version the form carries: by default the row's own. */
+  /** Which version number the form submits: the parent record's, or none. The default is the row's own version. */
   version?: 'parent' | 'none'
-  /** Runs before the form opens, and again on the locked row. @throws Refusal conflict, forbidden */
+  /**
+   * Checks that the row may be corrected or withdrawn. Runs before the form opens, and again on the locked row.
+   * @throws Refusal conflict, forbidden
+   */
   guard?(db: Reader, row: Row): unknown
-  /** Of the event, where there is no `apply`: by default `changed` or `removed`. */
+  /** The verb of the audit event, used when there is no `apply`. The default is `changed` or `removed`. */
   verb?: string
-  /** The change, if it is more than storing the input or deleting the row. */
+  /** Performs the change. By default, a correction stores the input and a withdrawal deletes the row. */
   apply?(tx: Tx, row: Row, input: Input, context: {deps: Deps; parent: Parent}): Promise<Result>
 }
 
-/** What `correction` and `withdrawal` return. Forms, imports and the example all go through `run`. */
+/**
+ * A correction or withdrawal, as returned by `correction` and `withdrawal`. Forms, imports and the demo data all
+ * execute it through `run`.
+ */
 export type Declared<Row, Input, Result> = Pick<Declaration<Row, Input, Result, never>, 'version' | 'guard'> & {
   run(tx: Tx, deps: Deps, target: Target, input: Input): Promise<Result>
 }
@@ -31,15 +40,15 @@ type RowWriter<Row> = {
   remove(tx: Tx, row: Row, verb: string, more: {reason?: string}): Promise<void>
 }
 
-/** How the row is locked, which also checks the permission. Exactly one of them. */
+/** How the row is locked, which also checks the permission. A declaration uses exactly one of these alternatives. */
 type Access<Row, Action, Parent> =
-  /** For an entity: what the caller must be allowed to do with it. */
+  /** For an entity: the action that the caller needs permission for. */
   | {action: Action}
-  /** For an entry: locks the record that it belongs to, which the column `of` names. */
+  /** For a child row: `parent` locks the parent record, and `of` names the column that refers to it. */
   | {parent(tx: Tx, id: string, version: number | null): Promise<Parent>; of?: string}
-  /** For a row with a lock of its own. */
+  /** For a row that has its own lock function. */
   | {lock(tx: Tx, id: string, version: number | null): Promise<Row>}
-  /** For an entry whose own lock takes that of its record too. */
+  /** For a child row whose lock function also locks the parent record. */
   | {lockEntry(tx: Tx, parentId: string, id: string, version: number | null): Promise<Row>}
 
 type Locks<Row, Action> = {
@@ -48,7 +57,7 @@ type Locks<Row, Action> = {
   lockForUpdate?(tx: Tx, id: string, action: Action, version: number | null): Promise<Row>
 }
 
-/** The methods `correction` and `withdrawal` of a table's rows. */
+/** Builds the `correction` and `withdrawal` methods for the rows of a table. */
 export function corrections<Row, Action = never>(rows: RowWriter<Row> & Locks<Row, Action>) {
   const declare =
     (kind: 'correction' | 'withdrawal') =>

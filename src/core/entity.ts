@@ -24,17 +24,19 @@ type Names = NonNullable<RecordKind['names']>
 
 type EntityOptions<T extends Table, S extends Subject> = Omit<EventOptions<T>, 'subject'> & {
   subject: S
-  /** The action that lets somebody see a record, where it is not `read`. */
+  /** The action that permits seeing a record. The default is `read`. */
   seenBy?: NoInfer<Action<S>>
-  /** The action that lets somebody read its history and files, if it is not `seenBy`. */
+  /** The action that permits reading a record's history and files. The default is `seenBy`. */
   historyReadBy?: NoInfer<Action<S>>
   /** The column that names a record, or a function that looks names up; null if records have no name. */
   name: (keyof Database[T] & string) | Names | null
-  /** Its `RecordKind`. Give `readable` only if no single action decides who may read its history. */
+  /**
+   * The entity's `RecordKind` options. Set `readable` only if no single action decides who may read a record's history.
+   */
   page: Omit<RecordKind, 'readable' | 'names'> & Partial<Pick<RecordKind, 'readable'>>
 }
 
-/** Names made of several columns. */
+/** Creates a lookup of record names by ID, for names that `nameOf` builds from several columns. */
 export const namesFrom =
   <T extends Table>(table: T, nameOf: (row: RowOf<T>) => string): Names =>
   async (db, ids) => {
@@ -92,13 +94,16 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
     names,
     readable,
 
-    /** What the reader may see, as a query that can be narrowed and put in order. */
+    /** Selects all records that the user may see. The query can be filtered and sorted further. */
     all: (db: Reader, ability: Ability) =>
       seen(db, ability).selectAll() as unknown as SelectQueryBuilder<Database, T, Row>,
 
     one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
 
-    /** The record, for somebody who may do this with it. @throws Refusal not-found; forbidden */
+    /**
+     * Loads a record and checks that the user may perform `action` on it.
+     * @throws Refusal not-found; forbidden
+     */
     async require(db: Reader, ability: Ability, id: string, action: Action<S>): Promise<Row> {
       const [row] = (await oneFor(ability)(db, {id})) as Row[]
       if (!row) throw notFound()
@@ -107,15 +112,20 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
     },
 
     /**
-     * @param action null if the permission follows from another one that was already checked
-     * @returns the id of the new record. @throws Refusal forbidden
+     * Inserts a record with its audit event.
+     * @param action the permission to check, or null if an earlier check covers it
+     * @returns the ID of the new record
+     * @throws Refusal forbidden
      */
     add(tx: Tx, action: Action<S> | null, input: NewRow<T>, verb?: string, more?: EventExtras): Promise<string> {
       if (action !== null) tx.require(action, about.subject, input)
       return rows.add(tx, input, verb, more)
     },
 
-    /** Its entry in the module's `records`: whoever may see a record may read its history and its files. */
+    /**
+     * The entity's entry for its module's `records`. By default, anyone who may see a record may read its history and
+     * files.
+     */
     record: {[subject]: {event: about.event, readable, ...(name !== null && {names}), ...page}} as Record<
       string,
       RecordKind

@@ -69,7 +69,7 @@ export {
   recordKinds,
   type TiesOf,
 } from './module.ts'
-/** @public Modules add to these with `declare module '#core'`. */
+/** Interfaces that modules extend with `declare module '#core'`. @public */
 export {
   type Abilities,
   type Ability,

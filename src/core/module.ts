@@ -1,5 +1,5 @@
-// What a module is given (`Deps`) and what it gives (`Module`). Both are open: each service adds its own entries with
-// `declare module '#core'`, next to the code that uses them.
+// The dependencies that a module receives (`Deps`) and the features it provides (`Module`). Each service extends both
+// interfaces with `declare module '#core'`, next to the code that uses the additions.
 
 import type {Logger} from 'pino'
 import {cacheFor} from '#lib'
@@ -14,7 +14,7 @@ import type {Listener, TxDeps} from './transaction.ts'
 export interface Deps extends TxDeps {
   config: Config
   log: Logger
-  /** All of them. For what a person sees and for work that nobody asked for, see `modulesFor`. */
+  /** All modules, including those switched off. For pages and automatic work, use `listEnabledModules`. */
   modules: Module[]
   /** The names of the modules that the office has switched off. Inside a transaction, pass `tx.db`. */
   modulesOff(db?: Reader): Promise<string[]>
@@ -22,7 +22,10 @@ export interface Deps extends TxDeps {
   abilityOf(actor: Actor, db?: Reader): Promise<Ability>
 }
 
-/** The units (or other things) that each grant reaches on a day, by grant id. */
+/**
+ * Resolves the IDs of the units (or other records) that each role assignment covers on a date, keyed by the
+ * assignment's ID.
+ */
 export type ResolveScope = (
   db: Reader,
   grants: Pick<Grant, 'id' | 'scopeKind' | 'scopeId'>[],
@@ -30,8 +33,8 @@ export type ResolveScope = (
 ) => Promise<Map<string, string[]>>
 
 /**
- * Single records that limit or extend what an actor may do beside his grants, such as items for which he has to leave
- * the room: ids, by the name under which `abilities.ts` asks for them.
+ * Loads the IDs of individual records that restrict or extend an actor's permissions beyond their roles, such as agenda
+ * items they are recused from. The lists are keyed by the names that `abilities.ts` passes to `tied`.
  */
 export type TiesOf = (db: Reader, actor: Actor, day: Day) => Promise<Ties>
 
@@ -41,9 +44,9 @@ export interface Module {
   /** A resolver for each kind of grant scope that this module owns: `{unit: resolver}`. */
   scopes?: Record<string, ResolveScope>
   ties?: TiesOf
-  /** Its kinds of record, by their subject in permissions. */
+  /** The module's record types, keyed by permission subject. */
   records?: Record<string, RecordKind>
-  /** A function, where the listeners need more than the transaction they run in. */
+  /** The module's event listeners. Use the function form if they need `Deps` as well as their transaction. */
   listeners?: Listener[] | ((deps: Deps) => Listener[])
   /** Called before the program begins to serve, with the database ready. */
   start?(deps: Deps): Promise<void>
@@ -53,14 +56,14 @@ export interface Module {
 
 const inUse = new WeakMap<Ability, Pick<Deps, 'modules'>>()
 
-/** Notes which modules the office used when this ability was built. */
+/** Records which modules were enabled when this ability was built. */
 export const limitModules = (ability: Ability, used: Pick<Deps, 'modules'>): void => void inUse.set(ability, used)
 
-/** The modules that the office uses, known from a caller's ability without a query. */
+/** Lists the modules that the office has enabled. They are known from the caller's ability, so no query is needed. */
 export const modulesFor = ({modules}: Pick<Deps, 'modules'>, {ability}: {ability: Ability}): Module[] =>
   inUse.get(ability)?.modules ?? modules
 
-/** The same for code that is given only an ability. */
+/** Lists the modules that were enabled when an ability was built, for code that has no `Deps`. */
 export const modulesOf = (ability: Ability): Module[] => modulesFor({modules: []}, {ability})
 
 const cachedKinds = cacheFor<readonly Module[], Map<string, RecordKind>>(1)

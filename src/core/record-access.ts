@@ -7,7 +7,7 @@ import {type Caller, type Tx, transact} from './transaction.ts'
 /** How long a page waits for the write. A slower one finishes in the background. */
 const patienceMs = 200
 
-/** A large import may keep others from writing for minutes. */
+/** How long the write is retried. A large import may block other writers for minutes. */
 const triedForMs = 600_000
 
 const unwritten = new Set<Promise<void>>()
@@ -15,11 +15,18 @@ const unwritten = new Set<Promise<void>>()
 /** Resolves when the pending writes have ended. */
 export const allRecorded = async (): Promise<void> => void (await Promise.allSettled(unwritten))
 
-/** Runs `act` in a transaction, retried while the database is busy. @throws its error, if it fails at once */
+/**
+ * Records a read access by running `act` in a transaction, which is retried in the background while the database is
+ * busy.
+ * @throws the error of `act`, if it fails within the short wait
+ */
 export const recordSeen = (deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> =>
   awaitBriefly(deps, untilWritten(deps, caller, act))
 
-/** Waits briefly for a page's incidental write. @throws its error if it fails by then; a later one is logged */
+/**
+ * Waits up to `maxWaitMs` for a write made while serving a page, then lets it finish in the background.
+ * @throws the write's error if it fails during the wait; a later error is logged
+ */
 export async function awaitBriefly({log}: Pick<Deps, 'log'>, write: Promise<void>): Promise<void> {
   let isWaited = true
   const written = write.catch((error: unknown) => {

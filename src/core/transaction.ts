@@ -1,4 +1,5 @@
-// Transactions with their audit trail: one that writes without recording an event cannot commit.
+// Runs transactions together with their audit trail. A transaction that writes without recording an event cannot
+// commit.
 import {
   DeleteQueryNode,
   InsertQueryNode,
@@ -28,9 +29,12 @@ export type Caller = {
   ability: Ability
   address: string | null
   requestId: string | null
-  /** The one-time id of the submitted form: submitted twice, it takes effect once. */
+  /** The one-time ID of the submitted form, which ensures that a form submitted twice takes effect only once. */
   submission?: string | null
-  /** The transaction only notes what was seen, so it goes on while the clock is in doubt. */
+  /**
+   * Set if the transaction only records read access. It is then allowed even while the system clock is suspected to be
+   * wrong.
+   */
   isReading?: true
 }
 
@@ -41,15 +45,20 @@ export type Tx = {
   ability: Ability
   now: string
   today: string
-  /** @throws Refusal forbidden, unless the actor's ability allows the action on this row */
+  /**
+   * Checks that the actor may perform the action on this row.
+   * @throws Refusal forbidden
+   */
   require<S extends Subject>(action: Action<S>, subject: S, row: object, field?: string): void
-  /** Records what was done; at least one event for every transaction that writes. */
+  /** Records audit events. Every transaction that writes must record at least one. */
   record(...pending: NewEvent[]): void
   /** Writes the events recorded so far, so that work on many thousands of records need not keep them all in memory. */
   flush(): Promise<void>
 }
 
-/** Runs in the same transaction after events were recorded, for instance to plan a check. */
+/**
+ * A handler that runs in the same transaction after events are recorded, for example to schedule a compliance check.
+ */
 export type Listener = EventFilter & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
 
 /** The subjects whose changes a listener handles; by default every event. */
@@ -71,9 +80,9 @@ export type TxDeps = {
 }
 
 /**
- * Runs `act` in a transaction and commits it with its trail. After a deadlock, when the database is busy or a node of
- * it fails, the whole is tried again.
- * @throws Refusal as thrown by `act`, or busy after some seconds; Error when something was written and nothing recorded
+ * Runs `act` in a transaction and commits it with its audit events. The whole transaction is retried after a deadlock,
+ * a busy database or a failed cluster node.
+ * @throws Refusal as thrown by `act`, or busy after some seconds; Error if rows were written without an event
  */
 export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> =>
   tryAgain(() => withKnownOutcome(deps, deps.db.transaction(), (db) => attempt(deps, caller, db, act))).catch(
@@ -88,7 +97,8 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
   const written = new Set<string>()
   const db = raw.withPlugin(noticeWrites(written)) as Writer
   const {actor, ability} = caller
-  // its day and ids are those of the wait, even if the date is confirmed before it ends
+  // Remember whether the clock was suspect at the start. The transaction's date and IDs stem from that time, even if
+  // the date is confirmed before it ends.
   const beganInDoubt = hasClockLeapt()
   const now = deps.clock.now()
   const at = deps.clock.inTrail?.() ?? now
@@ -121,7 +131,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       const isInDoubt = beganInDoubt || hasClockLeapt()
       if (isInDoubt && !caller.isReading && !some.every(({type}) => needsNoDate(type))) throw conflict('refusal.clock')
       await appendEvents(db, deps.keys, origin, some)
-      // keeps only what listeners need, to save memory when many thousands of records change
+      // Keep only what listeners need, to save memory when many thousands of records change.
       for (const {type, subject, subjectId, unitId = null, alert} of some)
         events.push({type, subject, subjectId, ...(alert && {alert: {...alert, unitId}})})
     },
@@ -139,7 +149,10 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
 
 const mostRounds = 10
 
-/** Events that a listener records and flushes go to the listeners in the next round. */
+/**
+ * Passes the recorded events to the listeners. Events that a listener records and flushes are passed on in a further
+ * round.
+ */
 async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: Recorded[]): Promise<void> {
   for (let round = 0; events.length > 0; round += 1) {
     if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
@@ -157,40 +170,41 @@ export const housekeeping = new Set([
   'event_payload',
   'trail_seal',
   'import_row',
-  // the rows of a ledger; their number, total and hash are in the trail
+  // The rows of an imported ledger. The trail records their count, total and hash.
   'ledger_row',
-  // how a file was read, and choices not sent yet; the file and the answers are in the trail
+  // How an uploaded file was parsed, and unsubmitted import choices. The trail records the file and the submitted
+  // choices.
   'sent_table',
-  // chunks of a file; the file's own row is in the trail
+  // The content chunks of a file. The trail records the file's own row.
   'file_chunk',
-  // the pages and the text that were read from a file
+  // The pages and text extracted from a file.
   'file_rendition',
-  // the page numbers of a meeting's pack; what changed its pages is in the trail
+  // The page numbers of a meeting pack. The trail records the changes that affect its pages.
   'pack_section',
-  // what a secretary has typed about a meeting but not recorded yet
+  // A secretary's draft of a meeting's proceedings.
   'proceedings_draft',
-  // a document as it was issued; the event that sent it is in the trail
+  // The stored copy of an issued document. The trail records that it was sent.
   'issued_paper',
   'submission',
   'job',
-  // the outbox; the events that a mail is about are in the trail
+  // The email outbox. The trail records the events that the emails are about.
   'mail',
   'mail_lease',
   'mail_piece',
-  // the traffic log; its exports, and how far back it reaches, are in the trail
+  // The traffic log. The trail records its exports and how far back it reaches.
   'traffic_line',
-  // notifications already sent, and changes that still wait for theirs
+  // Notifications already sent, and changes not yet notified.
   'notice_told',
   'notice_change',
   'agenda_change_seen',
-  // whose Today tells of a handover, derived from the records
+  // Which users see a handover on their Today page, derived from the records.
   'handover_notice',
   'session',
   'sign_in_failure',
   'session_mark',
-  // the last time that was believed; a confirmation of the date is in the trail
+  // The last trusted reading of the clock. The trail records each confirmation of the date.
   'trusted_time',
-  // results that follow from the records and the law; each check is in the trail, once
+  // Compliance results, derived from the records and the rules. The trail records each check once.
   'rule_result',
   'rule_result_past',
   'rule_result_of_day',
@@ -202,7 +216,7 @@ export const housekeeping = new Set([
   'check_cursor',
   'check_pending',
   'check_state',
-  // the search index, derived from the records
+  // The search index, derived from the records.
   'search_entry',
   'search_trigram',
 ])

@@ -1,4 +1,4 @@
-// Rows that are written together with an event, which says exactly what was written.
+// Writes table rows together with audit events that record exactly what was written.
 
 import {conflict, newId, notFound, readJson} from '#lib'
 import {corrections} from './corrections.ts'
@@ -22,19 +22,28 @@ export type NewRow<T extends Table> = Omit<Database[T], Own | Nullable<Database[
 export type EventOptions<T extends Table> = {
   /** The permission subject of the record in whose history the events appear. */
   subject: string
-  /** The column with that record's id, if the rows belong to another record. */
+  /** The column that holds the parent record's ID, if the rows belong to another record. */
   of?: keyof Database[T] & string
-  /** The beginning of the event types: `audit.finding`. */
+  /** The prefix of the event types, such as `audit.finding`. */
   event: string
   /** Which of the automatically filled columns this table has; by default all. */
   own?: readonly (typeof usual)[number][]
-  /** Names for columns in the trail, where a history mixes several kinds of rows or has always used that name. */
+  /**
+   * Alternative column names for the audit trail, where a history mixes several kinds of row or earlier events used
+   * another name.
+   */
   as?: {readonly [K in keyof Database[T]]?: string}
   /** Columns that identify a row among others in the same history, so every change logs them. */
   known?: readonly (keyof Database[T])[]
-  /** Formats a column for the trail if it is not stored as people read it: a weight in hundredths of a percent. */
+  /**
+   * Formatters for columns whose stored value would be unreadable in the trail, such as a weight in hundredths of a
+   * percent.
+   */
   say?: {readonly [K in keyof Database[T]]?: (is: NonNullable<Database[T][K]>, row: Database[T]) => unknown}
-  /** Derived columns, left out of events; `all` if people may read that something happened, but not the values. */
+  /**
+   * Columns to omit from events, such as derived ones. Use `all` if users may see that something happened, but not the
+   * values.
+   */
   unlogged?: readonly (keyof Database[T])[] | 'all'
   /** Columns that hold a list as JSON. */
   lists?: readonly (keyof Database[T])[]
@@ -42,7 +51,7 @@ export type EventOptions<T extends Table> = {
   long?: readonly (keyof Database[T])[]
 }
 
-/** What an event says beside the columns that were written. */
+/** Extra event fields, such as a reason, in addition to the columns that were written. */
 export type EventExtras = Partial<Omit<NewEvent, 'type'>>
 
 type Fields = Record<string, unknown>
@@ -50,9 +59,12 @@ type Saying = (is: unknown, row: object) => unknown
 const listIn: Saying = (json) => readJson(String(json))
 const lengthOf: Saying = (text) => String(text).length
 
-/** Left out of the payload, because an event has columns of its own for these. */
+/** Columns omitted from an event's payload, because the event row has its own columns for this information. */
 const onEvent = ['id', ...usual]
-/** Likewise left out for a new row. When a record moves, the old and the new value are logged. */
+/**
+ * Location columns, which are omitted from the payload of a new row. When a record moves, the old and new values are
+ * logged.
+ */
 const placeOnEvent = ['unitId', 'provinceId']
 
 export function withEvents<T extends Table>(table: T, options: EventOptions<T>) {
@@ -83,7 +95,7 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     return is === null ? null : (sayings[name]?.(is, row) ?? is)
   }
 
-  /** These columns of a row, under their names in the trail. */
+  /** Picks the given columns of a row for an event payload, renamed and formatted for the trail. */
   const fieldsOf = (row: Fields, columns: readonly string[]): Fields =>
     Object.fromEntries(columns.filter(isLogged).map((name) => [names[name] ?? name, payloadOf(row, name)]))
   const filled = (row: object) =>
@@ -104,7 +116,10 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
   }
 
   function record(tx: Tx, verb: string, row: Fields, payload: EventExtras, more: EventExtras): void {
-    /** The action's own fields come first and win: often they name the person the row is about. */
+    /**
+     * Merges the caller's extra fields with the logged columns. The extra fields come first and take precedence,
+     * because they often name the person concerned.
+     */
     const all = (side: 'before' | 'after') => {
       const fields = {...more[side], ...payload[side], ...more[side]}
       return Object.keys(fields).length > 0 ? {[side]: fields} : {}
@@ -137,7 +152,10 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     return {id: String(row.id), payload: {after: filled(input)}}
   }
 
-  /** The same for many rows. @returns their ids */
+  /**
+   * Inserts many rows without events. The caller must record an event.
+   * @returns the IDs of the new rows
+   */
   async function insertAll(tx: Tx, inputs: readonly NewRow<T>[]): Promise<string[]> {
     const rows = inputs.map((each) => newRow(tx, each))
     const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
@@ -152,7 +170,11 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     return changed(row, changes)
   }
 
-  /** @param own its id, if the caller needs to know it beforehand @returns the id of the new row */
+  /**
+   * Inserts a row and records its event.
+   * @param own the ID to use, if the caller needs to know it beforehand
+   * @returns the ID of the new row
+   */
   async function add(tx: Tx, input: NewRow<T>, verb = 'added', more: EventExtras = {}, own?: string): Promise<string> {
     const {id, payload} = await insert(tx, input, own)
     record(tx, verb, {...input, id}, payload, more)
@@ -186,8 +208,8 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     tell: (tx: Tx, row: object, verb: string, more: EventExtras = {}) => record(tx, verb, row as Fields, {}, more),
 
     /**
-     * Locks a row. It checks no permission: the caller must have. `within`: column values that the row must have.
-     * @throws Refusal not-found; conflict: changed since `version`
+     * Loads and locks a row. The caller must check the permission. `within` lists column values that the row must have.
+     * @throws Refusal not-found; conflict if the row has changed since `version`
      */
     async locked(tx: Tx, id: string, version: number | null, within: Partial<Database[T]> = {}): Promise<Row> {
       const query = anyTable(tx.db)
@@ -202,7 +224,10 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
 
     add,
 
-    /** Many rows, each with its event. @returns their ids */
+    /**
+     * Inserts many rows and records an event for each.
+     * @returns the IDs of the new rows
+     */
     async addAll(tx: Tx, inputs: readonly NewRow<T>[], verb = 'added', more: EventExtras = {}): Promise<string[]> {
       const ids = await insertAll(tx, inputs)
       for (const [index, each] of inputs.entries())
@@ -220,7 +245,7 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
       return there.id
     },
 
-    /** Deletes a row that was written by mistake. The trail keeps what stood in it. */
+    /** Deletes a row that was entered in error. The audit trail keeps its values. */
     async remove(tx: Tx, row: Row, verb = 'removed', more: EventExtras = {}): Promise<void> {
       await anyTable(tx.db)
         .deleteFrom(table as 'any')
@@ -235,10 +260,13 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
 const changedIn = (was: Fields, input: Fields): readonly string[] =>
   Object.keys(input).filter((name) => was[name] !== input[name])
 
-/** Whether a change would change anything. */
+/** Whether any field of `input` differs from the stored row. */
 export const differs = (row: object, input: object): boolean => changedIn(row as Fields, input as Fields).length > 0
 
-/** @throws Refusal conflict, with the row as it is now */
+/**
+ * Checks that the row still has the version that the user saw.
+ * @throws Refusal conflict, with the current row
+ */
 export function assertUnchanged(row: object, version: number): void {
   if ((row as Fields).version !== version) throw conflict('refusal.changed', {theirs: row})
 }

@@ -1,4 +1,5 @@
-// The people of the example act through the same actions as the pages, with their accounts and on a given day.
+// Runs actions as a demo user on a given date, so that the example data is created by the same actions as the pages
+// use.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {type Clock, clockAt, clockOn} from '#lib'
 import {actorNamed} from '#services/accounts'
@@ -10,26 +11,35 @@ export async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Call
 
 export const callerNamed = async (deps: Deps, account: string) => callerOf(deps, await actorNamed(deps, account))
 
-/** Runs `act` as the holder of an account, by the clock of `deps`. */
+/** Runs `act` in a transaction as the named account, using the clock of `deps`. */
 export async function as<T>(deps: Deps, account: string, act: (tx: Tx) => Promise<T>): Promise<T> {
   return transact(deps, await callerNamed(deps, account), act)
 }
 
-/** A day that is counted from the start of a year or round may be ahead. A story that can wait stops there. */
+/**
+ * Whether a date is today or earlier. A date counted from the start of a year or round may be in the future, and an
+ * optional demo scenario stops at such a date.
+ */
 export const hasCome = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
 
-/** What other stories build on cannot wait, and is done today. */
+/** Caps a date at today, for steps that other demo scenarios depend on and that therefore cannot be skipped. */
 export const todayAtLatest = (deps: Deps, day: Day): Day => (hasCome(deps, day) ? day : deps.clock.today())
 
 const morningOf = (day: Day): string => `${day}T03:00:00.000Z`
 
-/** A clock on that day's morning. For a day after the real date the instants stay real, so that later changes follow them. */
+/**
+ * Returns a clock set to the morning of a past date. For the real date or a later one, timestamps stay real, so that
+ * subsequent changes sort after them.
+ */
 function pastClock(day: Day): Clock {
   const real = clockOn(day)
   return day < bangkokDay(real.now()) ? clockAt(day, morningOf(day)) : real
 }
 
-/** Returns the instant that a record's history shows, if the event's own instant `at` is not on the day of the story. */
+/**
+ * Returns the timestamp that a record's history should show when an event's real timestamp `at` is not on the demo
+ * scenario's date. Otherwise returns undefined.
+ */
 export function storyInstantOf(clock: Clock, at: string): string | undefined {
   const day = clock.today()
   if (bangkokDay(at) === day) return undefined
@@ -38,7 +48,10 @@ export function storyInstantOf(clock: Clock, at: string): string | undefined {
 
 export type Acting = <T>(account: string, act: (tx: Tx, deps: Deps, self: string) => Promise<T>) => Promise<T>
 
-/** Runs `act` as the holder of an account on a day, today at the latest. `self` is the id of the holder's file. */
+/**
+ * Returns a function that runs `act` as an account on a date, capped at today. `self` is the ID of the account's
+ * official.
+ */
 export function actingOn(deps: Deps, day: string): Acting {
   const then = {...deps, clock: pastClock(todayAtLatest(deps, day))}
   return async (account, act) => {

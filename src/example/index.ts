@@ -20,7 +20,7 @@ import {demo as settings} from './settings.ts'
 
 export {giveAddresses} from './mail.ts'
 
-/** Later modules build on the records of earlier ones. */
+/** The seeding functions in order. Later modules build on the records of earlier modules. */
 export const steps = {
   province: seedProvince,
   settings,
@@ -42,14 +42,20 @@ export const steps = {
   compliance,
 }
 
-/** The actions refuse a day after their own, but believe whichever clock a story gives them. */
+/**
+ * A listener that throws if a seeding step runs on a date after today. The actions cannot detect this, because they
+ * trust the clock that the step gives them.
+ */
 const refuseAfter = (today: string): Listener => ({
   listen(tx, [event]) {
     if (tx.today > today) throw new Error(`${event?.type} on ${tx.today} lies after today`)
   },
 })
 
-/** @param onStep is called as each module begins, with its place among all */
+/**
+ * Seeds the whole example province.
+ * @param onStep is called as each module begins, with its position and the number of modules
+ */
 export async function writeExample(deps: Deps, onStep?: (name: string, at: number, of: number) => void): Promise<void> {
   const listeners = [...deps.listeners, refuseAfter(deps.clock.today())]
   const storyDeps = {...deps, listeners, storyInstantOf}

@@ -1,7 +1,10 @@
 // The stories of the example are written once, and take their texts from a Thai or an English catalogue.
 import type {Lang} from '#thai'
 
-/** Stories read their texts while they are loaded, so the thread or process that writes them gets the language at its start. */
+/**
+ * The language of the example data. It comes from the environment, because the seeding modules read their texts at
+ * import time.
+ */
 export const exampleLang: Lang = process.env.MUKDA_EXAMPLE_LANG === 'en' ? 'en' : 'th'
 
 /** Returns the catalogue in the language of the example. The English one must have the shape of the Thai one. */

@@ -2,10 +2,13 @@ import {type Deps, system, transact} from '#core'
 import {putAddress, withoutAddress} from '#services/mail'
 import {callerOf} from './acting.ts'
 
-/** Left without an address, to try setting one, and so that the administrator's page has somebody to show. */
+/**
+ * The account that gets no email address, so that users can try setting one and the administrator's page has an entry
+ * to show.
+ */
 const without = 'official'
 
-/** The people of the example, whichever module made them, get addresses at a domain that cannot exist. */
+/** Gives the example accounts email addresses at a reserved domain that cannot receive mail. */
 export async function giveAddresses(deps: Deps): Promise<void> {
   const caller = await callerOf(deps, system)
   await transact(deps, caller, async (tx) => {

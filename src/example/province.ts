@@ -11,12 +11,13 @@ import {readExampleWorkbook} from './workbook.ts'
 
 /** Builds the example province the way an office would: units, the personnel workbook, accounts with their roles. */
 export async function seedProvince(program: Deps): Promise<void> {
-  // the example office was set up years ago, so no alert of its first day is left
+  // Alerts are switched off, because the example office was set up years ago and would have none left from its setup.
   const deps = {...program, listeners: program.listeners.filter((each) => ![alerts.listeners].flat().includes(each))}
   const installer = await callerOf(deps, consoleActor('demo'))
   await transact(deps, installer, (tx) => seedUnits(tx, readUnits(readFileSync(shippedUnits))))
   await importOfficials(deps, installer, await readExampleWorkbook(), {fileName: 'officials-mukdahan.xlsx'})
-  // the governor comes first: nobody could confirm that role yet, and he confirms every other powerful one
+  // The governor is created first: no one exists yet to confirm that role, and the governor confirms all other
+  // privileged roles.
   for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(deps, installer, person)
 }
 
@@ -36,7 +37,10 @@ async function settle(deps: Deps, installer: Caller, person: DemoPerson): Promis
   if (waiting.awaitsSecond) await transact(deps, governor, (tx) => confirmGrant(tx, grant, waiting))
 }
 
-/** The example people have held their posts for some years, so that what they did before is on record too. */
+/**
+ * Returns the start date of the demo accounts' roles. It lies some years back, so that the accounts can act on past
+ * dates.
+ */
 const inOfficeSince = (today: string) => addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
 
 /** Creates an account with its role. @returns the grant's id, or null for a person without a role */

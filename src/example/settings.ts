@@ -26,7 +26,7 @@ export const exampleSettings = [
 /** The settings of the example province: the office's name and address, its letters and its districts. */
 export async function demo(deps: Deps): Promise<void> {
   const caller = await callerOf(deps, consoleActor('demo'))
-  // before the oldest of the example's papers, which bear them
+  // The settings are backdated to before the example's oldest documents, which print them.
   const then = {...deps, clock: clockOn(addYears(deps.clock.today(), -10))}
   await transact(then, caller, async (tx) => {
     for (const [key, value, reason] of exampleSettings)

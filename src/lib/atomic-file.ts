@@ -34,7 +34,10 @@ export function createNumberedFile<T>(
   })
 }
 
-/** An empty file keeps other processes from taking the path. A hard link would too, but many USB disks have none. */
+/**
+ * Reserves the first free path by creating an empty file there, so that no other process takes it. A hard link would
+ * also work, but many USB disks do not support them.
+ */
 async function reserveFreePath(pathFor: (number: number) => string): Promise<string> {
   for (let number = 1; ; number++) {
     try {
@@ -48,7 +51,10 @@ async function reserveFreePath(pathFor: (number: number) => string): Promise<str
 
 const temporaryName = /^\.mukda-[0-9A-Z]{26}\.unfinished$/
 
-/** Each writer gets a temporary file of its own, because two processes may write for the same path at once. */
+/**
+ * Runs `use` with a unique temporary path next to `file`, and removes it afterwards. It is unique because two processes
+ * may write the same file at once.
+ */
 async function withTemporaryFile<T>(file: string, use: Write<T>): Promise<T> {
   const folder = dirname(file)
   await removeAbandonedFiles(folder)
@@ -60,7 +66,10 @@ async function withTemporaryFile<T>(file: string, use: Write<T>): Promise<T> {
   }
 }
 
-/** Removes the temporary files that a crash has left. A file that changed within a day may still have its writer. */
+/**
+ * Removes temporary files left by a crash. Files modified within the last day are kept, because they may still be in
+ * use.
+ */
 async function removeAbandonedFiles(folder: string): Promise<void> {
   const names = await readdir(folder).catch(() => [])
   for (const name of names.filter((each) => temporaryName.test(each))) {

@@ -1,6 +1,9 @@
-// Caches bound to an object that lives for a while, such as an ability: they disappear with it.
+// Caches that belong to an object, such as an ability, and are garbage-collected with it.
 
-/** Makes each value once for an object and a key; keeps at most `most` keys for each object. */
+/**
+ * Creates a cache that computes each value once per owner object and key. An object's entries are cleared when they
+ * exceed `maxKeys`.
+ */
 export function cacheFor<O extends object, T>(most: number): (of: O, key: string, make: () => T) => T {
   const cache = new WeakMap<O, Map<string, T>>()
   return (of, key, make) => {

@@ -1,20 +1,23 @@
-// Whether the machine's clock can be believed. A process has one such clock, so this state belongs to the process.
+// Detects implausible jumps (leaps) of the system clock. The state is global, because a process has only one clock.
 import {Refusal} from './refusal.ts'
 
-/** Longer than any holiday of an office. */
+/** The largest forward jump of the clock that is still trusted. It is longer than any office holiday. */
 const maxAheadMs = 35 * 86_400_000
 
-/** More than time servers correct, and than the machines of a cluster differ by. */
+/**
+ * The largest backward jump of the clock that is still trusted. It exceeds normal time server corrections and the
+ * differences between cluster machines.
+ */
 export const clockDriftMs = 10 * 60_000
 
-/** The last time that was believed, in milliseconds. Null where nobody watches the clock, as in the demo. */
+/** The last trusted time, in milliseconds. Null if the clock is not monitored, as in the demo. */
 let trusted: number | null = null
 
 export function trustTime(ms: number | null): void {
   trusted = ms
 }
 
-/** A year from 2400 on is one of the Buddhist Era, set where a Gregorian year belongs. */
+/** Whether the system clock was set to a Buddhist Era year (2400 or later) instead of a Gregorian year. */
 export const isBuddhistClock = (): boolean => Date.now() >= Date.parse('2400-01-01T00:00+07:00')
 
 export const isLeapFrom = (ms: number, aheadMs = maxAheadMs): boolean =>
@@ -22,14 +25,20 @@ export const isLeapFrom = (ms: number, aheadMs = maxAheadMs): boolean =>
 
 export const hasClockLeapt = (): boolean => trusted !== null && isLeapFrom(trusted)
 
-/** The machine's time or, after a leap, the last that was believed: for the legal day, and the order of ids and events. */
+/**
+ * Returns the system time or, after a clock jump, the last trusted time. It determines today's date and the order of
+ * IDs and events.
+ */
 export const trustedNow = (): number => (trusted !== null && isLeapFrom(trusted) ? trusted : Date.now())
 
-/** After a leap, the last instant that was believed; otherwise none. */
+/** Returns the last trusted time if the clock has jumped, and otherwise undefined. */
 export const believedInstant = (): string | undefined =>
   hasClockLeapt() ? new Date(trustedNow()).toISOString() : undefined
 
-/** @throws Refusal conflict after a leap, until the clock is corrected or the date confirmed */
+/**
+ * Checks that the system clock has not jumped.
+ * @throws Refusal conflict until the clock is corrected or the date is confirmed
+ */
 export function requireTrustedClock(): void {
   if (hasClockLeapt()) throw new Refusal('conflict', {key: 'refusal.clock'})
 }

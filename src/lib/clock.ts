@@ -2,12 +2,12 @@
 import {believedInstant, trustedNow} from './clock-leap.ts'
 
 /**
- * `now()` is an ISO instant in UTC; `today()` the calendar day in Bangkok, `YYYY-MM-DD`. `inTrail()`: the instant of
- * events, where that is not `now()`.
+ * A source of time. `now()` is an ISO timestamp in UTC, and `today()` the date in Bangkok as `YYYY-MM-DD`. `inTrail()`
+ * is the timestamp for audit events, if it differs from `now()`.
  */
 export type Clock = {now(): string; today(): string; inTrail?(): string | undefined}
 
-/** Bangkok is seven hours ahead the whole year. */
+/** Bangkok's offset from UTC, which is seven hours all year. */
 const bangkokAhead = 7 * 3_600_000
 
 export const minuteMs = 60_000
@@ -19,7 +19,7 @@ export const addMs = (instant: string, ms: number): string => new Date(Date.pars
 /** The instant at which the calendar day of `instant` began in Bangkok. */
 export function dayBegan(instant: string): string {
   const hour = instant.slice(0, 13)
-  // most pages ask for the present day
+  // Cache the last result, because most calls are for the current time.
   if (hour !== latest.hour) {
     const local = Date.parse(instant) + bangkokAhead
     latest = {hour, began: new Date(local - (local % dayMs) - bangkokAhead).toISOString()}
@@ -29,7 +29,10 @@ export function dayBegan(instant: string): string {
 
 let latest = {hour: '', began: ''}
 
-/** Every request asks for it several times. */
+/**
+ * Returns the current time as an ISO string. It is cached per millisecond, because every request needs it several
+ * times.
+ */
 function now(): string {
   const ms = Date.now()
   if (ms !== present.ms) present = {ms, instant: new Date(ms).toISOString()}
@@ -44,7 +47,7 @@ export function systemClock(): Clock {
     now,
     inTrail: believedInstant,
     today() {
-      // after a leap no role begins, ends or comes back, and nothing bears a day that is in doubt
+      // Use the trusted time, so that a clock jump cannot start, end or revive a role, or put a wrong date on a record.
       const local = trustedNow() + bangkokAhead
       const since = local - (local % dayMs)
       if (since !== known.since) known = {since, day: new Date(local).toISOString().slice(0, 10)}
@@ -53,12 +56,12 @@ export function systemClock(): Clock {
   }
 }
 
-/** A clock whose legal day stands still (the demo, `--as-of`), while instants stay real. */
+/** Creates a clock with a fixed date and real timestamps, for the demo and `--as-of`. */
 export const clockOn = (day: string): Clock => ({now, today: () => day})
 
 /**
- * A clock that stands still at an instant, for the past of the example province. Its past may lie after the real day,
- * and no event may be dated later than it was written.
+ * Creates a clock frozen at an instant, for writing the example province's history. That instant may be in the real
+ * future, so audit events are never dated later than the real time.
  */
 export const clockAt = (day: string, instant: string): Clock => ({
   now: () => instant,

@@ -1,11 +1,13 @@
-// Files and folders, where Windows differs.
+// File and folder operations that need special handling on Windows.
 import {mkdirSync, readFileSync} from 'node:fs'
 import {dirname} from 'node:path'
 
-/** One of the program's own files, with LF even where Git or an editor wrote CRLF. JSON needs no such care. */
+/**
+ * Reads one of Mukda's own text files, converting any CRLF from Git or an editor to LF. JSON files do not need this.
+ */
 export const readText = (file: string | URL): string => readFileSync(file, 'utf8').replaceAll('\r\n', '\n')
 
-/** On Windows `mkdir` fails for the root of a drive, even with `recursive`. */
+/** Whether a folder is a file system root. On Windows, `mkdir` fails for the root of a drive, even with `recursive`. */
 export const isRootFolder = (folder: string): boolean => dirname(folder) === folder
 
 export function makePrivateFolder(folder: string): void {

@@ -1,22 +1,25 @@
-// Encrypts stored values (AES-256-GCM), and makes the blind index by which an encrypted value is found exactly.
+// Encrypts stored values (AES-256-GCM), and computes the blind index that allows exact-match searches on them.
 import {createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject} from 'node:crypto'
 import {someBytes} from './random-bytes.ts'
 import {release} from './release.ts'
 import type {Keys} from './secrets.ts'
 
-/** Encrypts a text. `purpose` binds it to its column: moved elsewhere, it cannot be opened. */
+/** Encrypts a text. `purpose` binds the result to its column, so a value copied elsewhere cannot be decrypted. */
 export function seal(keys: Pick<Keys, 'field'>, purpose: string, text: string): string {
   return sealBytes(keys.field, purpose, Buffer.from(text, 'utf8')).toString('base64url')
 }
 
-/** Decrypts a text. @throws Error when the key is another or the value was changed */
+/**
+ * Decrypts a text.
+ * @throws Error if the key is wrong or the value was altered
+ */
 export function unseal(keys: Pick<Keys, 'field'>, purpose: string, sealed: string): string {
   return openBytes(keys.field, purpose, Buffer.from(sealed, 'base64url')).toString('utf8')
 }
 
 const secrets = new WeakMap<Buffer, KeyObject>()
 
-/** The key in the form the cipher needs, made once: making it takes a quarter of the time of encrypting a name. */
+/** Returns the cached `KeyObject` for a key. Creating it takes a quarter of the time needed to encrypt a name. */
 function secretOf(key: Buffer): KeyObject {
   const known = secrets.get(key)
   if (known) return known
@@ -25,7 +28,7 @@ function secretOf(key: Buffer): KeyObject {
   return made
 }
 
-/** The same for bytes: nonce, tag, body. */
+/** Encrypts bytes. The result is the nonce, the authentication tag and the ciphertext, in that order. */
 export function sealBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buffer {
   const nonce = someBytes(12)
   const cipher = createCipheriv('aes-256-gcm', secretOf(key), nonce).setAAD(Buffer.from(purpose))
@@ -40,11 +43,14 @@ export function openBytes(key: Buffer, purpose: string, sealed: Uint8Array): Buf
   const decipher = createDecipheriv('aes-256-gcm', secretOf(key), sealed.subarray(0, 12)).setAAD(Buffer.from(purpose))
   decipher.setAuthTag(sealed.subarray(12, 28))
   const bytes = decipher.update(sealed.subarray(28))
-  // it only checks the tag: GCM holds nothing back
+  // `final` only verifies the tag, because GCM buffers no output.
   decipher.final()
   return bytes
 }
 
-/** 64 hexadecimal characters, always the same for the same text; without the key they reveal nothing about it. */
+/**
+ * Computes a keyed hash (64 hexadecimal characters) for looking up an encrypted value. Equal texts have equal hashes,
+ * which reveal nothing without the key.
+ */
 export const blindIndex = (keys: Pick<Keys, 'index'>, purpose: string, text: string): string =>
   createHmac('sha256', keys.index).update(purpose).update('\n').update(text).digest('hex')

@@ -21,16 +21,16 @@ let latest = 0
 
 export function newId(): string {
   const now = trustedNow()
-  // otherwise ids would keep the time of a clock that was ahead, after it has been corrected
+  // Reset the generator when the clock is set back. Otherwise IDs would keep the time of the clock that was ahead.
   if (now < latest - clockDriftMs) next = monotonicFactory(random)
   latest = now
   return next(now)
 }
 
-/** What an id looks like; anything else in an address is simply not found. */
+/** Matches a well-formed ID (a ULID). A URL with any other ID gets 'not found'. */
 export const idPattern = /^[0-9A-HJKMNP-TV-Z]{26}$/
 
-/** Stands for the number of a record that has none: short enough to be typed, and it names nobody. */
+/** Returns a short reference code for a record that has no number. It is easy to type and contains no personal data. */
 export const codeOf = (id: string): string => id.slice(-8)
 
 export const idsOf = (rows: readonly {id: string}[]): string[] => rows.map(({id}) => id)

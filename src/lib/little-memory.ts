@@ -6,6 +6,7 @@ import {setFlagsFromString} from 'node:v8'
  */
 export function useLittleMemory(): void {
   setFlagsFromString('--heap-growing-percent=20')
-  // The start options have sized the main thread by now. Left in force, they would overrule each worker's smaller limit.
+  // The command-line heap flags have already sized the main thread. Reset them, or they would override each worker's
+  // smaller limit.
   setFlagsFromString('--min-semi-space-size=0 --max-semi-space-size=0')
 }

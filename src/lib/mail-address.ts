@@ -1,14 +1,14 @@
-/** The longest address that mail servers take. */
+/** The maximum length of an email address that mail servers accept. */
 export const longestAddress = 254
 
 const local = "[a-z0-9!#$%&'*+/=?^_`{|}~-]+"
 const label = '[a-z0-9](?:[a-z0-9-]*[a-z0-9])?'
 const pattern = new RegExp(`^${local}(?:\\.${local})*@${label}(?:\\.${label})+$`, 'i')
 
-/** One bare address: no name, no list, nothing that could begin another header. */
+/** Whether a text is exactly one email address, with no display name and nothing that could inject a mail header. */
 export const isMailAddress = (text: string): boolean => text.length <= longestAddress && pattern.test(text)
 
-/** Enough for its owner to recognise it: `s…@example.go.th`. */
+/** Masks an email address, leaving enough for its owner to recognise it: `s…@example.go.th`. */
 export const hinted = (address: string): string => `${address.slice(0, 1)}…${address.slice(address.lastIndexOf('@'))}`
 
 /** Outlook's `Name [mailto:a@b]` and `Name (a@b)`. */
@@ -16,8 +16,8 @@ const bracketed = /[[(]([^\s()[\]@]+@[^\s()[\]]+)[\])]/g
 const named = /([^<>]*)<([^<>]+)>/gy
 
 /**
- * The addresses in a text that was copied from a mail program or a web page, without their names. What is neither
- * stays in the list, for the caller to refuse: no recipient is dropped unnoticed.
+ * Extracts the email addresses from text pasted from a mail program or web page, dropping display names. Unrecognised
+ * words stay in the list for the caller to reject, so that no recipient is lost unnoticed.
  */
 export function pastedAddresses(text: string): string[] {
   const words = text
@@ -34,7 +34,10 @@ export function pastedAddresses(text: string): string[] {
   return [...new Set(words.filter(Boolean))]
 }
 
-/** A name may hold a comma (`Jaidee, Somchai`), or be an address itself; one that lacks its @ is known by its ending. */
+/**
+ * Extracts other addresses from the text before a `<address>`. The display name there may contain a comma (`Jaidee,
+ * Somchai`) or be an address itself. An address without its @ is recognised by its domain ending.
+ */
 const addressesBefore = (name: string): string =>
   name
     .trimEnd()
@@ -43,7 +46,9 @@ const addressesBefore = (name: string): string =>
     .filter((word) => /.@|@.|\.(th|com|org|net)$/i.test(word))
     .join(' ')
 
-/** For a field that takes one address. Any other text is returned as it is. */
+/**
+ * Extracts a single email address from pasted text. Returns the text unchanged unless it contains exactly one address.
+ */
 export function pastedAddress(text: string): string {
   const [address, ...more] = text.length > 2 * longestAddress ? [] : pastedAddresses(text)
   return address?.includes('@') && more.length === 0 ? address : text

@@ -1,4 +1,4 @@
-/** The network that surely belongs to one sender: an IPv4 address, or the /64 of an IPv6 one. */
+/** Returns the network that identifies one client: the IPv4 address itself, or the /64 prefix of an IPv6 address. */
 export const networkOf = (address: string): string =>
   address.includes(':') ? `${expanded(address).slice(0, 4).join(':')}::/64` : address
 

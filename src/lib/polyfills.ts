@@ -1,4 +1,5 @@
-// What the program uses of Node.js 26 and 24 lacks. Every thread gets it with `#lib`.
+// Polyfills for the Node.js 26 features that Mukda uses and Node.js 24 lacks. Every thread loads them by importing
+// `#lib`.
 
 type AnyMap = Map<unknown, unknown>
 

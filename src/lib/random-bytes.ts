@@ -12,7 +12,7 @@ export function someBytes(count: number): Buffer {
     used = 0
   }
   const bytes = Buffer.from(pool.subarray(used, used + count))
-  // the pool keeps no copy of what it gives out
+  // Erase the bytes from the pool, so that no copy remains.
   pool.fill(0, used, used + count)
   used += count
   return bytes

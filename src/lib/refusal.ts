@@ -1,5 +1,5 @@
-// A request that is refused. There are a few kinds, each with its HTTP status; any other error is a fault of the
-// program.
+// `Refusal` is the error for a rejected request. Each kind has an HTTP status, and any other error is an internal
+// fault.
 
 /** A message by its key in `messages/`, with the values it names. The language is chosen when the page is written. */
 export type Message = {key: string; values?: Record<string, string | number>}
@@ -7,7 +7,7 @@ export type Message = {key: string; values?: Record<string, string | number>}
 /** One problem with a form; `field` is the input's name, or '' for the form as a whole. */
 export type Problem = {field: string; message: Message}
 
-/** The page on which a refusal is put right, as its `detail.remedy`. `label` is a message key. */
+/** A link to the page where the user can resolve a refusal, passed as its `detail.remedy`. `label` is a message key. */
 export type Remedy = {label: string; href: string}
 
 export const statusOf = {
@@ -40,10 +40,13 @@ export class Refusal extends Error {
   }
 }
 
-/** The same answer for a record that does not exist and for one the caller may not see. */
+/** Creates the 404 refusal, which is identical for a record that does not exist and one that the caller may not see. */
 export const notFound = () => new Refusal('not-found', {key: 'refusal.notFound'})
 
-/** @throws Refusal not-found */
+/**
+ * Returns `value` if it is truthy.
+ * @throws Refusal not-found otherwise
+ */
 export function orNotFound<T>(value: T | null | undefined): T {
   if (!value) throw notFound()
   return value
@@ -55,9 +58,9 @@ export const forbidden = (key = 'refusal.forbidden', values?: Message['values'])
 export const conflict = (key: string, detail: Record<string, unknown> = {}) =>
   new Refusal('conflict', {key}, [], detail)
 
-/** All problems of an input at once. */
+/** Creates a refusal for invalid input, with all of its validation errors. */
 export const invalid = (problems: Problem[]) => new Refusal('invalid', {key: 'refusal.invalid'}, problems)
 
-/** One problem at one field. */
+/** Creates a refusal for invalid input, with one error on one field. */
 export const invalidField = (field: string, key: string, values?: Message['values']) =>
   invalid([{field, message: values ? {key, values} : {key}}])

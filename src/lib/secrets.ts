@@ -4,7 +4,10 @@ import {chmodSync, readFileSync, writeFileSync} from 'node:fs'
 import {dirname} from 'node:path'
 import {makePrivateFolder} from './disk.ts'
 
-/** 32 bytes each: `field` encrypts single values, `index` makes them findable, `file` encrypts stored files. */
+/**
+ * The installation's keys, 32 bytes each: `field` encrypts single values, `index` computes their blind indexes, and
+ * `file` encrypts stored files.
+ */
 export type Keys = {field: Buffer; index: Buffer; file: Buffer}
 
 const names = ['field', 'index', 'file'] as const
@@ -24,7 +27,10 @@ export function readKeys(file: string): Keys {
   return {field, index, file: fileKey}
 }
 
-/** A key for one purpose alone. It is derived, so that key files and backups from before that purpose hold it too. */
+/**
+ * Derives a key for one purpose from the `field` key, so that key files and backups made before that purpose existed
+ * still work.
+ */
 export const keyFor = ({field}: Pick<Keys, 'field'>, purpose: string): Buffer =>
   Buffer.from(hkdfSync('sha256', field, '', `mukda ${purpose}`, 32))
 

@@ -1,13 +1,14 @@
-// Hides numbers below the smallest that may be shown, and with them enough others that no subtraction finds them.
+// Suppresses small counts in statistics, together with enough other counts that they cannot be derived by subtraction.
 
-/** Null: it is not shown. */
+/** A count, or null if it is suppressed. */
 export type Figure = number | null
 
 export const sum = (counts: readonly Figure[]) => counts.reduce<number>((all, count) => all + (count ?? 0), 0)
 
 /**
- * The parts of a known total. Those that are hidden add up to `least` or more, unless all are. Zeros are hidden among
- * them, so that a blank does not tell that there is something.
+ * Replaces counts below `minCount` with null, in a list whose total is known. The suppressed counts add up to at least
+ * `minCount`, unless all are suppressed. Zeros are suppressed with them, so that a blank does not imply a non-zero
+ * count.
  */
 export function partsShown(counts: readonly Figure[], least: number): Figure[] {
   const places = [...counts.keys()]

@@ -14,8 +14,8 @@ declare module '#core' {
     /** Routes that can be used without signing in. */
     publicRoutes?: DefinePages
     /**
-     * Pages for people who are signed in, by the first segment of their paths. Their code is loaded when one of them is
-     * first opened, so that it delays no start and takes no memory until then.
+     * The module's pages for signed-in users. `under` lists the first segments of their paths. `read` loads their code
+     * when a page is first opened, which saves start-up time and memory.
      */
     pages?: {under: readonly string[]; read(): Promise<DefinePages>}
   }
@@ -23,7 +23,7 @@ declare module '#core' {
 
 declare module '#core' {
   interface RecordKind {
-    /** Its pages, where they are not among those of its module. */
+    /** Loads the routes of this record type, if they are not part of its module's `pages`. */
     pages?(): Promise<DefinePages>
   }
 }
@@ -35,7 +35,7 @@ export function publicRoutesOf(deps: Deps): Router {
   return router
 }
 
-/** The routes of these modules' pages, with their code loaded. */
+/** Loads the page code of these modules and returns a router with their routes. */
 export async function routesOf(deps: Deps, modules = deps.modules): Promise<Router> {
   const router = new Router()
   for (const {pages, records = {}} of modules) {
@@ -81,7 +81,10 @@ async function findRoute(deps: Deps, method: string, path: string) {
 export const routeAt = async (deps: Deps, method: string, path: string): Promise<string | null> =>
   (await findRoute(deps, method, path))?.route.path.toString() ?? null
 
-/** Makes the change of a form that was sent to `url` earlier, and leaves this request's answer alone. @throws Refusal */
+/**
+ * Replays a form submission that was sent to `url` earlier, without affecting the current response.
+ * @throws Refusal
+ */
 export async function resubmit(deps: Deps, ctx: Ctx, url: string, sent: Pick<State, 'caller' | 'body' | 'uploads'>) {
   const {pathname: path, searchParams} = new URL(url, 'http://localhost')
   const found = await findRoute(deps, 'POST', path)
@@ -93,7 +96,7 @@ export async function resubmit(deps: Deps, ctx: Ctx, url: string, sent: Pick<Sta
   await form.submit(Object.create(ctx, Object.getOwnPropertyDescriptors(request)))
 }
 
-/** Loads the code of all pages, awaiting `between` before each module's. */
+/** Loads the code of all pages in advance, awaiting `between` before each module. */
 export async function preloadPages(deps: Deps, between: () => Promise<void>): Promise<void> {
   for (const read of new Set(pagesOf(deps).values())) await between().then(read)
 }

@@ -1,5 +1,5 @@
-// Past its capacity the program says 'busy' soon, rather than let everybody wait. Only reading waits in the queue, so
-// that what somebody has typed is still saved.
+// Load shedding: when overloaded, the server quickly answers 'busy' instead of making everyone wait. Only GET and HEAD
+// requests are queued, so submitted forms are still saved.
 
 import {setImmediate as nextTurn, setTimeout as pause} from 'node:timers/promises'
 import type {Middleware} from 'koa'
@@ -8,27 +8,36 @@ import {Refusal} from '#lib'
 import {followsChange} from './rendering/flash.ts'
 
 const overloadLimits = {
-  /** Requests that begin together; between two batches the program looks for new requests. */
+  /** The number of queued requests started at once. Between batches, the server accepts new requests. */
   batch: 4,
-  /** More than this only wait for the database. */
+  /** The maximum number of concurrent read requests. Any more would only wait for the database. */
   underWay: 24,
   waitMs: 1500,
 }
 
-/** So that neither a steady stream of new requests nor long work between the turns holds up those that wait. */
+/**
+ * The longest time spent accepting new requests before the queue is served, so that neither a steady stream of arrivals
+ * nor other long work starves the queue.
+ */
 const mostTakingInMs = 150
 
-/** The time to serve those who came while the database was held up. */
+/** The extra time allowed for serving the requests that queued up during a database failover. */
 const catchingUpMs = 5000
 
 type Waiting = PromiseWithResolvers<void> & {since: number}
 
 const leaving = new WeakMap<object, () => void>()
 
-/** For a request that will wait long for another thread: it then takes no other reader's turn. */
+/**
+ * Releases a request's concurrency slot. Call it before a long wait for a worker thread, so that other requests can
+ * run.
+ */
 export const leaveQueue = (ctx: object): void => leaving.get(ctx)?.()
 
-/** @param isHeldUp whether the database is getting over a failure. That is no overload, so readers wait for it. */
+/**
+ * Middleware that queues read requests and rejects those that wait too long.
+ * @param isHeldUp whether the database is failing over, which is not an overload, so requests wait longer
+ */
 export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middleware {
   const queue: Waiting[] = []
   let arrived = 0
@@ -36,7 +45,10 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
   let isServing = false
   let patientUntil = 0
 
-  /** Node accepts one connection in a turn of its loop. Those it has not accepted would wait where no clock sees them. */
+  /**
+   * Yields until all pending connections are accepted. Node.js accepts one per event loop turn, and the wait of
+   * unaccepted connections could not be measured.
+   */
   async function takeInArrivals(): Promise<void> {
     const until = performance.now() + mostTakingInMs
     for (let before = -1; before !== arrived && performance.now() < until; ) {
@@ -53,7 +65,7 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
       const room = Math.min(limits.batch, limits.underWay - underWay)
       if (room === 0 && isHeldUp()) patientUntil = performance.now() + catchingUpMs
       const waitMs = performance.now() < patientUntil ? failoverMs : limits.waitMs
-      // one long step, such as loading code, is no overload: nobody is refused whose turn has come
+      // Never reject requests that are about to be served: one slow step, such as loading code, is not an overload.
       while (queue.length > 2 * room && performance.now() - (queue[0]?.since ?? 0) > waitMs)
         queue.shift()?.reject(new Refusal('busy', {key: 'refusal.overloaded'}))
       for (const {resolve} of queue.splice(0, room)) {
@@ -69,7 +81,7 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
     arrived += 1
     if (ctx.method !== 'GET' && ctx.method !== 'HEAD') return next()
     const waiting = {...Promise.withResolvers<void>(), since: performance.now()}
-    // the page that says 'saved' comes first, or its reader would send the form again
+    // The page that confirms a save goes first, or the user would submit the form again.
     if (followsChange(ctx)) queue.unshift(waiting)
     else queue.push(waiting)
     if (!isServing) void serveQueue()

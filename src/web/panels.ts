@@ -1,17 +1,15 @@
-// What the modules add to the page of one record.
+// Panels: sections that modules add to the page of another module's record.
 import {type Caller, type Deps, modulesFor} from '#core'
 import type {Lang} from '#thai'
 
 /**
- * What a higher module adds to the page of a lower one's record: `view` is the partial that shows `model`. Programs tell
- * panels apart by `view`, so a partial that was released keeps its name. `tab` is for a page with tabs, and must be one
- * that this page has; every such page has a place for panels without it.
+ * A section that one module adds to the record page of a module it depends on. `view` is the partial that renders
+ * `model`; API clients identify panels by it, so a released partial must keep its name. `tab` must be one of the page's
+ * tabs, and every tabbed page also has a place for panels without a `tab`.
  */
 export type Panel = {view: string; model: object; tab?: string}
 
-/**
- * Panels for one record (`subject` is its name in abilities), for this caller; none where he may see nothing of them.
- */
+/** Loads the panels that the caller may see for one record. `subject` is the record's permission subject. */
 export type PanelsFor = (
   deps: Deps,
   caller: Caller,
@@ -19,7 +17,7 @@ export type PanelsFor = (
   lang: Lang,
 ) => Promise<Panel[]>
 
-/** The panels of all modules, in their order. */
+/** Loads a record's panels from all enabled modules, in module order. */
 export const panelsOf: PanelsFor = async (deps, caller, ...args) => {
   const panels = modulesFor(deps, caller).map((module) => module.panels?.(deps, caller, ...args) ?? [])
   return (await Promise.all(panels)).flat()

@@ -14,11 +14,14 @@ export type Portal = {
   label: string
   isOpen(deps: Deps): Promise<boolean>
   read(): Promise<DefinePages>
-  /** Whose receipt code this is, so that another portal can send him here. */
+  /** Finds the submission that has this receipt code, so that another portal can direct its sender to this one. */
   senderOf?(db: Reader, receiptHash: string): Promise<object | undefined>
 }
 
-/** The portal of a module that is off is closed, because nobody would see what is sent there. */
+/**
+ * Lists the public portals of all modules. The portal of a disabled module is closed, because nobody would see its
+ * submissions.
+ */
 export const portalsOf = ({modules}: Pick<Deps, 'modules'>): Portal[] =>
   modules.flatMap(({name, portal}) => {
     if (!portal) return []
@@ -31,7 +34,10 @@ export async function routesBehind(portal: Portal, deps: Deps): Promise<Router> 
   return router
 }
 
-/** In a portal `state.address` is only a hash of the visitor's network, keyed by a secret that is never stored. */
+/**
+ * Middleware that serves the public portals. It replaces `state.address` with a hash of the visitor's network, keyed by
+ * a secret that is never stored.
+ */
 export function portals(deps: Deps, withLimit: Middleware<State>): Middleware<State> {
   const secret = randomBytes(32)
   const behind = new Map(
@@ -52,7 +58,7 @@ export function portals(deps: Deps, withLimit: Middleware<State>): Middleware<St
     return withLimit(ctx, async () => {
       const off = await deps.modulesOff()
       if (deps.modules.some(({name, portal}) => portal?.under === word && off.includes(name))) throw notFound()
-      // files are read only by a route that takes them
+      // Uploads are parsed only by the routes that accept them.
       if (ctx.method === 'POST' && !ctx.is('multipart')) await readFields(ctx)
       await (await read())(ctx, async () => {})
     })

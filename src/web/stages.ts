@@ -1,11 +1,11 @@
-// The stages of a record, for the partial `way`.
+// The progress indicator that shows a record's workflow stages (partial `way`).
 
-/** `on` is the day on which it was reached, already written. */
+/** A workflow stage. `on` is the formatted date on which the stage was reached. */
 type Stage = {label: string; on: string | null}
 
 /**
- * The line of stages for a record that stands at `reached`; at the last stage all are done. Empty for a record that has
- * left the path, such as a cancelled one.
+ * Builds the progress indicator for a record at the stage `reached`. At the last stage, all stages are done. Returns an
+ * empty list if `reached` is not in `path`, as for a cancelled record.
  */
 export function stagesOf<Name>(path: readonly Name[], reached: Name, describe: (name: Name) => Stage) {
   const place = path.indexOf(reached)

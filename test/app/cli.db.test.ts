@@ -11,12 +11,12 @@ import {commandLine} from '../support/command-line.ts'
 import {onceOf} from '../support/database.ts'
 import {fileOf, person} from '../support/personnel/personnel-file.ts'
 
-/** What a command says does not depend on the database. */
+/** Runs a test on one database only, because a command's output does not depend on the database. */
 const once = onceOf(test)
 
 const workbook = 'src/example/data/officials-mukdahan.xlsx'
 
-once('a token is made for an account, and its owner is said to be told', async (t) => {
+once('`token add` creates an API token and reports that the account’s owner is notified', async (t) => {
   const {run} = await commandLine(t)
   await run('account', 'add', 'somsri', '--called', 'นางสมศรี ใจดี')
   const add = (areas: string) => run('token', 'add', 'somsri', '--name', 'รายงาน', '--areas', areas, '--json')
@@ -27,7 +27,7 @@ once('a token is made for an account, and its owner is said to be told', async (
   t.like(await add('integrity'), {code: 2, out: ''})
 })
 
-test.serial('an office takes in its units and its workbook, and is checked against the law', async (t) => {
+test.serial('the commands seed the units, import the personnel workbook and run the compliance check', async (t) => {
   const {run, folder} = await commandLine(t)
   t.like((await run('seed', '--json')).json(), {added: 51, known: 0})
   t.like((await run('seed', '--json')).json(), {added: 0, known: 51})
@@ -38,7 +38,8 @@ test.serial('an office takes in its units and its workbook, and is checked again
   const again = await run('import', 'officials', workbook, '--dry-run', '--json')
   t.like(again.json(), {read: 420, created: 0, changed: 0, unchanged: 390, refused: 30})
   const checked = await run('check', '--as-of', '2027-01-15', '--json')
-  // a new audit unit has five duties of the year ahead, and its three auditors have until the year's end for theirs
+  // Nothing is breached yet: the new audit unit's five yearly duties lie ahead, and its three auditors have until the
+  // end of the year for their own duties.
   t.is(checked.code, 0)
   t.like(checked.json(), {
     asOf: '2027-01-15',
@@ -46,11 +47,11 @@ test.serial('an office takes in its units and its workbook, and is checked again
     evaluations: 390 * 4 + 3 * 4 + 2 + 5,
     outcomes: {breached: 0},
   })
-  // one of them entered service after that day
+  // One of the officials entered service after this date.
   const before = await run('check', '--as-of', '2026-09-30', '--json')
   t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 6})
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
-  // Yearly duties count from the first check of the real day.
+  // Yearly duties apply from the first check that is run for the current date.
   const asOf = fiscalYearEnd(fiscalYearOf(String((await run('check', '--json')).json().asOf)))
   const until = addDays(asOf, 1)
   const ahead = await run('forecast', '--as-of', asOf, '--until', until, '--json')
@@ -72,7 +73,7 @@ test.serial('an office takes in its units and its workbook, and is checked again
 })
 
 once(
-  'open questions end an import with 1; a file answers them, and words are remembered unless it is a dry run',
+  'an import with open questions exits with 1; answers from a file resolve them and are saved, except in a dry run',
   async (t) => {
     const {run, folder} = await commandLine(t)
     await run('seed')
@@ -93,7 +94,7 @@ once(
   },
 )
 
-once('the law answers without a database, one question or many, in the order asked', async (t) => {
+once('`rules eval` evaluates one rule or several without a database, and returns the results in input order', async (t) => {
   const {run, folder} = await commandLine(t)
   const facts = join(folder, 'facts.json')
   writeFileSync(facts, JSON.stringify({birthDate: '1967-10-02', retiresOn: '2027-10-01'}))
@@ -127,7 +128,7 @@ once('the law answers without a database, one question or many, in the order ask
   t.is((await run('rules', 'test')).code, 0)
 })
 
-once('wrong use is told with what is right, and changes nothing', async (t) => {
+once('invalid arguments exit with 2 and print the correct usage', async (t) => {
   const {run} = await commandLine(t)
   for (const args of [
     ['nonsense'],
@@ -146,7 +147,7 @@ once('wrong use is told with what is right, and changes nothing', async (t) => {
   t.is((await run('import', 'officials', 'no-such-file.xlsx')).code, 2)
 })
 
-once('an account is opened with a link shown once, and given a role over a unit', async (t) => {
+once('`account add` prints a password setup link, and `account grant` assigns a role over a unit', async (t) => {
   const {run} = await commandLine(t)
   await run('seed')
   const added = await run('account', 'add', 'somchai', '--called', 'สมชาย ใจดี', '--json')
@@ -158,7 +159,7 @@ once('an account is opened with a link shown once, and given a role over a unit'
   t.like((await run('account', 'link', 'somchai', '--alone', '--json')).json(), {account: 'somchai', waits: false})
 })
 
-once('the command line speaks Thai, and English where the settings beside it say so', async (t) => {
+once('the command line prints Thai by default, and English when the .env file selects it', async (t) => {
   const {runIn, folder} = await commandLine(t)
   t.regex((await runIn(folder, 'doctor')).out, /ฐานข้อมูล/)
   t.regex((await runIn(folder, 'trail', 'verify')).out, /^ตรวจสอบแล้ว \d+ เหตุการณ์ ไม่ผ่านการตรวจสอบ 0 รายการ\n$/)
@@ -167,13 +168,13 @@ once('the command line speaks Thai, and English where the settings beside it say
   t.regex(help.out, /^วิธีใช้: npm run -s mukda -- <คำสั่ง>.*\n {2}trail verify\n {6}ตรวจสอบว่าประวัติการดำเนินการ/)
   t.regex((await runIn(folder, 'check', '--all')).err, /^ใช้ตัวเลือก --all ไม่ถูกต้อง\n/)
   writeFileSync(join(folder, '.env'), 'MUKDA_LANG=en\n')
-  // a process reads its language once
+  // A process reads its language setting only once, so a new process is needed.
   const {out} = await (await commandLine(t)).runIn(folder, 'doctor')
   t.regex(out, /database/i)
   t.notRegex(out, /ฐานข้อมูล/)
 })
 
-once('units wait for the answer to an unknown word, which is given in a file and remembered', async (t) => {
+once('an unknown unit type blocks the unit import until an answers file maps it, and the answer is saved', async (t) => {
   const {run, folder} = await commandLine(t)
   const units = join(folder, 'units.csv')
   const answers = join(folder, 'answers.json')
@@ -187,7 +188,7 @@ once('units wait for the answer to an unknown word, which is given in a file and
   t.regex((await run('seed')).err, /เป็นของจังหวัดอื่น/)
 })
 
-once('a seal in a file shows a rewritten trail, to the program and to an outsider with one script', async (t) => {
+once('with a seal file, both `trail verify` and the standalone script detect a rewritten audit trail', async (t) => {
   const {runIn, folder, url} = await commandLine(t)
   const trail = (...args: string[]) => runIn(folder, 'trail', ...args)
   const deps = depsOn(openDatabase(url), {keys: readKeys(readConfig({DATA_DIR: folder}).secretFile), modules: []})

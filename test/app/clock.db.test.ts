@@ -34,7 +34,7 @@ async function until(holds: () => Promise<boolean> | boolean) {
   while (!(await holds())) await pause(100)
 }
 
-/** A machine with its own data folder, whose clock is so many days off. */
+/** Simulates a server with its own data folder. `move` offsets the server's clock by a number of days. */
 function machine(t: ExecutionContext, settings: Record<string, string> = {}) {
   t.timeout(180_000)
   const folder = tempFolder(t)
@@ -61,7 +61,10 @@ function machine(t: ExecutionContext, settings: Record<string, string> = {}) {
   return {folder, env, move, start, node, run: (...args: string[]) => node('src/cli.ts', ...args)}
 }
 
-/** An office that was at work until now, with an order that takes effect in 20 days and the night's jobs planned. */
+/**
+ * Sets up an office that was in use until now, with an order that takes effect in 20 days and the nightly jobs
+ * scheduled.
+ */
 async function officeAtWork(t: ExecutionContext) {
   const server = machine(t, {DATABASE_URL: await freshDatabaseUrl()})
   const {databaseUrl, secretFile} = readConfig(server.env)
@@ -107,7 +110,7 @@ async function signIn(nobody: ReturnType<typeof clientOf>, {accountId}: {account
 
 const newAccount = {accountName: 'somchai', name: 'นายสมชาย ใจดี'}
 
-onceOf(test)('a year of the Buddhist Era is refused with the cause, before anything is written', async (t) => {
+onceOf(test)('a system clock set to a Buddhist Era year is rejected with an explanation before anything is written', async (t) => {
   const {folder, move, node, run} = machine(t)
   move(198_327)
   for (const {code, text} of [await node('src/main.ts'), await run('migrate'), await run('restore', 'README.md')]) {
@@ -119,7 +122,7 @@ onceOf(test)('a year of the Buddhist Era is refused with the cause, before anyth
   t.is((await run('migrate')).code, 0)
 })
 
-test('after a leap people sign in and read, and all else waits until the administrator confirms the date', async (t) => {
+test('after the clock jumps ahead users can sign in and read, but writes and jobs wait until the administrator confirms the date', async (t) => {
   const {db, env, folder, move, start, run, isApplied, official, ...people} = await officeAtWork(t)
   move(60)
   const nobody = await start()
@@ -136,7 +139,7 @@ test('after a leap people sign in and read, and all else waits until the adminis
   t.is((await run('backup', join(folder, 'by-hand'))).code, 0)
   t.is((await hr.post('/health/clock', {day: dayIn(60)})).status, 403)
   t.is((await admin.post('/health/clock', {day: dayIn(0)})).status, 422)
-  // jobs would begin two seconds after the start
+  // Jobs would normally begin two seconds after the server starts.
   await pause(3000)
   t.deepEqual(await db.selectFrom('job').select('kind').where('state', '!=', 'waiting').execute(), [])
   t.false(await isApplied())
@@ -150,7 +153,7 @@ test('after a leap people sign in and read, and all else waits until the adminis
   t.is((await run('trail', 'seal', join(folder, 'seal'))).code, 0)
 })
 
-onceOf(test)('a clock that leaps and is corrected under a running server leaves nothing in the future', async (t) => {
+onceOf(test)('a clock that jumps ahead and is corrected while the server runs leaves no future-dated records', async (t) => {
   const {db, move, start, run, isApplied, admin, hr, official} = await officeAtWork(t)
   await db
     .updateTable('roleGrant')
@@ -187,7 +190,7 @@ onceOf(test)('a clock that leaps and is corrected under a running server leaves 
   t.false(await isApplied())
 })
 
-test('a long holiday needs no confirmation; going back does, and a command gives it to the running server', async (t) => {
+test('a 30-day shutdown needs no clock confirmation; a backward jump does, and a command confirms it while the server runs', async (t) => {
   const {db, env, move, start, run, isApplied, ...people} = await officeAtWork(t)
   mkdirSync(env.BACKUP_DIR)
   for (let year = 2569; year < 2669; year++) writeFileSync(join(env.BACKUP_DIR, `mukda-${year}-01-01.backup`), '')
@@ -227,7 +230,7 @@ test('a long holiday needs no confirmation; going back does, and a command gives
   t.regex((await run('doctor')).text, /✓ clock/)
 })
 
-onceOf(test)('a backup is restored months later without a question, but not into another year', async (t) => {
+onceOf(test)('the clock check passes when a backup is restored after 200 days, and fails after a year', async (t) => {
   const {folder, run, secretFile} = await officeAtWork(t)
   const file = join(folder, 'backup')
   await run('backup', file)

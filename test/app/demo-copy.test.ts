@@ -16,7 +16,7 @@ const writing = (text: string) => async (folder: string) => {
 
 const contentOf = (folder: string) => ['mukda.db', 'secret'].map((file) => readFileSync(join(folder, file), 'utf8'))
 
-test('a second start prepares nothing, and forgets what was done in the first', async (t) => {
+test('a second demo start reuses the prepared copy and discards the changes of the first run', async (t) => {
   const folder = folderFor(t)
   await startAfresh(folder, 'one', writing('first'))
   await writing('used')(folder)
@@ -26,7 +26,7 @@ test('a second start prepares nothing, and forgets what was done in the first', 
   t.deepEqual(readdirSync(folder).sort(), ['mukda.db', 'prepared', 'secret'])
 })
 
-test('a copy of another program, or a half-written one, is neither used nor kept', async (t) => {
+test('a prepared copy that is half-written or has another fingerprint is deleted and not used', async (t) => {
   const folder = folderFor(t)
   await startAfresh(folder, 'one', writing('first'))
   const interrupted = async (into: string) => {
@@ -39,7 +39,7 @@ test('a copy of another program, or a half-written one, is neither used nor kept
   t.deepEqual(readdirSync(join(folder, 'prepared')), ['two'])
 })
 
-test('the fingerprint changes with the day and with every part of the program', (t) => {
+test('the fingerprint changes with the date and with any file of the program', (t) => {
   const root = folderFor(t)
   const folders = ['src', 'migrations', 'rules', 'views']
   for (const folder of folders) mkdirSync(join(root, folder, 'inner'), {recursive: true})

@@ -22,10 +22,11 @@ async function columnsAfterToday({db, clock}: Deps): Promise<string[]> {
   return found
 }
 
-onceOf(test)('the example is whole on the first day of its year, and when Songkran delays an inquiry', async (t) => {
+onceOf(test)('the example data is complete on the first day of the fiscal year, and when Songkran delays an inquiry', async (t) => {
   t.timeout(900_000)
   for (const today of ['2026-10-01', '2027-08-28']) {
-    // wrapped, or `seeded` would copy the example of the usual day
+    // `writeExample` is wrapped in a new function, because `seeded` would otherwise reuse the example cached for the
+    // default date.
     const deps = await seeded(t, (empty) => writeExample(empty), {demo: true, today})
     t.deepEqual(await columnsAfterToday(deps), [], today)
     const nobody = await serve(t, deps)

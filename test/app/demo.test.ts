@@ -1,4 +1,4 @@
-// `npm run demo` and `npm run dev`, in a copy of the program whose example is only its first step.
+// Tests `npm run demo` and `npm run dev` in a copy of the program whose example data is reduced to its first step.
 
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
@@ -11,7 +11,7 @@ import test, {type ExecutionContext} from 'ava'
 import {clientOf} from '../support/client.ts'
 import {slow} from '../support/marks.ts'
 
-/** It blocks its thread while the file `hold` is there. */
+/** Source code of the reduced example module, which blocks its thread while a file named `hold` exists. */
 const example = `
 import {existsSync} from 'node:fs'
 import {seedProvince} from './province.ts'
@@ -49,7 +49,7 @@ function start(t: ExecutionContext, root: string, program: 'demo' | 'dev', env: 
     await ended
   }
   t.teardown(stop)
-  /** Waits for the next match, and forgets the output up to it. */
+  /** Waits until the output matches `pattern`, and discards the output up to the end of the match. */
   async function next(pattern: RegExp, name: keyof typeof output = 'stdout'): Promise<string> {
     for (; child.exitCode === null; await pause(20)) {
       const match = pattern.exec(output[name])
@@ -65,7 +65,7 @@ function start(t: ExecutionContext, root: string, program: 'demo' | 'dev', env: 
   return {output, ended, stop, next, client}
 }
 
-slow(test)('the demo answers while it is prepared and then on the same port, also after broken starts', async (t) => {
+slow(test)('the demo responds on the same port during and after preparation, even after failed or interrupted starts', async (t) => {
   const root = copyOfProgram(t)
   const failed = start(t, root, 'demo', {FAILS_ON: '2027-01-15'})
   t.deepEqual(await failed.ended, [1, null])
@@ -89,7 +89,7 @@ slow(test)('the demo answers while it is prepared and then on the same port, als
   t.not((await client.getJson('/demo/people')).json().length, 0)
 })
 
-slow(test)('dev starts on a day without stories, outlives a syntax error, and keeps people signed in', async (t) => {
+slow(test)('the dev server starts when the example fails for today’s date, survives a syntax error and keeps users signed in', async (t) => {
   const root = copyOfProgram(t)
   const save = (file: string, text: string) => {
     writeFileSync(join(root, 'saved'), text)

@@ -1,4 +1,4 @@
-// What a reader without Thai sees in `npm run demo:en`.
+// Tests what a visitor who cannot read Thai sees in `npm run demo:en`.
 import test, {type ExecutionContext} from 'ava'
 import type {Payload} from '#core'
 import {sampleOf} from '#modules/audit/fieldwork/paper/sample.ts'
@@ -27,7 +27,7 @@ async function englishDemo(t: ExecutionContext) {
   return {deps, as: (account: string) => signedIn(deps, nobody, account)}
 }
 
-slow(test)('every tour step has its fragment, and at most 5 % Thai letters outside official documents', async (t) => {
+slow(test)('every tour step’s page has the linked anchor, and at most 5 % Thai letters outside official documents', async (t) => {
   const {deps, as} = await englishDemo(t)
   for (const {account, steps} of toursOf(deps)) {
     const client = await as(account)
@@ -67,7 +67,7 @@ slow(test)('the history of the report that awaits the governor shows the date on
   t.true(history.includes(formatDay(proposedOn, 'en', 'short')), history)
 })
 
-slow(test)('the trail’s list and the page of an event show the date of the story', async (t) => {
+slow(test)('the audit trail list and the event page show an example event’s fictional date', async (t) => {
   const {deps, as} = await englishDemo(t)
   const {id, subjectId, at, body} = await deps.db
     .selectFrom('event')
@@ -86,7 +86,7 @@ slow(test)('the trail’s list and the page of an event show the date of the sto
   }
 })
 
-slow(test)('the history of the external assessment shows no translation of its steps as an edit', async (t) => {
+slow(test)('the history of the external assessment does not show the translation of its steps as an edit', async (t) => {
   const client = await (await englishDemo(t)).as('chief-auditor')
   const {location} = await client.get(tourStepPath('chief-auditor', 8))
   const {text} = await client.get(location ?? '')

@@ -11,7 +11,7 @@ const stepsOf = async (client: Client): Promise<Step[]> =>
   (await client.getJson('/')).json().firstSteps.flatMap(({rows}: {rows: Step[]}) => rows)
 const ticksOf = async (client: Client) => (await stepsOf(client)).map(({isDone}) => Number(isDone)).join('')
 
-test('auditor, HR and secretary of a new office each get their own first steps, and all of them open', async (t) => {
+test('in a new office the auditor, HR officer and secretary each get their own first steps, and every link opens', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t)
   const {named} = await addUnits()
   const province = named('จังหวัดยโสธร').id
@@ -31,7 +31,7 @@ test('auditor, HR and secretary of a new office each get their own first steps, 
   t.deepEqual(await ticks(), ['100000', '110', '000'])
 })
 
-test('first steps tick themselves off, vanish when all are done, and then cost no query', async (t) => {
+test('first steps are marked done automatically, disappear when all are done, and then cause no queries', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t)
   await start()
   const province = (await addUnits()).named('จังหวัดยโสธร').id
@@ -48,7 +48,7 @@ test('first steps tick themselves off, vanish when all are done, and then cost n
   t.true(queries.count() < whileOpen)
 })
 
-test('whoever keeps the holidays is told of a missing table two months ahead, until it is entered', async (t) => {
+test('the administrator is warned of a missing holiday table from two months before the new year until it is entered', async (t) => {
   const last = Math.max(...shippedYears())
   const year = String(last + 544)
   const isTold = async (client: Client) => (await client.get('/')).text.includes(`ตารางวันหยุดราชการปี ${year}`)

@@ -5,13 +5,13 @@ import {exampleProvince, seeded} from '../support/example.ts'
 import {signedIn} from '../support/people.ts'
 import {countQueries} from '../support/queries.ts'
 
-// Most people have no role, so a query that is added for everybody costs more than ten for auditors.
-onceOf(test)('Today asks an ordinary official only about what can concern him', async (t) => {
+// Most users have no role, so one extra query for every user costs more than ten extra queries for auditors.
+onceOf(test)('the Today page of an official without a role runs at most nine queries', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const queries = countQueries(deps)
   const nobody = await serve(t, deps)
   const official = await signedIn(deps, nobody, 'official')
-  // what is read once for everybody does not count
+  // Warms the caches that all users share, so that their queries are not counted.
   await (await signedIn(deps, nobody, 'unit-contact')).get('/')
   await official.get('/account')
   queries.reset()

@@ -17,7 +17,7 @@ const task = (tone: Tone, count: number | null, href: string): Task => ({
 
 const telling = (name: string, read: ReadTasks): Module => ({name, tasks: forEverybody(read)})
 
-test('what awaits somebody stands first, numbers after it, and what leads on last', async (t) => {
+test('the home page groups tasks into pending work, count tiles and links', async (t) => {
   const modules = [
     home,
     telling('one', async () => [task('neutral', 7, '/n'), task('due', 3, '/d'), task('due', 0, '/nothing')]),
@@ -38,7 +38,7 @@ test('what awaits somebody stands first, numbers after it, and what leads on las
   t.is((await client.get('/?lang=en')).status, 200)
 })
 
-test('programs find a single task where it was released: under its day, or among what awaits', async (t) => {
+test('the JSON keeps each single task in the field where it was first released: `days` or `awaits`', async (t) => {
   const keys = ['course.task', 'minutes.tile', 'minutes.remarkTile', 'personnel.first.units', 'health.first.key']
   const tasks = keys.map((key) => ({label: {key}, href: key}))
   const deps = await testDeps(t, {modules: [home, telling('one', async () => tasks)]})
@@ -51,7 +51,7 @@ test('programs find a single task where it was released: under its day, or among
   t.like(days, [{id: 'waiting'}, {id: 'undated', items: [{href: 'course.task'}]}])
 })
 
-test('the roles one holds are named with their place, and the office by its settled name', async (t) => {
+test('the home page shows the user’s roles with their units, and the configured office name', async (t) => {
   const units: Module = {
     name: 'units',
     records: {
@@ -69,7 +69,7 @@ test('the roles one holds are named with their place, and the office by its sett
   t.is(page.office, 'สำนักงานจังหวัด')
 })
 
-test('one module in trouble does not take the page from everybody', async (t) => {
+test('if one module fails to load its tasks, the home page still shows the other tasks and is marked incomplete', async (t) => {
   const modules = [
     home,
     telling('broken', async () => {
@@ -84,7 +84,7 @@ test('one module in trouble does not take the page from everybody', async (t) =>
   t.is(page.awaits.length, 1)
 })
 
-test('who has no role is told what to do about it', async (t) => {
+test('a user without a role is told whom to contact', async (t) => {
   const deps = await testDeps(t, {modules: [home]})
   const {cookie} = await person(deps)
   const client = (await serve(t, deps)).as(cookie)
@@ -92,7 +92,7 @@ test('who has no role is told what to do about it', async (t) => {
   t.regex((await client.get('/')).text, /โปรดติดต่อผู้ดูแลระบบ/)
 })
 
-test('the people of an agency are greeted with its name', async (t) => {
+test('the home page shows agency staff the name of their own agency', async (t) => {
   const {as, official, named, page} = await hrDesk(t)
   const officeOf = async (who: Parameters<typeof as>[0]) => (await (await as(who)).getJson('/')).json().office
   t.is(await officeOf({officialId: official.id}), 'สำนักงานคลังจังหวัดมุกดาหาร')

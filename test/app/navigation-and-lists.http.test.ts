@@ -1,4 +1,4 @@
-// The menu, the shortcuts, the search and the lists as the people of the example province find them.
+// Tests the menu, shortcuts, search and lists with the accounts of the example province.
 import test from 'ava'
 import {demoPeople} from '#example/people.ts'
 import {serve} from '../support/app.ts'
@@ -7,7 +7,7 @@ import {signedIn} from '../support/people.ts'
 import {found, searchFor} from '../support/services/search.ts'
 import {workbook} from '../support/traces.ts'
 
-test('an inbox that holds nothing for its reader is left out of the menu', async (t) => {
+test('an inbox that is empty for the user is left out of the menu', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps, {countsTasks: true})
   const hasEntry = async (account: string, href: string) => {
@@ -35,7 +35,7 @@ test('every account has three shortcuts', async (t) => {
   }
 })
 
-test('the abbreviation of an audit body finds its findings and no similar names', async (t) => {
+test('a search for an audit body’s abbreviation returns its findings and suggests no similar names', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const chief = await signedIn(deps, nobody, 'chief-auditor')
@@ -53,7 +53,7 @@ test('the abbreviation of an audit body finds its findings and no similar names'
   }
 })
 
-test('the export of resolutions keeps the search, and is closed to whoever reads no resolutions', async (t) => {
+test('the export of resolutions applies the current search, and returns 404 to users who may not read resolutions', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const secretary = await signedIn(deps, nobody, 'secretary')
@@ -68,14 +68,14 @@ test('the export of resolutions keeps the search, and is closed to whoever reads
   for (const path of ['/resolutions', '/resolutions/tasks']) t.is((await head.get(`${path}/export.xlsx`)).status, 404)
 })
 
-test('the posts of employees are counted as having no level, and not as unrecorded', async (t) => {
+test('positions of government employees are counted as having no level, and not as unrecorded', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const head = await signedIn(deps, await serve(t, deps), 'hr-head')
   const {counts} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()
   t.like(counts.lines, {length: 1, 0: {label: 'ตำแหน่งพนักงานหรือลูกจ้าง (ไม่มีระดับแบบข้าราชการ)'}})
 })
 
-test('leave that is counted by agency says for how many people the figures are not recorded', async (t) => {
+test('leave totals by agency state how many officials have incomplete figures', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const head = await signedIn(deps, await serve(t, deps), 'hr-head')
   const {sumHeadings, total} = (await head.getJson('/personnel/leave/officials?countBy=agency')).json().counts

@@ -21,7 +21,7 @@ for (const [today, year, isAnnounced, report] of [
   ['2027-10-01', 2571, true, 'open'],
   ['2028-01-01', 2571, false, 'open'],
 ] as const)
-  test(`on ${today} the steps lead into ${year}, for those whose work they are`, async (t) => {
+  test(`on ${today} the new-year checklist is for fiscal year ${year}, and shows each step only to those responsible`, async (t) => {
     const {chief, auditor, staff} = await auditOffice(t, {today})
     t.is((await chief.client.getJson('/new-year')).json().year, year)
     t.is((await chief.client.get('/')).text.includes('href="/new-year"'), isAnnounced)
@@ -32,7 +32,7 @@ for (const [today, year, isAnnounced, report] of [
     t.false((await client.get('/')).text.includes('href="/new-year"'))
   })
 
-test('last year’s final reports are a step until they are sent', async (t) => {
+test('last year’s final reports stay open on the new-year checklist until they are submitted', async (t) => {
   const {deps, hr, measured, signedOnPaper} = await resultsOffice(t)
   await signedOnPaper(await measured())
   const stateOn = async (day: string) => {
@@ -48,7 +48,7 @@ test('last year’s final reports are a step until they are sent', async (t) => 
   t.is(await stateOn('2027-10-02'), 'done')
 })
 
-test('three forms draft the plan and all agreements, and every step opens before and after', async (t) => {
+test('three new-year forms draft the audit plan and all agreements, and every checklist link opens before and after', async (t) => {
   const deps = await seeded(t, exampleProvince, {today: '2027-09-01'})
   const nobody = await serve(t, deps)
   for (const [account, name, typed] of [

@@ -6,7 +6,10 @@ import test, {type ExecutionContext} from 'ava'
 import manifest from '../../package.json' with {type: 'json'}
 import {isWindows} from '../support/folder.ts'
 
-/** A checkout after `npm ci`, in which the bundled Node.js cannot start, as without libatomic. */
+/**
+ * Creates a checkout as `npm ci` leaves it, in which the bundled Node.js cannot start (as on a machine without
+ * libatomic).
+ */
 function checkout(t: ExecutionContext) {
   const cwd = mkdtempSync(join(tmpdir(), 'mukda node-'))
   t.teardown(() => rmSync(cwd, {recursive: true}))
@@ -29,10 +32,10 @@ function checkout(t: ExecutionContext) {
   return {fake, link, chosen: (path: string[], env = {}) => run('node -p process.execPath', path, env)}
 }
 
-/** Windows keeps npm's own link. */
+/** Skips the test on Windows, where npm's own link to `node` is not replaced. */
 const withShell = isWindows ? test.serial.skip : test
 
-withShell("the machine's own Node.js runs the program if it can, else the bundled one", (t) => {
+withShell('the installed Node.js is used if it is suitable, and the bundled Node.js otherwise', (t) => {
   const {fake, link, chosen} = checkout(t)
   const own = dirname(process.execPath)
   const unfit = [
@@ -46,7 +49,7 @@ withShell("the machine's own Node.js runs the program if it can, else the bundle
   t.is(chosen([], {MUKDA_NODE: process.execPath}), process.execPath)
 })
 
-test('a Node.js that cannot read TypeScript does not fit', (t) => {
+test('a Node.js that cannot run TypeScript fails the compatibility check', (t) => {
   t.is(spawnSync(process.execPath, ['--no-experimental-strip-types', 'bin/node-fits.js']).status, 1)
 })
 

@@ -25,7 +25,7 @@ async function officeWithUnits(t: ExecutionContext) {
   return {...office, province: (await seededUnits(office.deps)).named('จังหวัดมุกดาหาร').id}
 }
 
-test('one form names the province and sets its letters, districts and numbers; Today leads to it until then', async (t) => {
+test('the start form sets the province, letter prefix, districts and last document numbers; Today links to it until it is saved', async (t) => {
   const {deps, admin, start} = await newOffice(t)
   t.true((await hrefsOn(admin)).includes('/start'))
   t.regex((await admin.get('/start')).text, /value="15\/0?1\/2570"/)
@@ -47,7 +47,7 @@ test('one form names the province and sets its letters, districts and numbers; T
   t.deepEqual(await deps.db.selectFrom('unit').select('name').execute(), [{name: 'จังหวัดยโสธร'}])
 })
 
-test('the start page names all that is wrong at once, and notices what another has saved meanwhile', async (t) => {
+test('the start form reports all invalid fields at once, and rejects a stale version', async (t) => {
   const {start} = await newOffice(t)
   const wrong = await start({
     province: '',
@@ -68,7 +68,7 @@ test('the start page names all that is wrong at once, and notices what another h
   t.is((await start({version: '0'})).status, 409)
 })
 
-test('a register that has given a number is out of the administrator’s reach', async (t) => {
+test('the start form cannot change the last number of a register that has already issued a number', async (t) => {
   const {deps, admin, start, province} = await officeWithUnits(t)
   const holder = {subject: null, subjectId: null, label: 'คำสั่งแรก', on: testDay}
   await transact(deps, await consoleCaller(deps), async (tx) => {
@@ -79,7 +79,7 @@ test('a register that has given a number is out of the administrator’s reach',
   t.is(await nextOrderNumber(deps.db, province, 2570), 2)
 })
 
-test('a module that is off has no menu, page, record or rule in any process, and comes back whole', async (t) => {
+test('a disabled module loses its menu, pages, permissions and rules in every process, and regains them when enabled', async (t) => {
   const {deps, admin, start, province} = await officeWithUnits(t)
   const committee = await committeeIn(deps, province)
   const other = await serve(t, depsOn(deps.db, {keys: deps.keys}))
@@ -104,7 +104,7 @@ test('a module that is off has no menu, page, record or rule in any process, and
   t.deepEqual(await seen(), [true, true, true, true])
 })
 
-test('a module that is off does no nightly work and takes nothing from the public', async (t) => {
+test('a disabled module runs no nightly jobs and closes its public form', async (t) => {
   const {deps, nobody, start} = await officeWithUnits(t)
   await transact(deps, await consoleCaller(deps), (tx) => changeSettings(tx, 'เปิดรับเรื่อง', {'centre.open': 'on'}))
   const seen = async () => {
@@ -122,7 +122,7 @@ test('a module that is off does no nightly work and takes nothing from the publi
   t.deepEqual(await seen(), [false, 404, false])
 })
 
-test('a module goes off with the one it needs, and knowing so costs a page no query', async (t) => {
+test('disabling a module also disables the modules that depend on it, and adds no query to a page', async (t) => {
   const {deps, admin, as, province} = await officeWithUnits(t)
   const auditor = await as('chief-auditor', province)
   const queries = countQueries(deps)
@@ -142,7 +142,7 @@ test('a module goes off with the one it needs, and knowing so costs a page no qu
   )
 })
 
-test('a paper of a module that is off waits out of the signer’s sight', async (t) => {
+test('an approval request of a disabled module is hidden and cannot be signed until the module is enabled', async (t) => {
   const {chief, sorted, bySystem} = await linkOffice(t)
   const {id, version} = await (await (await sorted()).proposed()).paper()
   const switchOff = (off: string[]) => bySystem((tx) => changeSettings(tx, 'ทดลอง', {'modules.off': off}))
@@ -155,7 +155,7 @@ test('a paper of a module that is off waits out of the signer’s sight', async 
   t.is(await sign(), 303)
 })
 
-test('the administrator corrects a mistyped province, and renames no other unit', async (t) => {
+test('the administrator can correct a mistyped province name, but cannot rename any other unit', async (t) => {
   const {deps, admin, start, addUnits} = await newOffice(t)
   await start({province: 'ยโสทร'})
   const naming = {name: 'จังหวัดยโสธร', ministry: 'กระทรวงมหาดไทย', manner: 'correction', version: '1'}
@@ -165,7 +165,7 @@ test('the administrator corrects a mistyped province, and renames no other unit'
   t.is((await admin.post(`/personnel/units/${named('สำนักงานจังหวัดยโสธร').id}/naming`, naming)).status, 403)
 })
 
-test('those who oversee the administrator are told when he later switches a module off or moves the first day', async (t) => {
+test('oversight officers are alerted when the administrator later disables a module or changes the start date of the records', async (t) => {
   const {deps, admin, start} = await newOffice(t)
   await start(without('privacy'))
   const later = depsOn(deps.db, {today: '2027-01-16', keys: deps.keys})

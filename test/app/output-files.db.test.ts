@@ -1,4 +1,4 @@
-// The commands that write a file must never replace a good file by a worse one.
+// Commands that write a file must never overwrite a good file with empty or older data.
 import {cpSync, readdirSync, readFileSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
@@ -50,7 +50,7 @@ onceOf(test)('from the wrong folder no command creates a database or replaces a 
   t.notDeepEqual(contents(), before)
 })
 
-onceOf(test)('older data replaces no file of newer data, and no command replaces the key file', async (t) => {
+onceOf(test)('a file with newer data is not overwritten with older data, and no command overwrites the key file', async (t) => {
   const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
   cpSync(folder, otherFolder, {recursive: true})
   await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')

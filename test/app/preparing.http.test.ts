@@ -15,7 +15,7 @@ async function preparing(t: ExecutionContext, progress = {step: 'audit', percent
 }
 
 quick(test)(
-  'while the demo is prepared, any address shows the progress in the reader’s language and asks again',
+  'while the demo is being prepared, every URL shows a self-refreshing progress page in the visitor’s language',
   async (t) => {
     const client = await preparing(t)
     const {status, headers, text} = await client.get('/audit?year=2570')
@@ -40,7 +40,7 @@ test('every step of the preparation has a label', async (t) => {
     t.is((await (await preparing(t, {step, percent: 0})).get('/')).status, 503, step)
 })
 
-quick(test)('programs learn that the demo is not ready, and other hosts are refused', async (t) => {
+quick(test)('while the demo is being prepared, JSON requests report it as unavailable, and an unknown Host header gets 403', async (t) => {
   const client = await preparing(t)
   const health = await client.get('/health')
   t.deepEqual([health.status, health.json()], [503, {status: 'preparing'}])

@@ -1,4 +1,4 @@
-// The administrator's list of steps, the standard units, and the scope that a role proposes.
+// Tests the administrator's setup checklist, the standard units, and the default scope of each role.
 import test from 'ava'
 import type {Client} from '../support/app.ts'
 import {newOffice} from '../support/new-office.ts'
@@ -9,7 +9,7 @@ type Step = {place: number; href: string; isDone: boolean}
 const stepsOf = async (client: Client): Promise<Step[]> =>
   (await client.getJson('/')).json().firstSteps.flatMap(({rows}: {rows: Step[]}) => rows)
 
-test('the administrator has one numbered list, in which a step keeps its number when others are done', async (t) => {
+test('a step of the administrator’s setup checklist keeps its number when other steps are done', async (t) => {
   const {admin, start} = await newOffice(t)
   const marks = async () => (await stepsOf(admin)).map(({place, isDone}) => (isDone ? 'x' : place)).join('')
   t.is(await marks(), '123456')
@@ -20,7 +20,7 @@ test('the administrator has one numbered list, in which a step keeps its number 
   for (const {href} of await stepsOf(admin)) t.is((await admin.get(href)).status, 200, href)
 })
 
-test('one button creates the standard units of the typed province with its districts, and only once', async (t) => {
+test('one form creates the province’s standard units and district offices, and submitting it again adds nothing', async (t) => {
   const {deps, admin, as, start} = await newOffice(t)
   const units = () => deps.db.selectFrom('unit').select(['id', 'name', 'abbreviation', 'kind', 'reportsToId']).execute()
   t.like(await admin.get('/start/units'), {status: 303, location: '/start'})
@@ -43,7 +43,7 @@ test('one button creates the standard units of the typed province with its distr
   t.deepEqual(await units(), created)
 })
 
-test("the standard units are created when the letter prefix lacks the province's letters", async (t) => {
+test('the standard units are created even when the letter prefix lacks the province’s abbreviation', async (t) => {
   const {deps, admin, start} = await newOffice(t)
   await start({letterPrefix: '0017'})
   t.is((await admin.post('/start/units', {})).status, 303)
@@ -51,7 +51,7 @@ test("the standard units are created when the letter prefix lacks the province's
   t.deepEqual(await office.execute(), [{abbreviation: 'สนจ.'}])
 })
 
-test('a role proposes its usual scope, and another kind of scope is asked about before it is saved', async (t) => {
+test('the role assignment form suggests the role’s usual scope, and asks for confirmation of another type of scope', async (t) => {
   const {deps, admin, start, addUnits} = await newOffice(t)
   await start()
   const {named} = await addUnits()

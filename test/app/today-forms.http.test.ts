@@ -6,7 +6,7 @@ import {rowOpening} from '../support/tasks.ts'
 
 type Row = {href: string; items?: Row[]}
 
-/** For each account, addresses that a row of Today opens. `ID` stands for the id of a record. */
+/** For each account, URLs that rows of the Today page must link to. `ID` stands for the ID of a record. */
 const expected = {
   governor: ['/mandates/ID'],
   'head-of-office': ['/agreements/ID/reports/3', '/integrity/dockets/ID/steps/new/screened'],
@@ -15,7 +15,7 @@ const expected = {
   secretary: ['/resolutions/tasks/ID', '/committees/ID/members/new?capacity=elected&replacesId=ID'],
 }
 
-test('rows of Today open the form of their record, and a count of many records opens its list', async (t) => {
+test('a row on Today links to the form of its record, and a row that counts many records links to their list', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function addressesOf(account: string): Promise<string[]> {

@@ -23,7 +23,7 @@ const entry = (href: string, group: NavEntry['group'], more: Partial<NavEntry> =
   ...more,
 })
 
-/** Its pages are every path below `/a`, and a POST there calls `change`. */
+/** Builds a test module that serves a page at every path under `/a`. A POST to such a path calls `change`. */
 const moduleWith = (own: Partial<Module>, change = () => {}): Module => ({
   name: 'one',
   pages: {
@@ -59,7 +59,7 @@ function railOf(html: string): string[] {
 const countAt = (html: string, href: string) =>
   new RegExp(`class="rail-count" href="/\\?counted(?:=|&#x3D;)${href}"[^>]*>(\\d+)`).exec(html)?.[1]
 
-test('the released cards in the JSON rank the work of all modules: the longest overdue, queues, then what is ahead', async (t) => {
+test('the JSON groups the tasks of all modules into `first` (longest overdue first), `queues` and `coming`', async (t) => {
   const counts = [count('/queue'), count('/late-61', {dueOn: '2026-11-15'}), count('/breach', {tone: 'breached'})]
   const tasks = [task('/ahead', '2027-01-18'), task('/today', '2027-01-15'), task('/late-2', '2027-01-13')]
   const {client} = await opened(
@@ -91,7 +91,7 @@ const named = (href: string, more: Partial<Task> = {}): Task => ({
   ...more,
 })
 
-test('the queue has signatures, requests, overdue work, the next meeting and then what is due soon', async (t) => {
+test('the Today queue is ordered: signatures, requests, overdue work, the next meeting, then work that is due soon', async (t) => {
   const {rows} = await queueOf(t, [
     named('/soon', {dueOn: '2027-02-14'}),
     named('/undated'),
@@ -105,7 +105,7 @@ test('the queue has signatures, requests, overdue work, the next meeting and the
   t.regex(rows.at(-1)?.when ?? '', /^due 14 Feb.* (2027|2570)/)
 })
 
-test('figures and standing tasks are not on Today, and work that is due after 30 days is folded away', async (t) => {
+test('Today omits statistics and permanent tasks, and collapses work that is due in more than 30 days', async (t) => {
   const {rows, later, footLinks, html} = await queueOf(t, [
     named('/work'),
     named('/figure', {count: 9, tone: 'info'}),
@@ -117,7 +117,7 @@ test('figures and standing tasks are not on Today, and work that is due after 30
   t.notRegex(html, /\/figure|\/standing/)
 })
 
-test('a count names its records, and three of one kind share a row that unfolds into exactly those', async (t) => {
+test('a task with two records shows a row for each, and a task with three shows one expandable row', async (t) => {
   const items = (...forms: string[]) => ({count: forms.length, items: forms.map((form) => ({about: label, form}))})
   const {rows} = await queueOf(t, [named('/two', items('/a', '/b')), named('/three', items('/c', '/d', '/e'))])
   t.deepEqual(
@@ -132,7 +132,7 @@ test('the next meeting is among the first seven rows, however much is overdue', 
   t.is(hrefs({rows}).indexOf('/meeting'), 6)
 })
 
-test('a count in the menu opens exactly what it counts, and an empty inbox is hidden', async (t) => {
+test('a count in the menu links to exactly the tasks that it counts, and an empty inbox is hidden', async (t) => {
   const inbox = (href: string) => entry(href, 'audit', {hidden: 'when-empty'})
   const tasks = [
     named('/a/list/1'),
@@ -152,7 +152,7 @@ test('a count in the menu opens exactly what it counts, and an empty inbox is hi
   t.true(railOf((await client.get('/a/empty')).text).includes('/a/empty'))
 })
 
-test('after a task is finished the next of its kind is offered, and after another change nothing is', async (t) => {
+test('finishing a task offers the next task of the same type, and an unrelated change offers none', async (t) => {
   const waiting = ['/a/first', '/a/second']
   let finishes = false
   const tasks = forEverybody(async () => [
@@ -177,7 +177,7 @@ test('after a task is finished the next of its kind is offered, and after anothe
   t.notRegex((await client.get('/a/saved')).text, /next-task/)
 })
 
-test('a count of tasks is not a second task, and what is past five is folded but there', async (t) => {
+test('a summary count is not listed as another task, and tasks beyond the first five are collapsed but still on the page', async (t) => {
   const tasks = Array.from({length: 7}, (_, at) => task(`/late/${at}`, `2027-01-0${at + 1}`))
   const counts = [count('/counted', {notice: 'none', count: 7})]
   const {client} = await opened(t, {name: 'one', tasks: forEverybody(async () => [...tasks, ...counts])})
@@ -186,7 +186,7 @@ test('a count of tasks is not a second task, and what is past five is folded but
   t.regex((await client.get('/')).text, /href="\/late\/6"/)
 })
 
-test('the navigation holds all entries of the reader in the order of the groups, and marks where he is', async (t) => {
+test('the menu lists all of the user’s entries in group order, and marks the current entry', async (t) => {
   const many = Array.from({length: 15}, (_, at) => entry(`/a/p${at}`, 'people', {order: 15 - at}))
   const audit = [entry('/a/audit', 'audit', {under: ['/a/other']}), entry('/a/plans', 'audit')]
   const hidden = entry('/a/hidden', 'work', {shows: () => false})
@@ -197,7 +197,7 @@ test('the navigation holds all entries of the reader in the order of the groups,
   t.deepEqual(text.match(/<details( open)?>(?=\s*<summary>)/g), ['<details open>', '<details>'])
 })
 
-test('the navigation counts what waits on every page, for this reader alone, and anew after his own change', async (t) => {
+test('every page shows the user’s own pending counts in the menu, and the counts refresh after the user makes a change', async (t) => {
   let waiting = 3
   const readers: string[] = []
   const own = {
@@ -226,7 +226,7 @@ test('the navigation counts what waits on every page, for this reader alone, and
   t.is(countAt((await client.get('/a/other')).text, '/a/list'), '3')
 })
 
-test('the first page has the counts without a visit to Today, and no other request pays for them', async (t) => {
+test('menu counts are loaded once, by the first full page, and never for JSON, image or htmx requests', async (t) => {
   let reads = 0
   const tasks = forEverybody(async () => {
     reads += 1
@@ -241,7 +241,7 @@ test('the first page has the counts without a visit to Today, and no other reque
   t.is(reads, 1)
 })
 
-test('a source is not asked for somebody whom it cannot concern', async (t) => {
+test('a task source is not called for a user who lacks its permission', async (t) => {
   const asked: string[] = []
   const source = (action: 'read' | 'change') =>
     tasksFor(whoCan(action, 'Holiday'), async () => {
@@ -254,7 +254,7 @@ test('a source is not asked for somebody whom it cannot concern', async (t) => {
   t.deepEqual(asked, ['read'])
 })
 
-test('the governor is shown his papers by name, and a secret one without it', async (t) => {
+test('Today lists the documents awaiting the governor’s signature by title, but hides a secret document’s title', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {toSign, queues} = (await (await signedIn(deps, nobody, 'governor')).getJson('/')).json()
@@ -266,7 +266,7 @@ test('the governor is shown his papers by name, and a secret one without it', as
   t.is((await (await signedIn(deps, nobody, 'official')).getJson('/')).json().toSign, null)
 })
 
-test('every shortcut, row of the queue and kind of paper opens for the person who is offered it', async (t) => {
+test('every shortcut, queue row and record-from-paper link opens for the user to whom it is shown', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const wrong: string[] = []
@@ -291,7 +291,7 @@ test('every shortcut, row of the queue and kind of paper opens for the person wh
   t.deepEqual(papers.get('official'), [])
 })
 
-test('every entry of everybody’s navigation opens for him, and is then the one that is marked', async (t) => {
+test('every menu entry of every demo user opens and is then marked as current', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const wrong: string[] = []
@@ -306,7 +306,7 @@ test('every entry of everybody’s navigation opens for him, and is then the one
   t.deepEqual(wrong, [])
 })
 
-test('a page for which the reader has no entry marks Today, and those of his account mark none', async (t) => {
+test('a page without a menu entry marks Today as current, and the account, jobs and search pages mark no entry', async (t) => {
   const deps = await testDeps(t)
   const client = (await serve(t, deps)).as((await person(deps)).cookie)
   const marked = async (path: string) =>
@@ -316,7 +316,7 @@ test('a page for which the reader has no entry marks Today, and those of his acc
   for (const path of ['/account', '/jobs', '/search?q=a']) t.is(await marked(path), undefined, path)
 })
 
-test('in an office without any records, every entry of everybody’s navigation opens', async (t) => {
+test('in an office without any records, every menu entry of every role opens', async (t) => {
   const deps = await testDeps(t)
   const nobody = await serve(t, deps)
   const refused = async (who: Parameters<typeof person>[1]) => {

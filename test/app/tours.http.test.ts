@@ -15,7 +15,9 @@ async function demo(t: ExecutionContext) {
   return {deps, nobody, as: (account: string) => signedIn(deps, nobody, account)}
 }
 
-/** Opens a step as a browser does: where it leads, the cookie it sets, and the page there. */
+/**
+ * Opens a tour step as a browser does. Returns the redirect path, the cookie that was set, and the page at that path.
+ */
 async function open(client: Client, step: string) {
   const answer = await client.get(step)
   const cookie = answer.headers.getSetCookie()[0]?.split(';')[0] ?? ''
@@ -24,7 +26,7 @@ async function open(client: Client, step: string) {
   return {path, cookie, page: await touring.get(path.replace(/#.*/, ''))}
 }
 
-test('the start page offers four tours, and everybody else once', async (t) => {
+test('the demo sign-in page lists the four tour accounts first, and every demo account exactly once', async (t) => {
   const {nobody} = await demo(t)
   const {text} = await nobody.get('/sign-in')
   const offered = [...text.matchAll(/name="account" value="([\w-]+)"/g)].map(([, account]) => account)
@@ -34,7 +36,7 @@ test('the start page offers four tours, and everybody else once', async (t) => {
   t.deepEqual(await htmlProblems(text), [])
 })
 
-test('each tour leads step by step to pages that its person may open, some of them records', async (t) => {
+test('every step of a tour opens a page that the tour’s account may read, and 14 steps open a specific record', async (t) => {
   const {nobody, as} = await demo(t)
   const records = []
   for (const {account, start, steps} of (await nobody.getJson('/sign-in?lang=en')).json().tours as Card[]) {
@@ -53,13 +55,13 @@ test('each tour leads step by step to pages that its person may open, some of th
   t.is(records.length, 14)
 })
 
-test('a step whose record is gone leads to its list', async (t) => {
+test('a tour step whose record is no longer available redirects to the list', async (t) => {
   const {deps, as} = await demo(t)
   await deps.db.updateTable('decision').set({state: 'approved'}).execute()
   t.like(await open(await as('governor'), '/demo/tours/governor/3'), {path: '/decisions', page: {status: 200}})
 })
 
-test('a tour ends when asked to, or when somebody else is chosen', async (t) => {
+test('a tour ends on request, or when the visitor switches to another account', async (t) => {
   const {nobody, as} = await demo(t)
   const member = await as('member')
   const {cookie, page} = await open(member, '/demo/tours/member/1')
@@ -79,7 +81,7 @@ test('outside the demo there is no tour', async (t) => {
   t.notRegex((await client.get('/')).text, bar)
 })
 
-test('the example has three months of results, its disposal list, and no agenda changed before its notice', async (t) => {
+test('the example data has three months of compliance results, a disposal list, and no agenda change dated before the meeting notice', async (t) => {
   const {deps, as} = await demo(t)
   t.like(await deps.db.selectFrom('checkState').selectAll().execute(), [{firstOn: '2026-10-16', asOf: '2027-01-15'}])
   const ended = await deps.db.selectFrom('ruleResultPast').select('endedOn').distinct().execute()

@@ -46,7 +46,10 @@ async function oldInstallation(t: ExecutionContext, format: ReleasedFormat) {
   return {db, ...installation(t, await urlOf(db))}
 }
 
-/** The released program; null in a clone without its history. */
+/**
+ * Extracts the release at `commit` into a temporary folder and returns that folder. Returns null on Windows, or if the
+ * clone lacks the commit.
+ */
 function release(t: ExecutionContext, commit: string): string | null {
   if (isWindows || spawnSync('git', ['cat-file', '-e', commit]).status !== 0) return null
   const cwd = tempFolder(t)
@@ -58,7 +61,7 @@ function release(t: ExecutionContext, commit: string): string | null {
 
 const once = onceOf(test)
 
-once('backup, doctor and trail verify answer on old data and leave it as it is', async (t) => {
+once('`backup`, `doctor` and `trail verify` work on the database of an older release without changing it', async (t) => {
   const {db, run, folder, copies} = await oldInstallation(t, 2)
   const before = await contentsOf(db)
   t.is((await run(['backup', join(folder, 'own')])).code, 0)
@@ -73,7 +76,7 @@ once('backup, doctor and trail verify answer on old data and leave it as it is',
   t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: false})
 })
 
-test.serial('an upgrade that starts again keeps its first copy, which the released version restores', async (t) => {
+test.serial('a resumed upgrade keeps its first pre-upgrade backup, and the previous release can restore that backup', async (t) => {
   const {db, run, copies, folder} = await oldInstallation(t, 3)
   const before = await contentsOf(db)
   const away = {BACKUP_DIR: join(folder, 'secret', 'away')}
@@ -86,7 +89,7 @@ test.serial('an upgrade that starts again keeps its first copy, which the releas
   t.regex(err, /Upgrading 1\/\d+ 0150.*Upgrade complete/s)
   t.deepEqual(copies(), [copy])
 
-  // no earlier release ran on MySQL
+  // No earlier release supported MySQL.
   const old = isMysqlPass ? null : release(t, '27743b3f')
   const back = {DATABASE_URL: await emptyDatabaseUrl()}
   t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
@@ -95,7 +98,7 @@ test.serial('an upgrade that starts again keeps its first copy, which the releas
   t.deepEqual(await contentsOf(restored), before)
 })
 
-once('an upgrade without its copy is refused with the cause, until the copy is waived', async (t) => {
+once('if the pre-upgrade backup fails, the upgrade stops and reports the cause, unless --no-copy is passed', async (t) => {
   const {db, run, folder, copies} = await oldInstallation(t, 1)
   await confirmKeys(db, keys, '')
   const pending = await pendingMigrations(db)
@@ -107,7 +110,7 @@ once('an upgrade without its copy is refused with the cause, until the copy is w
   t.deepEqual(copies(), [])
 })
 
-once('work after a failed upgrade gets a new copy, which can be restored as the first release had it', async (t) => {
+once('changes made after a failed upgrade cause a new pre-upgrade backup, which can be restored without upgrading', async (t) => {
   const {db, run, copies} = await oldInstallation(t, 1)
   const fail = () => withInterruption(db, '0042-issued-paper', () => run(['migrate']))
   await fail()
@@ -125,7 +128,7 @@ once('work after a failed upgrade gets a new copy, which can be restored as the 
   t.deepEqual(await contentsOf(restored), await contentsOf(db))
 })
 
-once('an empty database gets its tables and no copy', async (t) => {
+once('an empty database is migrated without a pre-upgrade backup', async (t) => {
   const {run, copies} = installation(t, await emptyDatabaseUrl())
   t.like(await run(['trail', 'verify']), {code: 0, err: 'Creating the tables for a new database.\n'})
   t.deepEqual(copies(), [])

@@ -16,7 +16,7 @@ import {tempFolder} from '../support/folder.ts'
 import {quick} from '../support/marks.ts'
 import {person} from '../support/people.ts'
 
-quick(test)('there is one process unless more are asked for, which needs a database server', (t) => {
+quick(test)('PROCESSES defaults to 1, and a higher value requires a database server', (t) => {
   const DATABASE_URL = 'mysql://127.0.0.1/mukda'
   t.is(readConfig({DATABASE_URL}).processes, 1)
   t.is(readConfig({DATABASE_URL, PROCESSES: '3'}).processes, 3)
@@ -25,7 +25,7 @@ quick(test)('there is one process unless more are asked for, which needs a datab
   t.throws(() => readConfig({DATABASE_URL, PROCESSES: '0'}), {message: /PROCESSES="0"/})
 })
 
-onServer(test)('a session stays with its worker, and is served while that is replaced', async (t) => {
+onServer(test)('a session’s requests always go to the same worker, and are still served while that worker is replaced', async (t) => {
   t.timeout(120_000)
   const DATA_DIR = tempFolder(t)
   const config = readConfig({DATA_DIR, DATABASE_URL: await freshDatabaseUrl(), PROCESSES: '2', LOG_LEVEL: 'silent'})

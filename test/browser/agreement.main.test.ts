@@ -29,7 +29,7 @@ async function add(hr: Page, indicator: Record<string, string>): Promise<void> {
     .waitFor()
 }
 
-/** Opens the paper that waits for one's signature, and signs it. */
+/** Opens the pending approval request whose row contains `subject`, and signs it. */
 async function signed(page: Page, subject: string): Promise<void> {
   await page.goto('/decisions')
   await page.locator('tbody tr', {hasText: subject}).getByRole('link').first().click()
@@ -38,7 +38,7 @@ async function signed(page: Page, subject: string): Promise<void> {
   await page.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
 }
 
-test.serial('an agreement goes from the province to an agency, is signed by both, reported and scored', async (t) => {
+test.serial('a performance agreement is cascaded from the province to an agency, signed by both parties, reported and scored', async (t) => {
   const hr = await house().as('hr-head')
   await drafted(hr, 'ministry.province', province)
   await add(hr, {name: disbursement, weight: '60'})

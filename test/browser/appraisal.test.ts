@@ -10,7 +10,7 @@ const house = houseFor({seed: async () => undefined})
 const today = '5/4/2570'
 const phone = {width: 375, height: 740}
 
-/** From the first page by what awaits one there, to the form of that line. */
+/** Opens an appraisal form by clicking the task `tile` on the home page, and then the list row that contains `line`. */
 async function take(page: Page, tile: string, line: string): Promise<void> {
   await page.goto('/')
   await page.getByRole('link', {name: tile}).first().click()
@@ -18,7 +18,7 @@ async function take(page: Page, tile: string, line: string): Promise<void> {
   await page.waitForURL(/\/appraisals\/\w{26}/)
 }
 
-/** The same level for everything the form asks. */
+/** Builds form values that set every result and competency field to `level`. */
 async function levels(page: Page, level: string): Promise<Record<string, string>> {
   const names = await page
     .locator('main form.form [name^="result"], main form.form [name^="competency"]')
@@ -27,7 +27,7 @@ async function levels(page: Page, level: string): Promise<Record<string, string>
 }
 
 test.serial(
-  'a round from its announcement to the last signature, everybody clicking and typing his own part',
+  'an appraisal round runs from its announcement to the last signature, with every participant using the browser',
   async (t) => {
     const office = await appraisalOffice(t)
     const {deps, id} = office

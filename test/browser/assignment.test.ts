@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-test.serial('a task goes from a resolution to its owner, and with his answer to the next agenda', async (t) => {
+test.serial('an action item from a resolution reaches its assignee, whose progress report appears on the next agenda', async (t) => {
   const {secretary, contact, item, plan} = await resolvedMeeting(t)
   const {url} = secretary
   const desk = await house().holding(secretary.cookie ?? '')

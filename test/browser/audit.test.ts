@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-test.serial('the head of the audit unit finds a duty that must not be, and ends it', async (t) => {
+test.serial('the chief audit executive finds an auditor’s conflicting duty and records its end date', async (t) => {
   const {as, deps} = house()
   await runJobs(deps)
   const page = await as('chief-auditor')

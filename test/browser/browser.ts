@@ -1,4 +1,4 @@
-// One browser for all test files of a process.
+// Shares one browser between all test files of a process.
 import {type IncomingMessage, Server} from 'node:http'
 import {registerCompletionHandler} from 'ava'
 import type {Browser, Locator} from 'playwright-core'
@@ -7,8 +7,9 @@ import {launchChromium} from '../support/chromium.ts'
 let launched: Promise<Browser> | undefined
 
 /**
- * Makes every click, tap and key wait for the whole page that it leads to. Playwright's ends when the page begins to arrive, so on a
- * busy machine a test would count half a table, or type before the scripts have run. It has no option for this.
+ * Patches every click, tap and key press to wait until the resulting page has fully loaded. Playwright only waits until
+ * the page starts to arrive, so on a busy machine a test could count half a table, or type before the scripts have run.
+ * Playwright has no option for this.
  */
 async function waitAfterClicks(browser: Browser): Promise<Browser> {
   const page = await browser.newPage()
@@ -24,7 +25,7 @@ async function waitAfterClicks(browser: Browser): Promise<Browser> {
   return browser
 }
 
-/** Holds back the browser's requests at every server of this process, to find tests that rely on a quick answer. */
+/** Delays the browser's requests to every server in this process, to expose tests that rely on a fast response. */
 function addLatency(ms: number): void {
   const {emit} = Server.prototype
   Server.prototype.emit = function (...args: unknown[]) {

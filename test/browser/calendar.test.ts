@@ -11,7 +11,7 @@ const house = houseFor({
   },
 })
 
-test.serial('a member’s calendar follows a postponed meeting, until he revokes its link', async (t) => {
+test.serial('a member’s calendar feed is updated when a meeting is postponed, and returns 404 once the link is revoked', async (t) => {
   const member = await house().as('member')
   await member.goto('/account')
   await member.getByRole('link', {name: 'ปฏิทินของฉัน'}).click()

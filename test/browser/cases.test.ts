@@ -13,7 +13,10 @@ const link = (page: Page, name: string | RegExp) => page.locator('main').getByRo
 const press = (page: Page, name: string) => page.locator('main').getByRole('button', {name}).first().click()
 const pathOf = (page: Page) => new URL(page.url()).pathname
 
-/** Fills in a form and sends it. A list names boxes to tick; an empty one ticks all. */
+/**
+ * Fills in the page's form and submits it. An array value lists the checkboxes to tick, and an empty array ticks all of
+ * the field's checkboxes.
+ */
 async function submit(page: Page, typed: Typed): Promise<void> {
   const form = page.locator('main form[method=post]').first()
   await form.waitFor()
@@ -36,7 +39,9 @@ async function submit(page: Page, typed: Typed): Promise<void> {
   await page.waitForURL((url) => url.href !== from)
 }
 
-/** Those who work on dockets, each at his own screen. */
+/**
+ * Opens a browser page for each user who works on dockets, and returns functions that move a docket through its steps.
+ */
 async function office(t: ExecutionContext) {
   const {as, deps, url} = house()
   const officer = await as('hr-officer')
@@ -49,7 +54,10 @@ async function office(t: ExecutionContext) {
   let docket = ''
   let hasClicked = false
 
-  /** The first paper is found among those that wait and signed on the page; the others are signed without looking. */
+  /**
+   * Signs the docket's pending approval request. The first request is signed by clicking through the pages, and later
+   * requests by posting the form directly.
+   */
   async function sign(): Promise<void> {
     const decision = await officer.locator('#waiting a[href^="/decisions/"]').getAttribute('href')
     for (const [page, outcome, label] of signers) {
@@ -72,7 +80,10 @@ async function office(t: ExecutionContext) {
     hasClicked = true
   }
 
-  /** Takes a step that the page offers as the next, or among the others. */
+  /**
+   * Records a docket step through its link, which is in the next-step section unless `among` selects another part of
+   * the page.
+   */
   async function take(kind: StepName, typed: Typed = {}, {by = officer, among = '#next'} = {}): Promise<void> {
     await by.goto(docket)
     if (among === '.page-actions .menu') await openMenu(by)
@@ -96,7 +107,7 @@ async function office(t: ExecutionContext) {
       await submit(officer, typed)
       docket = pathOf(officer)
     },
-    /** Its state, that nothing waits, and that no rule is broken. */
+    /** Asserts that the docket is final, has no next step, and has no breached, undecided or due rule. */
     async isFinal() {
       await checkSecrets(deps, {})
       await officer.goto(docket)
@@ -115,7 +126,7 @@ async function office(t: ExecutionContext) {
       t.true(results.length > 5)
       t.deepEqual([state, await officer.locator('#next').count(), open.map(({ruleId}) => ruleId)], ['final', 0, []])
     },
-    /** His status and his record of service, as HR reads them. */
+    /** Returns the text of the official's personnel file and service record, as an HR officer sees them. */
     async fileOf(name: string): Promise<{file: string; record: string}> {
       await officer.goto(`/personnel/officials?${new URLSearchParams({q: name})}`)
       await link(officer, name)
@@ -127,7 +138,9 @@ async function office(t: ExecutionContext) {
   }
 }
 
-/** The secretary calls the province's อ.ก.พ. for today, and it resolves on the matter that waits. */
+/**
+ * Has the secretary hold a meeting of อ.ก.พ.จังหวัด today, which passes a resolution on the pending disciplinary case.
+ */
 async function resolve(t: ExecutionContext, accused: string, text: string, letter: string): Promise<void> {
   const page = await house().as('secretary')
   await page.goto('/meetings/new')
@@ -170,7 +183,7 @@ async function resolve(t: ExecutionContext, accused: string, text: string, lette
 const byHand = {way: 'hand'}
 const charge = {whenWhere: 'พฤศจิกายน 2569 ที่สำนักงาน', words: 'เอกสารของสำนักงานและถ้อยคำของพยาน', answerDays: '15'}
 
-test.serial('a minor case ends with a cut of salary, which stands in the personnel file', async (t) => {
+test.serial('a minor disciplinary case ends with a salary deduction, which appears in the personnel file', async (t) => {
   const {enter, take, takeOther, fileOf, isFinal} = await office(t)
   const accused = 'อรทัย แก้วราชวงศ์'
   const matter = {title: 'มาทำงานสายเป็นประจำ', category: 'conduct', what: 'ช่องรับเรื่องเปิดหลังสิบนาฬิกาเกือบทุกวัน'}
@@ -210,7 +223,7 @@ test.serial('a finding of ป.ป.ช. leads to dismissal without an inquiry', a
   await isFinal()
 })
 
-test.serial('an anonymous letter leads to dismissal; the appeal is won, and he is back in service', async (t) => {
+test.serial('an anonymous complaint leads to dismissal, and a successful appeal reinstates the official', async (t) => {
   const {as, visitor, deps} = house()
   const {take, takeOther, opened, fileOf, isFinal} = await office(t)
   const accused = 'ปิยะ จันทร์คำดี'

@@ -1,4 +1,4 @@
-// What must hold on every page, whoever looks at it and on whatever.
+// Checks that every page must pass, for every user and screen size.
 import {readFileSync} from 'node:fs'
 import {fileURLToPath} from 'node:url'
 import type {Page} from 'playwright-core'
@@ -8,11 +8,11 @@ const source = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.
 type Violation = {id: string; help: string; nodes: {html: string; failureSummary: string}[]}
 
 /**
- * What stands in the way of people who see, hear or move otherwise: `rule: what: where`, empty when nothing does.
- * @param within only in the elements that this selector finds
+ * Runs axe-core and returns the page's accessibility violations, each as `rule: summary: element`.
+ * @param within A selector that limits the check to the matching elements.
  */
 export async function axe(page: Page, within?: string): Promise<string[]> {
-  // by evaluation: the page's policy takes no script from elsewhere
+  // The axe source is evaluated directly, because the page's Content Security Policy blocks external scripts.
   if (!(await page.evaluate('"axe" in window'))) await page.evaluate(source)
   const found = (await page.evaluate(
     `axe.run(${within ? JSON.stringify({include: [[within]]}) : 'document'}, {resultTypes: ["violations"], iframes: false, preload: false}).then(({violations}) => violations)`,
@@ -30,10 +30,10 @@ export const tooWideScript = `(() => {
     return [scrollWidth + ' px wide on ' + clientWidth + ': ' + wide.at(-1)?.outerHTML.slice(0, 120)]
   })()`
 
-/** Whether one must scroll sideways to read the page, and because of what. */
+/** Returns a message naming the overflowing element if the page scrolls horizontally, and an empty array otherwise. */
 export const tooWide = (page: Page): Promise<string[]> => page.evaluate(tooWideScript)
 
-/** The faces of Sarabun that came, such as `Sarabun 700`. */
+/** Lists the font faces that the page has loaded, such as `Sarabun 700`. */
 export const facesLoaded = (page: Page): Promise<string[]> =>
   page.evaluate(`document.fonts.ready.then((fonts) =>
     [...fonts].filter(({status}) => status === 'loaded').map(({family, weight}) => family + ' ' + weight))`)

@@ -1,17 +1,20 @@
 import type {BrowserContext} from 'playwright-core'
 
-/** Addresses whose answer is not a page but a part of one. */
+/** Whether a resource type is a subresource, such as a script or an image, and not the page itself. */
 const isPart = (kind: string) => kind !== 'document'
 
-/** Collects what a browser complains of on every page of a context; what its policy refuses stands on the console. */
-/** `refusals`: the test sends what is refused, so such answers are no fault. */
+/**
+ * Appends the console errors, uncaught exceptions and failed subresource requests of every page in `context` to
+ * `complaints`. Content Security Policy violations appear as console errors. Set `refusals` if the test expects error
+ * responses, so that they are ignored.
+ */
 export function complaintsOf(
   context: BrowserContext,
   complaints: string[],
   {scripts, refusals}: {scripts: boolean; refusals: boolean},
 ): void {
   context.on('console', (message) => {
-    // an answer that is no success is told of by `response`, where it says of what
+    // Failed responses are left to the `response` handler, which also knows their URL.
     if (message.type() === 'error' && !message.text().startsWith('Failed to load resource'))
       complaints.push(`${message.page()?.url()}: ${message.text()}`)
   })
@@ -24,7 +27,7 @@ export function complaintsOf(
   context.on('requestfailed', (request) => {
     const kind = request.resourceType()
     const why = request.failure()?.errorText ?? ''
-    // left behind when one goes on to another page
+    // Requests are aborted when the test navigates to another page, which is not an error.
     if (!isPart(kind) || why === 'net::ERR_ABORTED' || (!scripts && kind === 'script')) return
     complaints.push(`${why} ${kind} ${request.url()}`)
   })

@@ -7,7 +7,7 @@ const house = houseFor()
 
 const misdated = 'นายอัครเดช บุญสาราช'
 
-test.serial('a broken rule is found, understood, put right, and is then met', async (t) => {
+test.serial('an HR officer opens a breach from Today, reads its explanation and corrects the record, and the rule is then met', async (t) => {
   const {as, deps} = house()
   const page = await as('hr-officer')
   await page.goto('/')
@@ -37,7 +37,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   t.is(await page.locator('tbody tr').count(), 6)
 })
 
-test.serial('a draft order that breaks a rule says so before it goes up, and is put right from there', async (t) => {
+test.serial('a draft order shows a breached rule before it is submitted, with a link to the form that fixes the breach', async (t) => {
   const {as, deps} = house()
   const page = await as('hr-head')
   await page.goto('/personnel/orders?state=draft&kind=promote')

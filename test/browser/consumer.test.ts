@@ -26,7 +26,7 @@ const entry = {
   mayShare: 0,
 } as const
 
-test.serial('a consumer’s case goes from the sheet to the sub-committee, on a phone', async (t) => {
+test.serial('a consumer dispute is handled on a phone, from the complaint form to the sub-committee’s decision', async (t) => {
   const {as, deps, url} = house()
   const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
   const id = await transact(deps, await consoleCaller(deps), async (tx) => {

@@ -21,7 +21,7 @@ async function press(page: Page, name: string) {
   await page.getByRole('heading', {name: 'ประวัติการดำเนินการ'}).waitFor()
 }
 
-test.serial('the report goes from three agencies through the auditors to the signature of the governor', async (t) => {
+test.serial('the internal control report goes from three agencies through the auditors’ review to the governor’s signature', async (t) => {
   const {deps, holding, url} = house()
   async function as(role: Role, name: string, unit = 'จังหวัดมุกดาหาร', width = 1280) {
     const {cookie} = await person(deps, {roles: [role], unitId: units.id(unit), name})

@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-/** Votes by a show of hands. */
+/** Enters the counts of a vote by show of hands. */
 async function vote(page: Page, votesFor: string, against: string) {
   await page.getByRole('textbox', {name: 'เห็นชอบ', exact: true}).fill(votesFor)
   await page.getByRole('textbox', {name: 'ไม่เห็นชอบ', exact: true}).fill(against)

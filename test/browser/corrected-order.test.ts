@@ -17,7 +17,7 @@ const house = houseFor({
   },
 })
 
-test.serial('HR records a transfer as she types, and corrects it after it took effect', async (t) => {
+test.serial('HR records a transfer order from loosely typed input, and corrects the order after it has taken effect', async (t) => {
   const page = await house().holding(cookie, {refusals: 'expected'})
   await page.goto('/personnel/orders/recorded/new')
   await fillIn(page, {...recordedPaper, kind: 'transfer', number: '๒๔๕/๒๕๗๐'})

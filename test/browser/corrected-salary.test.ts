@@ -28,7 +28,7 @@ const house = houseFor({
   },
 })
 
-/** The department's order has its name too. */
+/** Matches the pool's name exactly, because the link to the department's order also contains that name. */
 const pool = new RegExp(`^${office}$`)
 
 const textOf = (hr: Page) => hr.getByRole('main').innerText()
@@ -52,7 +52,7 @@ async function issueOnPaper(hr: Page) {
   await runJobs(house().deps)
 }
 
-test.serial('HR puts a round right before and after its order, which the governor signs on paper', async (t) => {
+test.serial('HR corrects a salary round before and after its order is issued, and the governor signs the order on paper', async (t) => {
   const hr = await house().holding(cookie)
   await hr.goto('/personnel/salary-rounds')
   await open(hr, 'เริ่มรอบการเลื่อนเงินเดือน')

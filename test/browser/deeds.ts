@@ -1,4 +1,4 @@
-// What people do on many pages.
+// User actions and locators that many browser tests share.
 import type {Locator, Page} from 'playwright-core'
 
 export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
@@ -16,26 +16,26 @@ export async function signOut(page: Page): Promise<void> {
   await page.getByText('ท่านออกจากระบบแล้ว').waitFor()
 }
 
-/** Seeks an official as one types; the list follows. */
+/** Types `text` into the search box of the personnel list, and waits for the results. */
 export async function seek(page: Page, text: string): Promise<void> {
   await page.goto('/personnel/officials')
   await page.getByRole('searchbox', {name: 'ค้นหาบุคลากร'}).fill(text)
   await page.locator('.lead').getByText(`“${text}”`).waitFor()
 }
 
-/** Opens the file of the first official whom these words find. */
+/** Opens the personnel file of the first official who matches the search `text`. */
 export async function openFile(page: Page, text: string): Promise<void> {
   await seek(page, text)
   await page.locator('tbody tr').first().click()
   await heading(page, text).waitFor()
 }
 
-/** The page's own heading, where it holds this. */
+/** Locates the page's `h1` heading if it contains `text`. */
 export const heading = (page: Page, text: string) => page.getByRole('heading', {level: 1}).getByText(text)
 
-/** On a phone the menu is a drawer. */
+/** Opens the navigation menu if it is collapsed into a drawer, as it is on a phone. */
 async function openDrawer(page: Page): Promise<void> {
-  // a page that a script has asked for, as after a passkey, may still be on its way
+  // A navigation started by a script, as after signing in with a passkey, may still be in progress.
   await page.locator('#rail').waitFor({state: 'attached'})
   await page.waitForLoadState()
   if (!(await page.locator('#rail').isVisible())) await page.locator('.topbar-menu').click()
@@ -45,7 +45,7 @@ async function openDrawer(page: Page): Promise<void> {
 export const menuOf = (page: Page): Promise<(string | null)[]> =>
   page.locator('.rail-link').evaluateAll((links) => links.map((link) => link.getAttribute('href')))
 
-/** Follows the entry of the menu with this path, and opens its group first if that is closed. */
+/** Clicks the menu entry that links to `path`, after expanding the entry's group if necessary. */
 export async function goByMenu(page: Page, path: string): Promise<void> {
   await openDrawer(page)
   const link = `.rail-link[href="${path}"]`
@@ -53,7 +53,7 @@ export async function goByMenu(page: Page, path: string): Promise<void> {
   await page.locator(link).click()
 }
 
-/** The box one types in under this label. */
+/** Locates the text input with this label. */
 export const box = (page: Page, label: string) => page.getByRole('textbox', {name: label})
 
 /** Chooses a tab of a record by the name of its panel, such as `history`. */
@@ -62,7 +62,7 @@ export const openTab = (page: Page, name: string) => page.locator(`.record-tabs 
 /** Opens the menu beside the page's main action. */
 export const openMenu = (page: Page) => page.locator('.page-actions .menu > summary').last().click()
 
-/** Scrolls to a picture, waits until it has loaded, and gives its own size. */
+/** Scrolls to an image, waits until it has loaded, and returns its natural size. */
 export async function pictureSize(picture: Locator): Promise<{width: number; height: number}> {
   await picture.scrollIntoViewIfNeeded()
   return picture.evaluate(async (image) => {

@@ -25,7 +25,9 @@ async function deviceOf(t: ExecutionContext, who: Client, width: number) {
 const lines = (page: Page, state: string) => page.locator(`#outbox li[data-state="${state}"]`)
 const register = (page: Page) => page.getByRole('button', {name: 'รับเรื่องและออกใบรับ'}).click()
 
-/** Everything that pages of this site have left on the device. */
+/**
+ * Returns, as JSON, everything that the site has stored in the browser: the outbox, session storage and local storage.
+ */
 const leftOn = (page: Page) =>
   page.evaluate<string>(`new Promise((resolve) => {
     indexedDB.open('outbox').onsuccess = ({target}) => {
@@ -34,7 +36,7 @@ const leftOn = (page: Page) =>
     }
   })`)
 
-test.serial('a usual matter is entered with the keyboard alone, with earlier ones shown meanwhile', async (t) => {
+test.serial('a typical matter can be entered by keyboard alone, and similar earlier matters appear while typing', async (t) => {
   const {officer, matter, deps} = await centreOffice(t)
   await matter()
   await matter({title: 'หนี้นอกระบบ', what: 'เจ้าหนี้ข่มขู่ทุกวัน', topic: 'หนี้สิน'}, null)
@@ -46,7 +48,7 @@ test.serial('a usual matter is entered with the keyboard alone, with earlier one
   }
   await page.locator('#same').getByText('1/2570').waitFor()
 
-  // the answer to the first text is held back until the second has been shown
+  // The response to the first search text is delayed until the results for the second text are shown.
   const held = Promise.withResolvers<() => Promise<void>>()
   await page.route('**/alike', (route) =>
     new URLSearchParams(route.request().postData() ?? '').get('what') === 'เจ้าหนี้ข่มขู่'
@@ -73,14 +75,14 @@ test.serial('a usual matter is entered with the keyboard alone, with earlier one
   t.deepEqual(faults, [])
 })
 
-test.serial('matters typed without a line arrive days later, each once, with their day and code', async (t) => {
+test.serial('matters entered offline are uploaded days later, each exactly once, with their original date and receipt code', async (t) => {
   const {officer, head, deps} = await centreOffice(t)
   const {context, page, signIn, faults} = await deviceOf(t, officer, 375)
   await page.goto(entry)
   await page.locator('#offline-ready').waitFor()
   await context.setOffline(true)
   await page.goto('/damrongtham')
-  // until the page is loaded again, it is three days earlier
+  // Sets the browser's clock back three days, until the page is reloaded.
   await page.evaluate(`Date.now = () => ${Date.now() - 3 * 86_400_000} + Math.round(performance.now())`)
   await page.getByLabel('ชื่อผู้ร้อง').fill('นายคำพัน ดีมาก')
   await register(page)
@@ -105,7 +107,7 @@ test.serial('matters typed without a line arrive days later, each once, with the
   await lines(page, 'signed-out').waitFor()
 
   await signIn(head)
-  // the first attempt arrives, and its answer does not
+  // The first upload reaches the server, but its response is lost.
   await page.evaluate(`{
     const real = fetch
     window.fetch = (...given) => real(...given).then(() => Promise.reject(new Error('lost')))
@@ -138,7 +140,7 @@ test.serial('matters typed without a line arrive days later, each once, with the
   t.deepEqual(faults, [])
 })
 
-test.serial('a receipt of a year ago is asked back once', async (t) => {
+test.serial('a date of receipt a year in the past causes a warning, and is accepted when submitted again', async (t) => {
   const {officer} = await centreOffice(t)
   const {page, faults} = await deviceOf(t, officer, 375)
   await page.goto(entry)

@@ -6,7 +6,7 @@ import {fillIn, follow, press} from './typing.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-test.serial('an official and his superior agree on a plan out of an appraisal', async (t) => {
+test.serial('an official and their superior agree on a development plan based on an appraisal', async (t) => {
   const office = await appraisedOffice(t)
   await office.tell()
   const pageOf = ({cookie, url}: Client, width: number) =>

@@ -16,7 +16,7 @@ async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
 }
 
 test.serial(
-  'the secretary mails an invitation and learns of a refused address; a full Monday page prints on one sheet',
+  'the secretary emails a meeting notice and learns of a rejected address; a full Monday briefing prints on one sheet',
   async (t) => {
     const {deps, secretary, meeting, members, unitId} = await heldMeeting(t, {there: 0})
     const smtp = await withMail(t, deps)

@@ -7,7 +7,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-/** A secretary who has signed in by password, on a page of a meeting. */
+/** Signs a committee secretary in with a password, and opens the meeting page that `path` selects. */
 async function secretaryAt(t: ExecutionContext, path: (urls: {meeting: string; item: string}) => string) {
   const {deps, unitId, secretary, meeting, items} = await heldMeeting(t)
   const item = items[0] ?? ''
@@ -36,7 +36,7 @@ const formOf = (page: Page) =>
     .filter(([name, value]) => name !== 'submission' && typeof value === 'string')`)
 
 test.serial(
-  'a form that is saved after the session has ended comes back whole, also one that was refused',
+  'a form submitted after the session has expired is fully restored after sign-in, even if it had failed validation',
   async (t) => {
     const {page, url, endSession} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
     await proposal(page).fill('ข้อเสนอที่ต้องไม่หาย')
@@ -59,7 +59,7 @@ test.serial(
   },
 )
 
-test.serial('whoever signs in next finds nothing of it', async (t) => {
+test.serial('a form draft is discarded when a different user signs in', async (t) => {
   const {page, url, endSession} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
   await proposal(page).fill('ข้อเสนอของคนก่อน')
   await endSession()
@@ -69,7 +69,7 @@ test.serial('whoever signs in next finds nothing of it', async (t) => {
   t.deepEqual([await proposal(page).inputValue(), await page.evaluate('sessionStorage.length')], ['', 0])
 })
 
-test.serial('the draft of a correction comes back, can be discarded, and overwrites nobody unasked', async (t) => {
+test.serial('the draft of an edit is restored, can be discarded, and does not silently overwrite another user’s change', async (t) => {
   const {page, url, secretary, item} = await secretaryAt(t, ({item}) => `${item}/edit`)
   const correct = async () => {
     await proposal(page).fill('ข้อเสนอที่แก้ค้างไว้')
@@ -90,7 +90,7 @@ test.serial('the draft of a correction comes back, can be discarded, and overwri
   t.is(answer.status(), 409)
 })
 
-test.serial('a pasted text that is too long stays whole, and says so at once', async (t) => {
+test.serial('pasted text that is too long is not truncated, and shows an error immediately', async (t) => {
   const {page} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
   await title(page).fill('เรื่องยาว')
   await proposal(page).focus()
@@ -109,7 +109,7 @@ const file = (name: string, bytes: Uint8Array) => ({
   buffer: Buffer.from(bytes),
 })
 
-test.serial('all files that are not accepted are named, and the good ones stay chosen', async (t) => {
+test.serial('an upload error names every rejected file, and the valid files stay selected', async (t) => {
   const {page} = await secretaryAt(t, ({item}) => `${item}/papers`)
   const files = [file('ก.pdf', samples.exe), file('ภาพ.jpg', samples.png), file('ข.doc', samples.oldOffice)]
   await page.setInputFiles('[type=file]', files)
@@ -120,7 +120,7 @@ test.serial('all files that are not accepted are named, and the good ones stay c
   await page.getByRole('link', {name: 'ภาพ.png'}).waitFor()
 })
 
-test.serial('files sent after the session has ended are not taken for saved', async (t) => {
+test.serial('files uploaded after the session has expired are reported as not saved', async (t) => {
   const {page, url, endSession} = await secretaryAt(t, ({item}) => `${item}/papers`)
   await page.setInputFiles('[type=file]', file('ภาพ.png', samples.png))
   await endSession()
@@ -132,7 +132,7 @@ test.serial('files sent after the session has ended are not taken for saved', as
   t.is(await page.getByRole('link', {name: 'ภาพ.png'}).count(), 0)
 })
 
-test.serial('the room outlasts a 502 of the proxy, and says meanwhile that it may be out of date', async (t) => {
+test.serial('the meeting room page recovers from a 502 response, and warns meanwhile that it may be out of date', async (t) => {
   const {page, secretary, meeting} = await secretaryAt(t, ({meeting}) => meeting)
   await send(t, secretary, `${meeting}/opening`)
   await page.clock.install()

@@ -4,7 +4,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-test.serial('the head of HR merges two files after a preview, and the old address leads to the new', async (t) => {
+test.serial('the head of HR merges two personnel files after a preview, and the duplicate’s URL redirects to the remaining file', async (t) => {
   const page = await house().as('hr-head')
   await page.goto('/personnel/officials/duplicates')
   const pair = page.locator('a.row-link[href*="/merger/"]').first()

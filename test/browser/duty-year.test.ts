@@ -10,7 +10,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-test.serial('the HR officer closes a year of ethics and ITA with six produced pages', async (t) => {
+test.serial('the HR officer closes the year’s ethics and ITA duties, producing six pages', async (t) => {
   const {as, visitor, deps} = house()
   deps.clock = clockOn('2027-09-28')
   const page = await as('hr-officer', {viewport: {width: 375, height: 700}})
@@ -27,7 +27,7 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
     await page.locator('#items').waitFor()
     return page.url()
   }
-  /** What the year has left over is given up beside the page. */
+  /** Closes a duty year in the browser, after waiving its open items directly in a transaction. */
   async function close(path: string) {
     await transact(deps, await consoleCaller(deps), async (tx) => {
       const left = (await itemsOf(tx.db, path.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')

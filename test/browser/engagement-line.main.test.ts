@@ -12,7 +12,10 @@ const state = (page: Page) => page.locator('.way-current .way-name').innerText()
 
 const mainButton = (page: Page, go: string) => page.locator('main .btn-primary', {hasText: new RegExp(`^${go}`)})
 
-/** What still stands before the next step, each a way to where it is put right; the step itself is not offered. */
+/**
+ * Asserts that the button of the next step (`go`) is hidden, that the page lists the blocking `reasons` as links, and
+ * that the first link opens.
+ */
 async function blocked(t: ExecutionContext, page: Page, path: string, reasons: RegExp, go: string): Promise<void> {
   await page.goto(path)
   const gate = page.locator('#gate')
@@ -25,14 +28,14 @@ async function blocked(t: ExecutionContext, page: Page, path: string, reasons: R
   await page.locator('main h1, h1').first().waitFor()
 }
 
-/** The step the engagement's page offers once nothing stands before it. */
+/** Clicks the button of the engagement's next step (`go`), and submits the step's form. */
 async function take(page: Page, path: string, go: string, typed: Record<string, string>): Promise<void> {
   await page.goto(path)
   await mainButton(page, go).click()
   await fillIn(page, typed)
 }
 
-/** The second person opens what is proposed for a finding, and issues it. */
+/** Opens the proposed version of a finding as the second person, and issues it. */
 async function issue(page: Page, finding: string): Promise<void> {
   await page.goto(finding)
   await page.locator('main .notice a[href*="/editions/"]').click()
@@ -53,7 +56,7 @@ const finding = {
   dueOn: '31/3/2570',
 }
 
-test.serial('from an item of the plan to verified closure, everybody clicking and typing his own part', async (t) => {
+test.serial('an engagement runs from a plan item to verified closure, with every participant using the browser', async (t) => {
   const office = await approvedItem(t)
   const {staff, agency} = office
   const people = {
@@ -163,7 +166,7 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await head.locator('main a.row-link', {hasText: finding.title}).click()
   await press(head, '/confirmation')
 
-  // what the agency sent becomes evidence, and the auditors correct their finding by it
+  // The agency's attachment is added as evidence, and the auditors amend their finding accordingly.
   await auditor.goto(paper)
   await follow(auditor, '/evidence/sent')
   await auditor.getByRole('checkbox', {name: 'หนังสืออำเภอ.pdf'}).check()

@@ -6,7 +6,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-test.serial('on a phone an engagement, its finding and the agency’s page of it are sound at every state', async (t) => {
+test.serial('in every status, the engagement, finding and auditee pages fit a phone and have no accessibility violations', async (t) => {
   const office = await engagementOffice(t)
   const {people, engagement, made} = office
   const visit = {viewport: {width: 375, height: 760}}

@@ -6,8 +6,9 @@ import {houseFor} from './support.ts'
 import {walk} from './walk.ts'
 
 /**
- * An element's name with its values for scripts, if it has any: scripts act on it only where the page itself was opened.
- * `data-label`, which most tables have, is for the stylesheet.
+ * Returns an element's tag with its `data-` attributes, or an empty array if it has none. Scripts act on such an
+ * element only after a real page load. `data-label`, which most tables have, is ignored because only the stylesheet
+ * uses it.
  */
 function scriptedElementOf(kind: string): string[] {
   const [tag, ...marks] = kind.split(' < ')[0]?.split(' ') ?? []
@@ -16,16 +17,17 @@ function scriptedElementOf(kind: string): string[] {
 }
 
 /**
- * One test for each who goes everywhere his pages lead to. The first who comes to a page looks at it, and another if it
- * has something for him that stood on no page before. Over both languages every page is seen by night on a phone and by
- * day on a desk; that nothing is too wide for a phone, in both.
+ * Defines one test per account, which crawls every page that the account can reach. A page is checked for the first
+ * account that reaches it, and again only if it has markup not seen before. The two languages together cover every page
+ * in dark mode on a phone and in light mode on a desktop. Overflow on a phone is checked in both languages.
  */
 export function everyPage(lang: 'th' | 'en'): void {
   const house = houseFor()
   const opened = new Set<string>()
   const seen = new Set<string>()
   const scripted = new Set<string>()
-  // what the governor sees more than others stands in both languages in the papers themselves: one walk is enough
+  // The extra content that the governor sees is in the documents themselves, whichever the language, so one crawl is
+  // enough.
   const accounts = [
     'admin',
     'hr-head',
@@ -47,7 +49,8 @@ export function everyPage(lang: 'th' | 'en'): void {
         const hasNew = kinds.length > 0
         if (!isFirst && !hasNew && opened.has(pattern)) continue
         opened.add(pattern)
-        // opening a page and loading axe into it costs four times as much, so it is done once for each scripted element
+        // A real page load with axe takes four times as long, so it is done only once for each element that scripts act
+        // on.
         const known = scripted.size
         for (const element of kinds.flatMap(scriptedElementOf)) scripted.add(element)
         const isWhole = isFirst || scripted.size > known
@@ -59,7 +62,7 @@ export function everyPage(lang: 'th' | 'en'): void {
         found.push(
           ...(await layOut(narrow, {html: brought, on: 'phone', leave: looked === narrow ? forAxe : 'nothing'})),
         )
-        // the markup is the same in both languages
+        // The markup is the same in both languages, so it is validated only in Thai.
         if (lang === 'th') found.push(...(await htmlProblems(html)))
         if (looked !== narrow && (isFirst || hasNew)) {
           if (isWhole) await looked.goto(path)

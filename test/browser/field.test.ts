@@ -6,7 +6,7 @@ import {browserOfAll} from './browser.ts'
 import {tooWide} from './checks.ts'
 import {openMenu, openTab, pictureSize} from './deeds.ts'
 
-test('on a phone an officer records a site visit with its position, and the result of an outing', async (t) => {
+test('on a phone an officer records a site visit with its GPS position, and the result of a mobile service day', async (t) => {
   const {officer, matter} = await centreOffice(t)
   const {url, cookie} = officer
   const context = await (await browserOfAll()).newContext({

@@ -7,7 +7,9 @@ const house = houseFor()
 
 const megabyte = 1024 * 1024
 
-/** Chooses files of these sizes, which begin like an old workbook. */
+/**
+ * Selects files of the given sizes in the file input. Each file starts with the signature of a legacy .xls workbook.
+ */
 const choose = (page: Page, name: string, sizes: number[]) =>
   page.evaluate(`{
     const chosen = new DataTransfer()
@@ -18,7 +20,7 @@ const choose = (page: Page, name: string, sizes: number[]) =>
     input.dispatchEvent(new Event('change', {bubbles: true}))
   }`)
 
-test.serial('attachments over the limit of the office are never sent, and what was typed stays', async (t) => {
+test.serial('attachments over the office’s limits are rejected before upload, and the typed text is preserved', async (t) => {
   const page = await house().as('chief-auditor')
   const sent: string[] = []
   page.on('request', (request) => request.method() === 'POST' && sent.push(request.url()))
@@ -38,7 +40,7 @@ test.serial('attachments over the limit of the office are never sent, and what w
   t.deepEqual(sent, [])
 })
 
-test.serial('a table has limits of its own, and an old workbook a lower one', async (t) => {
+test.serial('spreadsheet imports have their own size limit, which is lower for .xls files', async (t) => {
   const page = await house().as('hr-officer')
   await page.goto('/personnel/imports')
   await choose(page, 'บุคลากร.xlsx', [26 * megabyte])

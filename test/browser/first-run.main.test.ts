@@ -9,7 +9,7 @@ const phrase = 'แม่น้ำโขงยามเช้าที่มุ�
 const another = 'ผ้าหมักโคลนของหนองสูง'
 
 test.serial(
-  'whoever reads the console makes the first administrator, who gives another person an account',
+  'the setup code from the console creates the first administrator, who then creates another user’s account',
   async (t) => {
     const {deps, visitor} = house()
     const page = await visitor()

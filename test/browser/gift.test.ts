@@ -7,7 +7,7 @@ import {houseFor} from './support.ts'
 const house = houseFor({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
-test.serial('an official reports a gift on his phone, and returns it when the governor has decided', async (t) => {
+test.serial('an official declares a gift on a phone, and records its return after the governor’s decision', async (t) => {
   const page = await house().as('official', {viewport})
   const governor = await house().as('governor', {viewport})
   const fill = async (fields: Record<string, string>) => {

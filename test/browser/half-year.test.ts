@@ -53,7 +53,7 @@ async function send(page: Page): Promise<void> {
   await press(page, '/sending')
 }
 
-test.serial('a half-year from three agencies to the province’s score', async (t) => {
+test.serial('the half-year results of three agencies are reported, verified and rolled up into the province’s score', async (t) => {
   t.timeout(300_000)
   const hr = await house().as('hr-head', {refusals: 'expected'})
   const province = await drafted(hr, 'ministry.province', 'จังหวัดมุกดาหาร')
@@ -99,7 +99,7 @@ test.serial('a half-year from three agencies to the province’s score', async (
   for (const agency of agencies) {
     await hr.goto('/')
     await hr.getByRole('link', {name: 'ตรวจรายงานผลตามคำรับรอง'}).click()
-    // the last one opens at once
+    // When only one report is left, the link opens that report directly.
     if (agency !== agencies.at(-1)) await hr.locator('#waiting a').first().click()
     await press(hr, '/verification')
   }
@@ -113,7 +113,7 @@ test.serial('a half-year from three agencies to the province’s score', async (
   await send(hr)
 
   await governor.reload()
-  // 330 of 400 give 3.5 points, and 32 cases give 3.4 by the half-year's targets
+  // 330 out of 400 scores 3.5 points, and 32 cases score 3.4 against the half-year targets.
   t.regex(await governor.locator('main').innerText(), /3\.46\s+จาก 5 คะแนน · รอบ 6 เดือน รอตรวจ/)
   t.is(await governor.locator('#agencies').getByText('รอบ 6 เดือน ตรวจแล้ว').count(), 3)
   await governor.goto(`${province}/reports/6/print`)

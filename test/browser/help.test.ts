@@ -6,7 +6,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-test.serial('the question mark opens the task beside a form, which takes a role as the guide spells it', async (t) => {
+test.serial('the help link opens the form’s guide in a new tab, and the form accepts a role as the guide spells it', async (t) => {
   const {deps, holding} = house()
   const page = await holding((await person(deps, {roles: ['administrator']})).cookie)
   await page.goto(`/accounts/${(await person(deps)).accountId}/grants/new`)

@@ -19,7 +19,9 @@ const today = '15/1/2570'
 const cookies: Record<string, string> = {}
 const ids: Record<string, string> = {}
 
-/** One office with its people; each test is a part of their week and rests on the ones before. */
+/**
+ * The office that all tests in this file share. Each test is one part of HR's week and depends on the tests before it.
+ */
 const house = houseFor({
   async seed(deps) {
     const {named} = await seededUnits(deps)
@@ -43,7 +45,7 @@ const house = houseFor({
 
 const as = (who: string): Promise<Page> => house().holding(cookies[who] ?? '')
 
-/** The night in which a day begins, with what is done in it. */
+/** Moves the clock to `day` and runs the nightly job that applies orders. */
 async function night(day: Day): Promise<void> {
   const {deps} = house()
   deps.clock.today = () => day
@@ -51,7 +53,7 @@ async function night(day: Day): Promise<void> {
   await runJobs(deps)
 }
 
-/** Looks for somebody by name, as the page of a new line asks one to, and says what becomes of him. */
+/** Adds an entry to an order: searches for the official by name, then fills in the entry's form. */
 async function name(page: Page, order: string, who: string, typed: Record<string, string>): Promise<void> {
   await page.goto(order)
   await follow(page, '/lines/new')
@@ -60,7 +62,7 @@ async function name(page: Page, order: string, who: string, typed: Record<string
   await fillIn(page, typed)
 }
 
-/** The province's own order from its heading to its number: the governor approves it on her page. */
+/** Submits a draft order, has the governor approve it, and issues it with the next number. */
 async function decided(hr: Page, order: string, subject: string): Promise<void> {
   await hr.goto(order)
   await follow(hr, '/proposal')
@@ -85,7 +87,7 @@ async function drafted(page: Page, kind: string, subject: string, effectiveOn: s
   return new URL(page.url()).pathname
 }
 
-test.serial('posts come from a workbook, and stand in the establishment table', async (t) => {
+test.serial('positions imported from a workbook appear in the establishment table', async (t) => {
   const post = {kind: 'ข้าราชการ', title: 'นักวิชาการแรงงาน', positionType: 'วิชาการ', unitId: labour}
   const of = {levelLow: 'ปฏิบัติการ', levelHigh: 'ชำนาญการ', ministry: 'กระทรวงแรงงาน', department: 'สป.รง.'}
   const rows = ['91', '92'].map((number) => ({...post, ...of, number}) as Record<string, string>)
@@ -106,7 +108,7 @@ test.serial('posts come from a workbook, and stand in the establishment table', 
 })
 
 test.serial(
-  'a transfer of several is drafted, checked, approved, numbered, printed, and moves them on its day',
+  'a transfer order for several officials is drafted, checked, approved, numbered, printed, and applied on its effective date',
   async (t) => {
     const hr = await as('hr')
     const subject = 'โอนข้าราชการไปแรงงานจังหวัด'
@@ -143,7 +145,7 @@ async function bytesOf(download: {createReadStream(): Promise<NodeJS.ReadableStr
   return Buffer.concat(pieces)
 }
 
-test.serial('an order of a ministry is recorded as its paper says, with its scan', async (t) => {
+test.serial('a ministry’s order is recorded from paper with its scan, and updates the personnel file', async (t) => {
   const hr = await as('hr')
   await hr.goto('/personnel/orders')
   await follow(hr, '/personnel/orders/recorded/new')
@@ -164,7 +166,7 @@ test.serial('an order of a ministry is recorded as its paper says, with its scan
   t.is(await hr.getByRole('link', {name: /คำสั่งกรม\.pdf/}).count(), 1)
 })
 
-test.serial('an official asks for a correction with his evidence, and HR answers and corrects', async (t) => {
+test.serial('an official requests a correction with evidence, and HR corrects the personnel file', async (t) => {
   const official = await as('official')
   await official.goto('/personnel/officials/own')
   await follow(official, '/owner')
@@ -182,7 +184,7 @@ test.serial('an official asks for a correction with his evidence, and HR answers
   t.regex(await official.locator('main').innerText(), /042-111-222/)
 })
 
-test.serial('a deputy signs by the power delegated to him, and a unit says who acts for its head', async (t) => {
+test.serial('a deputy governor signs an acting order on delegated authority, and the unit’s page shows its acting head', async (t) => {
   const hr = await as('hr')
   const delegation = await drafted(hr, 'มอบอำนาจให้ปฏิบัติราชการแทน', 'มอบอำนาจให้รองผู้ว่า', '18/1/2570')
   const position = 'รองผู้ว่าราชการจังหวัดมุกดาหาร'
@@ -210,7 +212,7 @@ test.serial('a deputy signs by the power delegated to him, and a unit says who a
   t.regex(text, /ชูใจ[\s\S]*18 ม\.ค\. 2570 ถึง 31 ม\.ค\. 2570/)
 })
 
-test.serial('who leaves in the fiscal years 2570 to 2574 is a list, a chart and a workbook', async (t) => {
+test.serial('retirements in the fiscal years 2570 to 2574 are listed and can be exported to Excel', async (t) => {
   const hr = await as('hr')
   await hr.goto('/personnel/officials/retirements')
   await hr.getByRole('link', {name: 'ตัวกรอง'}).click()
@@ -230,7 +232,7 @@ test.serial('who leaves in the fiscal years 2570 to 2574 is a list, a chart and 
   t.regex(file.suggestedFilename(), /\.xlsx$/)
 })
 
-/** A year of a filter, whose select has a box to search in where there are many. */
+/** Selects a year in a filter, using the search box that replaces the select when there are many options. */
 async function chooseYear(page: Page, name: string, year: string): Promise<void> {
   const select = page.locator(`select[name=${name}]`)
   if (await select.isVisible()) return void (await select.selectOption(year))

@@ -22,10 +22,11 @@ const house = houseFor({
   },
 })
 
-/** Does with jobs running what begins one, and waits for what its page says at the end. */
+/** Calls `begin` to queue a background job, runs the job, and waits until the page's title area shows `text`. */
 async function describeUntil(page: Page, begin: () => Promise<void>, text: string): Promise<void> {
   await begin()
-  // nobody does the job yet: the page must show that it waits, and later by itself that it is done
+  // No job runner is active yet, so the page must first show a progress bar, and later update itself when the job is
+  // done.
   await page.getByRole('progressbar').waitFor()
   const jobs = startJobs(house().deps, {pollMs: 50})
   await page.locator('.content-title').getByText(text, {exact: true}).waitFor()
@@ -39,7 +40,7 @@ const confirm = async (page: Page, label: string, submit: string) => {
   await page.getByRole('button', {name: submit}).click()
 }
 
-test.serial('a file that is too large is refused at its field before it is sent', async (t) => {
+test.serial('an oversized import file shows a field error before it is uploaded', async (t) => {
   const page = await house().holding(cookie)
   await page.goto('/personnel/imports')
   const choose = (bytes: number) =>
@@ -57,7 +58,7 @@ test.serial('a file that is too large is refused at its field before it is sent'
   t.is(await page.locator('.field-error').count(), 0)
 })
 
-test.serial('HR sends the workbook of the office, sees what it would do, and has it done', async (t) => {
+test.serial('HR uploads the personnel workbook, previews the result, and confirms the import', async (t) => {
   const page = await house().holding(cookie, {refusals: 'expected'})
   await page.goto('/personnel/officials')
   await page.getByText('ยังไม่มีข้อมูลบุคลากรในหน่วยงานที่ท่านมีสิทธิ์เข้าถึง').waitFor()
@@ -82,7 +83,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   await page.getByText('บุคลากร 390 คน').waitFor()
 })
 
-test.serial('an import is taken back for as long as nobody has worked on with it', async (t) => {
+test.serial('an import can be undone as long as no one has changed its rows', async (t) => {
   const page = await house().holding(cookie)
   const buffer = Buffer.from(await fileOf([person(1), person(2)]))
   await page.goto('/personnel/imports')
@@ -98,7 +99,7 @@ test.serial('an import is taken back for as long as nobody has worked on with it
 })
 
 test.serial(
-  'HR brings a workbook as the office keeps it: two choices, with the page closed between them',
+  'HR imports a workbook in the office’s own layout by answering two questions, closing the page in between',
   async (t) => {
     const {headings, rows} = await cleanTable(formFile('07-levels-abbreviated.xlsx'))
     const kept = {
@@ -126,7 +127,7 @@ test.serial(
     t.is(await office(page).inputValue(), 'สำนักงานคลังจังหวัดมุกดาหาร')
     t.deepEqual(await tooWide(page), [])
     await page.getByLabel('คอลัมน์ “รับจริง” คือข้อมูลใด').selectOption('เงินเดือน')
-    // whoever forgets to have it read again gets that, not the rows of before
+    // Confirming after changing an answer produces a new preview, and does not import the outdated rows.
     await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'พร้อมนำเข้า')
     await tab(page, 'ใหม่ 8').waitFor()
     await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')

@@ -3,7 +3,7 @@ import {pagesIn} from '../support/formats/pdf.ts'
 import {archive} from '../support/services/issued.ts'
 import {browserOfAll} from './browser.ts'
 
-test.serial('code and hash of an issued paper are printed, and move no line to another page', async (t) => {
+test.serial('the QR code and hash are printed on an issued document without changing its page breaks', async (t) => {
   const {client, issue} = await archive(t)
   const page = await (await browserOfAll()).newPage()
   t.teardown(() => page.close())

@@ -18,7 +18,7 @@ const house = houseFor({
   },
 })
 
-test.serial('an official asks for leave on a phone and sees its days as he types; his head approves', async (t) => {
+test.serial('an official requests leave on a phone and sees the number of days while typing; the unit head approves the request', async (t) => {
   const own = await house().holding(cookies.official)
   await own.setViewportSize(phone.viewport)
   const asked: string[] = []

@@ -10,7 +10,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-test('an auditor brings 20,000 payments with planted errors, every test finds its own, and a hit becomes a finding', async (t) => {
+test('an auditor imports 20,000 payments, each ledger test finds the errors planted for it, and a flagged item becomes a finding', async (t) => {
   const {as, deps} = house()
   const {rows, planted} = plantedLedger()
   const workbook = await writeWorkbook({
@@ -25,7 +25,7 @@ test('an auditor brings 20,000 payments with planted errors, every test finds it
   const page = await as('auditor')
   const click = (name: string, role: 'link' | 'button' = 'link') =>
     page.getByRole(role, {name, exact: true}).first().click()
-  /** The page shows that a job waits, and goes on by itself once somebody does it. */
+  /** Waits for the progress bar, runs the background jobs, and waits until the page updates itself. */
   const jobDone = async () => {
     await page.getByRole('progressbar').waitFor()
     const jobs = startJobs(deps, {pollMs: 20})

@@ -14,7 +14,7 @@ const house = houseFor({
   },
 })
 
-test.serial('HR compares an export, takes one value over, and ticks the other when it is keyed', async (t) => {
+test.serial('HR compares the register with a DPIS export, adopts one value from it, and marks another as entered in DPIS', async (t) => {
   const page = await house().holding(cookie)
   await page.goto('/personnel/liaison')
   await page.getByRole('link', {name: 'เทียบกับไฟล์จาก DPIS'}).click()

@@ -14,7 +14,7 @@ async function send(page: Page, leadsTo = /links\/\w{26}$/) {
   await page.waitForURL(leadsTo)
 }
 
-test.serial('on phones, a reminded district gives a matter back and the right agency answers it', async (t) => {
+test.serial('on phones, a district returns a referral after a reminder, and the responsible agency then answers it', async (t) => {
   const {officer, contact, as, land, night, linkAt, sorted} = await linkOffice(t)
   async function phoneOf({url, cookie}: Client) {
     const viewport = {width: 375, height: 800}

@@ -40,7 +40,7 @@ async function ask(
 const linkNamed = (main: Locator, name: string) => main.getByRole('link', {name, exact: true})
 const countHeadings = (page: Page) => page.locator('.list-counts thead th').allInnerTexts()
 
-/** Opens the rows behind the first count, and checks that they are as many as the count says. */
+/** Opens the list that the first count links to, and asserts that the number of rows equals the count. */
 async function openFirstCount(t: ExecutionContext, page: Page): Promise<Locator> {
   const link = page.locator('.list-counts tbody td a').first()
   const count = Number(await link.innerText())

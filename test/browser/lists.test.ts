@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-test.serial('on a phone the cells of a row run on under its name, and keep their column heads', async (t) => {
+test.serial('on a phone a row’s cells flow compactly below its name, and their column headers stay accessible', async (t) => {
   const page = await house().as('hr-head')
   await page.setViewportSize(phone.viewport)
   await page.goto('/personnel/orders')

@@ -9,7 +9,7 @@ import {houseFor} from './support.ts'
 const house = houseFor({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
-test.serial('an official confirms the address of his personnel file by the link, after signing in', async (t) => {
+test.serial('an official confirms the email address from their personnel file through a link that requires sign-in', async (t) => {
   const {deps, url} = house()
   const smtp = await withMail(t, deps, url)
   const his = deps.db.selectFrom('account').select('officialId')
@@ -31,7 +31,7 @@ test.serial('an official confirms the address of his personnel file by the link,
   await page.getByText('ระบบส่งอีเมลถึงท่านที่ somchai@example.go.th').waitFor()
 })
 
-test.serial('the administrator sends a test mail and sees it arrive', async (t) => {
+test.serial('the administrator sends a test email and sees that the mail server accepted it', async (t) => {
   const {deps, url} = house()
   const smtp = await withMail(t, deps, url)
   const page = await house().as('admin', {viewport})

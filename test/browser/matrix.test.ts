@@ -6,7 +6,7 @@ import {houseFor} from './support.ts'
 const house = houseFor({seed: async () => undefined})
 
 test.serial(
-  'an auditor fills the matrix from the library, tests a control, and finds its gap in the report',
+  'an auditor fills the risk and control matrix from the library and tests a control, and the control gap appears in the report',
   async (t) => {
     const {aide, address, approve, bring} = await withMatrix(t)
     const page = await house().holding(aide.cookie)

@@ -1,4 +1,4 @@
-// A matter through all who work on it, each on a phone.
+// Follows a Damrongtham matter through all the users who handle it, each of them on a phone.
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {sessionCookie} from '#services/accounts'
@@ -39,7 +39,10 @@ async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
   }
 }
 
-/** Takes a matter in the village, sorts it, and sends it to the district with the Chief's signature. */
+/**
+ * Registers a villager's matter, triages it, and refers it to the district with the signature of the Chief of the
+ * Provincial Office.
+ */
 async function sentOn(t: ExecutionContext, what: string) {
   const office = await linkOffice(t)
   const centre = await phoneOf(t, office.officer)
@@ -66,7 +69,7 @@ async function sentOn(t: ExecutionContext, what: string) {
   return {...office, centre, address, propose, link: await propose()}
 }
 
-test.serial('a villager’s matter is solved after one reminder and one wrong agency', async (t) => {
+test.serial('a villager’s matter is closed as solved after one reminder and one referral to the wrong agency', async (t) => {
   const {centre, address: path, propose, night, contact, head, as, land} = await sentOn(t, 'ทางเข้านาถูกกั้นรั้ว')
   await centre.page.goto(path)
   await centre.follow('แจ้งผู้ร้อง')
@@ -106,7 +109,7 @@ test.serial('a villager’s matter is solved after one reminder and one wrong ag
 })
 
 test.serial(
-  'a district’s answer shows misconduct: HR gets all of the matter, and the centre sees nothing',
+  'when a district’s answer reveals misconduct, the whole matter is handed over to HR and hidden from the centre',
   async (t) => {
     const office = await sentOn(t, 'รังวัดช้าจนเสียนา')
     const {deps, centre, address: path, link, linkAt, contact, officer, head, chief, governor, as} = office

@@ -37,7 +37,7 @@ async function call(page: Page, letter: string) {
   await page.getByRole('button', {name: 'บันทึกว่าส่งแล้ว'}).click()
 }
 
-/** Seven members come into the room. */
+/** Marks seven members as present and starts the meeting. */
 async function begin(page: Page) {
   await page.getByRole('link', {name: 'เข้าห้องประชุม'}).click()
   const people = page.locator('#room-people')
@@ -50,7 +50,7 @@ async function begin(page: Page) {
 }
 
 test.serial(
-  'a whole meeting: a recusal changes the quorum, a tie wants the casting vote, a dissent its reasons',
+  'during a meeting, a recusal changes the quorum count, a tie requires a casting vote, and a dissent requires reasons',
   async (t) => {
     const page = await house().as('secretary')
     await plan(page)
@@ -107,7 +107,7 @@ test.serial(
   },
 )
 
-/** @returns the address of the minutes, which the members have now */
+/** Drafts the minutes, sends them to the members, and returns the path of the minutes. */
 async function sendMinutes(page: Page, meeting: string): Promise<string> {
   await page.goto(meeting)
   await page.getByRole('button', {name: 'จัดทำรายงานการประชุม'}).click()
@@ -117,7 +117,7 @@ async function sendMinutes(page: Page, meeting: string): Promise<string> {
   return new URL(page.url()).pathname
 }
 
-/** The next meeting has the minutes on its agenda, and confirms them with a correction. */
+/** Holds the next meeting, which confirms the minutes with a correction. */
 async function confirmAtTheNext(page: Page, minutes: string) {
   await plan(page)
   await page.getByRole('link', {name: /^รับรองรายงานการประชุม ครั้งที่/}).waitFor()
@@ -138,7 +138,7 @@ async function confirmAtTheNext(page: Page, minutes: string) {
   await page.getByText('แก้คำผิดในเรื่องที่ 4.2').first().waitFor()
 }
 
-/** Whom the item concerned: neither as a page nor as a program's answer, nor by searching for its words. */
+/** Asserts that the recused member cannot see the item's title in any HTML page, JSON response or search result. */
 async function findsNothing(t: ExecutionContext, member: Page, addresses: string[]) {
   const search = `/resolutions?${new URLSearchParams({q: 'ช่วยราชการ'})}`
   for (const path of [...addresses, '/resolutions', search, '/resolutions/tasks', '/trail'])

@@ -24,13 +24,13 @@ async function confirm(page: Page, name: string): Promise<void> {
   await press(page, name)
 }
 
-/** Waits for the words, on a page that does not scroll sideways. */
+/** Waits until `text` appears, and throws if the page scrolls horizontally. */
 async function see(page: Page, text: string): Promise<void> {
   await page.getByText(text).first().waitFor()
   if (await page.evaluate('document.documentElement.scrollWidth > innerWidth')) throw new Error(`too wide: ${text}`)
 }
 
-test.serial('on his phone a member asks, declares an interest and proposes an item', async (t) => {
+test.serial('on a phone a committee member submits a question, declares an interest and proposes an agenda item', async (t) => {
   const {secretary, mali, meeting, item} = await comingMeeting(t)
   const member = await pageOf(mali.client, item, phone)
   await follow(member, 'ซักถามล่วงหน้า')
@@ -102,7 +102,7 @@ test.serial(
   },
 )
 
-test.serial('on his phone a member adds a photo to a site visit, and takes it back', async (t) => {
+test.serial('on a phone a committee member adds a photo to a site visit, and then withdraws the photo', async (t) => {
   const {secretary, members, committeeId} = await committeeOf(t, {kind: 'good-governance'})
   const road = {fiscalYear: '2570', name: 'ถนนเลียบโขง', agency: 'แขวงทางหลวง'}
   const project = await send(t, secretary, `/committees/${committeeId}/oversight`, road)

@@ -8,7 +8,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => {}, demo: false})
 
-/** Browsers have passkeys only under a name. */
+/** Returns the server's URL with `localhost`, because browsers do not allow passkeys on an IP address. */
 const named = () => house().url.replace('127.0.0.1', 'localhost')
 
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
@@ -22,7 +22,7 @@ async function problemsOf(page: Page, title: string): Promise<string[]> {
 }
 
 test.serial(
-  'the office demands it; an auditor sets up an app, and comes in by its code and by a recovery code',
+  'when a second factor is required, an auditor sets up an authenticator app and signs in with its code and with a recovery code',
   async (t) => {
     const {deps, holding, visitor} = house()
     const admin = await holding((await withPassword(deps, ['administrator'])).cookie)
@@ -68,7 +68,7 @@ test.serial(
   },
 )
 
-test.serial('somebody adds a passkey and comes in by it; its answer counts for one session', async (t) => {
+test.serial('a user adds a passkey and signs in with it, and the passkey’s response is valid for one session only', async (t) => {
   const {accountName} = await withPassword(house().deps)
   const page = await house().visitor({baseURL: named(), refusals: 'expected'})
   const browser = await page.context().newCDPSession(page)

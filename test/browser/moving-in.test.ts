@@ -1,4 +1,4 @@
-// An empty Mukda becomes the office of Yasothon on 25 January 2570. Everything is entered through its pages.
+// Sets up an empty installation for Yasothon province on 25 January 2570, entering all data through the browser.
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
@@ -33,7 +33,7 @@ const reason = 'พิมพ์ผิด'
 const scan = {name: 'หนังสือ.pdf', mimeType: 'application/pdf', buffer: Buffer.from(samples.pdf)}
 const table = (...lines: string[]) => ({name: 'ตาราง.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n'))})
 
-/** Every form that any of the four has sent, refused or not. */
+/** The URL of every form that the four users have submitted, including rejected submissions. */
 const sent: string[] = []
 
 async function newPerson(): Promise<Page> {
@@ -52,7 +52,7 @@ async function type(page: Page, typed: Typed, file?: typeof scan) {
   return form.locator('button[type=submit]').first()
 }
 
-/** Fills in the page's form and sends it. @returns the path to which it leads */
+/** Fills in and submits the page's form, and returns the path of the resulting page. */
 async function send(page: Page, typed: Typed = {}, file?: typeof scan): Promise<string> {
   const button = await type(page, typed, file)
   await Promise.all([page.waitForNavigation(), button.click()])
@@ -68,7 +68,7 @@ async function sendAt(page: Page, path: string, typed: Typed): Promise<void> {
   await send(page, typed)
 }
 
-/** How the address of a link ends, or a pattern for it. */
+/** The end of a link's URL, or a pattern that matches the URL. */
 type Link = string | RegExp
 
 async function followLink(page: Page, link: Link): Promise<void> {
@@ -190,7 +190,7 @@ async function enterAgreement(hr: Page) {
   return path
 }
 
-/** A signed step is recorded from paper, with the signer whom the form offers. */
+/** Records a docket step. A step with a signed scan (`file`) is recorded from paper, with the form's default signer. */
 async function takeStep(hr: Page, docket: string, kind: string, typed: Typed, file?: typeof scan) {
   await open(hr, docket, new RegExp(`/steps/new/${kind}`))
   if (file && kind !== 'order-served') await follow(hr, 'paper=1')
@@ -233,14 +233,17 @@ async function moveIn() {
 
 type Office = Awaited<ReturnType<typeof moveIn>>
 
-/** A form that shows what follows from it is sent a second time. */
+/** Opens a correction form and submits it. If the form first previews the consequences, it is submitted again. */
 async function correct(page: Page, link: Link, typed: Typed): Promise<void> {
   await followLink(page, link)
   const form = new URL(page.url()).pathname
   if ((await send(page, typed)) === form) await send(page)
 }
 
-/** For each module: who mistypes, how he enters the slip, how he puts it right, and what is stored then. */
+/**
+ * A typing mistake in one module: the user, the steps that enter the mistake, the correction's link and input, and the
+ * value that must then be stored.
+ */
 type Slip = {
   by: Page
   enter(page: Page): Promise<unknown>
@@ -356,7 +359,7 @@ const slipsIn = ({
       await confirmRole(hr)
       await page.goto('/damrongtham/matters/new')
       await page.locator('details:has([name="receivedOn"]) > summary').click()
-      // this form is sent by its script, which keeps a matter while there is no line
+      // This form is submitted by a script, which stores the matter while the device is offline.
       const button = await type(page, {
         name: 'นางดี ใจงาม',
         phone: '0812345678',
@@ -382,7 +385,7 @@ async function breaches() {
   return rows.map(({ruleId}) => ruleId)
 }
 
-test.serial('Yasothon moves in with its true days in at most 48 forms, and puts its slips right', async (t) => {
+test.serial('a new office enters its existing records with their actual dates in at most 52 forms, and corrects a typing mistake in each module', async (t) => {
   const {deps} = house()
   const rowsOf = (table: Table) =>
     anyTable(deps.db)

@@ -5,7 +5,10 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-/** The room with its first item open, and what is saved of an item's discussion. */
+/**
+ * Starts a meeting with two items and opens the first. `windowOf` opens the meeting room page, and `savedOf` reads an
+ * item's saved discussion notes.
+ */
 async function roomOfTwo(t: ExecutionContext) {
   const {secretary, meeting, items} = await heldMeeting(t, {
     items: [matter(), matter({title: 'เรื่องที่สอง', secrecy: 'secret'})],
@@ -26,7 +29,7 @@ async function roomOfTwo(t: ExecutionContext) {
 const notes = (page: Page) => page.getByLabel(/ข้ออภิปราย/)
 const said = (page: Page, words: string | RegExp) => page.locator('[data-said]').getByText(words).waitFor()
 
-test.serial('what is typed while a slow line saves is saved too, and stays in its item', async (t) => {
+test.serial('discussion notes typed during a slow autosave are also saved, and to the correct agenda item', async (t) => {
   const {first, second, windowOf, savedOf} = await roomOfTwo(t)
   const page = await windowOf()
   let line = Promise.withResolvers<void>()
@@ -56,7 +59,7 @@ test.serial('what is typed while a slow line saves is saved too, and stays in it
   t.is(await savedOf(second), '')
 })
 
-test.serial('a line that breaks is told, and the words are saved when it is back', async (t) => {
+test.serial('a failed autosave of discussion notes is reported, and is retried until it succeeds', async (t) => {
   const {first, windowOf, savedOf} = await roomOfTwo(t)
   const page = await windowOf()
   await page.route('**/discussion', (route) => route.fulfill({status: 503, body: ''}), {times: 1})
@@ -66,7 +69,7 @@ test.serial('a line that breaks is told, and the words are saved when it is back
   t.is(await savedOf(first), 'ถ้อยคำที่ต้องไม่หาย')
 })
 
-test.serial('of two windows the second is shown what the first saved, and decides', async (t) => {
+test.serial('when two windows edit the same notes, the second shows the first one’s text and asks before overwriting it', async (t) => {
   const {first, windowOf, savedOf} = await roomOfTwo(t)
   const one = await windowOf()
   const other = await windowOf()
@@ -81,7 +84,7 @@ test.serial('of two windows the second is shown what the first saved, and decide
   t.is(await savedOf(first), 'จากหน้าต่างแรก จากหน้าต่างที่สอง')
 })
 
-test.serial('a draft of one record is not found in another, and ends when it was saved', async (t) => {
+test.serial('a form draft belongs to one record only, and is cleared once the form is saved', async (t) => {
   const {meeting, windowOf, first} = await roomOfTwo(t)
   const page = await windowOf()
   const origin = new URL(page.url()).origin

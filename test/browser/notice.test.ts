@@ -6,7 +6,7 @@ import {samples} from '../support/services/files.ts'
 import {mailOf, withNotices} from '../support/services/notices.ts'
 import {browserOfAll} from './browser.ts'
 
-test.serial('an agency learns by mail of a request, signs in and answers it from the link', async (t) => {
+test.serial('an auditee is emailed about a document request, follows the link, signs in and answers the request', async (t) => {
   const {deps, auditor, contact, address: path} = await auditedAgency(t)
   const password = 'ม้าสีหมอก ข้ามโขง 2570 x'
   const known = {accountName: 'contact', passwordHash: await hashPassword(password)}

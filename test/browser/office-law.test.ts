@@ -37,7 +37,7 @@ const house = houseFor({
 const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', {name}).first().click()
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
 
-test.serial('a breach is foreseen, assigned and avoided', async (t) => {
+test.serial('a forecast breach is assigned to an officer, who prevents it', async (t) => {
   const governor = await house().holding(cookies.governor)
   await governor.goto('/overview')
   await follow(governor, '90 วันข้างหน้า จะมีเรื่องที่ไม่เป็นไปตามเกณฑ์ 2 รายการ')
@@ -63,7 +63,7 @@ test.serial('a breach is foreseen, assigned and avoided', async (t) => {
   t.is(await officer.getByText('ตามที่ได้รับมอบหมาย').count(), 0)
 })
 
-test.serial('a changed number is tried, approved and in force from its day, with the past unchanged', async (t) => {
+test.serial('a change to a rule’s parameter is previewed, approved and applied from its start date, leaving earlier results unchanged', async (t) => {
   const {deps, holding} = house()
   const head = await holding(cookies.head, {refusals: 'expected'})
   await head.goto('/compliance/rules/civil-service/absence-over-15-days')

@@ -12,7 +12,7 @@ import {houseFor} from './support.ts'
 const house = houseFor({demo: false, seed: async () => {}})
 
 test.serial(
-  'the administrator sets up Yasothon without the centre, and the auditor finds his first steps',
+  'the administrator sets up a province with the Damrongtham module disabled, and the chief auditor sees the first steps',
   async (t) => {
     const {deps, holding} = house()
     const page = await holding((await person(deps, {roles: ['administrator']})).cookie)
@@ -50,7 +50,7 @@ test.serial(
   },
 )
 
-test.serial('whole offices get their slips in one form, and HR confirms their heads from the order', async (t) => {
+test.serial('one form creates the account setup slips for whole offices, and HR confirms the heads’ roles from a signed order', async (t) => {
   const {deps, holding} = house()
   const {named} = await seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))
   const unitId = named('สำนักงานคลังจังหวัดยโสธร').id

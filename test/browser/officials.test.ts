@@ -7,7 +7,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-/** The section of the form, or of the file, under this heading. */
+/** Locates the section with this heading in a form or personnel file. */
 const section = (page: Page, name: string) => page.getByRole('region', {name, exact: true})
 
 const correct = async (page: Page, name: string) => {
@@ -21,7 +21,7 @@ const save = (page: Page) => page.getByRole('button', {name: 'บันทึก
 const rowsOf = (page: Page, title: string) =>
   page.locator('section.card', {has: page.getByRole('heading', {name: title})}).locator('tbody tr')
 
-test.serial('somebody is found by part of his name, as one types', async (t) => {
+test.serial('an official is found by part of their name while the user types', async (t) => {
   const page = await house().as('hr-officer')
   await seek(page, 'ปาริชา')
   t.is(await page.locator('tbody tr').count(), 5)
@@ -32,7 +32,7 @@ test.serial('somebody is found by part of his name, as one types', async (t) => 
   t.regex(await page.locator('#person').innerText(), /x-xxxx-xxxxx-67-4/)
 })
 
-test.serial('a correction that cannot be is told whole, and what was typed is still there', async (t) => {
+test.serial('an invalid correction shows all errors together and preserves the input', async (t) => {
   const page = await house().as('hr-officer')
   await correct(page, 'เชื้อราชดี')
   await box(page, 'นามสกุล').fill('')
@@ -51,7 +51,7 @@ test.serial('a correction that cannot be is told whole, and what was typed is st
   t.is(await page.locator('#f-surname:focus').count(), 1)
 })
 
-test.serial('a salary changes from a day, with its reason, and the former one stays in the file', async (t) => {
+test.serial('a salary change is saved with its effective date and reason, and the previous salary stays in the history', async (t) => {
   const page = await house().as('hr-officer')
   await correct(page, 'เชื้อราชดี')
   const pay = section(page, 'เงินเดือน')
@@ -74,7 +74,7 @@ test.serial('a salary changes from a day, with its reason, and the former one st
   await page.locator('.timeline-list').getByText('คำสั่งจังหวัดมุกดาหารที่ 1/2570').first().waitFor()
 })
 
-test.serial('of two who correct one file the second sees what the first wrote, and loses nothing', async (t) => {
+test.serial('when two users edit one personnel file, the second sees the first one’s change and keeps their own input', async (t) => {
   const first = await house().as('hr-head')
   const second = await house().as('hr-officer')
   await correct(first, 'สุวรรณสาคง')
@@ -104,7 +104,7 @@ test.serial('of two who correct one file the second sees what the first wrote, a
   t.regex(file, /ปริญญาโท/)
 })
 
-test.serial('a number is shown once, and that it was stands in the file', async (t) => {
+test.serial('a revealed national ID number is shown only once, and the reveal appears in the file’s history', async (t) => {
   const page = await house().as('hr-officer')
   await openFile(page, 'สุวรรณสาคง')
   await page.locator('summary', {hasText: 'แสดงเลขเต็ม'}).click()
@@ -116,7 +116,7 @@ test.serial('a number is shown once, and that it was stands in the file', async 
   await page.locator('.timeline-list').getByText('เปิดดูเลขประจำตัวประชาชน').first().waitFor()
 })
 
-test.serial('what the list shows is taken away as a workbook and as text, and says the same', async (t) => {
+test.serial('the Excel and CSV exports contain the same officials as the filtered list', async (t) => {
   const page = await house().as('hr-officer')
   await seek(page, 'ปาริชา')
   for (const form of ['xlsx', 'csv']) {

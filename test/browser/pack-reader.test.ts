@@ -14,14 +14,14 @@ async function goTo(page: Page, number: string) {
   await page.getByRole('button', {name: 'ไป', exact: true}).click()
 }
 
-/** Waits until the page is at the top of the screen, below the form. */
+/** Waits until the pack page with this label has scrolled to the top of the screen, just below the go-to-page form. */
 const atTop = (page: Page, label: string) =>
   page.waitForFunction((wanted) => {
     const target = Reflect.get(globalThis, 'document').querySelector(':target')
     return target.textContent === wanted && Math.abs(target.getBoundingClientRect().top - 70) < 15
   }, label)
 
-test.serial('a phone goes to a page of the pack, which stays in view while only those near it load', async (t) => {
+test.serial('on a phone, jumping to a page of the meeting pack keeps that page in view and loads only nearby pages', async (t) => {
   t.timeout(180_000)
   const {deps, secretary, member, meeting, last} = await meetingWithPack(t)
   const pictures = Array.from({length: 12}, (_, at) => ({
@@ -45,7 +45,7 @@ test.serial('a phone goes to a page of the pack, which stays in view while only 
     const [name = '', ...value] = (cookie ?? '').split('=')
     await context.addCookies([{name, value: value.join('='), url}])
     complaintsOf(context, complaints, {scripts: true, refusals: false})
-    // as on an iPhone, whose browser does not keep the place by itself
+    // Turns off scroll anchoring, which the iPhone's browser lacks.
     await context.addInitScript(
       `addEventListener('DOMContentLoaded', () => { document.body.style.overflowAnchor = 'none' })`,
     )

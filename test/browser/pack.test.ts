@@ -23,7 +23,7 @@ const pdf = async (name: string, ...pages: string[]) => ({
   buffer: await pdfOf(pages),
 })
 
-/** Adds an item with an enclosure, and goes back to the meeting. @returns the item's address */
+/** Adds an agenda item with an enclosure, goes back to the meeting, and returns the item's path. */
 async function add(page: Page, title: string, file: Awaited<ReturnType<typeof pdf>>, concerns?: string) {
   await page.getByRole('link', {name: 'เพิ่มเรื่อง', exact: true}).nth(3).click()
   await page.getByLabel('เรื่อง', {exact: true}).fill(title)
@@ -49,13 +49,13 @@ async function packOf(page: Page): Promise<string[]> {
   return pagesIn(readFileSync(await download.path()))
 }
 
-/** How many pixels of the first drawn page are dark. */
+/** A browser script that counts the dark pixels at the top of the first rendered PDF page. */
 const inked = `(() => {
   const canvas = document.querySelector('canvas[data-drawn]')
   return canvas.getContext('2d').getImageData(0, 0, canvas.width, 400).data.filter((value) => value < 60).length
 })()`
 
-test.serial('a member’s evening on a phone, with a secret item from which another member is recused', async (t) => {
+test.serial('a member reads the meeting pack on a phone, including a secret item from which another member is recused', async (t) => {
   t.timeout(240_000)
   const secretary = await house().as('secretary')
   await secretary.goto('/meetings/new')

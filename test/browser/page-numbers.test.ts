@@ -3,7 +3,7 @@ import {pagesIn} from '../support/formats/pdf.ts'
 import {archive} from '../support/services/issued.ts'
 import {browserOfAll} from './browser.ts'
 
-test.serial('each printed letter of a sheet counts its own pages, and its first page shows no number', async (t) => {
+test.serial('when several letters are printed together, page numbers restart for each letter and are omitted on its first page', async (t) => {
   const {client, issue} = await archive(t)
   const page = await (await browserOfAll()).newPage()
   t.teardown(() => page.close())

@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-test.serial('a table pasted into a finding is a table on its page, also after the form was saved again', async (t) => {
+test.serial('a table pasted into a finding is rendered as a table, even after the form is saved again', async (t) => {
   const {auditor, add} = await hearing(t)
   const finding = auditor.client.url + (await add())
   const page = await house().holding(auditor.cookie)

@@ -8,7 +8,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-/** Goes to an address, or does what leads to a page, and says what is wrong with that page. */
+/** Navigates by calling `go`, and returns the resulting page's status, HTML, layout and accessibility problems. */
 async function problemsAfter(page: Page, status: number, go: () => Promise<Response | null>, lang: 'th' | 'en') {
   const response = await go()
   if (!response) return ['no page']
@@ -16,14 +16,14 @@ async function problemsAfter(page: Page, status: number, go: () => Promise<Respo
   return [...refused, ...(await htmlProblems(await response.text())), ...(await problemsOf(page, lang))]
 }
 
-/** Sends the form that stands there, and gives the page that answers. */
+/** Clicks a form's submit button and returns the POST response. */
 async function send(page: Page, button: string): Promise<Response | null> {
   const answer = page.waitForResponse((response) => response.request().method() === 'POST')
   await page.getByRole('button', {name: button}).first().click()
   return answer
 }
 
-test.serial('the first page comes with its letters, and they are ours', async (t) => {
+test.serial('the sign-in page loads the bundled Sarabun fonts', async (t) => {
   const page = await house().visitor()
   await page.goto('/')
   t.is(new URL(page.url()).pathname, '/sign-in')
@@ -31,7 +31,7 @@ test.serial('the first page comes with its letters, and they are ours', async (t
   for (const face of ['Sarabun 400', 'Sarabun 600']) t.true(faces.includes(face), face)
 })
 
-test.serial('pages of nobody are sound', async (t) => {
+test.serial('pages for signed-out visitors pass the HTML and accessibility checks', async (t) => {
   const page = await house().visitor()
   const problems: string[] = []
   for (const lang of ['th', 'en'] as const) {
@@ -46,7 +46,7 @@ test.serial('pages of nobody are sound', async (t) => {
   t.deepEqual(problems, [])
 })
 
-test.serial('refusals are sound pages', async (t) => {
+test.serial('the 403 and 404 pages pass the HTML and accessibility checks', async (t) => {
   const page = await house().as('admin')
   const problems: string[] = []
   for (const lang of ['th', 'en'] as const) {
@@ -56,7 +56,7 @@ test.serial('refusals are sound pages', async (t) => {
   t.deepEqual(problems, [])
 })
 
-test.serial('forms that come back are sound pages', async (t) => {
+test.serial('forms with validation errors pass the HTML and accessibility checks', async (t) => {
   const page = await house().as('hr-officer')
   await page.goto('/personnel/officials/new')
   const problems = await problemsAfter(page, 422, () => send(page, 'เพิ่มบุคลากร'), 'th')
@@ -68,7 +68,7 @@ test.serial('forms that come back are sound pages', async (t) => {
   t.deepEqual(problems, [])
 })
 
-test.serial('on a phone the menu opens over the page, and the filters within it', async (t) => {
+test.serial('on a phone the menu opens as an overlay, and the filters expand inside the page', async (t) => {
   const page = await house().as('hr-officer', {viewport: {width: 375, height: 760}})
   await page.goto('/personnel/officials')
   t.false(await page.locator('#rail').isVisible())

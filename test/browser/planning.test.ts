@@ -15,23 +15,23 @@ const house = houseFor()
 const link = (page: Page, name: string) => page.locator('main').getByRole('link', {name})
 const button = (page: Page, name: string) => page.locator('main').getByRole('button', {name})
 
-/** A text that offers words to choose from. */
+/** Locates the project name field, a text input with suggestions. */
 const named = (page: Page) => page.getByRole('combobox', {name: 'ชื่อโครงการ/กิจกรรม'})
 
-/** Chooses in a long select, by searching it. */
+/** Selects an option of a searchable select by typing the option's text. */
 async function choose(page: Page, label: string, option: string): Promise<void> {
   await page.getByRole('combobox', {name: label, exact: true}).fill(option)
   await page.getByRole('option', {name: option, exact: true}).first().click()
 }
 
-/** What asks once more before it is done. */
+/** Clicks an action that asks for confirmation, and confirms it. */
 async function confirm(page: Page, name: string): Promise<void> {
   const params = page.locator('details.confirm', {has: page.locator('summary', {hasText: name})})
   await params.locator('summary').click()
   await params.getByRole('button').click()
 }
 
-/** Scores a thing of the universe alike in every factor. */
+/** Gives an auditable area the same score for every risk factor. */
 async function score(page: Page, thing: string, value: string): Promise<void> {
   await page.goto(`/audit/universe?year=2571&q=${encodeURIComponent(thing)}`)
   await page.locator('tbody tr').first().click()
@@ -43,7 +43,7 @@ async function score(page: Page, thing: string, value: string): Promise<void> {
   await page.getByText('บันทึกคะแนนแล้ว').waitFor()
 }
 
-/** Puts what stands in the form of a new audit that is not there yet, and sends it. */
+/** Fills in the remaining fields of the form for a new plan item, and submits it. */
 async function addAudit(page: Page): Promise<void> {
   await choose(page, 'ประเภทการตรวจสอบ', 'ตรวจสอบการปฏิบัติตามกฎระเบียบ')
   await box(page, 'วัตถุประสงค์').fill('ให้มั่นใจว่าจัดซื้อจัดจ้างถูกต้อง')
@@ -60,7 +60,7 @@ async function propose(page: Page): Promise<void> {
   await page.getByText('เสนอพิจารณาแล้ว').waitFor()
 }
 
-/** An answer says beneath it what follows from it. */
+/** Locates an outcome's radio button by the start of its label, because the label continues with a hint. */
 const answer = (page: Page, outcome: string) => page.getByRole('radio', {name: new RegExp(`^${outcome}`)})
 
 async function decide(page: Page, outcome: string, text = ''): Promise<void> {
@@ -157,7 +157,7 @@ test.serial(
   },
 )
 
-/** An order by which the deputy signs plans on the governor's authority. */
+/** Records a delegation order that lets the deputy governor sign annual audit plans. */
 async function delegate(deps: Deps): Promise<void> {
   const act = actingOn(deps, deps.clock.today())
   const accountId = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
@@ -212,7 +212,7 @@ test.serial(
 )
 
 test.serial(
-  'the table of a plan has the width of the page on an office screen, and what else is said stands under it',
+  'the plan’s table uses the full width at 1280 pixels with the capacity panel below it, and beside it on a wider screen',
   async (t) => {
     const page = await house().as('chief-auditor', {viewport: {width: 1280, height: 900}})
     await page.goto('/audit/plans')

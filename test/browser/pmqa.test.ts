@@ -14,7 +14,7 @@ async function decided(page: Page, outcome: string): Promise<void> {
   await page.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
 }
 
-test.serial('a working group takes PMQA from profile to score and plan', async (t) => {
+test.serial('a working group completes a PMQA self-assessment, from the profile to the score and the improvement plan', async (t) => {
   const hr = await house().as('hr-officer')
   const owner = await house().as('unit-head')
   const accounts = house().deps.db.selectFrom('account').select('id')

@@ -28,7 +28,7 @@ const post: Partial<Record<ImportField, string>> = {
   department: 'กรมบัญชีกลาง',
 }
 
-test.serial('HR sends a workbook of posts, sees which row is wrong, and has the others added', async (t) => {
+test.serial('HR uploads a workbook of positions, sees the invalid row, and imports the other rows', async (t) => {
   const rows = [post, {...post, number: '2'}, {...post, number: '3', unitId: 'สำนักงานที่ไม่มีอยู่'}]
   const buffer = await writeWorkbook({
     sheet: 'ตำแหน่ง',

@@ -10,14 +10,14 @@ const house = houseFor()
 
 const onPaper = installed('pdftotext') || process.env.CI === 'true' ? test.serial : test.serial.skip
 
-/** The text of each page that the browser prints of a sheet with this inside. */
+/** Replaces the page's content with the HTML `inside`, prints it to PDF, and returns the text of each PDF page. */
 async function printed(page: Page, inside: string): Promise<string[]> {
   await page.evaluate(`document.querySelector('main').innerHTML = ${JSON.stringify(inside)}; document.fonts.ready`)
   const input = await page.pdf({preferCSSPageSize: true})
   return execFileSync('pdftotext', ['-raw', '-', '-'], {input}).toString().split('\f').slice(0, -1)
 }
 
-onPaper('no printed page is blank or bears only a signature, and no number is broken', async (t) => {
+onPaper('no printed page is blank or contains only a signature, and no number is split across lines', async (t) => {
   t.timeout(240_000)
   const page = await house().as('chief-auditor')
   await page.goto('/audit/risk/print')
@@ -29,7 +29,7 @@ onPaper('no printed page is blank or bears only a signature, and no number is br
   t.deepEqual(numbersIn((await printed(page, thai)).join('\n')), numbersIn(thai.replace(/<[^>]*>/g, ' ')))
 })
 
-onPaper('a secret paper bears its mark at the top and bottom of every page', async (t) => {
+onPaper('a secret document has its classification mark at the top and bottom of every printed page', async (t) => {
   const page = await house().as('chief-auditor')
   await page.goto('/audit/risk/print')
   for (const mark of ['ลับ', 'ลับมาก']) {

@@ -22,7 +22,7 @@ const house = houseFor({
 const press = (page: Page, name: string) => page.getByRole('button', {name}).click()
 const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
 
-test.serial('an official asks for his data, the officer grants it, and he downloads it', async (t) => {
+test.serial('an official requests a copy of their personal data, and downloads it once the data protection officer grants the request', async (t) => {
   const own = await house().holding(cookies.owner)
   await own.goto('/')
   await follow(own, 'ประวัติของฉัน')

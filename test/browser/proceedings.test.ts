@@ -7,7 +7,7 @@ import {houseFor} from './support.ts'
 const house = houseFor({seed: async () => undefined})
 
 for (const width of [1366, 375])
-  test.serial(`at ${width} pixels, a meeting is typed, survives a closed tab, and reaches its minutes`, async (t) => {
+  test.serial(`at ${width} pixels, typed meeting proceedings survive closing the tab and appear in the minutes`, async (t) => {
     const {secretary, meeting, minutes} = await meetingTypedLater(t, [matter(), matter({title: 'เรื่องที่สอง'})])
     const open = async () => {
       const page = await house().holding(secretary.cookie ?? '')
@@ -39,7 +39,7 @@ for (const width of [1366, 375])
     t.is(assented.resolution[0], 'เห็นชอบตามที่เสนอ')
   })
 
-test.serial('a form that was saved after a question leaves no draft in the browser', async (t) => {
+test.serial('a form that is saved after confirming a warning leaves no draft in the browser', async (t) => {
   const {secretary, meeting, items, plain, record} = await meetingTypedLater(t)
   await record({...plain, ...row(items[0], {outcome: 'resolved'})})
   const page = await house().holding(secretary.cookie ?? '', {refusals: 'expected'})

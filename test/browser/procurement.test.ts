@@ -19,7 +19,7 @@ const contracts = [
   {name: 'ซื้อวัสดุสำนักงาน', seller: 'ร้านดอนตาลเครื่องเขียน', baht: 12_500},
 ]
 
-test('a file of e-GP goes in as it was published, a split purchase becomes a finding, and the ledger can be withdrawn', async (t) => {
+test('an unedited e-GP file is imported, a split purchase becomes a finding, and the ledger can be withdrawn', async (t) => {
   const {deps, holding} = house()
   const {id} = await province(deps)
   const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})

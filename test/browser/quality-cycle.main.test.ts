@@ -11,7 +11,7 @@ const house = houseFor({seed: async () => undefined})
 const today = '15/1/2570'
 const quality = '/audit/quality'
 
-/** One score and one reason for every practice, as in a sitting over the whole table. */
+/** Gives every practice of an assessment the same score and reason, and saves the table. */
 async function scoreAll(page: Page, assessment: string, points: string): Promise<void> {
   await page.goto(`${assessment}/scores`)
   const table = page.locator('form.score-table')
@@ -21,7 +21,7 @@ async function scoreAll(page: Page, assessment: string, points: string): Promise
   await page.waitForURL((url) => url.pathname === assessment)
 }
 
-/** What a practice lacks, and what to do about it. */
+/** Gives a practice a score of 2, and records its gap and remedy. */
 async function lacking(page: Page, assessment: string, code: string, gap: string, remedy: string): Promise<void> {
   await page.goto(assessment)
   await follow(page, `/practices/${code}`)
@@ -35,7 +35,7 @@ async function conclude(page: Page, assessment: string, summary: string): Promis
   await fillIn(page, {verdict: 'เป็นไปตามมาตรฐาน', summary})
 }
 
-/** The report goes up, and the governor has seen it. */
+/** Submits the assessment report to the governor, who takes note of it. */
 async function report(chief: Page, governor: Page, assessment: string): Promise<void> {
   await chief.goto(assessment)
   await follow(chief, '/proposal')
@@ -47,7 +47,7 @@ async function report(chief: Page, governor: Page, assessment: string): Promise<
   await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
 }
 
-test.serial('from the self-assessment to the next cycle, everybody clicking and typing his own part', async (t) => {
+test.serial('a quality assessment cycle runs from self-assessment to the start of the next cycle, with every participant using the browser', async (t) => {
   const office = await assessedUnit(t)
   const {assessment, accountNameOf} = office
   const guest = await office.staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
@@ -57,7 +57,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
     (['chief', 'auditor', 'governor', 'guest'] as const).map((who) => house().holding(people[who].cookie, visit)),
   )) as [Page, Page, Page, Page]
 
-  // the unit assesses itself
+  // The audit unit carries out its self-assessment.
   await auditor.goto(`${quality}/assessments`)
   await follow(auditor, '/assessments/new')
   await fillIn(auditor, {year: '2570'})
@@ -68,7 +68,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
   await conclude(chief, own, 'ปฏิบัติตามมาตรฐานเป็นส่วนใหญ่')
   await report(chief, governor, own)
 
-  // somebody from outside is asked, and sees what was drawn for him
+  // An external assessor is appointed, and a sample of engagements is drawn.
   await chief.goto(`${quality}/assessors`)
   await follow(chief, '/assessors/new')
   const known = {name: 'นางสาวพิมพ์ใจ รัตนากร', office: 'หน่วยตรวจสอบภายในจังหวัดนครพนม', declaredOn: '5/1/2570'}
@@ -90,7 +90,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
   await chief.goto(assessment)
   await press(chief, '/start')
 
-  // she finds her assessment, looks into the work, scores, and hears the unit
+  // The assessor reviews the sampled engagements, scores the practices, and reads the unit's response.
   await assessor.goto('/')
   await goByMenu(assessor, '/audit/quality')
   await assessor.locator(`main a[href="${assessment}"]`).first().click()
@@ -115,7 +115,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
   await assessor.getByText('ทบทวนแล้วเมื่อวันที่ 10 มกราคม').first().waitFor()
   await conclude(assessor, assessment, 'เป็นไปตามมาตรฐานเป็นส่วนใหญ่ ควรติดตามผลให้ครบ')
 
-  // to the governor, and to the Department
+  // The report goes to the governor, and then to the Comptroller General's Department.
   await report(chief, governor, assessment)
   await chief.goto(`${assessment}/print`)
   const [paper] = await Promise.all([
@@ -127,7 +127,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
   await follow(chief, '/sending')
   await fillIn(chief, {sentLetter: 'มห 0017.6/9', sentOn: today})
 
-  // one thing is put right and looked at by another, one stays open
+  // One improvement action is completed and verified by a second person, and another stays open.
   const plan = async (remedy: string) => {
     await chief.goto(`${quality}/improvements`)
     await chief.locator('main a.row-link', {hasText: remedy}).click()
@@ -145,7 +145,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
   await follow(chief, '/verification')
   await fillIn(chief, {outcome: 'closed', onDay: today, words: 'ตรวจแผนแล้ว'})
 
-  // the next five years begin, with what is still open
+  // The next five-year cycle begins, and lists the improvement actions that are still open.
   await chief.goto(`${quality}/assessments`)
   await chief.getByText('15 มกราคม พ.ศ. 2575').first().waitFor()
   await follow(chief, '/external-assessments/new')

@@ -20,7 +20,7 @@ async function inFieldwork(): Promise<string> {
   return `/audit/engagements/${(await rows.executeTakeFirstOrThrow()).id}`
 }
 
-test.serial('without scripts a tab, an anchor within a tab and a refused form each show their panel', async (t) => {
+test.serial('without JavaScript, clicking a tab, following an anchor and submitting an invalid form each show the correct tab panel', async (t) => {
   const page = await house().as('hr-officer', {javaScriptEnabled: false, refusals: 'expected'})
   const path = `/personnel/officials/${await firstId('official')}`
   await page.goto(path)
@@ -40,7 +40,7 @@ test.serial('without scripts a tab, an anchor within a tab and a refused form ea
   t.is((await seen(page)).length, await page.locator('.tab-panel').count())
 })
 
-test.serial('a tab is marked, leaves the page where it is, and is there again after saving', async (t) => {
+test.serial('selecting a tab marks it as current without scrolling, and the tab is selected again after a form is saved', async (t) => {
   const page = await house().as('chief-auditor')
   await page.goto(await inFieldwork())
   await marked(page, 'overview')
@@ -60,7 +60,7 @@ test.serial('a tab is marked, leaves the page where it is, and is there again af
   await marked(page, 'history')
 })
 
-test.serial('each tab of a record has its panel, and all are sound on a phone', async (t) => {
+test.serial('every tab of a record has a panel, and passes the layout and accessibility checks on a phone', async (t) => {
   for (const [account, path] of [
     ['hr-head', `/personnel/officials/${await firstId('official')}`],
     ['hr-head', `/integrity/dockets/${await firstId('docket')}`],

@@ -8,7 +8,7 @@ import {houseFor} from './support.ts'
 const house = houseFor({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
-test.serial('somebody complains from a phone, sends a recording, and comes back without scripts', async (t) => {
+test.serial('a citizen files a complaint with an audio recording from a phone, and later adds a message without JavaScript', async (t) => {
   const {as, visitor, url} = house()
   const form = {value: 'on', reason: 'เปิดรับเรื่อง'}
   await (await as('admin')).request.post('/settings/report.open', {form, headers: {origin: url}})

@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-test.serial('an assigned breach is found on Today, explained, and excepted by a signed paper', async (t) => {
+test.serial('an assigned breach appears on Today, is explained, and gets an exception that is recorded from a signed document', async (t) => {
   const page = await house().as('hr-officer')
   await page.goto('/')
   await page.getByRole('link', {name: 'ตามที่ได้รับมอบหมาย'}).click()

@@ -21,7 +21,7 @@ const typedIn = async (page: Page, at: number) => {
   return (await Promise.all(cells.map((cell) => cell.inputValue()))).join('')
 }
 
-test.serial('two auditors score 13 subjects at once, each with one key for a score and no click', async (t) => {
+test.serial('two auditors score 13 auditable areas concurrently, with one keystroke per score and no clicks', async (t) => {
   const {as, deps} = house()
   const unitId = await unit()
   await actingOn(deps, deps.clock.today())('auditor', (tx) => copyFromLastYear(tx, unitId, 2571))
@@ -55,7 +55,7 @@ test.serial('two auditors score 13 subjects at once, each with one key for a sco
   t.deepEqual(await axe(governor), [])
 })
 
-test.serial('arrows and Enter move, Space takes the suggestion, and a second tab is told', async (t) => {
+test.serial('in the scoring grid, arrow keys and Enter move the focus, Space accepts the suggested score, and a second tab reports the conflict', async (t) => {
   const {as} = house()
   const page = await as('auditor')
   const other = await as('auditor', {refusals: 'expected'})
@@ -66,7 +66,7 @@ test.serial('arrows and Enter move, Space takes the suggestion, and a second tab
   const suggested = await page.locator('.scoring-score').nth(5).getAttribute('data-suggested')
   await page.keyboard.press('4')
   await page.getByText('โปรดให้คะแนนเป็นตัวเลข 1 ถึง 3').waitFor()
-  // the key 1 of a Thai keyboard
+  // On a Thai keyboard layout, the 1 key produces this character.
   await page.locator(':focus').dispatchEvent('keydown', {key: 'ๅ', code: 'Digit1'})
   for (const key of ['ArrowRight', '3', 'Enter', 'Space', 'ArrowLeft', 'ArrowDown', '1', 'ArrowUp'])
     await page.keyboard.press(key)
@@ -81,7 +81,7 @@ test.serial('arrows and Enter move, Space takes the suggestion, and a second tab
   t.deepEqual([await typedIn(other, 0), await typedIn(other, 2)], ['22222', '12123'])
 })
 
-test.serial('300 subjects are scored on a phone, page by page', async (t) => {
+test.serial('a scoring grid of 300 auditable areas is paginated and usable on a phone', async (t) => {
   const {as, deps} = house()
   await manyThings(deps, await unit(), 300, () => ({fiscalYear: 2572}))
   const page = await as('auditor', {viewport: {width: 375, height: 700}, hasTouch: true, isMobile: true})

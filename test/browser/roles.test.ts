@@ -4,7 +4,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-test.serial('an agency clerk sees the people of his agency alone', async (t) => {
+test.serial('an agency HR clerk sees only the officials of their own agency', async (t) => {
   const {as, deps} = house()
   const page = await as('agency-clerk')
   await page.goto('/personnel/officials')
@@ -111,7 +111,7 @@ const walks: Walk[] = [
 ]
 
 for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
-  test.serial(`${account} sees what the office needs`, async (t) => {
+  test.serial(`${account} sees only the menu entries, officials and personnel fields that the role allows`, async (t) => {
     const page = await house().as(account)
     await page.goto('/')
     const menu = await menuOf(page)
@@ -122,7 +122,7 @@ for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
     await goByMenu(page, '/personnel/officials')
     await page.getByText(`บุคลากร ${people} คน`).waitFor()
     await openFile(page, whose)
-    // the text of all tabs, seen or not
+    // `textContent` includes the text of hidden tabs.
     const file = (await page.locator('main').textContent()) ?? ''
     t.regex(file, sees)
     t.notRegex(file, hidden)
@@ -131,7 +131,7 @@ for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
     await heading(page, 'ตรวจตามเกณฑ์').waitFor()
   })
 
-test.serial('an official finds his own file, and nobody else', async (t) => {
+test.serial('an official can see their own personnel file and no one else’s', async (t) => {
   const page = await house().as('official')
   await page.goto('/')
   t.deepEqual(await menuOf(page), [

@@ -31,7 +31,7 @@ const house = houseFor({
 })
 
 test.serial(
-  'a half-year’s leave decides who is raised; the result becomes an order and reaches his phone',
+  'the half-year’s leave determines who gets a salary increase; the result becomes an order, and the official reads it on a phone',
   async (t) => {
     const hr = await house().holding(cookies.hr)
     const follow = (name: string | RegExp) => hr.getByRole('main').getByRole('link', {name}).first().click()

@@ -8,7 +8,7 @@ import {complaintsOf} from './complaints.ts'
 import {box, heading} from './deeds.ts'
 import {phone} from './soundness.ts'
 
-test('a sample to its conclusion: planned, drawn, ticked on a phone, and put into paper and finding', async (t) => {
+test('an audit sample is planned, drawn and tested on a phone, and its conclusion goes into a working paper and a finding', async (t) => {
   const {auditor, address} = await ledgerInFieldwork(t, 'payments', payments)
   const {url} = auditor.client
   const context = await (await browserOfAll()).newContext({
@@ -72,7 +72,7 @@ test('a sample to its conclusion: planned, drawn, ticked on a phone, and put int
     for (const rest of await page.getByLabel('ทุกช่องที่เว้นว่างมีผลการตรวจถูกต้อง').all()) await rest.check()
     await submit()
   }
-  // 200,000 as found, and a sixteenth of the 2,178,990 that were sampled
+  // The projected error is the 200,000 that was found, plus one sixteenth of the sampled population of 2,178,990.
   const projection = 'ราว 336,186.88 บาท'
   await shows(projection)
   await confirm('นำข้อสรุปเข้ากระดาษทำการ')

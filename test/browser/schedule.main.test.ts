@@ -11,7 +11,7 @@ const house = houseFor({seed: async () => undefined})
 const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
 const press = (page: Page, name: string) => page.getByRole('button', {name}).first().click()
 
-/** On a phone by night, and on a desk by day. */
+/** Lists the page's layout and accessibility problems, in dark mode on a phone and in light mode on a desktop. */
 const faultsOn = async (page: Page) => [...(await problemsOf(page, 'th')), ...(await problemsOf(page, 'en'))]
 
 /** The size of each printed page, in centimetres. */
@@ -22,7 +22,7 @@ async function sheetsOf(page: Page) {
   )
 }
 
-test.serial('a year is scheduled by proposal, and mended after an illness', async (t) => {
+test.serial('a year’s audits are scheduled from the automatic proposal, and rescheduled after an auditor’s sick leave', async (t) => {
   const {deps, chief, auditors} = await yearToSchedule(t, {items: 9, auditors: 3})
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
   const page = await house().holding(chief.cookie, desk)
@@ -38,7 +38,7 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   const before = await slots()
 
   deps.clock.today = () => '2027-11-10'
-  // otherwise the days before the illness would have passed unused
+  // Marks the earlier engagements as started, because their days before the sick leave would otherwise count as unused.
   const begun = before.flatMap(({engagementId, fromDay}) => (fromDay < '2027-11-10' ? engagementId : []))
   await deps.db.updateTable('engagement').set({startedOn: '2027-10-01'}).where('id', 'in', begun).execute()
   await page.getByText('เพิ่มเติม').click()
@@ -56,7 +56,7 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   t.is(await page.locator('#mend').count(), 0)
   const changed = (await slots()).filter(({version}) => version > 1)
   t.like(changed, [{officialId: auditors[0], fromDay: '2027-11-01', toDay: '2027-11-09', personDays: 7}])
-  // the others keep their days, though a new slot may have joined one
+  // The other slots keep their dates, although a new slot may have been merged into one of them.
   const after = await slots()
   const isKept = (old: (typeof before)[number]) =>
     after.some(
@@ -76,7 +76,10 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   t.deepEqual(await faultsOn(page), [])
 })
 
-/** The chart of November 2570 in a browser, with one slot of the head from Monday 1 to Friday 5. */
+/**
+ * Opens the Gantt chart of November 2570, in which the chief auditor has one slot from Monday the 1st to Friday the
+ * 5th.
+ */
 async function chartOfNovember(t: ExecutionContext) {
   const office = await toPlace(t)
   const {deps, chief, place, head} = office
@@ -84,7 +87,9 @@ async function chartOfNovember(t: ExecutionContext) {
   const page = await house().holding(chief.cookie, {refusals: 'expected'})
   const month = `${chief.client.url + scheduleYear}&month=2027-11`
   await page.goto(month)
-  /** Days are counted from 1 November, and have fractions: 5.9 is near the end of the fifth. */
+  /**
+   * Moves the mouse to a day of November in an auditor's row. `day` may be fractional: 5.9 is near the end of the 5th.
+   */
   async function pointAt(officialId: string, day: number) {
     const track = (await page.locator(`[data-auditor="${officialId}"] .gantt-track`).boundingBox())!
     await page.mouse.move(track.x + ((day - 1) * track.width) / 30, track.y + 14, {steps: 2})
@@ -117,7 +122,7 @@ async function chartOfNovember(t: ExecutionContext) {
 
 const said = {moved: 'แก้ไขช่วงเวลาแล้ว', placed: 'จัดลงปฏิทินแล้ว', undone: 'ยกเลิกการเปลี่ยนแปลงแล้ว'}
 
-test.serial('bars are moved, resized and added by mouse, and each change is undone in turn', async (t) => {
+test.serial('Gantt bars can be moved, resized and added by mouse, and each change can be undone in turn', async (t) => {
   const {page, month, panel, head, other, drag, slotsAfter} = await chartOfNovember(t)
   await drag(head, 3.5, 12.5, other)
   t.deepEqual(await slotsAfter(said.moved), ['other 10-16:5'])
@@ -140,7 +145,7 @@ test.serial('bars are moved, resized and added by mouse, and each change is undo
   await page.waitForURL(/slots\/\w+$/)
 })
 
-test.serial('bars are moved, resized and added by keyboard, and a change is undone', async (t) => {
+test.serial('Gantt bars can be moved, resized and added by keyboard, and a change can be undone', async (t) => {
   const {page, month, other, type, slotsAfter} = await chartOfNovember(t)
   await page.goto(`${month}&lang=en`)
   await page.locator('.gantt-bar').focus()
@@ -157,7 +162,7 @@ test.serial('bars are moved, resized and added by keyboard, and a change is undo
   t.deepEqual(await slotsAfter('Added to the schedule'), ['other 02-05:4', 'head 09-15:5'])
 })
 
-test.serial('a conflict is shown beside the bar, where a warning is accepted with a reason', async (t) => {
+test.serial('a scheduling conflict is shown beside the Gantt bar, and a warning can be overridden there with a reason', async (t) => {
   const {chief, page, month, panel, head, place, drag, type, slotsAfter} = await chartOfNovember(t)
   const leave = {officialId: head, kind: 'training', fromDay: '10/11/2570', toDay: '10/11/2570'}
   await send(t, chief, '/audit/schedule/leaves', leave)
@@ -181,7 +186,7 @@ test.serial('a conflict is shown beside the bar, where a warning is accepted wit
   t.is(page.url(), month)
 })
 
-test.serial('a past bar of a reported audit is saved only after a question that shows the old days', async (t) => {
+test.serial('moving a past slot of an audit with a final report requires a confirmation that shows the old dates', async (t) => {
   const {deps, page, panel, head, drag, slotsAfter} = await chartOfNovember(t)
   deps.clock.today = () => '2027-11-29'
   await deps.db.updateTable('engagement').set({state: 'final-report'}).execute()
@@ -194,7 +199,7 @@ test.serial('a past bar of a reported audit is saved only after a question that 
   t.deepEqual(await slotsAfter(said.moved), ['head 08-12:5'])
 })
 
-test.serial('a bar that somebody else has changed meanwhile is refused beside the bar', async (t) => {
+test.serial('moving a slot that another user has changed shows a conflict error beside its Gantt bar', async (t) => {
   const {deps, panel, head, drag} = await chartOfNovember(t)
   await deps.db.updateTable('engagementSlot').set({version: 2}).execute()
   await drag(head, 3.5, 10.5)
@@ -211,7 +216,7 @@ test.serial('without scripts the button in an auditor’s row opens the form wit
   t.is(await page.locator('[name=officialId]:checked').inputValue(), other)
 })
 
-test.serial('a team is given the first days when all are free', async (t) => {
+test.serial('the scheduling form finds the first period in which the whole team is free', async (t) => {
   const {chief, head, place} = await toPlace(t)
   await place(head, {fromDay: '1/11/2570', toDay: '12/11/2570', personDays: '10'})
   const page = await house().holding(chief.cookie)
@@ -225,7 +230,7 @@ test.serial('a team is given the first days when all are free', async (t) => {
   await page.getByText('จัดเวลาตรวจของปีนี้ครบทุกเรื่องแล้ว').waitFor()
 })
 
-test.serial('60 audits of 12 auditors print on one A4, and no name runs into another', async (t) => {
+test.serial('a schedule of 60 audits and 12 auditors prints on one A4 page without overlapping labels', async (t) => {
   const {chief} = await yearToSchedule(t, {items: 60, auditors: 12})
   await send(t, chief, proposalYear, accepting(await read(chief, proposalYear)))
   const page = await house().holding(chief.cookie)

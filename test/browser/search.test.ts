@@ -6,13 +6,13 @@ import {houseFor} from './support.ts'
 const house = houseFor({seed: async () => undefined})
 const title = 'น้ำมันเชื้อเพลิงขาดบัญชี'
 
-test.serial('a finding is found by half a word by who may read it, and not by who may not', async (t) => {
+test.serial('a search for part of a word returns a finding only to users who may read that finding', async (t) => {
   const {auditor, add, staff, agency} = await audited(t)
   const address = await add({title})
   await add({title: 'ครุภัณฑ์สูญหาย'})
   const page = await house().holding(auditor.cookie)
   await page.goto(auditor.client.url)
-  // the answer to the first words is held back until that to the last has come
+  // The response to the first query is withheld, so that the second query overtakes it.
   const slow = page.waitForRequest(/\/search\?/)
   await page.route(/\/search\?/, () => {}, {times: 1})
   await page.keyboard.press('/')

@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 const house = houseFor()
 
 for (const width of [1366, 375])
-  test.serial(`two people change different cards of one file at ${width} pixels, and both changes stay`, async (t) => {
+  test.serial(`at ${width} pixels, two users edit different sections of one personnel file, and both changes are kept`, async (t) => {
     const viewport = {width, height: 768}
     const first = await house().as('hr-head', {viewport})
     const second = await house().as('hr-officer', {viewport})

@@ -31,9 +31,9 @@ async function typePassword(page: Page, button: string) {
 }
 
 test.serial(
-  'one signs on for the first time and again, tries the provider, and gets in while it is down',
+  'a user links and reuses single sign-on, tests the identity provider, and signs in by password while the provider is down',
   async (t) => {
-    // another site than the provider's, as cookies see it
+    // `localhost` makes the browser treat Mukda and the identity provider as different sites for cookies.
     const url = house().url.replace('127.0.0.1', 'localhost')
     const provider = await withProvider(t, house().deps, url)
     provider.people.him = {pid: idOf(1)}

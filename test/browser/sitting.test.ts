@@ -19,7 +19,7 @@ const house = houseFor({
 
 const names = ['วีระ', 'มาลี', 'ปิติ', 'ชูใจ', 'มานะ', 'สมคิด', 'เพชร', 'จันทร', 'ดวงแก้ว', 'ทวี']
 
-/** Eleven members, of whom the chair has an account. */
+/** Creates a committee of eleven members, of whom only the chair has an account. */
 async function committee(t: Parameters<typeof serve>[0], kind: string, name: string) {
   const {deps, holding} = house()
   const {id: unitId} = await deps.db
@@ -49,7 +49,7 @@ async function confirm(page: Page, name: string) {
 
 type Item = {part: number; title: string; vote?: 'assent' | 'show'; hasFile?: true; concerns?: string}
 
-/** Plans, calls and starts a meeting with nine members. @returns its address */
+/** Schedules a meeting, records its notice, and starts it with nine members present. Returns the meeting's path. */
 async function begin(page: Page, committeeId: string, letter: string, items: Item[]) {
   await page.goto(`/meetings/new?committee=${committeeId}`)
   await page.getByRole('textbox', {name: 'วันประชุม'}).fill('15/1/2570')
@@ -119,7 +119,7 @@ const twelve: Item[] = [
 ]
 
 test.serial(
-  'twelve items take at most 45 submissions, with the next meeting that confirms their minutes',
+  'a meeting with twelve items takes at most 45 form submissions, including the next meeting that confirms its minutes',
   async (t) => {
     const {page, committeeId} = await committee(t, 'ocsc-subcommittee', 'อ.ก.พ.จังหวัดมุกดาหาร')
     let submissions = 0
@@ -150,7 +150,7 @@ test.serial(
   },
 )
 
-test.serial('at a sitting of the ก.ธ.จ. the projector and a phone follow the secretary', async (t) => {
+test.serial('during a ก.ธ.จ. meeting, the projector view and a member’s phone show the item that the secretary has open', async (t) => {
   const {page, member, committeeId} = await committee(t, 'good-governance', 'ก.ธ.จ.มุกดาหาร')
   const road: Item = {part: 4, title: 'ข้อเสนอแนะจากการสอดส่องโครงการถนนบ้านคำป่าหลาย', vote: 'show', hasFile: true}
   const plan: Item = {part: 4, title: 'แผนการสอดส่องครึ่งปีหลัง', vote: 'assent'}

@@ -1,4 +1,5 @@
-// Three days, one agency, two findings, two auditors. Everybody follows the main buttons, and every POST is counted.
+// Counts the form submissions of a small audit: three days, one agency, two findings and two auditors. Every user
+// follows the primary buttons.
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {checkAll} from '#modules/compliance'
@@ -34,7 +35,7 @@ async function pressMain(page: Page, from?: string): Promise<Page> {
   return page
 }
 
-/** A name that ends in a dash stands for that field in every row. */
+/** Fills in and submits the page's form. A key of `typed` that ends in a dash fills that field in every row. */
 async function send(page: Page, typed: Record<string, string>, file?: typeof scan): Promise<void> {
   const form = page.locator('main form.form')
   const names = await form.locator('[name]').evaluateAll((all) => all.map((each) => each.getAttribute('name') ?? ''))
@@ -49,7 +50,10 @@ async function send(page: Page, typed: Record<string, string>, file?: typeof sca
 
 const seen = new Set<string>()
 
-/** Checks each kind of page once, on a phone. */
+/**
+ * Asserts that the page has no overflow or accessibility violation on a phone. Pages with the same heading are checked
+ * only once.
+ */
 async function sound(t: ExecutionContext, page: Page): Promise<Page> {
   const kind = await page.locator('h1').innerText()
   if (seen.has(kind)) return page
@@ -60,7 +64,7 @@ async function sound(t: ExecutionContext, page: Page): Promise<Page> {
   return page
 }
 
-/** From the item of the plan to the draft report. */
+/** Takes an audit from its plan item to the draft report. */
 async function untilTheDraft(t: ExecutionContext) {
   const office = await approvedItem(t)
   const {deps} = office
@@ -140,7 +144,7 @@ async function assertClosed(t: ExecutionContext, {office: {deps}}: Awaited<Retur
 }
 
 test.serial(
-  'the small audit takes 16 forms, with a contact who prepares and remedies that come weeks later',
+  'a small audit takes 16 forms when the auditee contact drafts the response and corrective actions follow weeks later',
   async (t) => {
     const audit = await untilTheDraft(t)
     const {office, pageOf, chief, next} = audit
@@ -163,7 +167,7 @@ test.serial(
   },
 )
 
-test.serial('it takes 15 when the governor and the agency’s head sign on paper and have no account', async (t) => {
+test.serial('a small audit takes 15 forms when the governor and the agency’s head have no accounts and sign on paper', async (t) => {
   const audit = await untilTheDraft(t)
   const {office, chief, next} = audit
   await office.deps.db.deleteFrom('roleGrant').where('role', '=', 'governor').execute()

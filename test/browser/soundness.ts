@@ -1,4 +1,4 @@
-// Whether a page is sound on every screen, by day and by night.
+// Layout and accessibility checks on phone and desktop screens, in light and dark mode.
 import type {Page} from 'playwright-core'
 import {axe, tooWide, tooWideScript} from './checks.ts'
 
@@ -6,8 +6,8 @@ export const phone = {viewport: {width: 375, height: 760}, colorScheme: 'dark'} 
 export const desk = {viewport: {width: 1280, height: 800}, colorScheme: 'light'} as const
 
 /**
- * Shows another page's body in the page that stands there, in a tenth of the time of opening it, and lets the scripts make
- * of its lists what they make of a part that was fetched.
+ * Builds a script that replaces the current page's body with the body of `html`, which is ten times faster than
+ * navigating. It then fires htmx's swap event, so that the page's scripts initialise the new content.
  */
 const bring = (html: string) => `{
     const {body} = new DOMParser().parseFromString(${JSON.stringify(html)}, 'text/html')
@@ -17,14 +17,17 @@ const bring = (html: string) => `{
 
 const menus = 'details.menu, details.list-filters, details.confirm'
 
-/** Opens everything that opens, and all tabs of a record at once; on a desk menus would lie over the page. */
+/**
+ * Builds a script that expands every `details` element and shows all tab panels. Pass 'but menus' on a desktop, where
+ * open menus would cover the page.
+ */
 const openAll = (which?: 'but menus') =>
   `for (const each of document.querySelectorAll('details')) each.open = ${which ? `!each.matches('${menus}')` : true};
   for (const each of document.querySelectorAll('.tab-panel')) each.style.display = 'grid';`
 
 /**
- * Leaves of a page its content, and of what is alike in it the first few rows, options and other elements: the rest would
- * only take time.
+ * A script that speeds up the checks by removing the navigation, and all but the first three of any similar sibling
+ * elements.
  */
 const contentOnly = `{
     for (const each of document.querySelectorAll('.rail, .topbar')) each.remove()
@@ -41,8 +44,8 @@ const contentOnly = `{
 type Layout = {html: string | undefined; on: 'phone' | 'desk'; leave: 'all' | 'content' | 'nothing'}
 
 /**
- * Shows `html`, or the page that stands there, with everything open, and says on a phone what is too wide. It is one
- * script, so that the browser lays the page out once and paints only what is left of it.
+ * Renders `html` (by default the current page) fully expanded, and on a phone returns any horizontal overflow.
+ * Everything runs in one script, so that the browser lays the page out once and paints only what `leave` keeps.
  */
 export const layOut = (page: Page, {html, on, leave}: Layout): Promise<string[]> =>
   page.evaluate(`(() => {
@@ -53,7 +56,10 @@ export const layOut = (page: Page, {html, on, leave}: Layout): Promise<string[]>
     return problems
   })()`)
 
-/** What is wrong with the page that stands there: in Thai by night on a phone, in English by day on a desk. */
+/**
+ * Lists the current page's overflow and accessibility problems. 'th' checks dark mode on a phone, and 'en' checks light
+ * mode on a desktop.
+ */
 export async function problemsOf(page: Page, lang: 'th' | 'en'): Promise<string[]> {
   const {colorScheme} = lang === 'th' ? phone : desk
   await page.setViewportSize(phone.viewport)

@@ -6,7 +6,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-/** A picture of noise, which no format makes small. */
+/** A browser script that returns a JPEG of random noise, which does not compress well. */
 const largePicture = `(() => {
   const canvas = Object.assign(document.createElement('canvas'), {width: 1200, height: 1600})
   const image = new ImageData(1200, 1600)
@@ -15,7 +15,7 @@ const largePicture = `(() => {
   return canvas.toDataURL('image/jpeg', 0.9).split(',')[1]
 })()`
 
-test.serial('a large photo is made small before it is sent', async (t) => {
+test.serial('a large photo is scaled down in the browser before it is uploaded', async (t) => {
   const page = await house().as('hr-officer')
   await openFile(page, 'เชื้อราชดี')
   await page.getByRole('link', {name: 'เพิ่มรูปถ่าย'}).click()
@@ -28,7 +28,7 @@ test.serial('a large photo is made small before it is sent', async (t) => {
   t.is((await pictureSize(page.locator('#photo img'))).height, 600)
 })
 
-test.serial('documents are attached together and read in the page', async (t) => {
+test.serial('several documents can be attached to a personnel file at once and viewed inline', async (t) => {
   const page = await house().as('hr-officer')
   await openFile(page, 'เชื้อราชดี')
   await openTab(page, 'documents')
@@ -48,7 +48,7 @@ test.serial('documents are attached together and read in the page', async (t) =>
   t.deepEqual(await problemsOf(page, 'th'), [])
 })
 
-test.serial('from a bar of the statistics to its people, with another column and under a name', async (t) => {
+test.serial('a bar of the staff statistics opens its list of officials, which can be saved under a name with an extra column', async (t) => {
   const page = await house().as('hr-officer')
   await page.goto('/')
   await goByMenu(page, '/personnel/officials')

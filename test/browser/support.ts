@@ -1,4 +1,4 @@
-// A whole application with a browser before it, for the tests of one file.
+// Starts the whole application and a browser for the tests of one file.
 import {createServer, type IncomingMessage} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import test from 'ava'
@@ -10,28 +10,34 @@ import {browserOfAll} from './browser.ts'
 import {complaintsOf} from './complaints.ts'
 
 const patience = 20_000
-/** Only ends a page that never comes: several browsers and databases share the cores, and speed is not tested here. */
+/**
+ * Deliberately long, so that it only catches a page that never loads: several browsers and databases share the CPU, and
+ * speed is not tested here.
+ */
 const navigationTimeout = 60_000
 
 export type HouseOptions = {
-  /** What stands in the database at the beginning; left out: the example province, checked. */
+  /** The initial data of the database. Defaults to the example province with its compliance results. */
   seed?: Seed
-  /** False: as in an office, where nobody signs in with a click. */
+  /** Pass false to run as a real installation, without the demo's one-click sign-in. */
   demo?: boolean
   today?: string
 }
 
-/** `scripts: 'aborted'`: the page asks for scripts and gets none, so that a test can still look into it. */
+/**
+ * Options for a browser context. `scripts: 'aborted'` blocks the page's script files but leaves JavaScript on, so that
+ * the test can still inspect the page.
+ */
 type Visit = BrowserContextOptions & {scripts?: 'aborted'; refusals?: 'expected'}
 
 export type House = {
   deps: Deps
   url: string
-  /** A page of nobody. */
+  /** Opens a page for a signed-out visitor. */
   visitor(visit?: Visit): Promise<Page>
-  /** A page of one of the example people, signed in. */
+  /** Opens a page that is signed in with one of the example accounts. */
   as(account: string, visit?: Visit): Promise<Page>
-  /** A page of whoever holds this session. */
+  /** Opens a page that is signed in with this session cookie. */
   holding(cookie: string, visit?: Visit): Promise<Page>
 }
 
@@ -43,8 +49,8 @@ type Opened = House & {
 }
 
 /**
- * One application and one browser for all tests of a file. What a browser complains of (an error on the console, a
- * violation of the content security policy, a file that did not come) fails the test it happened in.
+ * Starts one application and one browser for all tests of a file, and returns a getter for them. A browser error (a
+ * console error, a Content Security Policy violation, a resource that fails to load) fails the test in which it occurs.
  */
 export function houseFor(options: HouseOptions = {}): () => House {
   let house: Opened
@@ -63,7 +69,10 @@ export function houseFor(options: HouseOptions = {}): () => House {
   return () => house
 }
 
-// not by `evaluate`, which waits without end while a page is on its way
+/**
+ * Returns a page's URL and text for the log of a failed test. Avoids `evaluate`, which has no timeout and hangs during
+ * a pending navigation.
+ */
 const stateOf = async (page: Page) =>
   `${page.url()}\n${(await page.locator('main').innerText({timeout: 5000}).catch(String)).slice(0, 600)}`
 
@@ -71,7 +80,7 @@ async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions
   const closing: (() => Promise<void>)[] = []
   const deps = await seeded({teardown: (close) => closing.push(close)}, seed, {demo, ...more})
   const server = createServer(createApp(deps).callback())
-  // after a timeout, these tell a server that hangs from a browser that does
+  // After a timeout, the unanswered requests show whether the server or the browser hung.
   const unanswered = new Set<IncomingMessage>()
   server.on('request', (request, response) => {
     unanswered.add(request)
@@ -85,7 +94,7 @@ async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions
 
   const context = async ({scripts, refusals, ...own}: Visit) => {
     const viewport = {width: 1280, height: 800}
-    // colours that are on their way from one to another are neither
+    // Motion is reduced, so that colours are never measured in the middle of a transition.
     const input = {
       baseURL: url,
       locale: 'th-TH',

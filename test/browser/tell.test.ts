@@ -11,7 +11,10 @@ const viewport = {width: 375, height: 700}
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
 const go = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
 
-/** Sends a matter without scripts, and opens it as the head of the centre, both on a phone. */
+/**
+ * Submits a matter through the public form without scripts, and opens it as the head of the centre. Both pages are
+ * phone-sized.
+ */
 async function sent(title: string) {
   const {as, visitor, url} = house()
   const {request} = await as('admin')
@@ -36,7 +39,7 @@ async function sent(title: string) {
   return {villager, head}
 }
 
-test.serial('a villager tells the centre, gets a letter, reads the result and says that it helped', async (t) => {
+test.serial('a villager petitions the centre online, gets a letter, reads the result and rates it as helpful', async (t) => {
   const {villager, head} = await sent('ฝายแตก')
   await head.selectOption('[name=topic]', 'ที่ทำกิน', {force: true})
   await head.check('[name=named][value=nobody]')
@@ -65,7 +68,7 @@ test.serial('a villager tells the centre, gets a letter, reads the result and sa
   t.regex(await head.locator('#told').innerText(), /ช่วยได้/)
 })
 
-test.serial('the centre hands an accusation to HR, and then sees nothing of it', async (t) => {
+test.serial('after the centre hands an accusation over to HR, the centre can no longer see its content', async (t) => {
   const {villager, head} = await sent('ปลัดเรียกเงิน')
   await head.getByRole('radio', {name: 'กล่าวหาเจ้าหน้าที่'}).check()
   await press(head, 'บันทึกการคัดกรอง')

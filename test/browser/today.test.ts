@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 const house = houseFor()
 const viewport = {width: 1366, height: 768}
 
-/** The texts of the elements that are wholly on the first screen. */
+/** Returns the texts of the matching elements that are fully visible without scrolling. */
 const onFirstScreen = (page: Page, selector: string) =>
   page
     .locator(selector)
@@ -53,7 +53,7 @@ const firstScreens = [
 ]
 
 for (const {account, shortcuts, rows, entry} of firstScreens)
-  test.serial(`the first screen of ${account} has the shortcuts, the urgent work and the role's menu`, async (t) => {
+  test.serial(`without scrolling, the Today page of ${account} shows the shortcuts, the urgent work and the role's menu entry`, async (t) => {
     const page = await house().as(account, {viewport})
     await page.goto('/')
     t.deepEqual(await onFirstScreen(page, '.today-shortcuts a'), shortcuts)
@@ -69,7 +69,7 @@ for (const {account, shortcuts, rows, entry} of firstScreens)
     t.true(await page.locator('html').evaluate((root) => root.scrollWidth <= root.clientWidth))
   })
 
-test.serial('the form that a row opens for an agency names the finding', async (t) => {
+test.serial('the response form that an auditee opens from Today shows the finding’s title', async (t) => {
   const page = await house().as('unit-contact', {viewport})
   await page.goto('/')
   await page.getByRole('link', {name: /ชี้แจงข้อตรวจพบ.*QR Code/}).click()

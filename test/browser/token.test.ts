@@ -12,7 +12,7 @@ const house = houseFor({
   },
 })
 
-test.serial('the head of HR makes a token, a program reads with it, and she revokes it', async (t) => {
+test.serial('an API token created by the head of HR can read officials until it is revoked', async (t) => {
   const page = await house().holding(cookie)
   await page.goto('/account')
   await page.getByRole('link', {name: 'โทเค็นสำหรับโปรแกรม'}).click()

@@ -5,7 +5,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
 
-test.serial('a letter of the State Audit Office, from registering it to the end of its tort case', async (t) => {
+test.serial('a finding from a State Audit Office letter is registered and followed until its tort case is closed', async (t) => {
   const {auditor} = await auditOffice(t)
   const page = await house().holding(auditor.cookie)
   const follow = (name: string | RegExp) => page.getByRole('link', {name}).first().click()

@@ -1,9 +1,9 @@
-// Filling in a form and pressing what a page offers, as a person does with a mouse and a keyboard.
+// Fills in forms and clicks links and buttons, as a user does with a mouse and keyboard.
 import type {Locator, Page} from 'playwright-core'
 
 const main = (page: Page): Locator => page.locator('main')
 
-/** Follows a way of the page by where it leads; it must be there to be seen. */
+/** Clicks the link whose URL ends with `ending`, after opening the tab or collapsed section that contains the link. */
 export async function follow(page: Page, ending: string): Promise<void> {
   const opened = page.locator('details:not([open])', {has: page.locator(`a[href$="${ending}"]`)}).first()
   const way = main(page).locator(`a[href$="${ending}"]`).first()
@@ -15,7 +15,10 @@ export async function follow(page: Page, ending: string): Promise<void> {
   await page.waitForURL((url) => `${url.pathname}${url.search}`.endsWith(ending) || /^#(?!tab-)/.test(url.hash))
 }
 
-/** Types, chooses or ticks under each name, and sends the form by its own button, or the one of these words; it must be taken. */
+/**
+ * Fills in the page's form by field name, submits it, and waits for the URL to change. `file` names a dummy PDF to
+ * attach, and `button` selects a submit button by its text.
+ */
 export async function fillIn(page: Page, typed: Record<string, string>, file?: string, button = ''): Promise<void> {
   const form = main(page).locator('form.form')
   for (const [name, value] of Object.entries(typed)) await put(page, form.locator(`[name="${name}"]`), value)
@@ -49,7 +52,7 @@ export async function put(page: Page, fields: Locator, value: string): Promise<v
   }
 }
 
-/** Presses what asks back, and says yes. */
+/** Clicks and confirms the action whose form URL contains `ending`. */
 export async function press(page: Page, ending: string): Promise<void> {
   const params = main(page)
     .locator('details.confirm', {has: page.locator(`form[action*="${ending}"]`)})

@@ -1,13 +1,16 @@
-// Every page one can come to by following links from the first.
+// Crawls every page that can be reached by following links from the home page.
 import type {APIRequestContext} from 'playwright-core'
 import type {Deps} from '#core'
 import {portalsOf, publicRoutesOf, routesBehind, routesOf} from '#web'
 import {meant} from '../support/html.ts'
 
-/** `pattern` is the route that answers, with `?` where something is asked for in the address. */
+/** A crawled page. `pattern` is the matching route, with `?` appended if the URL has a query string. */
 export type Place = {address: string; pattern: string; status: number; html: string}
 
-/** Which route answers an address: pages of one route differ by their record alone. */
+/**
+ * Builds a function that returns the route pattern of a path. Pages of one route differ only in the record that they
+ * show.
+ */
 async function routeFinder(deps: Deps): Promise<(path: string) => string> {
   const router = publicRoutesOf(deps)
   router.stack.push(...(await routesOf(deps)).stack)
@@ -15,7 +18,7 @@ async function routeFinder(deps: Deps): Promise<(path: string) => string> {
   return (path) => String(router.match(path, 'GET').pathAndMethod[0]?.path ?? `nowhere: ${path}`)
 }
 
-/** Where the page's links lead within the application, without what is only downloaded. */
+/** Lists the page's internal links, except downloads and assets. */
 const linksOf = (html: string): string[] =>
   [...html.matchAll(/<a(?=\s)((?:\s+[^\s=>]+(?:="[^"]*")?)*)\s*>/g)]
     .filter(([, attributes = '']) => !/\sdownload/.test(attributes))
@@ -23,13 +26,13 @@ const linksOf = (html: string): string[] =>
     .filter((href) => /^\/(?!\/|assets\/)/.test(href))
 
 /**
- * Walks from '/', breadth first, in a language: the first page of each route, and the first that answers a question. What
- * stands in a page is read without a browser, which takes a hundred times longer.
+ * Crawls breadth-first from '/' in one language. For each route it yields the first page without a query string and the
+ * first page with one. Pages are fetched without rendering, which would take a hundred times longer.
  */
 export async function* walk(as: APIRequestContext, deps: Deps, lang: string): AsyncGenerator<Place> {
   const routeOf = await routeFinder(deps)
   const seen = new Set<string>()
-  // a set, because every page repeats the links of the menu and finding a link's route is slow
+  // The queue is a set, because every page repeats the menu's links and finding a link's route is slow.
   const ahead = new Set(['/'])
   for (const href of ahead) {
     const {pathname, searchParams} = new URL(href, 'http://here')

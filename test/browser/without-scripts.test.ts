@@ -8,7 +8,7 @@ import {houseFor} from './support.ts'
 const house = houseFor()
 const withoutScripts = {javaScriptEnabled: false}
 
-test.serial('without scripts one signs in, seeks, filters and corrects', async (t) => {
+test.serial('without JavaScript a user can sign in, search, filter and correct a personnel file', async (t) => {
   const page = await house().visitor(withoutScripts)
   await page.goto('/personnel/officials')
   await page.locator('.demo-others > summary').click()
@@ -39,7 +39,7 @@ test.serial('without scripts one signs in, seeks, filters and corrects', async (
   t.regex(await page.locator('main').innerText(), /042-633-333/)
 })
 
-test.serial('without scripts a workbook is sent, looked at and put into effect', async (t) => {
+test.serial('without JavaScript a workbook can be uploaded, previewed and imported', async (t) => {
   const {as, deps} = house()
   const page = await as('hr-officer', withoutScripts)
   const buffer = Buffer.from(await fileOf([person(1), person(2, {salary: 'ตามวุฒิ'})]))
@@ -61,7 +61,7 @@ test.serial('without scripts a workbook is sent, looked at and put into effect',
   await page.locator('.content-title').getByText('นำเข้าแล้ว').waitFor()
 })
 
-test.serial('pages whose scripts did not come are as sound as with them', async (t) => {
+test.serial('pages have no accessibility violations when their scripts fail to load', async (t) => {
   const page = await house().as('hr-officer', {scripts: 'aborted'})
   const {id} = await house().deps.db.selectFrom('official').select('id').limit(1).executeTakeFirstOrThrow()
   const problems: string[] = []

@@ -10,7 +10,7 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async (deps) => void (await seededUnits(deps)), demo: false, today: '2027-10-05'})
 
-test.serial("next year's ITA list goes from a workbook to /open", async (t) => {
+test.serial('next year’s ITA disclosure list is imported from a workbook and published at /open', async (t) => {
   const {deps, holding, visitor} = house()
   const unitId = (await unitNamed(deps.db, 'จังหวัดมุกดาหาร'))?.id ?? ''
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})

@@ -6,7 +6,7 @@ import {decode} from './html.ts'
 
 const comparedHeaders = ['location', 'content-type', 'content-disposition', 'cache-control', 'retry-after']
 
-/** An answer as lines that can be compared. */
+/** Formats an HTTP response (status, selected headers and body) as text that can be compared line by line. */
 export async function answerText({status, headers, body}: Answer): Promise<string> {
   const type = headers['content-type'] ?? ''
   const head = comparedHeaders.filter((name) => headers[name]).map((name) => `${name}: ${headers[name]}`)
@@ -20,7 +20,10 @@ const fileText = async (bytes: Buffer): Promise<string> =>
 const officeText = /^(word\/(document|header|footer|footnotes)\d*|xl\/(sharedStrings|worksheets\/\w+))\.xml$/
 const officeStructure = /^(word|xl|docProps|_rels)\/|^\[Content_Types\]/
 
-/** The paragraphs of a Word file, the rows of a workbook, or the files of any other archive. */
+/**
+ * Extracts the text of a ZIP file: the paragraphs of a Word document, the rows of a workbook, or the files of any other
+ * archive.
+ */
 async function archiveText(bytes: Buffer): Promise<string> {
   const archive = await fromBufferPromise(bytes)
   const texts: string[] = []

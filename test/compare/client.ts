@@ -3,13 +3,16 @@ import type {Form} from './html.ts'
 
 export type Answer = {status: number; headers: IncomingHttpHeaders; body: Buffer}
 
-/** Somebody who asks: an example account, or a stranger without a cookie. */
+/** The user for whom requests are sent: an example account, or a signed-out visitor without a cookie. */
 export type User = {name: string; origin: string; cookie: string}
 
 export const html = 'text/html'
 export const json = 'application/json'
 
-// `fetch` would cost as much as the page that it asks for.
+/**
+ * A keep-alive agent for `node:http`. `fetch` is avoided, because its overhead is as large as the cost of rendering the
+ * page.
+ */
 const agent = new Agent({keepAlive: true, timeout: 2000})
 
 function send(user: User, path: string, headers: Record<string, string>, body?: Buffer): Promise<Answer> {
@@ -38,7 +41,10 @@ export async function post(user: User, form: Form, accept = html): Promise<Answe
   return send(user, form.action, headers, Buffer.from(await encoded.arrayBuffer()))
 }
 
-/** The user with the cookies of an answer too. They are not kept, so one request cannot colour the next by accident. */
+/**
+ * Returns a copy of the user that also has the cookies set by a response. Cookies are never stored automatically, so
+ * that one request cannot accidentally affect the next.
+ */
 export function withCookies(user: User, {headers}: Answer): User {
   const cookies = (headers['set-cookie'] ?? []).map((cookie) => cookie.split(';')[0])
   return {...user, cookie: [...cookies, user.cookie].filter(Boolean).join('; ')}

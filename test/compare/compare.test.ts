@@ -23,21 +23,21 @@ function recording(texts: Record<string, string>): Recording {
   return {entries: new Map(Object.entries(texts).map(([key, text]) => [key, entry(text)])), routes: [], unreached: []}
 }
 
-test('ids and their codes are numbered, also inside an encoded address', (t) => {
+test('normalising replaces IDs and their short codes with numbered placeholders, even inside an encoded URL', (t) => {
   t.deepEqual(bodyOf(answer(`/a/${one} ?to=%2F${two} ${one} JKMN0002`)), ['/a/{id1} ?to=%2F{id2} {id1} {code2}'])
 })
 
-test('the cursor of a list loses its id and keeps its day', (t) => {
+test('normalising a list cursor masks its ID and keeps its date', (t) => {
   const cursor = Buffer.from(`2029-10-01${one}NAME`).toString('base64url')
   t.deepEqual(bodyOf(answer(`?after=${cursor}`)), ['?after="2029-10-01{id}NAME"'])
 })
 
-test('days, times, amounts and national ids are left as they are', (t) => {
+test('normalising leaves dates, times, amounts and national ID numbers unchanged', (t) => {
   const text = '2027-01-15T03:00:00.000Z 15 ม.ค. 2570 10:00 น. 1,250.00 25700115 9490511918381'
   t.deepEqual(bodyOf(answer(text)), [text])
 })
 
-test('the order of the fields of JSON does not count, but that of a list does', (t) => {
+test('comparing JSON ignores the order of keys, but not the order of array items', (t) => {
   const lines = (body: string) => normalise(answer(body, 'application/json'), new Set())
   t.deepEqual(diffLines(lines('{"a":1,"b":[]}'), lines('{"b":[],"a":1}')), [])
   t.notDeepEqual(diffLines(lines('[1,2]'), lines('[2,1]')), [])
@@ -53,7 +53,7 @@ test('recordings that differ only in ids and indentation have no differences', (
   t.is(report(found), 'No differences.\n')
 })
 
-test('a changed word, a refusal and a lost page are reported under their route', (t) => {
+test('changed text, a changed status and a missing page are reported under their route', (t) => {
   const page = answer('<h1>Orders')
   const renamed = answer('<h1>Decrees')
   const before = recording({admin: page, governor: page, clerk: page, member: page})
@@ -67,13 +67,13 @@ test('a changed word, a refusal and a lost page are reported under their route',
   ])
 })
 
-test('an address has the same name in every run', (t) => {
+test('a URL maps to a route and a shape that do not depend on its IDs', (t) => {
   const routeOf = routeMatcher(['/orders/{id}', '/orders/new'])
   t.deepEqual([`/orders/${one}?tab=1`, '/orders/new'].map(routeOf), ['/orders/{id}', '/orders/new'])
   t.is(shapeOf(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')
 })
 
-test('links and forms are read as a browser would', (t) => {
+test('links and form fields are parsed from HTML as a browser would parse them', (t) => {
   t.deepEqual(linksIn('<a href="#top"></a><a href="/print?as&#x3D;word&amp;b">'), ['/print?as=word&b'])
   const [form] = formsIn(
     `<form method="post"><input type="hidden" name="version" value="2"><input type="checkbox" name="off" value="yes">

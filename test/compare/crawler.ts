@@ -1,4 +1,5 @@
-// Finds and records the GET addresses, one request at a time: reading leaves events in the trail, whose order is compared.
+// Discovers and records GET URLs. Requests are sent one at a time, because reading adds events to the audit trail and
+// their order is compared.
 import {type Answer, get, isPage, json, type User} from './client.ts'
 import {type Form, formsIn, linksIn, localPath} from './html.ts'
 import type {Recorder} from './recorder.ts'
@@ -8,19 +9,22 @@ type Visit = {user: User; address: string}
 export type FoundForm = {user: User; page: string; form: Form}
 
 /**
- * Each account opens one address of a route. Records in other states have other links and forms, so some more are opened
- * by whoever comes to them first.
+ * The maximum number of URLs of one shape to open. Every account opens one URL per route. Records in other statuses
+ * have other links and forms, so a few more URLs are opened by the first account that finds them.
  */
 const perShape = 6
 const perQueryShape = 2
 const perRoute = 20
 
-/** So many records are tried for a route to which no link leads. */
+/** The number of records to try for a route that no page links to. */
 const guesses = 6
 
 const download = /^\/(assets|files)\/|[?&](as|digits)=|\.(xlsx|csv|pdf|zip|webp|json)\b/
 
-/** When looking only for forms: the pages of a route that lead to nothing new, and the further records for each that does. */
+/**
+ * Limits for a crawl that only looks for forms. A route is abandoned after `withoutFinds` pages that link to no new
+ * route, and each page that does link to one allows `perFind` more records.
+ */
 const withoutFinds = 6
 const perFind = 40
 
@@ -28,28 +32,31 @@ const missingId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
 const searchText = 'มุกดา'
 
 export class Crawler {
-  /** The first form of each shape of action. */
+  /** The first form found for each shape of action URL. */
   readonly forms = new Map<string, FoundForm>()
-  /** A form for each action and set of hidden fields, as on another page or for a record in another state. */
+  /**
+   * One form for each combination of action URL and hidden fields. The hidden fields can vary with the page or the
+   * record's status.
+   */
   readonly formVariants = new Map<string, FoundForm>()
   readonly #recorder: Recorder | null
   readonly #routes: string[]
   readonly #routeOf: (address: string) => string
-  /** For each route, the first address that was shown to somebody. */
+  /** For each route, the first URL that was served successfully to any user. */
   readonly #shown = new Map<string, string>()
-  /** For each route, the first address that was asked for. */
+  /** For each route, the first URL that was requested. */
   readonly #tried = new Map<string, string>()
-  /** The routes to which some link has led. */
+  /** The routes that at least one link points to. */
   readonly #linked = new Set<string>()
   readonly #pages: Visit[] = []
   readonly #counts = new Map<string, number>()
 
-  /** Without a recorder it only looks for forms, and so asks for no JSON, English or files. */
+  /** Without a recorder, the crawler only looks for forms, and requests no JSON, English pages or downloads. */
   constructor(recorder: Recorder | null, routes: string[]) {
     this.#recorder = recorder
     this.#routes = routes
     const routeOf = routeMatcher(routes)
-    // The Word file of a page counts as a route of its own, so that everybody is asked for it.
+    // A page's Word export counts as a separate route, so that it is requested for every user.
     this.#routeOf = (address) => routeOf(address) + (/[?&]as=word\b/.test(address) ? '?as=word' : '')
   }
 
@@ -69,7 +76,9 @@ export class Crawler {
     }
   }
 
-  /** Tries the described routes that no link led to, with the parameters of pages above them. */
+  /**
+   * Tries the OpenAPI routes that no link reached, taking their path parameters from parent pages that were visited.
+   */
   async guess(users: User[]): Promise<void> {
     for (const route of this.#routes) {
       for (const {user, address} of this.#shown.has(route) ? [] : this.#candidates(route, users)) {
@@ -79,7 +88,7 @@ export class Crawler {
     }
   }
 
-  /** Asks everybody for one address of each route, so that refusals are compared too. */
+  /** Requests one URL of every route for every user, so that denied requests are compared too. */
   async askEverybody(users: User[]): Promise<void> {
     for (const route of new Set([...this.#routes, ...this.#tried.keys()])) {
       if (route.startsWith('/assets/')) continue
@@ -95,7 +104,8 @@ export class Crawler {
     if (end === 0) return users.map((user) => ({user, address: route}))
     const above = new RegExp(`^${patternOf(route.slice(0, end))}(?=[/?]|$)`)
     const found = new Map<string, Visit>()
-    // Whoever opened a page below a record may probably do more with it than those who only saw the record.
+    // Prefers a user who opened a subpage of the record, who probably has more permissions than a user who only saw the
+    // record.
     for (const {user, address: page} of this.#pages) {
       const start = above.exec(page)?.[0]
       if (!start || !this.#routeOf(page).startsWith(route.slice(0, route.lastIndexOf('{') + 1))) continue
@@ -125,7 +135,10 @@ export class Crawler {
     return this.#count(`addresses like ${shapeOf(address)}`) < (address.includes('?') ? perQueryShape : perShape)
   }
 
-  /** Pages of a route are opened for as long as they bring something new, which finds records in their rarer states. */
+  /**
+   * Whether a URL is worth opening in search of forms. A route's pages are opened as long as they reveal new routes,
+   * which finds records in rare statuses.
+   */
   #mayLeadToForm(user: User, address: string): boolean {
     if (download.test(address)) return false
     const route = this.#routeOf(address)
@@ -133,10 +146,10 @@ export class Crawler {
     if (hasRoom && this.#count(`addresses like ${shapeOf(address)}`) === 0) return true
     const isNew = this.#count(`address ${address}`) === 0
     if (isNew && !this.#shown.has(route)) return true
-    // other years, states and pages of a list lead to other records
+    // Other years, statuses and pages of a list lead to other records.
     const isOfList = address.includes('?') && !route.includes('{')
     if (isNew && isOfList && this.#count(`addresses of ${route}`) < perRoute) return true
-    // everybody looks at the lists and at some records of each kind, because roles are offered different forms
+    // Every user opens the lists and some records of each type, because different roles are offered different forms.
     const opened = this.#count(`${user.name} in ${route}`)
     if (opened < (route.endsWith('}') ? perRoute : 1)) return true
     if (this.#count(`finds in ${route}`) === 0 && this.#count(`${route} answers 200`) >= withoutFinds) return false
@@ -150,7 +163,8 @@ export class Crawler {
     const answer = await get(user, address)
     await this.#recorder?.add({...request, variant: 'HTML'}, answer)
 
-    // To save time, English and the JSON of a refusal are recorded only for the first who gets this status here.
+    // To save time, the English page and the JSON of an error are recorded only for the first user who gets this status
+    // on this route.
     const outcome = `${route} answers ${answer.status}`
     const isFirst = this.#count(outcome) === 0
     if (isPage(answer) && (answer.status === 200 || isFirst))
@@ -172,7 +186,7 @@ export class Crawler {
     return answer
   }
 
-  /** Notes the POST forms of an answer. @returns the addresses that it leads to */
+  /** Collects the POST forms of a response, and returns the URLs that the response links or redirects to. */
   #explore(user: User, page: string, answer: Answer): string[] {
     const html = answer.status === 200 && isPage(answer) ? answer.body.toString() : ''
     const links = [...new Set(linksIn(html))]

@@ -7,7 +7,7 @@ import {createInterface} from 'node:readline'
 import {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 
-/** The instant at which the demo's clock stands: a morning of its example day. */
+/** The instant at which the demo's clock is frozen: the morning of the example date. */
 const now = '2027-01-15T03:00:00.000Z'
 
 export type Demo = {origin: string; dataDir: string; stop(): Promise<void>}
@@ -20,7 +20,8 @@ export async function startDemo(tree: string): Promise<Demo> {
     .slice(1)
     .map((arg) => arg.replace(/(?<=^|=)(\.\/)?src\//, () => `${tree}/src/`))
   const dataDir = mkdtempSync(join(tmpdir(), 'mukda-compare-data-'))
-  // Another folder and a bare environment keep a developer's own settings, such as a mail server, out of it.
+  // A separate working directory and a minimal environment keep the developer's own settings, such as a mail server,
+  // out of the demo.
   const child = spawn(process.execPath, [`--import=${import.meta.resolve('./preload.ts')}`, ...args], {
     cwd: dataDir,
     env: {DATA_DIR: dataDir, HOST: '127.0.0.1', PORT: '0', TZ: 'UTC', COMPARE_NOW: now},
@@ -52,7 +53,9 @@ const dueWork = `
   select kind from job where state = 'running' or (state = 'waiting' and run_at <= :now)
   union all select 'mail' from mail where state = 'waiting' and (due_at <= :now or held_by is not null)`
 
-/** Waits until no job or mail is due. It reads the stored data, because no page shows the secret jobs. */
+/**
+ * Waits until no background job or email is due. Reads the database directly, because no page shows the secret jobs.
+ */
 export async function awaitIdle({dataDir}: Demo): Promise<void> {
   using db = new DatabaseSync(join(dataDir, 'demo', 'mukda.db'), {readOnly: true, timeout: 10_000})
   const due = db.prepare(dueWork)

@@ -2,18 +2,21 @@ import {inflateRawSync} from 'node:zlib'
 import {codeStarts, normalise, sameApartFromIds} from './normalise.ts'
 import type {Entry, Recording} from './recorder.ts'
 
-/** Answers of one route that differ in the same way. */
+/** A group of responses of one route that all have the same diff. */
 export type Difference = {route: string; keys: string[]; lines: string[]}
 
 const mostLines = 4
 const mostKinds = 3
 const width = 160
 
-/** The lines that only one side has; if both have the same, the first place where their order differs. */
+/**
+ * Returns the lines that occur only in `before` or only in `after`. If both have the same lines, returns the first
+ * position where their order differs.
+ */
 export function diffLines(before: string[], after: string[]): string[] {
   const first = before.findIndex((line, at) => line !== after[at])
   if (first === -1 && before.length === after.length) return []
-  // Another status makes another page, about which there is no more to say.
+  // The first line is the HTTP status. If it differs, the pages are unrelated and the rest is not worth reporting.
   if (first === 0) return shortDiff(before.slice(0, 1), after.slice(0, 1))
   const removed = without(before, after)
   const added = without(after, before)
@@ -21,7 +24,10 @@ export function diffLines(before: string[], after: string[]): string[] {
   return ['  in another order, or with other ids:', ...shortDiff([before[first] ?? ''], [after[first] ?? ''])]
 }
 
-/** One more id or item renumbers all that follow, which would bury the change itself. */
+/**
+ * Removes the numbers from ID placeholders and array indexes. One added ID or item renumbers all later ones, which
+ * would hide the real change.
+ */
 const unnumbered = (line: string): string => line.replace(/(?<=\{id|\{code|\[)\d+(?=[}\]])/g, '')
 
 function without(lines: string[], others: string[]): string[] {
@@ -37,7 +43,7 @@ function shortDiff(removed: string[], added: string[]): string[] {
   return [...side('-', removed, added), ...side('+', added, removed)]
 }
 
-/** A long line from shortly before the place where it differs from the other. */
+/** Shortens a long line to an excerpt that starts shortly before its first difference from `other`. */
 function excerpt(line: string, other: string): string {
   if (line.length <= width) return line
   let same = 0
@@ -72,7 +78,7 @@ export function differences(before: Recording, after: Recording): Difference[] {
   return [...found.values()]
 }
 
-/** The differences by route, and at most `most` kinds of them for each. */
+/** Formats the differences grouped by route, with at most `maxPerRoute` distinct diffs for each route. */
 export function report(found: Difference[], most = mostKinds): string {
   const routes = [...Map.groupBy(found, ({route}) => route)].sort(([a], [b]) => (a < b ? -1 : 1))
   const lines = routes.flatMap(([route, kinds]) => [

@@ -1,4 +1,4 @@
-// Sends each form that was met: first emptied, then as it stands on its page.
+// Submits every form that the crawler found: first empty, then with its prefilled values.
 import {get, json, post, withCookies} from './client.ts'
 import type {FoundForm} from './crawler.ts'
 import {awaitIdle, type Demo} from './demo.ts'
@@ -6,22 +6,24 @@ import {type Form, formsIn, localPath} from './html.ts'
 import type {Recorder, Request} from './recorder.ts'
 import {routeMatcher} from './routes.ts'
 
-/** These would sign somebody out or take his roles away. */
+/** Matches the forms that are skipped, because they would sign a user out or revoke a user's roles. */
 const leftOut = /^\/(sign-out|demo\/sign-in|account\/sessions)|^\/accounts\/.*\/(closure|revocation|factor-resets?)\b/
 
-/** What takes a record away, or changes everybody's pages, is sent when the other forms have had their turn. */
+/** Returns a form's rank in the submission order. Forms that remove a record or affect every user's pages go last. */
 function turnOf({form}: FoundForm): number {
   if (/^\/(accounts?|settings)\b/.test(form.action)) return 3
   if (/\/(removal|cancellation|withdrawal|recall|end|ending|closure|closing)$/.test(form.action)) return 2
   return form.fields.every(({fixed}) => fixed) ? 1 : 0
 }
 
-/** @returns the routes that were sent to */
+/** Submits the forms, records the responses, and returns the routes that were posted to. */
 export async function sendForms(recorder: Recorder, forms: FoundForm[], routes: string[], demo: Demo) {
   const routeOf = routeMatcher(routes)
   const sent = new Set<string>()
 
-  /** @returns whether the form was accepted */
+  /**
+   * Submits one form and records the response and the page that it redirects to. Returns whether the form was accepted.
+   */
   async function send(request: Request, form: Form): Promise<boolean> {
     const answer = await post(request.user, form)
     await recorder.add(request, answer)
@@ -40,11 +42,11 @@ export async function sendForms(recorder: Recorder, forms: FoundForm[], routes: 
     const request = {user: found.user, route: `POST ${routeOf(action)}`, address: action}
     sent.add(routeOf(action))
     let form = await reload(found)
-    // The hidden fields stay, or the answer would be about the version and not about the fields.
+    // Hidden fields are kept, because the response would otherwise be a version error and not the field errors.
     const empty = {...form, fields: form.fields.filter(({fixed}) => fixed)}
     if (await send({...request, variant: 'empty'}, empty)) {
       if (empty.fields.length === form.fields.length) continue
-      // The values are those from before it was emptied, with the version that it has now.
+      // Combines the form's original values with its current hidden fields, which include the new version.
       const fresh = (await reload(found)).fields.filter(({fixed}) => fixed)
       form = {...form, fields: [...fresh, ...form.fields.filter(({fixed}) => !fixed)]}
     } else await recorder.add({...request, variant: 'empty, JSON'}, await post(found.user, empty, json))
@@ -53,7 +55,9 @@ export async function sendForms(recorder: Recorder, forms: FoundForm[], routes: 
   return sent
 }
 
-/** The form as its page shows it now; as it was met, if an earlier form has taken it away. */
+/**
+ * Fetches the form from its page again. Falls back to the form as first found, if an earlier submission has removed it.
+ */
 async function reload({user, page, form}: FoundForm): Promise<Form> {
   const forms = formsIn((await get(user, page)).body.toString(), page)
   return forms.find(({method, action}) => method === 'POST' && action === form.action) ?? form

@@ -1,8 +1,9 @@
-// Reads links and forms. Patterns are enough for it, because the templates quote and escape every attribute.
+// Parses links and forms from HTML. Regular expressions are sufficient, because the templates quote and escape every
+// attribute.
 
-/** `fixed`: a hidden field or a button, which nobody can empty. */
+/** A value that a form submits. `fixed` is true for a hidden field or a button, which the user cannot clear. */
 export type Field = {name: string; value: string; fixed: boolean}
-/** What a person can fill in, choose or press, with the values that it offers. */
+/** An input, select or button that the user can operate, with the values that it offers. */
 export type Control = {name: string; choices: string[]}
 export type Form = {method: string; action: string; multipart: boolean; fields: Field[]; controls: Control[]}
 
@@ -25,7 +26,7 @@ export function localPath(link: string, page: string): string | null {
 export const linksIn = (html: string): string[] =>
   [...html.matchAll(/ (?:href|src)="([^"#][^"]*)/g)].map(([, link = '']) => decode(link))
 
-/** Each form with what a browser would send if its first button were pressed. */
+/** Parses a page's forms, each with the values that a browser would submit if its first button were pressed. */
 export function formsIn(html: string, page: string): Form[] {
   return [...html.matchAll(/<form\b([^>]*)>(.*?)<\/form>/gs)].flatMap(([, tag = '', content = '']) => {
     const {method = 'get', action: target = '', enctype} = attributesOf(tag)

@@ -1,34 +1,38 @@
-// Takes out of a recorded answer what is random, and no more. Times stay: the demo's clock stands still.
+// Masks the random parts of a recorded response, and nothing else. Times are kept, because the demo's clock is frozen.
 import {idPattern} from './routes.ts'
 
 const uuidPattern = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g
 
-/** Each is replaced by its second element. */
+/** Patterns of random values, each paired with its replacement. */
 const random: [RegExp, string][] = [
   [uuidPattern, '{uuid}'],
-  // An asset is recorded itself, so that a change in it is not reported for every page.
+  // Removes the hash from asset URLs. Each asset is recorded separately, so a change to it need not be reported for
+  // every page.
   [/(\/assets\/[\w./-]+)\.[0-9a-f]{12}\./g, '$1.'],
   [/(\/(?:links|calendar)\/|token(?:=|&#x3D;))[\w-]{43}/g, '$1{token}'],
   [/(name="ticket" value="|ticket: ")[\w-]+/g, '$1{ticket}'],
-  // The key of an authenticator app, and QR codes, which hold that key or the port of the demo.
+  // Masks the authenticator app's secret, and QR codes, which contain that secret or the demo's port.
   [/(?<=secret=|secret&#x3D;)[A-Z2-7]{32}|\b[A-Z2-7]{4}(?: [A-Z2-7]{4}){7}\b/g, '{key}'],
   [/data:image\/gif;base64,[\w+/=&#;]+/g, '{qr}'],
   [/webcal:\/\/127\.0\.0\.1:\d+/g, 'webcal://demo'],
-  // Check codes are made over ids or with a random key, and a workbook's packed size depends on the ids in it.
+  // Verification codes depend on IDs or on a random key, and a workbook's compressed size depends on the IDs in it.
   [/\b(?:[0-9a-f]{64}|[0-9a-f]{16})\b/g, '{digest}'],
   [/\b[0-9a-f]{8}(?: [0-9a-f]{8}){3,7}\b/g, '{digest}'],
   [/(\/verify\/|^key: |^signature: )[\w-]{40,}/gm, '$1{code}'],
-  // The id of a duty in one period, and the version of a form over several records, are made from ids.
+  // The ID of a duty in one period, and the version of a form that edits several records, are derived from random IDs.
   [/\b(20\d{4})[0-9A-Z]{12}(?=\{code)/g, '$1'],
   [/(name="version" value="|\.version: )\d{10,}/g, '$1{digest}'],
   [/(XLSX · ขนาด \(ไบต์\): )[\d,]+/g, '$1{size}'],
 ]
 
-/** Some records are called by the last eight signs of their ids. Ids made at one instant count up, so these begin alike. */
+/**
+ * Collects the four-character prefixes by which short codes are recognised. Some records use the last eight characters
+ * of their ID as a short code. IDs created at the same instant are sequential, so their codes share a prefix.
+ */
 export const codeStarts = (texts: Iterable<string>): Set<string> =>
   new Set([...texts].flatMap((text) => text.match(idPattern) ?? []).map((id) => id.slice(-8, -4)))
 
-/** A quick look that settles most answers: whether they are the same byte for byte, apart from their ids. */
+/** Whether two responses are identical apart from their IDs. This fast check avoids normalising most responses. */
 export function sameApartFromIds(one: Buffer, other: Buffer): boolean {
   const plain = (bytes: Buffer) => {
     const numbers = new Map<string, number>()
@@ -40,7 +44,10 @@ export function sameApartFromIds(one: Buffer, other: Buffer): boolean {
   return one.length === other.length && (one.equals(other) || plain(one) === plain(other))
 }
 
-/** The lines of an answer. Ids are numbered as they appear in it, so a link that leads to another record still shows. */
+/**
+ * Splits a response into lines and masks its random values. IDs are numbered in order of appearance, so a link to a
+ * different record still shows as a difference.
+ */
 export function normalise(text: string, starts: ReadonlySet<string>): string[] {
   const numbers = new Map<string, number>()
   const numberOf = (code: string) => numbers.getOrInsert(code, numbers.size + 1)
@@ -55,12 +62,12 @@ export function normalise(text: string, starts: ReadonlySet<string>): string[] {
     (_, name, cursor) => name + cursorText(cursor),
   )
   for (const [pattern, replacement] of random) plain = plain.replace(pattern, replacement)
-  // The page that names the data folder tells its free space and the size of the database.
+  // The page that shows the data folder also shows the free disk space and the database size, which vary.
   if (plain.includes('/data/demo')) plain = plain.replace(/\d+\.\d [MG]B/g, '{size}')
   return plain.split('\n')
 }
 
-/** The place where a list goes on is encoded; apart from its id, it is compared. */
+/** Decodes a pagination cursor and masks its ID, so that the rest of the cursor can be compared. */
 const cursorText = (cursor: string): string =>
   JSON.stringify(
     Buffer.from(cursor, 'base64url')
@@ -68,7 +75,9 @@ const cursorText = (cursor: string): string =>
       .replace(/01[A-Z][0-9A-Z]{23}/g, '{id}'),
   )
 
-/** JSON gets a line for each value, in the order of its keys; HTML one for each block. */
+/**
+ * Reformats a response body for diffing: one line per JSON value, sorted by key, or one line per HTML block element.
+ */
 function layOut(text: string): string {
   const end = text.indexOf('\n\n') + 2
   const head = text.slice(0, end)
@@ -84,7 +93,10 @@ const blocks = [
 ].join('|')
 const blockTag = new RegExp(` ?(</?(?:${blocks})\\b[^>]*>) ?`, 'g')
 
-/** White space counts as a browser counts it: not beside a block, and once elsewhere. */
+/**
+ * Puts each HTML block element on its own line. As in a browser, whitespace is dropped next to a block and collapsed
+ * next to other tags.
+ */
 const htmlLines = (html: string): string =>
   html
     .replace(/\s*(<input type="hidden"[^>]*>)\s*/g, '$1')

@@ -1,5 +1,5 @@
-// Loaded into the demo before the program. Its clock stands still and its lots are always the same, so that times and
-// drawn samples need not be blanked out, and a recording of last week can be compared with one of today.
+// Preloaded into the demo process to freeze the clock and make `randomInt` deterministic. Times and audit samples then
+// need no masking, and recordings from different days can be compared.
 import crypto from 'node:crypto'
 import {syncBuiltinESMExports} from 'node:module'
 

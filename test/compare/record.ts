@@ -1,4 +1,5 @@
-// Records what a demo answers. It knows only addresses and fields, so that it works on any layout of the source.
+// Records the HTTP responses of a running demo. Uses only URLs and form fields, so that it works whatever the structure
+// of the source code.
 import {get, json, post, type User, withCookies} from './client.ts'
 import {Crawler} from './crawler.ts'
 import {awaitIdle, type Demo} from './demo.ts'

@@ -4,10 +4,13 @@ import type {Answer, User} from './client.ts'
 import type {Demo} from './demo.ts'
 import {shapeOf} from './routes.ts'
 
-/** `packed`: the text of the answer, deflated and not yet normalised. */
+/** One recorded response. `packed` is its text, deflated and not yet normalised. */
 export type Entry = {route: string; address: string; status: number; packed: Uint8Array}
 
-/** Entries by a key that is the same in every run, and the described routes that no account could use. */
+/**
+ * The responses of one run, under keys that are stable across runs. `unreached` lists the OpenAPI routes that no
+ * account could use.
+ */
 export type Recording = {entries: Map<string, Entry>; routes: string[]; unreached: string[]}
 
 export type Request = {user: User; route: string; address: string; variant: string}
@@ -27,7 +30,7 @@ export class Recorder {
     const text = (await answerText(answer))
       .replaceAll(this.#demo.origin, 'http://demo')
       .replaceAll(this.#demo.dataDir, '/data')
-    // The copy lets go of the much larger buffer that zlib wrote into.
+    // Copying the result releases the much larger buffer that zlib wrote into.
     const packed = new Uint8Array(deflateRawSync(text, {level: 1}))
     this.entries.set(key, {route, address, status: answer.status, packed})
   }

@@ -1,10 +1,13 @@
-// Gives addresses names that are the same in every run.
+// Maps URLs to route names that are the same in every run.
 
 export type Description = {paths: Record<string, Record<string, unknown>>}
 
 export const idPattern = /0[0-9A-HJKMNP-TV-Z]{25}(?![0-9A-Z])/g
 
-/** An address without its ids, numbers, tokens and the values of its query. Words stay, such as the name of a step. */
+/**
+ * Returns a URL's shape: the URL without its IDs, numbers, tokens and query values. Literal segments, such as the name
+ * of a step, are kept.
+ */
 export function shapeOf(address: string): string {
   const [path = '', query] = address.split('?')
   const shape = path
@@ -20,9 +23,9 @@ export const routesOf = ({paths}: Description, method: string): string[] =>
 
 export const patternOf = (route: string): string => route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/?]+')
 
-/** Finds the route of an address. One that is not described stands for itself. */
+/** Builds a function that returns the route of a URL, or the URL's shape if no route matches. */
 export function routeMatcher(routes: string[]): (address: string) => string {
-  // A word goes before a parameter at the same place: `/orders/new` is not `/orders/{id}`.
+  // Sorting puts a literal segment before a parameter, so that `/orders/new` is not matched as `/orders/{id}`.
   const patterns = routes
     .toSorted((a, b) => (a < b ? -1 : 1))
     .map((route) => ({route, pattern: new RegExp(`^${patternOf(route)}$`)}))

@@ -1,5 +1,5 @@
-// `npm run compare -- <commit> [<commit>]`: what two versions of the program answer differently. Without a second commit,
-// the working tree is taken.
+// `npm run compare -- <commit> [<commit>]` reports how the HTTP responses of two versions of Mukda differ. The second
+// commit defaults to the working tree.
 import '#lib/polyfills.ts'
 import {execFileSync} from 'node:child_process'
 import {hash} from 'node:crypto'
@@ -17,7 +17,10 @@ const cache = join(tmpdir(), 'mukda-compare')
 const say = (line: string) => process.stdout.write(`${line}\n`)
 const git = (...args: string[]) => execFileSync('git', args, {cwd: root, encoding: 'utf8'}).trim()
 
-/** Answers are cached as they came, so a change in how they are compared needs no new recording. */
+/**
+ * Hashes the recorder's source files for the cache key. Responses are cached raw, so the files that only compare them
+ * are left out.
+ */
 function recorderVersion(): string {
   const files = fs.readdirSync(import.meta.dirname).filter((name) => !/^(run|diff|normalise|.*\.test)\.ts$/.test(name))
   const sources = files.sort().map((name) => fs.readFileSync(join(import.meta.dirname, name), 'utf8'))
@@ -40,7 +43,7 @@ async function recordCommit(commit: string): Promise<Recording> {
   execFileSync('tar', ['-xf', 'source.tar'], {cwd: tree})
   fs.symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction')
   const recording = await recordTree(tree)
-  // Another checkout may be reading the cache, and must not find half a file.
+  // Writes and then renames, because another checkout may be reading the cache and must not see a partial file.
   fs.writeFileSync(join(tree, 'recording'), serialize(recording))
   fs.renameSync(join(tree, 'recording'), file)
   return recording
@@ -66,7 +69,7 @@ if (names.length < 1 || names.length > 2) {
   say('Usage: npm run compare -- <commit> [<commit>]')
   process.exit(2)
 }
-// Only an orderly exit stops the demo and removes its data.
+// Calls `process.exit` on a signal, because only the exit handlers stop the demo and remove its data.
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(2))
 
 const commits = names.map((name) => git('rev-parse', '--verify', '--end-of-options', `${name}^{commit}`))

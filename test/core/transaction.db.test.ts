@@ -25,7 +25,7 @@ test('a change and its trail record are committed together', async (t) => {
   t.deepEqual(event?.payload, {after: {name: 'ใหม่'}})
 })
 
-test('a change that nobody recorded is not committed', async (t) => {
+test('a change without an audit trail event is not committed', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller, accountId} = await person(deps, {name: 'เดิม'})
   const write = transact(deps, caller, (tx) =>
@@ -36,7 +36,7 @@ test('a change that nobody recorded is not committed', async (t) => {
   t.is(row.name, 'เดิม')
 })
 
-test('events about other records than those somebody hears of do not reach him', async (t) => {
+test('a listener receives only events about the record types that it subscribes to', async (t) => {
   const heard: string[] = []
   const deps = await testDeps(t, {
     modules: [
@@ -56,7 +56,7 @@ test('events about other records than those somebody hears of do not reach him',
   t.deepEqual(heard, ['Thing'])
 })
 
-quick(onceOf(test))('whoever hears of records names those that there are', async (t) => {
+quick(onceOf(test))('every record type that a listener subscribes to exists', async (t) => {
   const {listeners, modules} = await testDeps(t)
   const known = new Set(modules.flatMap(({records = {}}) => Object.keys(records)))
   t.true(listeners.some(({hears}) => hears?.includes('Official')))
@@ -66,7 +66,7 @@ quick(onceOf(test))('whoever hears of records names those that there are', async
   )
 })
 
-test('what was said before the end stands in the trail with the rest, and listeners hear of all of it', async (t) => {
+test('events flushed during a transaction reach listeners, and are committed or rolled back with the other events', async (t) => {
   const heard: string[] = []
   const deps = await testDeps(t, {
     modules: [
@@ -93,7 +93,7 @@ test('what was said before the end stands in the trail with the rest, and listen
   t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2, 'with the work its trail is gone')
 })
 
-test('the trail refuses to be changed, shortened or replaced', async (t) => {
+test('the database rejects updating, deleting or replacing audit trail events', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller, accountId} = await person(deps)
   await transact(deps, caller, async (tx) => tx.record(renamed(accountId, 'ก')))
@@ -104,7 +104,7 @@ test('the trail refuses to be changed, shortened or replaced', async (t) => {
   await t.throwsAsync(deps.db.updateTable('eventPayload').set({body: '{}'}).execute(), {message: /append-only/})
 })
 
-test('the same form sent twice has one effect, and the second is told where the first went', async (t) => {
+test('a form submitted twice takes effect once, and the duplicate receives the first submission’s redirect location', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller, accountId} = await person(deps)
   const sent = {...caller, submission: newId()}

@@ -1,4 +1,4 @@
-// Says who opens each print address, and which records fill its parameters.
+// Defines which account opens each print route, and which records fill the route's parameters.
 import type {Who} from '../support/addresses.ts'
 
 /** Addresses that show a document and do not have `/print` in their path. */
@@ -34,13 +34,19 @@ export const otherAddresses = [
   '/personnel/officials/retirements/notice',
 ]
 
-/** `query` selects a column for each parameter of the address. Further columns become its query string. */
+/**
+ * The account that opens a print route, and an SQL query that selects one column for each route parameter. Any further
+ * columns become the query string.
+ */
 type Records = [reader: Who, query?: string]
 
 const ids = (from: string) => `select id from ${from} order by id`
 const archived = (kind: string) => `select subject_id from issued_paper where kind = '${kind}' order by id`
 
-/** The longest key with which an address begins applies, so most new addresses need no entry of their own. */
+/**
+ * The account and record query for each route prefix. The longest matching prefix applies, so most new routes need no
+ * entry of their own.
+ */
 const records: Record<string, Records> = {
   '/': ['hr-head'],
   '/agreements/:id': ['hr-head', ids('agreement')],
@@ -57,7 +63,7 @@ const records: Record<string, Records> = {
     'chief-auditor',
     'select engagement_id, id from audit_meeting order by id',
   ],
-  // A notice that names its audit days comes first.
+  // Prefers an audit notice that states the audit dates.
   '/audit/engagements/:id/notice': [
     'chief-auditor',
     `select subject_id from issued_paper where kind = 'audit-notice' order by instr(model, '"period":null'), id`,

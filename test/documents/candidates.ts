@@ -1,20 +1,20 @@
-// Finds, by direct queries, the records of an office that may serve as samples.
+// Queries an office's database for records whose documents can serve as samples.
 import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {isDiscipline} from '#modules/personnel/order/order.ts'
 import type {Who} from '../support/addresses.ts'
 import {recordsFor, variants} from './addresses.ts'
 
-/** A request that may answer with a document. Candidates of one `name` are alternatives for the same sample. */
+/** An HTTP request that may return a document. Candidates with the same `name` are alternatives for one sample. */
 export type Candidate = {
   name: string
-  /** The pattern of its route. */
+  /** The route pattern, such as `/decisions/:id/print`. */
   pattern: string
   address: string
   reader: Who
-  /** The kinds that follow from its record. Views and templates are observed when it is shown. */
+  /** The document kinds that are known from the record. Views and templates are added when the document is rendered. */
   kinds?: string[]
-  /** The fields to send, for a document that is shown only once as the answer to a form. */
+  /** The fields to post, for a document that is shown only once, in response to a form. */
   form?: Record<string, string>
 }
 
@@ -44,7 +44,10 @@ async function atAddress(db: Db, pattern: string): Promise<Candidate[]> {
   )
 }
 
-/** `/audit/plans/:id/print` gives `audit-plans-one`, which differs from the name of a printed list of plans. */
+/**
+ * Derives a sample's name from its route. `/audit/plans/:id/print` gives `audit-plans-one`, to distinguish it from the
+ * printed list of plans.
+ */
 const sampleName = (path: string) =>
   path
     .replace(/:\w+\/print$/, 'one')
@@ -52,7 +55,10 @@ const sampleName = (path: string) =>
     .slice(1)
     .replace(/[/?=]/g, '-')
 
-/** An open request has the paper to sign behind it, so it is a sample beside the decided one. */
+/**
+ * Lists candidates for approval requests. An open request is printed with the document to sign, so it is a separate
+ * sample from a decided request.
+ */
 async function requests(db: Db): Promise<Candidate[]> {
   const rows = await db
     .selectFrom('decision')
@@ -101,7 +107,10 @@ async function orders(db: Db): Promise<Candidate[]> {
   return found
 }
 
-/** A disciplinary order is printed as the paper of the step that made it. */
+/**
+ * Lists candidates for docket steps. They include disciplinary orders, which are printed as the document of the step
+ * that created them.
+ */
 async function docketSteps(db: Db): Promise<Candidate[]> {
   const allOrders = await db.selectFrom('personnelOrder').select(['id', 'kind']).execute()
   const steps = await db

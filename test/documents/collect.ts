@@ -15,7 +15,9 @@ export type Collection = {
   samples: Sample[]
   example: Office
   kinds: string[]
-  /** What could not be made or shown. One failure does not prevent the other samples. */
+  /**
+   * Error messages for the samples that could not be created or opened. One failure does not prevent the other samples.
+   */
   failures: string[]
   /** Stops the servers and closes the databases, which the samples need for their Word files. */
   close(): Promise<void>
@@ -61,7 +63,7 @@ async function bestSample(office: Office, candidates: readonly Candidate[]): Pro
   return draft
 }
 
-/** What the offices of `test/support` use of AVA's context, for use outside a test. */
+/** Builds a substitute for AVA's test context, so that the fixtures in `test/support` can be used outside a test. */
 function standaloneContext() {
   const teardowns: (() => unknown)[] = []
   const t = {

@@ -5,7 +5,10 @@ import type {Files} from './own-folder.ts'
 import type {Sample} from './sample.ts'
 import {plainText, sheetOf} from './text.ts'
 
-/** @param convert makes the PDFs, if they are wanted */
+/**
+ * Builds the HTML, text and Word files of the samples, and an index page.
+ * @param convert Converts the files to PDF, if PDFs are wanted.
+ */
 export async function sampleFiles(
   samples: readonly Sample[],
   convert?: (files: Files) => Promise<Files>,

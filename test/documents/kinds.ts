@@ -1,4 +1,5 @@
-// Reads from the program which kinds of document there are. A kind is written as its group and name: `order promote`.
+// Derives the kinds of document from the program's own definitions. A kind is written as its group and name, such as
+// `order promote`.
 import type {Deps} from '#core'
 import {kinds as stepKinds} from '#modules/integrity/kinds.ts'
 import {disciplineKinds, kindsOfAction, orderKinds} from '#modules/personnel/order/order.ts'
@@ -15,7 +16,7 @@ export async function printAddresses(deps: Deps): Promise<string[]> {
   return [...new Set([...printed, ...otherAddresses])].sort()
 }
 
-/** These are actions of a line within an order of another kind. */
+/** Actions that occur only as an entry within an order of another kind, and so need no sample. */
 const lineActions = ['put-out', 'reinstate']
 
 /** Every kind of document that needs a sample. */

@@ -19,7 +19,7 @@ test('a second run replaces the files of the first and leaves other files alone'
   t.deepEqual(contents(folder), {'a.txt': 'second', 'notes.txt': 'mine'})
 })
 
-test('nothing is written if an edited or foreign file is in the way', (t) => {
+test('nothing is written if that would overwrite a file that someone else edited or created', (t) => {
   const folder = tempFolder(t)
   write(folder, {'a.txt': 'first', 'b.txt': 'first'})
   for (const name of ['b.txt', 'index.html']) writeFileSync(join(folder, name), 'mine')

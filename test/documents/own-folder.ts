@@ -5,12 +5,12 @@ import {join} from 'node:path'
 
 export type Files = Map<string, string | Uint8Array>
 
-/** Lists the files of the last run with their hashes, in the format of `sha256sum`. */
+/** The name of the manifest, which lists the files of the last run with their hashes, in `sha256sum` format. */
 const manifest = '.mukda-documents.sha256'
 
 /**
- * Replaces the files of the last run. A file that somebody has edited since then is no longer the command's own.
- * @returns the names of other files that are in the way. If there are any, nothing is written.
+ * Replaces the files that the last run wrote. A file that has been edited since then is never overwritten or deleted.
+ * @returns The names of edited or unrelated files that would be overwritten. If there are any, nothing is written.
  */
 export function replaceOwnFiles(folder: string, files: Files): string[] {
   const entry = (name: string) => lstatSync(join(folder, name), {throwIfNoEntry: false})

@@ -1,4 +1,4 @@
-// `npm run documents`: see docs/developing/tests.md.
+// `npm run documents` writes a sample of every kind of document to a folder. See docs/developing/tests.md.
 import '../../src/lib/polyfills.ts'
 import {mkdirSync} from 'node:fs'
 import {join, resolve} from 'node:path'
@@ -27,7 +27,8 @@ function readOptions() {
 
 const {folder, soffice} = readOptions()
 
-// The samples need several databases at once, which only the embedded database gives a test process.
+// Forces the embedded database, because the samples need several databases at once and a test process gets only one on
+// a server.
 process.env.TEST_DATABASE_SERVER = ''
 const {collectSamples, kindsWithoutSample} = await import('./collect.ts')
 const {sampleFiles} = await import('./files.ts')

@@ -16,7 +16,7 @@ export type Sample = Candidate & {
   html: string
   /** Whether the page shows the archived copy. */
   isArchived: boolean
-  /** Null for a page that cannot be made into a Word file. */
+  /** Returns the sample's Word file. Null for a page that has no Word version. */
   word: (() => Promise<Uint8Array>) | null
 }
 
@@ -29,7 +29,10 @@ export async function downloadWord({url, cookie}: Client, address: string): Prom
   return new Uint8Array(await response.arrayBuffer())
 }
 
-/** Returns null if the address shows this reader no document. @throws Error if the program fails */
+/**
+ * Opens a candidate's document as a sample. Returns null if the response is not a document.
+ * @throws Error if the server responds with a 5xx status.
+ */
 export async function openSample(office: Office, candidate: Candidate): Promise<Sample | null> {
   const {address, pattern, reader, form, kinds = []} = candidate
   const {deps} = office
@@ -67,7 +70,10 @@ export async function openSample(office: Office, candidate: Candidate): Promise<
   }
 }
 
-/** `lookedUp` holds the values that the archive was searched for, which include the name of every template shown. */
+/**
+ * Runs a request and records the views that it renders. `lookedUp` holds the parameters of its archive queries, which
+ * include the name of every template shown.
+ */
 async function observe<T>({deps}: Office, request: () => Promise<T>) {
   const views = new Set<string>()
   const lookedUp: unknown[] = []

@@ -10,17 +10,17 @@ test('plain text keeps paragraphs, list numbers and empty cells', (t) => {
   t.is(plainText(sheet), 'ก & ข\n1. ค\n1\t\t3')
 })
 
-test('placeholders, missing values and message keys are found, but addresses are not', (t) => {
+test('unfilled placeholders, missing values and message keys are detected, but URLs and email addresses are not', (t) => {
   for (const fault of ['{ชื่อ}', 'undefined', 'null', 'NaN', 'order.kind.move-in'])
     t.deepEqual(unfilledPlaceholders(`<p>ให้${fault}ไป</p>`), [fault])
   t.deepEqual(unfilledPlaceholders('<p>พ.ศ. 2570 https://order.example.org order.desk@example.org</p>'), [])
 })
 
-test('dots are found in the body, but not in the head or the signature', (t) => {
+test('dotted fill-in lines are detected in the body, but not in the header or the signature block', (t) => {
   t.deepEqual(dottedLines(`${memo}<p>มีมติ ..........</p>${signature}`), ['มีมติ ..........'])
 })
 
-test('each document of a sheet needs a signature of its own, apart from the routing slip', (t) => {
+test('each document on a print page needs its own signature, and a signature on the approval slip does not count', (t) => {
   const signed = (sheet: string) => officialDocuments(sheet).map(hasSignature)
   t.deepEqual(signed(memo + signature + order), [true, false])
   t.deepEqual(signed(`${memo}<section class="slip">${signature}</section>${order}${signature}`), [false, true])

@@ -1,18 +1,18 @@
-// Reads a print page as a person does, and finds what a registry clerk would return.
+// Extracts the visible text of a print page, and finds defects for which a registry clerk would reject the document.
 import {readAreas} from '#core/i18n/translator.ts'
 import {meant} from '../support/html.ts'
 
 /** The document within a print page, without the title that only screen readers announce. */
 export const sheetOf = (html: string): string => /<main.*<\/main>/s.exec(html)?.[0].replace(/<h1 .*?<\/h1>/s, '') ?? ''
 
-/** A browser numbers the items of a list itself. */
+/** Writes the item numbers into ordered lists, as a browser would display them. */
 const numbered = (html: string) =>
   html.replace(/<ol>.*?<\/ol>/gs, (list) => {
     let count = 0
     return list.replace(/<li>/g, () => `${++count}. `)
   })
 
-/** Gives one line for each paragraph or row, with tabs between cells. */
+/** Converts a document's HTML to plain text: one line for each paragraph or table row, with tabs between cells. */
 export function plainText(sheet: string): string {
   const text = numbered(sheet)
     .replace(/[ \n]+/g, ' ')
@@ -35,7 +35,10 @@ export const unfilledPlaceholders = (sheet: string): string[] => plainText(sheet
 
 const signatureBlock = /<div class="sign-line(?: [^"]*)?">.*?<\/div>/gs
 
-/** Finds lines of the body with dots to write on. The number at the head and the signatures are filled in by hand. */
+/**
+ * Finds dotted fill-in lines in a document's body. The header and the signature blocks are ignored, because they are
+ * meant to be completed by hand.
+ */
 export const dottedLines = (sheet: string): string[] =>
   plainText(sheet.replace(signatureBlock, '').replace(/<header class="(memo|letter).*?<\/header>/gs, ''))
     .split('\n')
@@ -46,7 +49,7 @@ export function officialDocuments(sheet: string): string[] {
   const head = /<header class="letter|>บันทึกข้อความ<|<h2 class="slip-name">(?:คำสั่ง|ประกาศ)|<div class="garuda-room/g
   const starts = [...sheet.matchAll(head)].map(({index}) => index)
   const parts = starts.map((start, at) => sheet.slice(start, starts[at + 1]))
-  // An emblem or a mark that stands before a head is no document of its own.
+  // Drops parts without a subject line, such as an emblem or a mark that precedes a header.
   return parts.filter((part) => plainText(part).includes('เรื่อง'))
 }
 

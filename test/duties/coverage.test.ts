@@ -16,11 +16,11 @@ const hasDeadline = ({versions}: Rule) => versions.some(({dueOn, nextOn}) => due
 const withoutRow = (some: Rule[], rows: {rule: string}[]) =>
   idsOf(some).filter((id) => !rows.some(({rule}) => rule === id))
 
-test('every rule with a deadline has a row', (t) => {
+test('every rule with a deadline has a test row in test/duties/rows', (t) => {
   t.deepEqual(withoutRow(rules.filter(hasDeadline), deadlines), [])
 })
 
-test('every calendar duty has a row with a second period', (t) => {
+test('every recurring calendar duty has a test row that covers a second period', (t) => {
   const recurring = rules.filter(({id}) => ruleSubjectsOf(modules).some(({duty}) => duty?.rule === id))
   t.deepEqual(
     withoutRow(
@@ -31,7 +31,7 @@ test('every calendar duty has a row with a second period', (t) => {
   )
 })
 
-test('every other rule is shown to be breachable, or is declared and shown to be enforced', (t) => {
+test('every rule without a deadline has a breach test row, and every rule declared as enforced has an enforcement test row', (t) => {
   const breachable = rules.filter((rule) => !hasDeadline(rule) && !rule.enforced)
   t.deepEqual(
     withoutRow(
@@ -44,14 +44,14 @@ test('every other rule is shown to be breachable, or is declared and shown to be
   t.deepEqual([...new Set(proven)].sort(), idsOf(rules.filter(({enforced}) => enforced)).sort())
 })
 
-test('every file of rows has a test file that runs it', (t) => {
+test('every file in test/duties/rows has a test file that runs it', (t) => {
   t.deepEqual(
     files.filter((file) => !existsSync(new URL(file.replace('.ts', '.http.test.ts'), import.meta.url))),
     [],
   )
 })
 
-test('every rule has a breach title of its own, without a number that the office can change', (t) => {
+test('every rule has a breach title that differs from its title and contains no parameter value', (t) => {
   const isUnfit = ({breachTitle, title, versions}: Rule) => {
     if (!breachTitle || breachTitle.th === title.th || breachTitle.en === title.en) return true
     const numbers: string[] = `${breachTitle.th} ${breachTitle.en}`.match(/\d+/g) ?? []

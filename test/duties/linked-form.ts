@@ -6,7 +6,7 @@ type Typed = Record<string, string | string[]>
 
 export type LinkedForm = {
   href: string
-  /** Opens the page, types over some of its fields, and sends the form as a browser would. */
+  /** Opens the page and submits its form as a browser would, with `typed` overriding the prefilled values. */
   send(typed?: Typed, files?: Parameters<Client['upload']>[2]): Promise<Answer>
 }
 
@@ -22,7 +22,10 @@ export async function assertOpensForm(t: ExecutionContext, client: Client, href:
   t.true(anchor ? page.text.includes(`id="${anchor}"`) : postForms(page, path).length > 0, `${href} opens no form`)
 }
 
-/** The form on a page. Sending fails if the page's main part has no form with all the typed fields. */
+/**
+ * Returns a handle to the form at `href`. Its `send` throws if the page's main content has no form with all the given
+ * fields.
+ */
 export const formAt = (t: ExecutionContext, client: Client, href: string): LinkedForm => ({
   href,
   async send(typed = {}, files = []) {

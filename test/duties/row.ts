@@ -1,39 +1,42 @@
-// The rows of the table that tests every shipped rule through real forms and providers.
+// Types for the table-driven tests that exercise every shipped rule through real forms and fact providers.
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import type {Day} from '#thai'
 import type {Client} from '../support/app.ts'
 import type {LinkedForm} from './linked-form.ts'
 
-/** An office in which a rule has a result. */
+/** A test office that is set up so that the rule under test has a result. */
 export type Situation = {
   deps: Deps
-  /** Somebody who may resolve the result. */
+  /** The client of a user who may resolve the rule's result. */
   owner: Client
-  /** The judged record, if the office has several. */
+  /** The ID of the record under test, needed if the rule applies to several records. */
   subjectId?: string
 }
 
 export type OwedDuty = Situation & {
-  /** The last day of the duty. A row writes the date out, and does not ask the rule. */
+  /** The duty's due date. Test rows hard-code this date instead of calculating it from the rule. */
   dueOn: Day
   /** Records that the duty was done on a date. The first step is to send the form that the result links to. */
   perform(doneOn: Day, form: LinkedForm): Promise<unknown>
 }
 
-/** A rule with a deadline. A duty of several steps has a row for each step. */
+/** A test row for a rule with a deadline. A duty with several steps has one row for each step. */
 export type DeadlineRow = {
   rule: string
   step?: string
-  /** For a duty of which the office learns only when it is done: the form that records the act. No result links to it. */
+  /**
+   * The path of the form that records the action, for a duty that the office learns of only after it is done. No result
+   * links to this form.
+   */
   intakePath?: string
-  /** No form corrects the date of the act as this row performs it, and a late result must say so. */
+  /** Set if no form can correct the date of the action that this row performs. A late result must then state that. */
   isDateFinal?: true
-  /** The duty lapses, but an act after the deadline can still be recorded. */
+  /** Set if the duty lapses at its deadline, but a later action can still be recorded. */
   isRecordableLate?: true
-  /** Creates a duty that is not done yet, and leaves the clock on or before its last day. */
+  /** Creates an outstanding duty, and leaves the clock on or before its due date. */
   arrange(t: ExecutionContext): Promise<OwedDuty>
-  /** For a recurring duty, the last day of the following period if nothing is done. */
+  /** For a recurring duty, the due date of the following period if nothing is done. */
   secondDueOn?: Day
 }
 
@@ -42,15 +45,21 @@ type Breach = Situation & {
   resolve(form: LinkedForm): Promise<unknown>
 }
 
-/** A rule without a deadline that an office can breach. */
+/** A test row for a rule that has no deadline and that an office can breach. */
 export type BreachRow = {
   rule: string
-  /** The rule forbids a state that has dates. Ending the state leaves a past breach, which is on no to-do list. */
+  /**
+   * Set if the rule forbids a situation that has start and end dates. Ending the situation leaves a past breach, which
+   * is on no to-do list.
+   */
   staysAfterEnding?: true
   arrange(t: ExecutionContext): Promise<Breach>
 }
 
-/** Rules that declare `enforced`. The proof tries to breach them, and asserts the refusal or the computed value. */
+/**
+ * A test row for rules that declare `enforced`. `prove` tries to breach the rules, and asserts the rejection or the
+ * calculated value.
+ */
 export type EnforcedRow = {rules: string[]; prove(t: ExecutionContext): Promise<void>}
 
 export type Rows = {deadlines: DeadlineRow[]; breaches: BreachRow[]; enforced: EnforcedRow[]}

@@ -1,4 +1,4 @@
-// The scenarios that every row of the table goes through.
+// The test scenarios that are run for every rule's row in `test/duties/rows`.
 import type {ExecutionContext, TestFn} from 'ava'
 import type {Deps} from '#core'
 import {clockOn} from '#lib'
@@ -10,7 +10,10 @@ import type {BreachRow, DeadlineRow, Rows, Situation} from './row.ts'
 
 export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, clockOn(day))
 
-/** Runs the check that follows a change, and returns a rule's results by deadline. `state` tells breaches apart. */
+/**
+ * Runs the compliance check and returns a rule's results, ordered by due date. `state` is the outcome, with breaches
+ * split into 'open', 'late' and 'past'.
+ */
 export async function checkedResults(
   {deps, subjectId}: Omit<Situation, 'owner'>,
   rule: string,
@@ -32,7 +35,7 @@ async function linkedForm(t: ExecutionContext, {owner}: Situation, resultId: str
   return formAt(t, owner, mend.href)
 }
 
-/** Arranges a duty and checks it on its last day. */
+/** Sets up a duty, moves the clock to its due date, and verifies that its result is 'due'. */
 async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}: DeadlineRow) {
   const duty = await arrange(t)
   setToday(duty.deps, duty.dueOn)

@@ -3,7 +3,10 @@ import {resolve} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import test from 'ava'
 
-/** Lists every text of a catalogue by its path. A function stands for its source, which contains its texts. */
+/**
+ * Lists every text of a catalogue with its path. A function is represented by its source code, which contains its
+ * texts.
+ */
 function listTexts(node: unknown, path: string): [path: string, text: string][] {
   if (node === null || typeof node !== 'object') return [[path, String(node)]]
   return Object.entries(node).flatMap(([key, value]) => listTexts(value, `${path}.${key}`))

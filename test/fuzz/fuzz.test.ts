@@ -4,13 +4,13 @@ import {slow} from '../support/marks.ts'
 import {fuzz, targets} from './watch.ts'
 
 for (const target of targets)
-  onceOf(test)(`damaged inputs of the target '${target}' are read or refused, and some of each`, async (t) => {
+  onceOf(test)(`fuzzing '${target}' causes no crash, and both accepts and rejects some inputs`, async (t) => {
     const {inputs, accepted, fault} = await fuzz({target, first: 1, inputs: 100})
     t.is(fault, null, `npm run fuzz -- ${target} 0 ${inputs}`)
     t.true(accepted > 0 && accepted < inputs)
   })
 
-slow(test)('a crash, a hang and too much memory are each found, with the input that caused them', async (t) => {
+slow(test)('the fuzzer detects a crash, a hang and excessive memory use, and identifies the input that caused each', async (t) => {
   for (const [code, told, caps] of [
     ['null.a', /TypeError/, {}],
     ['for (;;);', /Hang: busy/, {busyMs: 50}],

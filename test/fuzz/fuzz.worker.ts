@@ -1,4 +1,5 @@
-// The thread of `fuzz`. It counts in shared memory, which still names the input after the thread has died of it.
+// The worker thread of `runFuzzer`. Its counters are in shared memory, so the failing input can still be identified
+// after the thread has died.
 import {writeFileSync} from 'node:fs'
 import {flushCompileCache} from 'node:module'
 import {parentPort, workerData} from 'node:worker_threads'
@@ -8,7 +9,8 @@ import type {Run, Target} from './watch.ts'
 const run: Run & {counts: Int32Array; folder: string} = workerData
 const {first, inputs = Infinity, until = Infinity, saveAs, counts, folder} = run
 const {target}: {target: Target} = await import(URL.canParse(run.target) ? run.target : `./targets/${run.target}.ts`)
-// The thread is ended from outside, so it would compile its modules anew each time.
+// Saves the compile cache now, because the thread is terminated from outside and would otherwise recompile its modules
+// on every run.
 flushCompileCache()
 
 do {

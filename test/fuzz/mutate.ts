@@ -1,4 +1,4 @@
-// Damages good inputs. All chance comes from one number, so that the number is enough to make an input again.
+// Mutates valid inputs for fuzzing. All randomness comes from one seed, so the seed alone reproduces an input.
 import {hash} from 'node:crypto'
 import {buffer} from 'node:stream/consumers'
 import {fromBufferPromise} from 'yauzl'
@@ -27,7 +27,7 @@ function changeOnce(text: string, {below, oneIn, pick}: Random, other: string, l
   const at = below(text.length + 1)
   const span = 1 + below(pick([2, 8, 64]))
   const put = (piece: string, over = 0) => text.slice(0, at) + piece + text.slice(at + over)
-  // Long runs show work that grows faster than the input.
+  // Long repetitions expose code whose running time grows faster than its input.
   const repeated = (piece: string) => piece.repeat(oneIn(8) ? longest / (piece.length || 1) : 2 + below(20))
   const any = (pattern: RegExp, within: string) => pick([...within.slice(0, 20_000).matchAll(pattern)])
   function replace(pattern: RegExp, by: (found: string) => string) {
@@ -49,7 +49,10 @@ function changeOnce(text: string, {below, oneIn, pick}: Random, other: string, l
   ])()
 }
 
-/** A few changes, some with pieces of the other text. `longest` is the length of a long run. */
+/**
+ * Applies a few random mutations to `text`, some of which insert pieces of `other`. `longest` is the length of a long
+ * repetition.
+ */
 export function mutateText(text: string, random: Random, other = text, longest = 200_000): string {
   let changed = text
   for (let left = random.pick([1, 1, 2, 3, 6]); left > 0; left--) changed = changeOnce(changed, random, other, longest)
@@ -58,11 +61,14 @@ export function mutateText(text: string, random: Random, other = text, longest =
 
 function mutateBytes(bytes: Buffer, random: Random): Buffer {
   const text = bytes.toString('latin1')
-  // The shorter run still fits into a cell.
+  // The shorter length still fits into a spreadsheet cell.
   return Buffer.from(mutateText(text, random, text, random.pick([32_000, 200_000])), 'latin1')
 }
 
-/** Gives damaged copies of a file. A zip file is mostly damaged within a part, or hardly any copy would be unpacked. */
+/**
+ * Creates a function that returns corrupted copies of a file. A ZIP file is usually corrupted inside one entry, because
+ * otherwise hardly any copy could be unpacked.
+ */
 export async function mutatorOf(file: Uint8Array | string): Promise<(random: Random) => Promise<Buffer>> {
   const bytes = Buffer.from(file)
   if (bytes.toString('latin1', 0, 2) !== 'PK') return async (random) => mutateBytes(bytes, random)

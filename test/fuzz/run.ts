@@ -1,4 +1,4 @@
-// npm run fuzz -- <target> [minutes] [seed] [file]
+// The fuzzer's command line: `npm run fuzz -- <target> [minutes] [seed] [file]`.
 import {randomInt} from 'node:crypto'
 import {fuzz, targets} from './watch.ts'
 

@@ -1,4 +1,4 @@
-// Runs a target in a thread, which can be ended when it hangs or takes too much memory.
+// Runs a fuzz target in a worker thread, which can be terminated if it hangs or uses too much memory.
 import {mkdtemp, rm} from 'node:fs/promises'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
@@ -8,19 +8,28 @@ import type {Random} from './mutate.ts'
 
 export const targets = ['sheets', 'thai', 'files', 'backup', 'seal']
 
-/** `read` says whether the input was accepted. Whatever it throws is a fault. Both may write into the folder. */
+/**
+ * The code under fuzzing. `make` generates an input, and `read` returns whether the input was accepted. Any exception
+ * from `read` is a failure. Both may write to `folder`.
+ */
 export type Target = {
   make(random: Random, folder: string): Buffer | Promise<Buffer>
   read(input: Buffer, random: Random, folder: string): boolean | Promise<boolean>
 }
 
-/** Tries the seeds from `first` on, and at least one. `saveAs` gets each input before it is read. */
+/**
+ * Options for a fuzzing run, which tries consecutive seeds from `first`, and always at least one. Each input is written
+ * to the file `saveAs` before it is read.
+ */
 export type Run = {target: string; first: number; inputs?: number; until?: number; saveAs?: string | undefined}
 
-/** Processor time of one input, so that a busy machine makes no hang; `waitMs` is for an input that waits for ever. */
+/**
+ * Resource limits. `busyMs` is CPU time per input, so that a busy machine is not mistaken for a hang. `waitMs` catches
+ * an input that waits forever.
+ */
 const caps = {heapMb: 256, bufferMb: 512, busyMs: 3000, waitMs: 120_000}
 
-/** Ends at the first fault, whose seed is `first + inputs - 1`. */
+/** Fuzzes a target and stops at the first failure, whose seed is `first + inputs - 1`. */
 export async function fuzz(run: Run, lowered: Partial<typeof caps> = {}) {
   const {heapMb, bufferMb, busyMs, waitMs} = {...caps, ...lowered}
   const counts = new Int32Array(new SharedArrayBuffer(8))
@@ -54,7 +63,7 @@ export async function fuzz(run: Run, lowered: Partial<typeof caps> = {}) {
   return {inputs, accepted, fault: fault && fault + place}
 }
 
-/** The functions in which the thread is just now. */
+/** Profiles the worker briefly, and returns the names of the functions that it is running. */
 async function busyIn(worker: Worker): Promise<string> {
   const profile = await worker.startCpuProfile()
   await setTimeout(100)

@@ -5,7 +5,7 @@ import test from 'ava'
 import {createNumberedFile, newId, replaceFile} from '#lib'
 import {tempFolder} from '../support/folder.ts'
 
-test('a file is replaced by a complete write, and a failed write leaves no trace', async (t) => {
+test('a file is replaced only by a complete write, and a failed write leaves the old file and no temporary file', async (t) => {
   const folder = tempFolder(t)
   const file = join(folder, 'file')
   writeFileSync(file, 'old')
@@ -27,7 +27,7 @@ test('simultaneous writers each get a file of their own', async (t) => {
   for (const {file, text} of written) t.is(readFileSync(file, 'utf8'), text)
 })
 
-test('only old temporary files of Mukda are cleared away', async (t) => {
+test('only Mukda’s own stale temporary files are deleted', async (t) => {
   const folder = tempFolder(t)
   const abandoned = `.mukda-${newId()}.unfinished`
   const inUse = `.mukda-${newId()}.unfinished`

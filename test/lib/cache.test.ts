@@ -2,7 +2,7 @@ import test from 'ava'
 import {buildAbility, nobody, reaches} from '#core'
 import {cacheFor} from '#lib'
 
-test('what is made for an object and a key is made once, and anew for another', (t) => {
+test('a value is cached per object and key, and the cache is cleared when it is full', (t) => {
   const cache = cacheFor<object, string>(2)
   let made = 0
   const make = () => `${++made}`
@@ -14,7 +14,7 @@ test('what is made for an object and a key is made once, and anew for another', 
   t.is(cache(one, 'a', make), '5')
 })
 
-test('a list of one unit is reached by rules over units, and by none of another form', (t) => {
+test('access to a unit’s list is decided by rules on unitId, and a rule on another field throws', (t) => {
   const ability = (define: Parameters<typeof buildAbility>[0][number]) => buildAbility([define], nobody, new Map())
   const some = ability(({allow}) => allow('read', 'Auditable', {unitId: {$in: ['a', 'b']}}))
   t.deepEqual(

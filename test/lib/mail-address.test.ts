@@ -19,7 +19,7 @@ const forms = [
   'สมชาย <X<mailto:X>>',
 ]
 
-test('addresses are read as mail programs copy them, alone and in lists', (t) => {
+test('email addresses pasted from mail clients are parsed, both singly and in lists', (t) => {
   const one = "o'neil@a.example"
   const two = 'b.c+d@b.example'
   for (const first of forms.map((form) => form.replaceAll('X', one))) {
@@ -30,7 +30,7 @@ test('addresses are read as mail programs copy them, alone and in lists', (t) =>
   }
 })
 
-test('a recipient without a whole address is not dropped, and a field for one does not pick from two', (t) => {
+test('an incomplete recipient is not silently dropped, and a single-address field does not pick one of two addresses', (t) => {
   for (const slip of ['สมหญิง;', 'a.example.go.th,', 'a@,', 'ก <a.example>,', 'ก <>;', 'ก <a@b.example,'])
     t.false(pastedAddresses(`${slip} สมชาย <b@b.example>`).every(isMailAddress), slip)
   const two = 'ก <a@b.example>; ข <b@b.example>'

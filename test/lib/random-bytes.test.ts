@@ -1,7 +1,7 @@
 import test from 'ava'
 import {someBytes} from '#lib'
 
-test('bytes given out are never given out again, nor changed by later ones', (t) => {
+test('random bytes are never reused, and are not overwritten by later calls', (t) => {
   const given = Array.from({length: 5000}, () => someBytes(12))
   const texts = given.map((bytes) => bytes.toString('hex'))
   t.is(new Set(texts).size, given.length)
@@ -18,7 +18,7 @@ test('every byte occurs about as often as any other', (t) => {
   t.true(Math.min(...counts) > 700 && Math.max(...counts) < 1300)
 })
 
-test('what does not fit the pool is refused rather than cut short', (t) => {
+test('a request for more than 1,024 random bytes throws instead of being truncated', (t) => {
   t.is(someBytes(1024).length, 1024)
   t.throws(() => someBytes(1025), {instanceOf: RangeError})
 })

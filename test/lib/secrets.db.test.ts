@@ -8,7 +8,7 @@ import {freshDatabase} from '../support/database.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {quick} from '../support/marks.ts'
 
-quick(test)('keys are made once, for this user alone, and read again as they were', (t) => {
+quick(test)('the key file is created once, is readable only by its owner, and gives the same keys when read again', (t) => {
   const folder = tempFolder(t)
   const file = join(folder, 'own', 'secret')
   const made = readKeys(file)
@@ -27,7 +27,7 @@ test('a database refuses other keys than those it was written with', async (t) =
   await t.throwsAsync(confirmKeys(db, keys(), 'secret'), {message: /holds other keys/})
 })
 
-quick(test)('a sealed value opens only with its key, in its place, unchanged', (t) => {
+quick(test)('an encrypted value decrypts only with the same key and field name, and only if it is unaltered', (t) => {
   const key = {field: randomBytes(32)}
   const sealed = seal(key, 'official.nationalId', '1234567890121')
   t.is(unseal(key, 'official.nationalId', sealed), '1234567890121')
@@ -37,7 +37,7 @@ quick(test)('a sealed value opens only with its key, in its place, unchanged', (
   t.throws(() => unseal(key, 'official.nationalId', `${sealed.slice(0, -2)}AA`))
 })
 
-quick(test)('the index of a value says nothing of it without the key', (t) => {
+quick(test)('a blind index is deterministic, and depends on both the key and the field name', (t) => {
   const index = randomBytes(32)
   t.is(blindIndex({index}, 'id', '1'), blindIndex({index}, 'id', '1'))
   t.not(blindIndex({index}, 'id', '1'), blindIndex({index}, 'other', '1'))

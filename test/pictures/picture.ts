@@ -2,18 +2,21 @@ import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
 
 export type Picture = {
-  /** An account of the example province. */
+  /** The username of the example province's account to sign in as. */
   as: string
   path: string | ((deps: Deps) => Promise<string>)
-  /** Opens a tab or fills a form. It saves nothing that another picture would show. */
+  /**
+   * Prepares the page for the screenshot, such as by opening a tab or filling in a form. Must not save anything that
+   * another screenshot would show.
+   */
   prepare?(page: Page, deps: Deps): Promise<unknown>
-  /** A selector within the page's body. Its first visible match is framed and scrolled to. */
+  /** A CSS selector within the page body. Its first visible match is outlined and scrolled into view. */
   mark?: string
 }
 
 export type Pictures = Record<string, Picture>
 
-/** The path of the first record that a query finds, as in `record('/meetings/:id', …)`. */
+/** Returns a function that replaces `:id` in `pattern` with the id of the first record that `query` finds. */
 export const record =
   (pattern: string, query: (deps: Deps) => {executeTakeFirstOrThrow(): Promise<{id: string}>}) => async (deps: Deps) =>
     pattern.replace(':id', (await query(deps).executeTakeFirstOrThrow()).id)

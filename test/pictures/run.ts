@@ -1,5 +1,5 @@
-// `npm run pictures [-- guide or picture …]`: takes the pictures of README and help from the example province.
-// The English pictures show the English example, and the Thai pictures show the Thai example.
+// `npm run pictures [-- guide or picture …]` takes the screenshots for the README and the help pages from the example
+// province. English screenshots use the English example, and Thai screenshots use the Thai example.
 import {once} from 'node:events'
 import {mkdirSync, readdirSync, rmSync, writeFileSync} from 'node:fs'
 import type {AddressInfo} from 'node:net'
@@ -13,13 +13,13 @@ import {exampleProvince, seeded} from '../support/example.ts'
 import type {Picture, Pictures} from './picture.ts'
 
 const wanted = process.argv.slice(2)
-// the health page looks at these, and shows the key file's path
+// The system status page checks the data folder and the key file, and shows the key file's path.
 const dataDir = 'data-example'
 const secretFile = `${dataDir}/secret`
 mkdirSync(dataDir)
 process.on('exit', () => rmSync(dataDir, {recursive: true}))
 writeFileSync(secretFile, '', {mode: 0o600})
-// hinted letters run into each other when the picture is scaled
+// Font hinting is off because hinted letters run together when the screenshot is scaled.
 const browser = await launchChromium('--font-render-hinting=none')
 
 async function openExample(demoLang: Lang) {
@@ -30,13 +30,16 @@ async function openExample(demoLang: Lang) {
   const baseURL = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const page = await browser.newPage({baseURL, timezoneId: 'Asia/Bangkok', reducedMotion: 'reduce'})
   page.setDefaultTimeout(15_000)
-  // Playwright itself writes no WebP
+  // Screenshots use a DevTools session, because Playwright cannot write WebP.
   return {deps, baseURL, page, devtools: await page.context().newCDPSession(page)}
 }
 
 const examples = {th: await openExample('th'), en: await openExample('en')}
 
-/** The README shows the whole window. The help leaves out the menu, so that the rest can be read. */
+/**
+ * The frame for README screenshots, which show the whole window. Help screenshots omit the menu, so that the content
+ * stays readable.
+ */
 const whole = {window: {width: 1280, height: 760}, x: 0, scale: 1, quality: 80, folder: 'images'}
 const scale = pictureSize.width / 1040
 const content = {

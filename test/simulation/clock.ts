@@ -9,7 +9,7 @@ globalThis.Date = new Proxy(Date, {
   construct: (target, args, derived) => Reflect.construct(target, args.length === 0 ? [Date.now()] : args, derived),
 })
 
-/** @param time in Bangkok, as 09:00 */
+/** Sets the simulated date and time. `time` is Bangkok time, such as 09:00. */
 export function setClock(day: Day, time: string): void {
   shift = Date.parse(`${day}T${time}+07:00`) - realNow()
 }

@@ -1,6 +1,9 @@
 import {hash} from 'node:crypto'
 
-/** Each story has dice of its own, so a change of one leaves the others of that seed as they were. */
+/**
+ * Creates a deterministic random generator for one story. Each story has its own generator, so changing one story does
+ * not affect the others under the same seed.
+ */
 export function diceFor(seed: number, story: string) {
   let throws = 0
   const next = () => hash('sha256', `${seed} ${story} ${throws++}`, 'buffer').readUInt32BE() / 2 ** 32

@@ -1,4 +1,4 @@
-// The program as its operator knows it: started, stopped, restored, and at work by night.
+// A Mukda installation that the simulation can start, stop, restore and run nightly jobs on.
 import {randomBytes} from 'node:crypto'
 import {Agent, createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
@@ -18,14 +18,14 @@ import {emptyDatabaseUrl, freshDatabaseUrl} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
 import {passSeconds} from './clock.ts'
 
-/** Shared, so that each template is compiled once. */
+/** The renderer, shared between installations so that each template is compiled once. */
 let render: Deps['render'] | undefined
 
 export class Installation {
   deps!: Deps
   cachedAnswers!: ReturnType<typeof compareAnswers>
   nobody!: Client
-  /** Answers of 500 and above, and errors in the log. */
+  /** Responses with a 5xx status, and logged errors. */
   errors: string[] = []
   requests = 0
   stop = async () => {}
@@ -64,7 +64,7 @@ export class Installation {
     }
   }
 
-  /** Goes on in another database, filled from a backup of this one. */
+  /** Backs up the database, restores the backup into a new database and restarts on that database. */
   async restore(): Promise<void> {
     await allRecorded()
     const {file} = await makeBackup(this.deps, join(this.#folder, 'office.backup'))
@@ -84,14 +84,19 @@ export class Installation {
     await this.deps.db.deleteFrom('job').where('kind', '=', kind).where('state', '<>', 'failed').execute()
   }
 
-  /** The forecast takes longer than all other jobs together, and only the monthly checks read it. */
+  /**
+   * Runs the nightly jobs. The forecast is optional, because it takes longer than all other jobs together and only the
+   * monthly checks read it.
+   */
   async night({withForecast = true} = {}): Promise<void> {
     await planNightNow(this.deps)
-    // This job verifies the whole trail, so running it every night would cost the square of the years.
+    // This job verifies the whole trail, so running it every night would make the run time quadratic in the number of
+    // years.
     if (!this.deps.clock.today().endsWith('10-01')) await this.#cancelJob('trail.mail-seal')
     if (!withForecast) {
       await this.#cancelJob('compliance.forecast')
-      // A stored forecast would be renewed after every change, and then be replaced before any check has read it.
+      // Clear the stored forecast. Otherwise it would be recalculated after every change, and replaced before any check
+      // reads it.
       await this.deps.db.transaction().execute((db) => saveCheckState(db, {forecastOn: null, forecastUntil: null}))
     }
     await this.jobs()

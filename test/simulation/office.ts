@@ -1,4 +1,4 @@
-// What stories and checks work with: the people at their screens, the day, and the model.
+// The simulated office that stories and checks use: its users' HTTP clients, the current date and the model.
 import assert from 'node:assert/strict'
 import {formatDay} from '#thai'
 import {scan} from '../support/audit/audit-paper.ts'
@@ -14,14 +14,14 @@ import {Installation} from './installation.ts'
 import {addMonths, type Day, typed} from './model/days.ts'
 import {Model, type Person, type Post, type Unit} from './model/records.ts'
 
-/** A post stands for whoever holds it today. */
+/** A user who acts in the simulation. A post means its current holder. */
 export type Who = Post | 'admin' | 'observer' | Person
 export type Fields = Record<string, string | string[]>
 export type Link = {href: string; name: string}
 type Files = Parameters<Client['upload']>[2]
 type Field = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
 
-/** Something that a page shows and the model works out too. `read` must return no ids and no time of typing. */
+/** A value that a page shows and the model also calculates. `read` must not return ids or the time of data entry. */
 type Figure = {
   read(): Promise<unknown>
   expected(): unknown
@@ -29,7 +29,7 @@ type Figure = {
   isRunning?: boolean
 }
 
-/** Yields each day for which it waits. */
+/** The steps of a story, as a generator that yields the date on which it continues. */
 export type Steps<Result = void> = AsyncGenerator<Day, Result>
 export type Story = (office: Office, dice: Dice, fiscalYear: number) => Steps
 
@@ -42,7 +42,7 @@ export const tableFile = (rows: string[]) => ({field: 'file', name: 'ตาร�
 
 export const optionsOf = ({options}: Field): string[] => options.map(({value}) => value)
 
-/** Without tags and spaces, and with Arabic digits. */
+/** Returns the text of a page's main content without tags or whitespace, and with Arabic digits. */
 export const plainText = (html: string): string =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html)
     .replace(/<[^>]*>|[\s\p{Cf}]/gu, '')
@@ -53,24 +53,27 @@ export class Office {
   model = new Model()
   /** The day on which the stories' events happen. */
   today = firstDay
-  /** The day on the program's clock. It is later than `today` in an office that types its papers late. */
+  /** The date on Mukda's clock. It is later than `today` in an office that enters its documents late. */
   typingDay = firstDay
   /** Whether people sign on paper, so that everything can be typed later. */
   worksOnPaper = false
   playsAllStories = false
-  /** By a name that contains no id, so that two offices can be compared. */
+  /** The figures to check, keyed by a name without ids so that two simulated offices can be compared. */
   figures = new Map<string, Figure>()
-  /** Of the two without a file. The observer has no part in anything, so what he may read never changes. */
+  /**
+   * The ids of the two accounts without a personnel file. The observer takes part in nothing, so the observer's read
+   * access never changes.
+   */
   accountIds = {admin: '', observer: ''}
   unitIds = {} as Record<Unit, string>
-  /** The story or check that is at work. */
+  /** The name of the story or check that is running. */
   story = ''
   steps: {day: Day; story: string; text: string}[] = []
   events = new Map<string, number>()
   #cookies = new Map<string, string | null>()
   #lastNumber = 100
 
-  /** For finding ids, and for what no page shows. */
+  /** The database, for looking up ids and data that no page shows. */
   get db() {
     return this.program.deps.db
   }
@@ -103,7 +106,10 @@ export class Office {
     return (typeof who === 'string' ? this.model.holder(who) : who).accountId
   }
 
-  /** Signs in without a password, whose hash would take longer than the day's work. */
+  /**
+   * Returns a signed-in client for a user. Skips the password, because hashing it would take longer than the day's
+   * work.
+   */
   async client(who: Who): Promise<Client> {
     const {deps, nobody} = this.program
     const id = this.#accountId(who)
@@ -120,7 +126,7 @@ export class Office {
     return json()
   }
 
-  /** Of all pages of a list. */
+  /** Returns the items from all pages of a list. */
   async items<Item = Link>(who: Who, path: string): Promise<Item[]> {
     const {items, next} = await this.read(who, path)
     return [...items, ...(next ? await this.items<Item>(who, next) : [])]
@@ -132,7 +138,10 @@ export class Office {
     return plainText(text)
   }
 
-  /** Sends what must be accepted, and has it compared if it waits for a second person. @returns where it leads */
+  /**
+   * Posts a form and fails unless it is accepted. If the entry needs a second person, the governor verifies it.
+   * @returns The redirect path.
+   */
   async post(who: Who, path: string, fields: Fields = {}, files?: Files): Promise<string> {
     this.steps.push({day: this.today, story: this.story, text: `${nameOf(who)} ${path} ${JSON.stringify(fields)}`})
     const client = await this.client(who)
@@ -144,7 +153,7 @@ export class Office {
     return location
   }
 
-  /** Opens a form and sends it as it is shown, with some fields typed over. */
+  /** Opens a form and submits its prefilled values, overridden by `fields`. */
   async fill(who: Who, path: string, fields: Fields = {}, files?: Files): Promise<string> {
     const {action, form, hidden = []} = await this.read(who, path)
     const shown: Fields = asShown(form)
@@ -167,7 +176,7 @@ export class Office {
     )
   }
 
-  /** Whether a date field, left as it is shown, would date the event on the day of typing. */
+  /** Whether leaving a date field at its default would date the event on the day of data entry. */
   #meansTypingDay(name: string, value: Fields[string] | undefined): boolean {
     return value ? value === formatDay(this.typingDay, 'th', 'numeric') : proposalDateFields.includes(name)
   }
@@ -181,7 +190,10 @@ export class Office {
     return String((await row.executeTakeFirstOrThrow()).version)
   }
 
-  /** Sends a record up to the governor. @returns the request, which is an open matter until he signs */
+  /**
+   * Submits a record for the governor's approval.
+   * @returns The request's path. The request counts as unfinished work until it is signed.
+   */
   async propose(who: Who, record: string, fields: Fields = {}): Promise<string> {
     const request = await this.fill(who, `${record}/proposal`, {route: 'governor', ...fields})
     this.model.matters.set(request, {title: '', list: '/decisions', owners: () => ['governor']})
@@ -194,7 +206,7 @@ export class Office {
     this.model.matters.delete(request)
   }
 
-  /** The proposing office types the signature from the signed paper. */
+  /** Records a handwritten signature, acting as the current holder of the submitter's post. */
   async #recordSignature(who: Who, request: string, outcome: string): Promise<void> {
     const row = this.db.selectFrom('decision').select('proposedBy').where('id', '=', request.slice(-26))
     const {proposedBy} = await row.executeTakeFirstOrThrow()
@@ -207,7 +219,7 @@ export class Office {
     )
   }
 
-  /** Registers as a figure that a page shows each of these dates or amounts. */
+  /** Registers a check that the page at `href` contains each of `phrases`, such as dates or amounts. */
   expectText(name: string, reader: Post, href: string, phrases: string[]): void {
     const read = async () => {
       const text = await this.text(reader, href)
@@ -216,7 +228,10 @@ export class Office {
     this.figures.set(name, {read, expected: () => phrases})
   }
 
-  /** Keeps a copy of a paper that has just gone out. `tellsOf`: people whose past it may name. */
+  /**
+   * Saves the text of a newly issued document for later checks. `says` lists required phrases, and `tellsOf` lists
+   * former staff whom it may name.
+   */
   async file(reader: Post, href: string, says: string[], tellsOf: Iterable<Person> = []): Promise<void> {
     const mustNotName = [...new Set(this.model.gone).difference(new Set(tellsOf))]
     this.model.papers.push({href, reader, says, mustNotName, text: await this.text(reader, href)})
@@ -225,7 +240,10 @@ export class Office {
 
 const nameOf = (who: Who) => (typeof who === 'string' ? who : `${who.name} (${who.post})`)
 
-/** The office works on the 1st, 10th and 20th, because each day of work costs a night of jobs. */
+/**
+ * Returns the `count`th simulated working day after `day`. The office works only on the 1st, 10th and 20th, because
+ * each working day costs a run of the nightly jobs.
+ */
 export function workDayAfter(day: Day, count = 1): Day {
   const at = Math.min(2, Math.floor(Number(day.slice(8)) / 10)) + count
   return addMonths(`${day.slice(0, 8)}${['01', '10', '20'][at % 3]}`, Math.floor(at / 3))

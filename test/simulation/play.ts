@@ -15,9 +15,9 @@ type Turn = {name: string; steps: Steps; day: Day | null}
 export class Play {
   office = new Office()
   failures: Failure[] = []
-  /** How much each check compared. */
+  /** The number of comparisons that each check made, by category. */
   checks: {name: string; counts: Map<string, number>}[] = []
-  /** From the September before the first fiscal year to the 1 December after the last. */
+  /** All simulated days, from the September before the first fiscal year to the 1 December after the last. */
   days: Day[] = []
   #seed: number
   #turns: Turn[]
@@ -26,7 +26,7 @@ export class Play {
     this.#seed = seed
     for (let day = firstDay; day <= dayIn(firstYear + years, '12-01'); day = addDays(day, 1)) this.days.push(day)
     const chosen = Object.entries(stories).filter(([kind]) => storyNames.includes(kind))
-    // The year after the last is begun too, because its first weeks are played.
+    // Stories also start for the year after the last, because the simulation covers that year's first weeks.
     this.#turns = chosen.flatMap(([kind, {story, spansYears}]) =>
       Array.from({length: spansYears ? 1 : years + 1}, (_, index) => {
         const name = `${kind} ${firstYear + index}`
@@ -43,7 +43,7 @@ export class Play {
 
   hasWorkOn = (day: Day): boolean => this.#turns.some((turn) => turn.day === day)
 
-  /** Lets each story that waits for this day go on, and then runs the jobs that the stories caused. */
+  /** Resumes each story that is due on this day, and then runs the jobs that the stories queued. */
   async takeTurns(day: Day): Promise<void> {
     this.office.today = day
     for (const turn of this.#turns.filter((each) => each.day === day))
@@ -73,7 +73,7 @@ export class Play {
     }
   }
 
-  /** Fails a run that passed without comparing something that a check promises. */
+  /** Fails an otherwise passing run if a check made no comparison in one of its declared categories. */
   requireComparisons(): void {
     if (this.failures.length > 0) return
     for (const {name, counts} of this.checks)
@@ -83,7 +83,7 @@ export class Play {
 
 async function takeTurn(turn: Turn, today: Day) {
   while (turn.day && turn.day <= today) {
-    // A story that fails is over.
+    // Clear the date first, so that a story that throws is never resumed.
     turn.day = null
     const next = await turn.steps.next()
     if (!next.done) turn.day = next.value

@@ -42,7 +42,10 @@ const options = readOptions()
 
 const countsText = (counts: Map<string, number>) => [...counts].map(([what, count]) => `${what} ${count}`).join(', ')
 
-/** Those of the story that failed, or of the stories that wrote the record which a check names; else the last of all. */
+/**
+ * Returns the steps that led to the first failure: those of the failed story and those that mention the record in the
+ * error. Falls back to the latest steps of all stories.
+ */
 function stepsBehind({office: {steps}, failures: [failure]}: Play) {
   if (!failure) return []
   const [id] = /[0-9A-Z]{26}/.exec(failure.message) ?? []
@@ -71,7 +74,7 @@ function report(seed: number, outcome: Play, seconds: number) {
 }
 
 const server = options.mariadb ? await (await import('../support/servers/mariadb.ts')).privateServer([], false) : null
-// read when the tests' databases are first imported
+// These variables must be set before the test database module is first imported, because it reads them on import.
 process.env.TEST_DATABASE_SERVER = server?.address ?? ''
 process.env.TEST_DATABASE_SOCKET = server?.socket ?? ''
 const allStories = Object.keys((await import('./stories/all.ts')).stories)

@@ -1,4 +1,4 @@
-// Plays one seed, and checks everything on the first of each month.
+// Runs the simulation for one seed, with all checks on the first day of each month.
 import {amounts} from './checks/amounts.ts'
 import {cachedAnswers} from './checks/cached-answers.ts'
 import {duties} from './checks/duties.ts'
@@ -14,7 +14,7 @@ import {playsAllStories} from './stories/all.ts'
 
 const allChecks = [papers, openMatters, formerPosts, amounts, sameFigures, duties, modelFigures, cachedAnswers]
 
-/** These checks read pages that only the whole office fills. */
+/** These checks read pages that have data only when all stories run. */
 const checksOfWholeOffice = [amounts, sameFigures]
 
 export async function simulate(options: Script & {everyNight: boolean; keepsGoing: boolean}): Promise<Play> {
@@ -24,7 +24,7 @@ export async function simulate(options: Script & {everyNight: boolean; keepsGoin
   const checks = allChecks
     .filter((check) => office.playsAllStories || !checksOfWholeOffice.includes(check))
     .map(({name, compares, begin}) => ({name, run: begin(office, play.addCheck(name, compares))}))
-  // After a story has failed, the model no longer knows the office.
+  // A failed story always stops the run, because the model no longer matches Mukda's data.
   const goesOn = () => play.failures.every(({story}) => options.keepsGoing && checks.some(({name}) => name === story))
 
   await play.start()

@@ -8,10 +8,16 @@ import {playsAllStories, stories} from './stories/all.ts'
 
 const minDelayDays = 14
 const maxDelayDays = 45
-/** The part of a secret case's number that is drawn at random, or a record's code, which is part of its id. */
+/**
+ * Matches the parts of a label that differ between runs: the random part of a secret case's number, or a record code
+ * derived from an id.
+ */
 const randomReference = /(?<=\d{4})-[0-9A-Z]{7}\b| [0-9A-Z]{8}$/
 
-/** Returns the day on which an event is typed in an office that clears its backlog every few weeks. */
+/**
+ * Returns a function that maps an event's date to its date of entry, in an office that clears its backlog every few
+ * weeks.
+ */
 function backlogDays(seed: number): (eventDay: Day) => Day {
   const dice = diceFor(seed, 'backlog')
   let typingDay = firstDay
@@ -22,7 +28,10 @@ function backlogDays(seed: number): (eventDay: Day) => Day {
   }
 }
 
-/** Reads each rule's results without ids, which differ between the offices. No page shows one reader all results. */
+/**
+ * Reads each rule's results without ids, which differ between the two offices. Uses the table, because no page shows
+ * all results to one user.
+ */
 async function readResults({db}: Office): Promise<Map<string, string[]>> {
   const rows = await db.selectFrom('ruleResult').selectAll().where('outcome', '<>', 'not-applicable').execute()
   const results = new Map<string, string[]>()
@@ -64,7 +73,7 @@ async function playOnPaper(script: Script, typingDayFor: (eventDay: Day) => Day)
   return {play, results, figures}
 }
 
-/** Returns the lines that remain after each of the `others` has cancelled one equal line. */
+/** Returns `lines` with one occurrence removed for each equal line in `others`. */
 const unmatchedLines = (lines: string[] = [], others: string[] = []): string[] =>
   others.reduce((rest, line) => (rest.includes(line) ? rest.toSpliced(rest.indexOf(line), 1) : rest), lines)
 

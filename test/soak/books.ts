@@ -1,4 +1,5 @@
-// What people were told during a soak, to be held against the database at its end.
+// Tallies a soak test's timings and the changes that Mukda confirmed to users, so that the changes can be checked
+// against the database at the end.
 type Rows = {execute(): Promise<unknown[]>}
 
 export type Books = ReturnType<typeof newBooks>
@@ -12,7 +13,7 @@ export function newBooks(say: (line: string) => void) {
   return {
     figures,
     problems,
-    /** Milliseconds of each request. */
+    /** The duration of each request in milliseconds. */
     times,
     time(path: string, ms: number) {
       times.push(ms)

@@ -1,4 +1,5 @@
-// `npm run soak [-- --faults 50]`: docs/operating/cluster.md says what it does and demands.
+// The entry point of `npm run soak [-- --faults 50]`. See docs/operating/cluster.md for what the soak test does and
+// requires.
 import {parseArgs} from 'node:util'
 import {galeraCluster, hasGalera} from '../support/servers/galera.ts'
 import {soak} from './soak.ts'
@@ -10,7 +11,7 @@ if (!hasGalera || !Number.isInteger(faults) || faults < 1) {
   say(hasGalera ? '--faults takes a number, such as 50' : 'First: apt-get install mariadb-server galera-4 rsync lsof')
   process.exit(2)
 }
-// the servers are ended on exit
+// Exit explicitly on signals, so that the exit handlers stop the database servers.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1))
 
 const {problems, figures, times} = await soak(await galeraCluster(), faults, (line) =>

@@ -1,4 +1,5 @@
-// Two programs before three nodes. People work while one fault follows the other; then the books are checked.
+// The soak test. Two Mukda processes use a three-node cluster, and simulated users work while faults are injected.
+// Afterwards every confirmed change is checked in the database.
 import {execFile} from 'node:child_process'
 import {Agent} from 'node:http'
 import {join} from 'node:path'
@@ -61,7 +62,8 @@ function faultsOf({nodes}: Cluster, programs: Program[]): [string, (round: numbe
   return [
     ['node killed', async (round) => nodes[round % 3]?.kill()],
     ['program killed', async (round) => programs[round % 2]?.kill().then(programs[round % 2]?.start)],
-    // longer than a request may take in every third round, so that waiting for the thaw does not pass
+    // Every third freeze lasts longer than a request may take, so a process that merely waits for the node to resume
+    // fails the test.
     [
       'node frozen until excluded',
       (round) => freeze(nodes[(round + 1) % 3], round % 3 === 2 ? 16_000 : 8000, round % 3 === 2 ? 18_000 : 10_000),
@@ -71,7 +73,10 @@ function faultsOf({nodes}: Cluster, programs: Program[]): [string, (round: numbe
   ]
 }
 
-/** Waits for jobs and mail. What a killed program held is released at once, instead of after its lease of minutes. */
+/**
+ * Waits until all jobs and emails are done. Leases held by killed processes are released at once, because they would
+ * last minutes.
+ */
 async function drain({db, clock}: Deps, programs: Program[]): Promise<void> {
   await Promise.all(programs.map((each) => each.kill('SIGTERM')))
   const now = clock.now()
@@ -122,7 +127,7 @@ export async function soak(cluster: Cluster, faults: number, say: Say): Promise<
       () => books.count(`trail ${args[0]}`),
       ({stdout, stderr}) => problem(`trail ${args.join(' ')}: ${stdout}${stderr}`.slice(0, 600)),
     )
-  // each prefers another node, which is the hard case
+  // Each process prefers a different node, which is the hardest case.
   const programs = [await programOn(envOn(0, 1, 2), say), await programOn(envOn(1, 2, 0), say)]
   let isOver = false
   try {
@@ -133,7 +138,7 @@ export async function soak(cluster: Cluster, faults: number, say: Say): Promise<
       smtp.received,
     )
     await Promise.all(programs.map(({start}) => start()))
-    // once without faults, so that even the shortest run has every kind of work
+    // Run each workload once without faults, so that even the shortest run covers them all.
     await Promise.all(work.map((each) => each()))
     const people = work.map(async (each) => {
       for (; !isOver; await pause(Math.random() * 1000)) await each().catch(problem)
@@ -156,7 +161,8 @@ export async function soak(cluster: Cluster, faults: number, say: Say): Promise<
     await drain(deps, programs).catch(problem)
     await books.check()
     await checkDatabase(deps, cluster, books).catch(problem)
-    // a program that dies between the mail server's yes and noting it must send again, once for each connection
+    // A process that dies after the mail server accepts an email, but before recording that, must send it again. This
+    // can happen once per connection.
     const again = [...smtp.received.values()].flat().length - smtp.received.size
     books.count('mails sent again under the same Message-ID', again)
     if (again > 3 * (books.figures.get('program killed') ?? 0)) problem(`${again} mails were sent again`)

@@ -1,4 +1,5 @@
-// What people do during a soak, through the pages. Each of a person's requests goes to the other program than his last.
+// The workloads that simulated users run over HTTP during a soak test. Each user's requests alternate between the two
+// Mukda processes.
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, type Role, transact} from '#core'
 import {newId} from '#lib'
@@ -19,7 +20,7 @@ const wrong = (path: string, {status, text}: Answer) =>
   new Error(`${path} answered ${status}: ${(problemsIn(text) || text).slice(0, 400)}`)
 
 function browser(books: Books, programs: Client[], cookie: string | null, turn = 0) {
-  /** Only when a program has died is a request sent again, as it was. No answer is ever a reason to. */
+  /** Sends a request. It is retried unchanged only if the process died, and never because of its response. */
   async function ask(path: string, request: (client: Client) => Promise<Answer>) {
     const begun = performance.now()
     for (let isRepeated = false; ; await pause(20)) {
@@ -39,7 +40,10 @@ function browser(books: Books, programs: Client[], cookie: string | null, turn =
     const form = {...fields, submission: newId()}
     return ask(path, (client) => (file ? client.upload(path, form, file) : client.post(path, form)))
   }
-  /** A form that is sent again may hear that it has been saved, which the books then check. */
+  /**
+   * Whether a form counts as saved. A retried form may get 409 because the first attempt succeeded, which the final
+   * database check verifies.
+   */
   const isSaved = ({status, isRepeated}: Awaited<ReturnType<typeof ask>>) =>
     status === 303 || (isRepeated && status === 409)
   return {
@@ -53,7 +57,7 @@ function browser(books: Books, programs: Client[], cookie: string | null, turn =
       const answer = await ask(path, (client) => client.getJson(path))
       if (answer.status !== 200 || !answer.text.includes(words)) throw wrong(`${path}, asked for '${words}',`, answer)
     },
-    /** Sends a form to both programs at once. One must be accepted and the other refused. */
+    /** Sends a form to both processes at once. Exactly one of the two requests must be accepted. */
     async race(path: string, fields: Fields) {
       const answers = await Promise.all([post(path, fields), post(path, fields)])
       const [won, lost] = answers.sort((a, b) => a.status - b.status)
@@ -63,7 +67,7 @@ function browser(books: Books, programs: Client[], cookie: string | null, turn =
   }
 }
 
-/** Sets an office up, and returns its kinds of work. Each throws at a wrong answer. */
+/** Sets up an office and returns its workloads. Each workload throws on an unexpected response. */
 export async function workOf(deps: Deps, books: Books, programs: Client[], mails: Map<string, string[]>) {
   const {db, clock} = deps
   const {named} = await seededUnits(deps)
@@ -72,7 +76,7 @@ export async function workOf(deps: Deps, books: Books, programs: Client[], mails
   const passwordHash = await hashPassword('แม่น้ำโขง ยามเช้า 2570')
   const caller = await consoleCaller(deps)
   const daysAgo = (days: number) => new Date(Date.parse(clock.today()) - days * 86_400_000).toISOString().slice(0, 10)
-  /** Writes rows that the work needs and is not about. `made` gives each the event that `trail verify` looks for. */
+  /** Writes fixture rows that a workload needs. `made` records the event that `trail verify` expects for each row. */
   const arrange = <T>(write: (deps: Deps, made: (subject: string, id: string) => void) => Promise<T>) =>
     transact(deps, caller, (tx) =>
       write({...deps, db: tx.db}, (subject, subjectId) => tx.record({type: 'test.row.made', subject, subjectId})),
@@ -124,7 +128,7 @@ export async function workOf(deps: Deps, books: Books, programs: Client[], mails
     books.once('uploads', name, stored)
     await hr.read(`/files/${(await stored.executeTakeFirstOrThrow()).id}`, '%%EOF')
 
-    // nothing but the lock on the official keeps the second one out
+    // Only the lock on the official's row prevents the second, concurrent leave entry.
     const leave = {kind: 'sick', from: daysAgo(12), to: daysAgo(3), reason: 'ไข้', signedAs: 'head'}
     await hr.race(`${leaveOfPath(officialId)}/paper`, {...leave, decidedOn: daysAgo(0), decidedByName: 'นางคลัง จังหวัด'})
     books.once('leave', file, db.selectFrom('officialLeave').select('id').where('officialId', '=', officialId))

@@ -1,4 +1,5 @@
-// The exceptions to the replay's rule that the right role in the wrong agency gets 403 or 404.
+// Tests replay each request as a user with the same role in another agency, and expect 403 or 404. This file lists the
+// exceptions.
 
 /** These forms name no agency's record. They create a record for the sender or for the sender's own agency. */
 const createOwnRecord = ['POST /duties/ethics/questions/new', 'POST /personnel/leave/totals/:half/statement']
@@ -48,12 +49,12 @@ const published = [
   'GET /files/:id',
 ]
 
-/** The addresses that rightly serve somebody of another agency. The replay does not send them in that role. */
+/** The routes that a user of another agency may legitimately use. They are not replayed as such a user. */
 export const openAcrossAgencies = new Set([...createOwnRecord, ...importIntoOwnAgency, ...listOwnAgency, ...published])
 
 /**
- * Every agency may open these forms, and a field names the unit or the people. Another agency's choice is therefore refused
- * as invalid (422) or outdated (409). The replay sends them, and they must write nothing.
+ * Forms that every agency may open, and in which a field selects the unit or the people. When replayed by a user of
+ * another agency, they are rejected as invalid (422) or outdated (409), and must write nothing.
  */
 export const refusedByField = new Set([
   'POST /agreements',

@@ -31,7 +31,7 @@ import {salaryAddresses} from './addresses/salary.ts'
 import {searchAddresses} from './addresses/search.ts'
 import {signOnAddresses} from './addresses/sign-on.ts'
 
-/** The people of the example province who send the requests. */
+/** The name of an account in the example province that tests send requests as. */
 export type Who =
   | 'admin'
   | 'governor'
@@ -55,12 +55,12 @@ export type Who =
   | 'district-contact'
   | 'control-secretary'
   | 'privacy-officer'
-  // the example has no peer reviewer, but some tests do
+  // The example province has no peer reviewer, but some tests create one.
   | 'peer'
 
 /**
- * 'public': without signing in. 'everybody': anybody who is signed in, although other people's records are still not
- * found.
+ * Who may open a route. 'public' needs no sign-in. 'everybody' is any signed-in user, although other people's records
+ * still return 404.
  */
 export type May = 'public' | 'everybody' | Who[]
 
@@ -84,7 +84,10 @@ const bringsTables: May = [
   'centre-officer',
 ]
 const seesAuditors = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies May
-/** An assessor reads the engagements of his sample, and a peer the one that he reviews. */
+/**
+ * The accounts that may read an engagement. An assessor reads only sampled engagements, and a peer reviewer only the
+ * engagement under review.
+ */
 const readsEngagement: May = [...seesAuditors, 'assessor', 'peer']
 const audits = ['chief-auditor', 'auditor', 'auditor-2'] satisfies May
 const reviews: May = [...audits, 'peer']
@@ -108,7 +111,7 @@ const confirms: Who[] = [
   'unit-head',
   'secretary',
 ]
-/** People whose account belongs to an official: each has at least his own file. */
+/** The accounts that are linked to an official. Each can read at least its own personnel file. */
 const officials: Who[] = [
   'front-office',
   'head-of-office',
@@ -127,7 +130,7 @@ const registers: May = ['hr-head', 'hr-officer', 'agency-clerk']
 const keepsRegisters: May = ['hr-head', 'hr-officer']
 const readsOrders: May = ['hr-head', 'hr-officer', 'governor', 'deputy-governor', 'head-of-office']
 const readsRegisters: May = ['hr-head', 'hr-officer', 'head-of-office']
-/** These see which committees there are and who sits on them. A member sees only his own. */
+/** The accounts that see all committees and their members. A committee member sees only their own committees. */
 const seesCommittees: Who[] = ['secretary', 'governor', 'head-of-office', 'hr-head']
 const keepsCommittees: May = ['secretary']
 const arranges: May = ['hr-head']
@@ -145,7 +148,7 @@ const seesPosts: May = [
 ]
 const keepsHolidays: May = ['admin', 'hr-head']
 
-/** The auditors, and those to whom the audit unit publishes. */
+/** The accounts that may read published audit documents: the auditors and the recipients. */
 const readsAudit = [
   'governor',
   'chief-auditor',
@@ -157,11 +160,11 @@ const readsAudit = [
   'unit-head',
   'unit-contact',
 ] satisfies May
-/** Those who answer the auditors for their agency. */
+/** The accounts that respond to the auditors on behalf of their agency. */
 const answersAudits: May = ['head-of-office', 'unit-head', 'unit-contact']
 const recordsMandates: May = ['governor', 'front-office', 'head-of-office']
 
-/** Audit work. */
+/** Who may open each route of audit engagements. */
 const engagements: Record<string, May> = {
   'GET /audit/engagements': seesAuditors,
   'POST /audit/engagements': headsAudit,
@@ -250,7 +253,10 @@ const teams: Record<string, May> = {
   'POST /audit/auditors/:id/kin/:kin/end': audits,
 }
 
-/** Everybody in the audit unit records his own leave; its head schedules the work. */
+/**
+ * Who may open each route of the audit schedule. Auditors record their own leave, and the chief auditor schedules the
+ * work.
+ */
 const schedule: Record<string, May> = {
   'GET /audit/schedule': seesAuditors,
   'GET /audit/schedule/print': seesAuditors,
@@ -274,7 +280,7 @@ const schedule: Record<string, May> = {
   'POST /audit/schedule/leaves/:leave/removal': audits,
 }
 
-/** Every address of the application and who may open it. Add new ones here first. */
+/** Every route of the application and who may open it. Add a new route here first. */
 export const addresses: Record<string, May> = {
   ...matrixAddresses,
   ...integrityAddresses,
@@ -908,7 +914,7 @@ export const addresses: Record<string, May> = {
   'GET /trail': 'everybody',
   'GET /trail/:id': 'everybody',
   'GET /trail/filters': 'everybody',
-  // in this order, because the download makes the first seal and tests compare the page before and after
+  // Keep this order: the download creates the first seal, and tests compare the page before and after.
   'GET /seals/newest.txt': readsSeals,
   'GET /seals': readsSeals,
   'GET /seals/verification': readsSeals,
@@ -1085,7 +1091,7 @@ export const addresses: Record<string, May> = {
   'GET /personnel/units/import/example.csv': ['admin'],
   'POST /personnel/units/import': ['admin'],
   'GET /personnel/units/:id': 'everybody',
-  // the administrator corrects the name of the province, which he typed
+  // The administrator entered the province's name during setup, and so may correct it.
   'GET /personnel/units/:id/naming': ['hr-head', 'admin'],
   'POST /personnel/units/:id/naming': ['hr-head', 'admin'],
   'GET /personnel/units/:id/placing': arranges,

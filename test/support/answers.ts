@@ -13,7 +13,10 @@ export const disagreement = answer({
 
 export const sentFile = (name: string) => ({field: 'files', name, bytes: Buffer.from(`เนื้อหาของ ${name}`)})
 
-/** An engagement whose report can go up as soon as its findings allow. The agency has until 10 February to answer. */
+/**
+ * Sets up an engagement whose report can be submitted as soon as its findings allow. The agency has until 10 February
+ * to respond.
+ */
 export async function hearing(t: ExecutionContext) {
   const office = await auditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
   const {deps, engagementId, address: path, agency, auditor, chief, head, rowOf} = office
@@ -31,13 +34,16 @@ export async function hearing(t: ExecutionContext) {
     ...office,
     report,
     version,
-    /** Issues findings with these titles together. @returns their ids */
+    /**
+     * Issues findings with these titles together.
+     * @returns Their ids.
+     */
     async several(...titles: string[]) {
       const ids = []
       for (const title of titles.slice(0, -1)) ids.push((await office.add({title})).split('/').at(-1) ?? '')
       return [...ids, await office.issued({title: titles.at(-1) ?? ''})]
     },
-    /** The head answers and confirms at once. */
+    /** Submits and confirms the response to a finding in one step, as the agency's head. */
     async answers(id: string, input = answer(), ...files: string[]) {
       const fields = {...input, confirm: 'yes'}
       const sent = await head.client.upload(`/audits/findings/${id}/response`, fields, files.map(sentFile))
@@ -47,7 +53,10 @@ export async function hearing(t: ExecutionContext) {
       const {action, form, hidden} = await read(auditor, `/audit/findings/${id}/reply`)
       await send(t, auditor, action, {reply, answer: hidden[0].value, version: String(form.version)})
     },
-    /** @returns the address of the proposed edition */
+    /**
+     * Proposes an amendment to a finding.
+     * @returns The path of the proposed version.
+     */
     amends: async (id: string, more: Record<string, string> = {}, who: Staff = auditor) =>
       send(t, who, `/audit/findings/${id}/editions/amendment`, {
         ...finding(agency, {title: (await rowOf(id)).title, conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'}),
@@ -58,11 +67,11 @@ export async function hearing(t: ExecutionContext) {
     issues: (edition: string, who: Staff = chief) =>
       send(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
     sendsUp: () => send(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),
-    /** What holds the report up. */
+    /** Returns the reasons why the report cannot be submitted yet. */
     blocks: async () => (await read(chief, report)).blocks.map(({text}: {text: string}) => text).join(' | '),
   }
 }
 
-/** The words of a page, without its tags. */
+/** Fetches a page and returns its text without tags. */
 export const textOf = async ({client}: Pick<Staff, 'client'>, path: string): Promise<string> =>
   (await client.get(path)).text.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')

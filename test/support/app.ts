@@ -14,7 +14,7 @@ import './route-patterns.ts'
 import {inLabels} from './readable.ts'
 import {replaying} from './replay.ts'
 
-/** The day in tests that do not choose another: Friday 15 January 2570. */
+/** The default current date in tests: Friday 15 January 2570. */
 export const testDay = '2027-01-15'
 
 type Options = {
@@ -26,14 +26,14 @@ type Options = {
   keys?: Deps['keys']
 }
 
-/** The parts of the whole application, with an empty database for this test alone. */
+/** Creates the application's dependencies with an empty database for this test alone. */
 export const testDeps = async (t: ExecutionContext, options: Options = {}): Promise<Deps> =>
   depsOn(await freshDatabase(t), options)
 
 /** One renderer for all tests of a process, so that each template is compiled once. */
 let render: Deps['render'] | undefined
 
-/** The same with a database that is already open. */
+/** Creates the application's test dependencies on a database that is already open. */
 export function depsOn(db: Deps['db'], options: Options = {}): Deps {
   const config = readConfig(
     {DATA_DIR: '/nonexistent', BACKUP_DIR: 'off', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
@@ -63,7 +63,7 @@ export async function serve(
 ): Promise<Client> {
   const app = createApp(deps, {watchesRestore, countsTasks})
   const intercept = process.env.TEST_DATABASE_SERVER ? undefined : replaying(app, deps)
-  // on a busy machine a connection may be idle for longer than the usual five seconds
+  // On a busy machine, a connection may be idle for longer than the default five seconds.
   const server = createServer({keepAliveTimeout: 120_000}, app.callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const agent = new Agent({keepAlive: true})

@@ -1,6 +1,9 @@
 // The lists that can be sorted and counted, each with an account of the example province that reads it.
 
-/** `isMain`: the list must show five rows on the first screen of a laptop. */
+/**
+ * A sortable list and an account that may read it. If `isMain` is set, the list must show five rows on a laptop screen
+ * without scrolling.
+ */
 type ArrangedList = {account: string; path: string; isMain: boolean}
 
 const main = (account: string, ...paths: string[]): ArrangedList[] =>

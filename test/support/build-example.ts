@@ -18,7 +18,7 @@ const {render} = deps
 const views = new Set<string>()
 deps.render = (view, model, lang) => {
   const html = render(view, model, lang)
-  // only the paper within a page is stored, so styles and scripts do not count among the inputs
+  // Only the document inside a page is stored, so styles and scripts are not inputs of the cached database.
   if (/<main.*\/assets\/.*<\/main>/s.test(html)) throw new Error(`The paper ${view} depends on a static file`)
   useViewsIn(`${view} ${JSON.stringify(model)}`)
   return html
@@ -29,7 +29,10 @@ await sql`pragma wal_checkpoint(truncate)`.execute(db)
 await db.destroy()
 writeFileSync(`${file}.report`, JSON.stringify({found: found(), views: [...views]} satisfies Report))
 
-/** Adds every template that the text names, or whose folder it gives to the `partial` helper, and what these name. */
+/**
+ * Marks as used every template that the text names, or whose folder it passes to the `partial` helper. Repeats this for
+ * each template found.
+ */
 function useViewsIn(text: string): void {
   const names = new Set(text.match(/[\w/-]+/g))
   const folders = [...text.matchAll(/\(partial "([^"]+)"/g)].map(([, folder = '']) => folder)

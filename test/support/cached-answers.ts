@@ -2,10 +2,16 @@ import {inspect, isDeepStrictEqual} from 'node:util'
 import type {Reader} from '#core'
 import {watchAnswers} from '#core/db/cache.ts'
 
-/** Functions in two answers are never equal, but they print alike. */
+/**
+ * Serialises a query result for comparison. Functions in two results are never deeply equal, but they print
+ * identically.
+ */
 const printed = (answer: unknown) => inspect(answer, {depth: 12, maxArrayLength: null, maxStringLength: null})
 
-/** Lists each answer that the cache keeps from now on, and whether a fresh one is the same. It is not if somebody has altered it. */
+/**
+ * Starts watching the query cache. Returns a function that compares each cached result with a fresh query. They differ
+ * if, for example, code has mutated the cached value.
+ */
 export function compareAnswers(db: Reader) {
   const current = watchAnswers(db)
   return async () => {

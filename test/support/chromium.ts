@@ -3,7 +3,7 @@ import {installed} from './installed.ts'
 
 const quiet = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-gpu']
 
-/** The shell draws the same pages as the whole browser, with less work. */
+/** Prefers Chromium's headless shell, which renders the same pages as the full browser at lower cost. */
 const executablePath = installed('chromium-headless-shell') ?? installed('chromium') ?? ''
 
 export const launchChromium = (...args: string[]) =>

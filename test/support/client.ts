@@ -45,7 +45,10 @@ function answerOf({statusCode = 0, headers, rawHeaders}: IncomingMessage, bytes:
   }
 }
 
-/** Not by `fetch`, which is much of the time of a test that opens many pages. Redirects are not followed. */
+/**
+ * Sends an HTTP request without following redirects. Avoids `fetch`, whose overhead would dominate tests that open many
+ * pages.
+ */
 const send = (url: URL, body: string | Buffer | null, agent: Agent, headers: Record<string, string>) =>
   new Promise<Answer>((resolve, reject) => {
     const sent = request(url, {method: body === null ? 'GET' : 'POST', agent, headers}, (response) => {
@@ -56,10 +59,10 @@ const send = (url: URL, body: string | Buffer | null, agent: Agent, headers: Rec
     sent.on('error', reject).end(body ?? undefined)
   })
 
-/** Sends one and the same request with any cookie. */
+/** Sends a prepared request with the given session cookie. */
 export type Send = (cookie: string | null) => Promise<Answer>
 
-/** @param request method and path, without the query */
+/** Wraps each request of a test client. `request` is the method and path, without the query string. */
 export type Interceptor = (request: string, cookie: string | null, send: Send) => Promise<Answer>
 
 export function clientOf(url: string, agent: Agent, cookie: string | null, intercept?: Interceptor): Client {

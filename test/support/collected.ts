@@ -1,5 +1,5 @@
-// What test files import in place of AVA when `test/together.ts` runs them: it keeps their tests until all files are
-// loaded, because AVA takes none after the first has begun.
+// The replacement for AVA that test files import when `test/together.ts` runs them. It queues their tests until all
+// files are loaded, because AVA accepts no new tests once the first has started.
 import test, {type ExecutionContext} from 'ava'
 import {recordFormWrites} from './form-writes.ts'
 import {marks} from './marks.ts'
@@ -10,7 +10,7 @@ type Run = Exec | {exec: Exec; title?: (raw?: string, ...args: unknown[]) => str
 
 const kept: (() => void)[] = []
 
-// The runner sets these. Without TEST_PARTS every test runs.
+// The test runner sets these variables. Without `TEST_PARTS`, every test runs.
 const {TEST_PARTS, TEST_RECORDS, TEST_DATABASE_SERVER} = process.env
 if (TEST_RECORDS) recordFormWrites()
 
@@ -21,8 +21,8 @@ function isSelected(file: string): boolean {
 }
 
 /**
- * A `test` whose titles begin with the file they stand in. Tests run one after another, because their files share a
- * process; hooks run around the tests of their own file.
+ * Creates the `test` function for one file, which prefixes titles with the file's name. Tests run serially, because
+ * their files share a process. Hooks run only around the tests of their own file.
  */
 export function testOf(file: string) {
   const before: Exec[] = []
@@ -42,7 +42,7 @@ export function testOf(file: string) {
         await exec(t, ...args)
         context = t
       } finally {
-        // also when a hook fails: a server left open keeps the process from ending
+        // Run the `after` hooks even if an `afterEach` hook fails, because a server left open keeps the process alive.
         await inTurn(afterEach, context).finally(() => --left === 0 && inTurn(after, t))
       }
     }
@@ -70,7 +70,7 @@ export function testOf(file: string) {
   })
 }
 
-/** The test's context for the hooks behind a test that threw. */
+/** Wraps a test's context so that `passed` is false, for the hooks that run after the test has thrown. */
 const failing = (t: ExecutionContext): ExecutionContext =>
   new Proxy(t, {
     get(target, name) {
@@ -85,6 +85,6 @@ async function inTurn(hooks: Exec[], t: ExecutionContext): Promise<void> {
 
 export function declareAll(): void {
   for (const declare of kept) declare()
-  // AVA fails a run without tests
+  // AVA fails a run that has no tests.
   if (kept.length === 0) test.skip('these files have no test for this part', () => {})
 }

@@ -6,7 +6,7 @@ import type {ExecutionContext} from 'ava'
 import {freshDatabaseUrl} from './database.ts'
 import {tempFolder} from './folder.ts'
 
-/** As `npm run mukda` starts it: half as long as without. */
+/** The Node.js options that `npm run mukda` uses. They halve the startup time. */
 const asStarted = [
   '--min-semi-space-size=8',
   '--max-semi-space-size=8',
@@ -15,14 +15,17 @@ const asStarted = [
 
 type Outcome = {code: number | null; out: string; err: string; json: () => Record<string, unknown> & unknown[]}
 
-/** The command line on an installation of this test's own. `settings` replace those of its environment. */
+/**
+ * Returns functions that run CLI commands against a new installation for this test alone. `settings` override its
+ * environment variables.
+ */
 export async function commandLine(t: ExecutionContext, settings: Record<string, string> = {}) {
   const folder = tempFolder(t)
   const own = {DATA_DIR: folder, DATABASE_URL: await freshDatabaseUrl()}
   const env = {...process.env, NODE_ENV: 'production', ...own, ...settings}
   const child = fork('test/support/command-runner.ts', {execArgv: asStarted, env})
   const exited = nextEvent(child, 'exit')
-  // it ends only if no command has left anything open
+  // The child process exits only if no command has left a handle open.
   t.teardown(async () => {
     if (child.connected) child.disconnect()
     await exited

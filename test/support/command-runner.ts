@@ -1,4 +1,4 @@
-// A child process that runs one command line after another: loading the program takes longer than most commands.
+// A child process that runs CLI commands one after another, because loading Mukda takes longer than most commands.
 let runs = 0
 
 process.on('message', async ({cwd, args}: {cwd: string; args: string[]}) => {
@@ -11,7 +11,7 @@ process.on('message', async ({cwd, args}: {cwd: string; args: string[]}) => {
   process.stderr.write = writerOf('err')
   process.chdir(cwd)
   process.argv = [...process.argv.slice(0, 2), ...args]
-  // under another address the entry runs again
+  // A new query string bypasses the module cache, so the entry point runs again.
   await import(`../../src/app/cli/run.ts?run=${runs++}`)
   process.send?.({code: process.exitCode, ...written})
 })

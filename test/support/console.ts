@@ -1,6 +1,6 @@
 import {type Caller, console as consoleActor, type Deps} from '#core'
 
-/** The command line as a caller. */
+/** Creates a `Caller` with the identity and permissions of the command line. */
 export async function consoleCaller(deps: Deps): Promise<Caller> {
   const actor = consoleActor('test')
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}

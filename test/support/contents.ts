@@ -3,7 +3,10 @@ import {sql} from 'kysely'
 import {type Deps, inSnapshot, seenMigrations, tablesOf} from '#core'
 import {isServer} from '#core/db/dialect.ts'
 
-/** For comparing databases: migrations, triggers, and each table with a hash of its rows. Instants from `since` on count as one. */
+/**
+ * Summarises a database for comparison: its migrations, its triggers, and each table with a hash of its rows. All
+ * timestamps from `since` on are treated as equal.
+ */
 export async function contentsOf(db: Deps['db'], since = '9'): Promise<string[]> {
   const query = isServer(db)
     ? 'select trigger_name as name from information_schema.triggers where trigger_schema = database()'

@@ -1,4 +1,5 @@
-// The released rule cases that deliberately get another answer today. A renamed fact is never a reason to add a case.
+// The rule test cases of released versions whose outcome has deliberately changed since. A renamed fact is never a
+// reason to add a case.
 
 type Correction = {rule: string; reason: string; cases: [name: string, difference: string][]}
 

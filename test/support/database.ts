@@ -13,22 +13,25 @@ import {borrowDatabase, closeIdleDatabases} from './reused-database.ts'
 
 /** `mysql://...` of a private server, without a database name, if the test runner sets it; else tests use a file. */
 const server = process.env.TEST_DATABASE_SERVER
-/** The server's socket, through which a question takes two thirds of the time. */
+/** The database server's Unix socket. A query over the socket takes two thirds of the time of one over TCP. */
 const socket = process.env.TEST_DATABASE_SOCKET
 const urlOf = (name: string): string => `${server}/${name}${socket ? `?socketPath=${socket}` : ''}`
 
-/** For tests whose result is the same on every database: they run on the embedded one only. */
+/** Declares a test that runs only on SQLite, because its result is the same on every database. */
 export const onceOf = (test: TestFn): TestFn => (server ? () => {} : test.serial) as TestFn
 
-/** For tests of values that the databases may treat differently: they belong to the main MariaDB tests. */
+/**
+ * Declares a test that runs on SQLite and in the main MariaDB tests, because the databases may treat its values
+ * differently.
+ */
 export const onBoth = (test: TestFn): TestFn => marked('server', test.serial)
 
-/** For tests of what only a server can do. They belong to the main MariaDB tests too. */
+/** Declares a test that runs only on a database server, as one of the main MariaDB tests. */
 export const onServer = (test: TestFn): TestFn => marked('server', server ? test : () => {})
 
 /**
- * How often a property is tried: on a server, which takes longer, a few cases are enough to show that it reads and writes
- * as the embedded database does.
+ * Returns the number of runs for a property test. A database server is slower and gets a fifth of `count`, which is
+ * enough to show that it behaves like SQLite.
  */
 export const runs = (count: number): number => (server ? Math.ceil(count / 5) : count)
 
@@ -40,7 +43,10 @@ process.on('exit', () => {
 
 let image: Promise<string> | undefined
 
-/** The address of an empty, migrated database for this test alone; on a server, the test file's schema, emptied. */
+/**
+ * Returns the URL of an empty, migrated database for this test alone. On a database server, this empties and reuses the
+ * process's schema.
+ */
 export async function freshDatabaseUrl(): Promise<string> {
   requireDatabaseFile()
   return server ? emptiedSchema() : `sqlite:${await migratedFile()}`
@@ -77,7 +83,10 @@ export async function freshDatabase(t: ExecutionContext): Promise<Kysely<Databas
   return db
 }
 
-/** Made by the first test file that needs it, and used by all others until a migration changes. */
+/**
+ * Returns the path of a migrated SQLite template file. The first test file that needs it builds it, and it is reused
+ * until a migration changes.
+ */
 async function migratedImage(): Promise<string> {
   const migrations = new URL('../../migrations/', import.meta.url)
   const texts = readdirSync(migrations).map((name) => readFileSync(new URL(name, migrations), 'utf8'))
@@ -91,7 +100,7 @@ async function migratedImage(): Promise<string> {
   try {
     renameSync(file, image)
   } catch (error) {
-    // another process was first, and Windows replaces no file that is being read
+    // Another process created the file first, and Windows cannot replace a file that is being read.
     if (!existsSync(image)) throw error
   }
   return image
@@ -107,7 +116,9 @@ async function emptiedSchema(): Promise<string> {
   return url
 }
 
-/** The runner keeps so many processes at work; each can use the schema of the one before it in its place. */
+/**
+ * This process's slot among the runner's parallel processes. Successive processes in one slot reuse the same schema.
+ */
 const share = process.env.TEST_PLACE
 
 async function newSchema(): Promise<string> {
@@ -134,8 +145,8 @@ const tablesOf = async (db: Kysely<Database>): Promise<Table[]> => {
 }
 
 /**
- * Deleting a few rows is ten times faster than truncating a table. But the triggers that protect the trail let only
- * TRUNCATE pass, for which the program's own user has no right.
+ * Empties all tables. Uses DELETE where possible, which is ten times faster than TRUNCATE for a few rows. Tables with
+ * append-only triggers allow only TRUNCATE, which Mukda's own database user may not run.
  */
 async function empty(db: Kysely<Database>) {
   await db.connection().execute(async (connection) => {

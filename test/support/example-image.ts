@@ -1,5 +1,5 @@
-// Database files that hold the example province. Building one takes most of a minute, so it is cached until the content
-// of something changes that the build loaded or read.
+// Builds SQLite files that contain the example province. A build takes most of a minute, so it is cached until a file
+// that it loaded or read changes.
 import {execFile} from 'node:child_process'
 import {existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync} from 'node:fs'
 import {join, sep} from 'node:path'
@@ -9,9 +9,15 @@ import {promisify} from 'node:util'
 import {fingerprint} from './fingerprint.ts'
 import type {Found} from './written.ts'
 
-/** `province` is units, officials and accounts; `example` adds the records of every module, and `example-en` in English. */
+/**
+ * The name of a database image. `province` has units, officials and accounts. `example` adds the records of every
+ * module, and `example-en` is its English version.
+ */
 type Name = 'province' | 'example' | 'example-en'
-/** `views`: the templates that the papers of the example may have been made from. */
+/**
+ * What a build reports. `found` has the gaps in its audit trail events, and `views` the templates that its documents
+ * may have used.
+ */
 export type Report = {found: Found; views: string[]}
 type Input = [path: string, fingerprint: string]
 type Image = {file: string; found: Found; inputs: Input[]}
@@ -45,7 +51,10 @@ function cachedIn(folder: string): Image | undefined {
   return image.inputs.every(([path, before]) => fingerprint(path) === before) ? image : undefined
 }
 
-/** Waits until no other process builds. SQLite's lock ends with its process, so a killed build blocks nobody. */
+/**
+ * Takes the build lock, waiting for any other build to finish. A SQLite lock ends with its process, so a killed build
+ * blocks no one.
+ */
 async function locked(file: string): Promise<DatabaseSync> {
   const lock = new DatabaseSync(file)
   for (;;) {
@@ -64,7 +73,7 @@ async function build(name: Name, folder: string): Promise<Image> {
   mkdirSync(folder)
   const file = join(folder, `${process.pid}.db`)
   const log = `${file}.inputs`
-  // the lock file stands for all packages, and for Node.js, which is one of them
+  // The lock file covers all packages, including Node.js, which is installed as a package.
   const inputs = ['package.json', 'package-lock.json'].map((path): Input => [path, fingerprint(path)])
   await promisify(execFile)(
     process.execPath,
@@ -75,7 +84,7 @@ async function build(name: Name, folder: string): Promise<Image> {
       name,
       file,
     ],
-    // nothing of the caller's environment may shape what all later runs use
+    // Use a fixed environment, because all later runs share the cached result.
     {
       env: {
         NODE_ENV: 'test',
@@ -90,7 +99,7 @@ async function build(name: Name, folder: string): Promise<Image> {
   for (const row of new Set(readFileSync(log, 'utf8').trim().split('\n'))) {
     const input: Input = JSON.parse(row)
     const [path] = input
-    // the program reads all of `views` whatever it shows, so only the templates that were used count
+    // Mukda always reads all of `views`, so only the templates that were used count as inputs.
     if (path.split(sep)[0] !== 'views' || used.has(path)) inputs.push(input)
   }
   const image = {file, found, inputs}

@@ -12,16 +12,16 @@ import type {Found} from './written.ts'
 
 export type Seed = (deps: Deps) => Promise<void>
 
-/** With what every module adds to it, and every record checked. */
+/** Seeds the example province with the records of every module, and runs the compliance check on them. */
 export const exampleProvince: Seed = writeExample
 
-/** Always the same, as what is sealed with them is kept. */
+/** The example's encryption keys. They are fixed, because the cached database contains data encrypted with them. */
 export const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}
 
 /**
- * Parts on a database that holds what `seed` writes.
- * @param t closes the database when the test, or all of its file, has ended
- * @param options `demoLang: 'en'` selects the English version of `exampleProvince`
+ * Creates the application's dependencies on a database that contains what `seed` writes.
+ * @param t Closes the database when the test, or its whole file, has ended.
+ * @param options `demoLang: 'en'` selects the English version of `exampleProvince`.
  */
 export async function seeded(
   t: {teardown(close: () => Promise<void>): unknown},
@@ -43,5 +43,8 @@ export async function seeded(
   return deps
 }
 
-/** What the events of the example province leave untold, or without words. */
+/**
+ * Returns the gaps in the example province's audit trail: changed columns that no event records, and recorded fields
+ * without a label.
+ */
 export const foundInExample = async (): Promise<Found> => (await imageOf('example')).found

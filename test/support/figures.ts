@@ -1,4 +1,4 @@
-// Templates have no types, so only real view models tell which of their conditions are numbers.
+// Finds template conditions that test a bare number. Templates are untyped, so this needs real view models.
 
 import Handlebars from 'handlebars'
 import type {Deps} from '#core'
@@ -11,7 +11,10 @@ const modelsPerView = 5
 const marked = (path: string, source: string) =>
   source.replace(/(\{\{(?:#|else )(?:if|unless)) ([\w./]+)\}\}/g, `$1 $2 place="${path}: $2"}}`)
 
-/** @returns a function that lists, for the pages rendered since, the conditions that were bare numbers */
+/**
+ * Starts recording rendered pages.
+ * @returns A function that lists the `if` and `unless` conditions in those pages whose value was a number.
+ */
 export function watchFigures(deps: Deps): () => string[] {
   const {render} = deps
   const models = new Map<string, object[]>()

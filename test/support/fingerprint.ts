@@ -1,7 +1,7 @@
 import {hash} from 'node:crypto'
 import {readdirSync, readFileSync, statSync} from 'node:fs'
 
-/** Changes when a file's content does, or the names below a folder. */
+/** Returns a hash of a file's content, or of the names of all files in a folder. */
 export function fingerprint(path: string): string {
   const stats = statSync(path, {throwIfNoEntry: false})
   if (!stats) return 'absent'

@@ -4,7 +4,10 @@ import {join} from 'node:path'
 
 export const isWindows = process.platform === 'win32'
 
-/** Windows deletes no file that a database or a virus scanner still has open. What is left there fails no test. */
+/**
+ * Deletes a folder. Errors are ignored on Windows, which cannot delete a file that a database or virus scanner still
+ * has open.
+ */
 export function removeFolder(folder: string): void {
   try {
     rmSync(folder, {recursive: true, force: true})
@@ -13,7 +16,7 @@ export function removeFolder(folder: string): void {
   }
 }
 
-/** An empty folder, removed when the test ends or, without a test, the process. */
+/** Creates an empty folder that is deleted when the test ends, or when the process exits if no test is given. */
 export function tempFolder(t?: {teardown(remove: () => void): unknown}): string {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-'))
   if (t) t.teardown(() => removeFolder(folder))

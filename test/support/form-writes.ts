@@ -10,7 +10,7 @@ export function recordFormWrites(): void {
   let latest: {request: IncomingMessage; path: string; tables: Set<string>} | undefined
   subscribe('http.server.request.start', (message) => {
     const {request} = message as Exchange
-    // read now, because an answer in JSON sets the URL to that of the next page
+    // Read the URL now, because a JSON response replaces it with the URL of the next page.
     if (request.method === 'POST') latest = {request, path: String(request.url?.split('?')[0]), tables: new Set()}
   })
   subscribe('http.server.response.finish', (message) => {

@@ -1,7 +1,7 @@
 import {execFileSync} from 'node:child_process'
 import {tempFolder} from './folder.ts'
 
-// in a hook, Git's variables would lead to the developer's own repository
+/** The environment without Git's variables, which inside a Git hook would point to the developer's own repository. */
 const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_')))
 const env = {...inherited, GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1'}
 

@@ -3,17 +3,20 @@ import {readFileSync} from 'node:fs'
 import {HtmlValidate, StaticConfigLoader} from 'html-validate'
 
 const loader = new StaticConfigLoader(JSON.parse(readFileSync('.htmlvalidate.json', 'utf8')))
-/** Read once: the validator reads its rules anew for every page, which takes longer than most pages. */
+/**
+ * The validator's rules, resolved once. By default they are resolved for every page, which takes longer than validating
+ * most pages.
+ */
 const rules = await loader.getConfigFor('page.html')
 loader.getConfigFor = () => rules
 const validator = new HtmlValidate(loader)
 
-/** Valid pages without their words and the values in them. */
+/** The structures of pages already found valid: their HTML without text and attribute values. */
 const sound = new Set<string>()
 
 /**
- * The problems of a page as `rule: message: place`; an empty list when there are none. A template in one state is looked
- * at once, whatever record it shows and in whatever language, and on the embedded database only.
+ * Validates a page's HTML and returns its errors as `rule: message: place`. A valid structure is checked only once,
+ * whatever its text or language. Nothing is checked in test runs on a database server.
  */
 export async function htmlProblems(html: string): Promise<string[]> {
   const structure = html.replace(/="[^"]*"/g, '').replace(/>[^<]+/g, '>')
@@ -38,16 +41,16 @@ const characters: Record<string, string> = {
   '#x3D': '=',
 }
 
-/** Text as it was before a template escaped it. */
+/** Reverses the HTML escaping of a template. */
 export const meant = (html: string): string => html.replace(/&([^;]+);/g, (_, name) => characters[name] ?? `?${name}?`)
 
 const element = /<(\/?)([a-z][a-z0-9-]*)((?:\s+[^\s=>/]+(?:="[^"]*")?)*)\s*(\/?)>/g
 const empty = /^(area|br|col|hr|img|input|link|meta|source|wbr)$/
 
 /**
- * What a page's content holds of a kind that is not in `seen`, which knows it from now on, and the page with the mark
- * `data-new` on each such element. An element is told by its own marks (its name, its classes, which attributes it has)
- * and by those of the two it stands in.
+ * Finds the types of element in a page's main content that are not yet in `seen`, and adds them to `seen`. Returns
+ * these types, and the page with `data-new` on the first element of each. An element's type consists of its tag,
+ * classes and attribute names, and those of its two nearest ancestors.
  */
 export function newIn(html: string, seen: Set<string>): {kinds: string[]; marked: string} {
   const kinds: string[] = []

@@ -2,7 +2,10 @@ import {existsSync} from 'node:fs'
 import {delimiter, join} from 'node:path'
 import {isWindows} from './folder.ts'
 
-/** Where a program is on this machine, if it is. Servers may be outside the path of ordinary users. */
+/**
+ * Returns the path of an installed program, or undefined. Also searches /usr/sbin, because servers may be outside an
+ * ordinary user's PATH.
+ */
 export const installed = (name: string): string | undefined =>
   (process.env.PATH ?? '')
     .split(delimiter)

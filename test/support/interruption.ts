@@ -2,7 +2,10 @@ import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {isServer} from '#core/db/dialect.ts'
 
-/** While `act` runs, this migration fails after its last statement, as it is about to be noted as done. */
+/**
+ * Simulates a power cut. While `act` runs, the named migration fails after its last statement, just before it is
+ * recorded as done.
+ */
 export async function withInterruption<T>(db: Deps['db'], migration: string, act: () => Promise<T>): Promise<T> {
   const body = isServer(db)
     ? `if new.name = '${migration}' then signal sqlstate '45000' set message_text = 'power cut'; end if`

@@ -1,4 +1,5 @@
-// Those who may not use an address. Their accounts and sessions last for one request, so that the test never meets them.
+// Creates unauthorised users as whom a test's requests are replayed. Their accounts and sessions last for one request,
+// so they do not affect the test.
 import {cachedQuery, type Deps, type Reader, type Role} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {hashToken, newId} from '#lib'
@@ -9,7 +10,7 @@ import {addAccount} from './people.ts'
 
 export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
 
-/** Roles over one record, which only a test's own people can hold. */
+/** Roles that are scoped to one record, so that only users created by the test can hold them. */
 const appointed: [Who, Role][] = [
   ['member', 'committee-member'],
   ['assessor', 'external-assessor'],
@@ -29,7 +30,7 @@ const stranger = (deps: Deps, roles: Role[], unitId: string | null = null): Intr
     const {accountId} = await addAccount(deps, {roles, unitId})
     const result = await inSession(deps, accountId, act)
     await deps.db.deleteFrom('roleGrant').where('accountId', '=', accountId).execute()
-    // an account that a record names cannot go, and the replay reports that write
+    // The deletion fails if the request wrote a record that references the account. The replay reports that write.
     await deps.db
       .deleteFrom('account')
       .where('id', '=', accountId)
@@ -52,7 +53,10 @@ const grantsOfOthers = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}
     .orderBy('account.id'),
 )
 
-/** The test's own people can read what no stranger can, as members of a team or a committee. One of each kind is tried. */
+/**
+ * Returns the test's own users who may not use the route, one for each combination of roles. As members of a team or
+ * committee, they can read records that a new user cannot.
+ */
 async function colleagues(deps: Deps, may: May, forbidden: Role[], cookie: string): Promise<Intruder[]> {
   const grants = await grantsOfOthers(deps.db, {tokenHash: tokenHashOf(cookie)})
   const byRoles = new Map<string, string>()
@@ -65,7 +69,7 @@ async function colleagues(deps: Deps, may: May, forbidden: Role[], cookie: strin
   }))
 }
 
-/** @param cookie that of the test's own sender */
+/** Returns the users who must be refused at a route. `cookie` is the session cookie of the test's original request. */
 export async function intrudersAt(deps: Deps, may: May, cookie: string): Promise<Intruder[]> {
   if (may === 'everybody') return [stranger(deps, [])]
   const allowed = demoPeople.filter(({account}) => who(may, account as Who))
@@ -73,7 +77,8 @@ export async function intrudersAt(deps: Deps, may: May, cookie: string): Promise
     (one) => !allowed.some((each) => each === one || (one.role && each.role === one.role)),
   )
   const roles = [...new Set(others.flatMap(({role}) => role ?? []))]
-  // Roles add up, so one stranger holds many. An auditor is forbidden things, which would hide what the others may do.
+  // Permissions add up, so one intruder holds many roles. Auditor roles get a separate intruder, because their
+  // prohibitions would mask the other roles' permissions.
   const groups = Map.groupBy(roles, (role) => role.endsWith('auditor'))
   return [
     ...(groups.size > 0 ? [...groups.values()] : [[]]).map((group) => stranger(deps, group)),
@@ -128,7 +133,7 @@ export async function counterpartOf(deps: Deps, address: string, cookie: string)
         .values({id, name: 'หน่วยงานอื่น', kind: kind === 'district-office' ? kind : 'agency', ...place, version: 1})
         .execute()
       const result = await stranger(deps, roles, id).withSession(act)
-      // A unit that a record names cannot be deleted, and the replay reports that write.
+      // The deletion fails if the request wrote a record that references the unit. The replay reports that write.
       await deps.db
         .deleteFrom('unit')
         .where('id', '=', id)

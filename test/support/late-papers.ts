@@ -11,7 +11,10 @@ import {samples} from './services/files.ts'
 
 export const amendments = `${roundsPath}/amendments`
 
-/** Both rounds of 2570 can be worked out, at 2 % for everybody. `top` is 140 baht below his ceiling. */
+/**
+ * Sets up an office in which both salary rounds of 2570 can be calculated, at 2 % for everyone. The official `top` is
+ * 140 baht below the salary ceiling.
+ */
 export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}) {
   const office = await salaryOffice(t, '2027-11-20')
   const {deps, hr, save} = office
@@ -22,7 +25,7 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
   const ordersOf = async (round: string): Promise<string[]> =>
     (await model(hr, round)).orders.map(({href}: {href: string}) => href)
 
-  /** `answer` may fill in what the records lack. */
+  /** Takes a salary round as far as its draft orders. `answer` can supply facts that the records lack. */
   async function draft(
     month: '04' | '10',
     answer?: (begun: Awaited<ReturnType<typeof office.begin>>) => Promise<void>,
@@ -44,7 +47,7 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
   }
 
   let number = 100
-  /** An order of his department, recorded and applied. */
+  /** Records and applies an order from the official's department. */
   async function ordered(officialId: string, kind: string, effectiveOn: string, line: Fields) {
     const head = {...recordedPaper, kind, effectiveOn, number: String(number++)}
     const order = (await send(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
@@ -81,13 +84,19 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
     t.is(answer.status, 303, problemsIn(answer.text))
   }
 
-  /** Presses the button under the differences, if there are any. @returns the page that it leads to */
+  /**
+   * Updates an order or request with the changed data, if its page shows differences.
+   * @returns The resulting page's path.
+   */
   async function takeOver(path: string): Promise<string> {
     const {differences} = await model(hr, path)
     return differences ? (await send(t, hr, differences.update.action, {})).replace(/\?.*/, '') : path
   }
 
-  /** Drafts and issues what is offered. @returns the first order, if there was anything */
+  /**
+   * Drafts and issues the amending orders that Mukda proposes.
+   * @returns The first order's path, or null if there is nothing to amend.
+   */
   async function amend() {
     const {canDraft, form} = await model(hr, amendments)
     if (!canDraft) return null
@@ -96,7 +105,7 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
     return order
   }
 
-  /** The payer's list, each row by its headings. */
+  /** Downloads the workbook for the paying office, and returns its rows keyed by column heading. */
   async function payerList(path: string) {
     const [head = [], ...rows] = (await parseSheet(await bytesAt(hr, path))).rows.map(({cells}) => cells)
     return rows.map((cells) => Object.fromEntries(head.map((name, at) => [name, cells[at]])))

@@ -1,4 +1,5 @@
-// Run by test/worked-example.http.test.ts in a copy of the program with one entity more: uses its pages and prints what it saw.
+// Exercises the pages of the worked example's `Lesson` entity and prints the results as JSON.
+// test/worked-example.http.test.ts runs this script in a copy of Mukda that has that entity.
 import {auditOffice} from './audit/audit-office.ts'
 import {parseSheet} from './formats/sheet.ts'
 

@@ -1,4 +1,4 @@
-// Papers of every length, so that each kind of ending falls on the edge of a page in some of them.
+// Generates documents of many lengths, so that each type of ending falls on a page boundary in some of them.
 const wording = 'หน่วยรับตรวจเบิกจ่ายเงินตามระเบียบ'
 
 const signature = (post: string) => `<div class="sign-line"><p>(นายสมชาย ใจดี)</p><p>${post}</p></div>`
@@ -8,7 +8,7 @@ const table = (head: string[], rows: string[][]) =>
     .map((row) => `<tr>${row.map((each) => `<td>${each}</td>`).join('')}</tr>`)
     .join('')}</tbody></table></div>`
 
-/** Stands in the text before the closing words. */
+/** Marks the end of the body text, before the closing phrase. */
 const lastWords = 'END'
 
 const rows = table(
@@ -16,7 +16,7 @@ const rows = table(
   [wording, wording, lastWords].map((each) => ['ก', each]),
 )
 
-/** What stands in the text, and what follows it. */
+/** For each type of ending: the HTML at the end of the body, and the HTML after the body. */
 const endings: Record<string, [string, string]> = {
   report: [text(lastWords) + text('จึงเรียนมาเพื่อโปรดทราบ'), signature('หัวหน้าหน่วย')],
   'secret minutes': [
@@ -37,7 +37,7 @@ const endings: Record<string, [string, string]> = {
   'signature before a wide annex': [text(lastWords), `${signature('ผู้ทำ')}<div class="sheet-wide">${rows}</div>`],
 }
 
-/** The inside of a sheet for each ending, after each of these numbers of lines. */
+/** Builds a document's HTML for each combination of ending and number of body lines. */
 export const longPapers = (lengths: readonly number[]) =>
   Object.entries(endings).flatMap(([name, [within, after]]) =>
     lengths.map((length) => ({
@@ -46,14 +46,17 @@ export const longPapers = (lengths: readonly number[]) =>
     })),
   )
 
-/** Whether a page has nothing of the paper's text: it is blank, or has only the closing words or a signature. */
+/** Whether a page has none of the document's body text: it is blank, or has only the closing phrase or a signature. */
 export const isBare = (page: string): boolean => !page.includes(lastWords) && !/ระเบ/.test(page)
 
 const before = 'การตรวจสอบการเบิกจ่ายเงินของหน่วยงานในจังหวัดตามที่ได้รับมอบ'
 
 const numbers = ['1', '2569', '0017.6/412.1', '12,345,678.50', '100%', '12/2569']
 
-/** Numbers in columns that long texts press together, in a table with more and more of them, and at the ends of lines. */
+/**
+ * A document with numbers where they might wrap: in columns squeezed by long text, in a table with many columns, and at
+ * line ends.
+ */
 export const numberedPaper = [
   ...numbers.map((each) => table(['ที่', 'เรื่อง', 'ปี'], [[each, wording.repeat(12), `พ.ศ. ${each}`]])),
   table([...numbers.map(() => 'จำนวน'), 'เรื่อง', 'หน่วยงาน'], [[...numbers, wording.repeat(2), wording]]),
@@ -70,6 +73,9 @@ export const numberedPaper = [
   ),
 ].join('')
 
-/** The numbers of a text, in order of their digits. One that is broken over two lines comes out as two others. */
+/**
+ * Returns the numbers in a text, sorted as strings. A number that is split across lines appears as two different
+ * numbers.
+ */
 export const numbersIn = (printed: string): string[] =>
   (printed.replace(/^\s*- [\d๐-๙]+ -/gm, '').match(/[\d๐-๙]+(?:[,./][\d๐-๙]+)*%?/g) ?? []).sort()

@@ -14,7 +14,10 @@ export function marked(mark: Mark, declare: (...args: never[]) => void): TestFn 
   }) as unknown as TestFn
 }
 
-/** Adds a test of a database file to `npm test`, as in `quick(test)('…', …)`: a main workflow, a secret or a pure test. */
+/**
+ * Includes a test from a database test file in `npm test`, as in `quick(test)('…', …)`. Use it for main workflows,
+ * confidentiality checks and tests that need no database.
+ */
 export const quick = (test: TestFn | TestFn['serial']): TestFn => marked('quick', test)
 
 /** Keeps a test that takes many seconds out of `npm test` and out of the main MariaDB tests. */

@@ -1,4 +1,5 @@
-// Loaded before a program, it moves the machine's clock by the days in the file `MOVED_CLOCK`, also while it runs.
+// A preload script that shifts the process's clock by the number of days in the file named by `MOVED_CLOCK`. The file
+// can be changed while the process runs.
 import {readFileSync} from 'node:fs'
 
 const shift = () => Number(readFileSync(process.env.MOVED_CLOCK ?? '', 'utf8')) * 86_400_000

@@ -17,7 +17,10 @@ export const yasothon = {
   modules: [...optionalModules],
 }
 
-/** An empty installation with its administrator. `start` sends the start page as Yasothon would. */
+/**
+ * Sets up an empty installation with its administrator. `start` submits the office setup form with the details of
+ * Yasothon province.
+ */
 export async function newOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const deps = await testDeps(t, options)
   const nobody = await serve(t, deps)
@@ -28,7 +31,7 @@ export async function newOffice(t: ExecutionContext, options: {today?: string} =
     const version = String((await admin.getJson('/start')).json().form.version)
     return admin.postJson('/start', {...yasothon, version, ...fields})
   }
-  /** The usual units, under Yasothon's name. */
+  /** Adds the built-in units, renamed for Yasothon province. */
   const addUnits = () =>
     seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,'))
   return {deps, nobody, as, admin, start, addUnits}

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Staff} from './audit/audit-office.ts'
 import {read, send} from './audit/audit-plans.ts'
 
-/** The form of a finding of the State Audit Office; `more` replaces single values. */
+/** Builds the form fields of a finding by the State Audit Office. `more` overrides single values. */
 export const letter = (agencyId: string, more: Record<string, string> = {}) => ({
   source: 'state-audit-office',
   sourceLetter: 'ตผ 0056/12',
@@ -34,6 +34,6 @@ export async function step(
 export const versionAt = async (who: Staff, form: string): Promise<string> =>
   String((await read(who, form)).form.version)
 
-/** Sends a form with a small text under this name. */
+/** Submits a form with a small text file called `name`. */
 export const upload = ({client}: Staff, path: string, fields: Record<string, string>, name: string) =>
   client.upload(path, fields, {field: 'files', name, bytes: Buffer.from('สำเนา')})

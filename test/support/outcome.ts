@@ -1,6 +1,6 @@
-// What AVA printed, in numbers.
+// Parses AVA's output into counts and timings, and summarises a test run.
 
-/** `times`: how many milliseconds each test took, for those that took long enough for AVA to say so. */
+/** The result of one AVA run. `times` has the duration of each test that was slow enough for AVA to print it. */
 export type Outcome = {
   title: string
   passed: number
@@ -13,7 +13,7 @@ export type Outcome = {
 
 const seconds = {ms: 0.001, s: 1, m: 60} as const
 
-/** `1m 2.5s` in milliseconds. */
+/** Converts a duration such as `1m 2.5s` to milliseconds. */
 const lasting = (text: string) =>
   [...text.matchAll(/([\d.]+)(ms|s|m)/g)].reduce(
     (sum, [, number, unit]) => sum + Number(number) * 1000 * seconds[unit as keyof typeof seconds],
@@ -22,19 +22,21 @@ const lasting = (text: string) =>
 
 function causeOf(out: string): string {
   const [results = '', report = ''] = out.split('\n  ─\n')
-  // what a test logged stands indented below its result
+  // A test's log output is indented below its result line.
   const logs = results.match(/^ {2}✘.*\n(?: {4}.*\n|\n)+/gm) ?? []
   return logs.join('').slice(0, 2000) + report.slice(0, 3000)
 }
 
-/** `title`: the job's name, which is that of the file when it ran a single one. */
+/**
+ * Parses the output of one AVA run. `title` is the job's name, which is the file's name if the job ran only one file.
+ */
 export function outcomeOf(title: string, out: string, code: number): Outcome {
   const fileOf = (test: string) => (test.includes('.test.ts › ') ? `test/${test.split(' › ')[0]}` : title)
   const lines = out.split('\n').map((line) => line.trim())
   const failed = lines.filter((line) => line.startsWith('✘')).map((line) => `${title}: ${line.slice(2)}`)
   return {
     title,
-    // AVA's own count of them is missing as soon as one fails
+    // Count the result lines, because AVA omits its number of passed tests when any test fails.
     passed: lines.filter((line) => line.startsWith('✔')).length,
     skipped: Number(/^ +(\d+) tests? skipped$/m.exec(out)?.[1] ?? 0),
     failed: code !== 0 && failed.length === 0 ? [`${title}: ended with ${code}`] : failed,
@@ -52,7 +54,7 @@ export function summary(outcomes: readonly Outcome[], ms: number): string {
   for (const {file, ms} of outcomes.flatMap(({times}) => times)) byFile.set(file, (byFile.get(file) ?? 0) + ms)
   const slowest = [...byFile].sort(([, one], [, other]) => other - one).slice(0, 10)
   const failed = outcomes.flatMap((each) => each.failed)
-  // a CI service may keep only the end of the output
+  // Repeat the failure details here, because a CI service may keep only the end of the output.
   return `${outcomes.map(({cause}) => cause).join('')}
 ${failed.map((line) => `✘ ${line}\n`).join('')}
 The ten slowest files, on all databases together:

@@ -1,6 +1,9 @@
 import type {Client} from './app.ts'
 
-/** The pages that fail for a reader, and those that open for none: a refusal does not show that a page works. */
+/**
+ * Lists the pages that return a server error to any reader, or that no reader can open. A refusal alone does not prove
+ * that a page works.
+ */
 export async function pageFaults(readers: Client[], pages: string[]): Promise<string[]> {
   const faults: string[] = []
   for (const page of pages) {

@@ -44,10 +44,13 @@ export function partsInFile(file: string, source: string, partOfTest = partOf): 
   return possibleMarks.map((marks) => partOfTest(file, new Set(marks)))
 }
 
-/** The runner sets the file of the test that is running. */
+/** The file of the running test, as set by the test runner. */
 export const runningTest: {file?: string} = {}
 
-/** @throws Error if the name of the running test's file says that it is pure, so that it would never run on MariaDB */
+/**
+ * Asserts that the running test's file is named as a database test. Otherwise it would never run on MariaDB.
+ * @throws Error if the file's name marks it as a test without a database.
+ */
 export function requireDatabaseFile(): void {
   const {file} = runningTest
   if (file && partOf(file, new Set()) === 'quick')

@@ -4,7 +4,7 @@ import {accountIdOf, actorOn, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import type {Client} from './app.ts'
 
-/** The client of an account that exists already, such as one of the example province. */
+/** Returns a signed-in client for an existing account, such as one of the example province. */
 export async function signedIn(deps: Deps, nobody: Client, account: string): Promise<Client> {
   return clientOf(deps, nobody, (await accountIdOf(deps.db, account)) ?? '')
 }

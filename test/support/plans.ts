@@ -11,7 +11,7 @@ export function watch(db: Kysely<Database>) {
     },
     transformResult: async ({result}) => result,
   })
-  // kept queries are already compiled and bypass plugins
+  // Cached queries are already compiled and bypass plugins, so record them separately.
   const plain = db.withoutPlugins()
   const executeQuery: typeof plain.executeQuery = (query) => {
     if (asked.at(-1)?.sql !== (query as CompiledQuery).sql) asked.push(query as CompiledQuery)

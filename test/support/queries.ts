@@ -2,7 +2,7 @@ import type {KyselyPlugin} from 'kysely'
 import type {Deps} from '#core'
 import {withoutReplay} from './replay.ts'
 
-/** Counts the queries on the parts' database from now on. */
+/** Counts the queries on `deps.db` from now on. */
 export function countQueries(deps: Deps): {count(): number; reset(): void} {
   withoutReplay(deps)
   let queries = 0
@@ -15,7 +15,7 @@ export function countQueries(deps: Deps): {count(): number; reset(): void} {
   }
   const {db} = deps
   deps.db = db.withPlugin(counting)
-  // kept queries bypass plugins, except this one
+  // Cached queries run without plugins, so add the counting plugin back for them.
   Object.assign(deps.db, {withoutPlugins: () => db.withoutPlugins().withPlugin(counting)})
   return {
     count: () => queries,

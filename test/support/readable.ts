@@ -1,4 +1,4 @@
-// Whether people can read what is recorded in the trail, in both languages.
+// Checks that everything recorded in the audit trail has a readable label in both languages.
 
 import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
@@ -37,10 +37,13 @@ function all(subject: string, fields: string[], why: string): Record<string, str
 
 const kinds = new Map(modules.flatMap(({records = {}}) => Object.entries(records)))
 
-/** A code such as `not-yet`, which should have been put into words. People choose the names of accounts themselves. */
+/**
+ * Whether a value is shown as a raw code such as `not-yet` instead of a label. Account names are exempt, because users
+ * choose them.
+ */
 const isCode = (field: string, text: string) => field !== 'accountName' && /^[a-z]+(-[a-z]+)+$/.test(text)
 
-/** The fields and values of an event that nobody could read in the history of its record. */
+/** Lists the fields and values of an event that have no label in the record's history. */
 export function unreadable({subject, before, after}: {subject: string} & Payload): string[] {
   const kind = kinds.get(subject)
   if (!kind) return []
@@ -58,7 +61,9 @@ export function unreadable({subject, before, after}: {subject: string} & Payload
   )
 }
 
-/** Every type of event that a test records about the program's own records has words. */
+/**
+ * A listener that throws if a test records an event about one of Mukda's record types and the event type has no label.
+ */
 export const inLabels: Listener = {
   async listen(_work, events) {
     for (const {type, subject} of events)

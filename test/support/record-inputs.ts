@@ -1,5 +1,5 @@
-// Loaded with `--import` before a program, and so before each of its threads: appends every file and folder of the project
-// that they load or read to the file named in INPUTS_LOG, with its fingerprint at that moment.
+// A preload script for `--import`, which also runs in each worker thread. It appends every project file and folder that
+// is loaded or read, with its current fingerprint, to the file named by `INPUTS_LOG`.
 import fs from 'node:fs'
 import {registerHooks, syncBuiltinESMExports} from 'node:module'
 import {isAbsolute, relative} from 'node:path'
@@ -37,6 +37,6 @@ registerHooks({
   },
 })
 
-// these two were loaded before the hook
+// These two files were loaded before the hook was registered.
 record(import.meta.url)
 record(import.meta.resolve('./fingerprint.ts'))

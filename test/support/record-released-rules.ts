@@ -22,7 +22,9 @@ const gitLines = (...args: string[]) =>
 const readBlob = (hash: string) => JSON.parse(git('.', 'cat-file', 'blob', hash))
 const seen = new Set<string>()
 
-/** Returns the rules of a commit, except those whose two files an earlier call has returned. */
+/**
+ * Returns the rules of a commit, except those whose rule file and cases file were already returned by an earlier call.
+ */
 function readUnseenRules(commit: string): ReleasedRule[] {
   const entries = gitLines('ls-tree', '-r', commit, 'rules').map((line) => line.split(/\s/))
   const hashes = new Map(entries.map(([, , hash = '', path = '']) => [path, hash]))

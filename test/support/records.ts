@@ -1,4 +1,4 @@
-// What the processes of a run note for `whole-run.ts`, in the folder that the runner names in TEST_RECORDS.
+// The records that test processes write for `whole-run.ts` to check. They go into the folder named by `TEST_RECORDS`.
 import {randomUUID} from 'node:crypto'
 import {appendFileSync, readdirSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
@@ -6,13 +6,16 @@ import {join} from 'node:path'
 type Records = {
   /** An accepted form, with the tables that it wrote. */
   forms: {path: string; tables: string[]}
-  /** An address that refused those who may not use it, and served the same request to somebody who may. */
+  /** A route that refused a request from unauthorised users, and accepted the same request from an authorised user. */
   guarded: string
   /** An address that served somebody of one agency, and refused the same request from the same role in another agency. */
   'agency-guarded': string
 }
 
-// not the process id, because the records of several machines may be put together
+/**
+ * This process's file name. It is random rather than the process id, because the records of several machines may be
+ * merged.
+ */
 const fileName = randomUUID()
 
 export function record<Kind extends keyof Records>(kind: Kind, value: Records[Kind]): void {

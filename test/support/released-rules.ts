@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs'
 import {brotliDecompressSync} from 'node:zlib'
 import {mayBeNull, type RuleCase, type RuleFile, type Subject, valuesOf} from '#core/rules'
 
-/** A rule's two files as `commit` had them. */
+/** A rule's definition and test cases as they were at `commit`. */
 export type ReleasedRule = {commit: string; file: RuleFile; cases: RuleCase[]}
 
 export type ReleasedRules = {
@@ -11,7 +11,7 @@ export type ReleasedRules = {
   rules: ReleasedRule[]
   /** The files that existed only between the previous data format and this one. */
   interim: ReleasedRule[]
-  /** The result of `vocabularyOf` for the release's subjects. */
+  /** The result of `listRuleVocabulary` for the release's rule subjects. */
   vocabulary: string[]
 }
 

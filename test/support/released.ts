@@ -13,7 +13,7 @@ import {tempFolder} from './folder.ts'
 import {formatsBefore, type ReleasedFormat} from './released-formats.ts'
 import {copyInto} from './servers/copy-into-server.ts'
 
-/** For migrations up to 0145, which format 3 has behind it. */
+/** The released formats for testing migrations up to 0145. Format 3 and later have already run those migrations. */
 export const earlyFormats = formatsBefore('0145')
 
 export function releasedFile(t: ExecutionContext, format: ReleasedFormat) {
@@ -38,12 +38,13 @@ export async function releasedDatabase(t: ExecutionContext, format: ReleasedForm
   return db
 }
 
-/** They go through every record of the province. `released-data.db.test.ts` runs them on each format. */
+/** The slow jobs that process every record of the province. `released-data.db.test.ts` runs them on each format. */
 export const longJobs = ['compliance.check', 'compliance.check-secret', 'compliance.forecast', 'search.index']
 
 /**
- * Does what the first start of this version does: migrations, then the jobs that they and the modules ask for.
- * @param wanted those of `longJobs` whose results the test reads; the others keep waiting
+ * Upgrades a database as the first start of this version does: runs the migrations, and then the jobs that they and the
+ * modules have queued.
+ * @param wanted The `longJobs` to run. The other long jobs stay queued.
  */
 export async function upgraded(db: Deps['db'], wanted: string[] = []): Promise<Deps> {
   await migrate(db)

@@ -1,5 +1,6 @@
-// Tests permissions with real records and valid input: what a test sends is also sent by those whom `addresses.ts` does not
-// allow it, and by somebody who holds the sender's role in another agency. The test's own request is the positive control.
+// Tests permissions with real records and valid input. Each request of a test is replayed as users whom `addresses.ts`
+// does not allow, and as a user with the sender's role in another agency. The test's own request is the positive
+// control.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import type {createApp} from '#app/app.ts'
 import {allRecorded, type Deps} from '#core'
@@ -13,7 +14,10 @@ import {replayState, watchStatements, writtenTable} from './watch-statements.ts'
 
 const prefixOf = (address: string) => address.split('/', 2).join('/')
 
-// a fixed word wins over a parameter, as in the router
+/**
+ * The patterns of all routes, grouped by prefix. Routes with fewer parameters come first, so that a literal segment
+ * wins as it does in the router.
+ */
 const patterns = Map.groupBy(
   Object.keys(addresses)
     .sort((one, other) => one.split(':').length - other.split(':').length)
@@ -24,7 +28,10 @@ const patterns = Map.groupBy(
 const addressOf = (request: string) =>
   patterns.get(prefixOf(request))?.find(({pattern}) => pattern.test(request))?.address
 
-/** Pages without a record are opened in every role by `crawl.db.test.ts`. */
+/**
+ * Whether requests to a route are replayed as unauthorised users. Pages without a record id are not, because
+ * `crawl.db.test.ts` opens them in every role.
+ */
 export function isReplayed(address: string): boolean {
   const may = addresses[address]
   const [isPost, hasRecord] = [address.startsWith('POST'), address.includes(':')]
@@ -35,7 +42,10 @@ export function isReplayed(address: string): boolean {
 const isLimitedToAgency = (address: string): boolean =>
   addresses[address] !== 'public' && (isReplayed(address) || address.includes(':')) && !openAcrossAgencies.has(address)
 
-/** Any request may write these, and a refused one takes its `submission` back. Seals and a pack's page numbers are written beside requests. */
+/**
+ * The tables that even a refused request may write. A refused request removes its `submission` row again. Seals and a
+ * meeting pack's page numbers are written in the background.
+ */
 const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal', 'pack_section', 'table_change'])
 
 type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
@@ -47,7 +57,7 @@ async function attempt({name, withSession}: Intruder, send: Send): Promise<Attem
     const tables = new Set<string>()
     const stop = watchStatements((sql) => tables.add(writtenTable(sql) ?? 'session'))
     const {status, location} = await send(cookie).finally(allRecorded).finally(stop)
-    // the administrator's page of an account leads its owner to his own
+    // The administrator's page of an account redirects its owner to /account, which also counts as a refusal.
     const isRefused = status === 403 || status === 404 || (status === 302 && location === '/account')
     return {name, status, isRefused, written: [...tables.difference(bookkeeping)]}
   }).finally(() => {
@@ -59,7 +69,10 @@ const isAccepted = ({status, location}: Answer) => status < 400 && !location?.st
 
 type App = ReturnType<typeof createApp>
 
-/** Abilities are cached for each `deps`. A replay must neither fill nor renew those of the test's people. */
+/**
+ * Authenticates intruders with a copy of `deps`. Permissions are cached per `deps`, and a replay must not fill or
+ * refresh the cache of the test's own users.
+ */
 function authenticateIntrudersApart({middleware}: App, deps: Deps): void {
   const at = middleware.findIndex(({name}) => name === 'findCaller')
   const usual = middleware[at]!
@@ -68,16 +81,25 @@ function authenticateIntrudersApart({middleware}: App, deps: Deps): void {
 
 const exempt = new WeakSet<Deps>()
 
-/** For a test that other requests would disturb, or in which somebody rightly does more than his role allows. */
+/**
+ * Turns off the permission replay, for a test that extra requests would disturb, or in which a user legitimately does
+ * more than the role allows.
+ */
 export const withoutReplay = (deps: Deps): void => void exempt.add(deps)
 
-/** A test that is refused so often in a row is sweeping addresses, and gives no positive control. */
+/**
+ * The number of consecutive refusals after which replays pause. Such a test is sweeping through routes, and provides no
+ * positive control.
+ */
 const sweepLength = 20
 
-/** An address is tried once in a process for each kind of intruder. */
+/** The pairs of route and intruder that have passed. Each pair is replayed only once per process. */
 const proven = new Set<string>()
 
-/** @throws Error from the test's request, if an intruder's was not refused or wrote something */
+/**
+ * Creates the interceptor that replays a test's requests as unauthorised users.
+ * @throws Error from the test's request, if an intruder's request was not refused or wrote data.
+ */
 export function replaying(app: App, deps: Deps): Interceptor {
   authenticateIntrudersApart(app, deps)
   let underWay = 0
@@ -102,7 +124,7 @@ export function replaying(app: App, deps: Deps): Interceptor {
   }
 
   async function replay(address: string, cookie: string, send: Send): Promise<Answer> {
-    // a test that sends several requests at once is about their race
+    // Skip the replay if several requests are in flight, because such a test is about their race.
     await nextTurn()
     if (underWay > 1) return send(cookie)
     const sendOwn = () => (isReplayed(address) ? replayInOtherRoles(address, cookie, send) : send(cookie))

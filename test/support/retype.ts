@@ -1,7 +1,10 @@
 import type {Client} from './app.ts'
 import {asShown} from './personnel/official-form.ts'
 
-/** Opens a form and sends it with a reason and some fields typed over. @returns the status that ended it */
+/**
+ * Opens a form and submits its prefilled values with a reason, overridden by `typed`.
+ * @returns The status of the submission, or of the page if it did not open.
+ */
 export async function retype(client: Client, path: string, typed: Record<string, string> = {}): Promise<number> {
   const opened = await client.get(path)
   if (opened.status !== 200) return opened.status

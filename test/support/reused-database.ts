@@ -1,11 +1,14 @@
-// Embedded databases that serve one test after another. Reading the schema, preparing statements and closing would take a
-// fifth of the time of all tests, so the connections stay open and only the rows go.
+// A pool of SQLite databases that are reused between tests. Reading the schema, preparing statements and closing would
+// take a fifth of the total test time, so the connections stay open and only the rows are deleted.
 import {constants, DatabaseSync} from 'node:sqlite'
 import {type Deps, openDatabase} from '#core'
 import {connect} from '#core/db/sqlite/dialect.ts'
 import type {Handle} from '#core/db/sqlite/statements.ts'
 
-/** In pages. More free room in a file would hide a full disk from the tests that make one. */
+/**
+ * The number of pages by which a database may grow and still be reused. More free space in the file would defeat the
+ * tests that simulate a full disk.
+ */
 const mostGrowth = 50
 
 /** False if a test has left a transaction, a temporary table or a limit of the file's size on the connection. */
@@ -14,7 +17,10 @@ const isAsNew = ({db}: Handle): boolean =>
   !db.prepare('select 1 from sqlite_temp_schema').get() &&
   Number(db.prepare('pragma max_page_count').get()?.max_page_count) > 2 ** 31
 
-/** A connection for one test. What the test has left running cannot reach the next one's rows through it. */
+/**
+ * Wraps a connection for one test. After it is closed, code that the test left running cannot reach the next test's
+ * rows.
+ */
 function lent(connection: Handle): Handle {
   let isClosed = false
   return {
@@ -36,7 +42,7 @@ function reusable(file: string) {
   const connections = new Map<string, Handle>()
   const cleaner = new DatabaseSync(file, {enableForeignKeyConstraints: false})
   cleaner.exec('pragma secure_delete = on')
-  // the triggers that protect the trail refuse by a `select raise(…)`, which this connection passes over
+  // The append-only triggers abort through `select raise(…)`, so this connection ignores SELECTs in triggers.
   cleaner.setAuthorizer((action, _table, _column, _schema, trigger) =>
     trigger && action === constants.SQLITE_SELECT ? constants.SQLITE_IGNORE : constants.SQLITE_OK,
   )
@@ -71,14 +77,14 @@ function reusable(file: string) {
 
 const idle: ReturnType<typeof reusable>[] = []
 
-/** Windows deletes no open database. */
+/** Closes the pooled databases, because Windows cannot delete an open database file. */
 export function closeIdleDatabases(): void {
   for (const each of idle.splice(0)) each.close()
 }
 
 /**
- * An empty database, and the function that gives it back.
- * @param newFile makes an empty, migrated file, if none is idle
+ * Returns an empty database from the pool, and a function that releases it.
+ * @param newFile Creates an empty, migrated file if the pool has no idle database.
  */
 export async function borrowDatabase(newFile: () => Promise<string>): Promise<[Deps['db'], () => Promise<void>]> {
   const reused = idle.pop() ?? reusable(await newFile())

@@ -1,5 +1,5 @@
-// Compiles the pattern of each route once in a process. Its handlers hold a test's database and caches, so each
-// application still gets its own.
+// Caches each route's compiled pattern for the whole process. The routes themselves are not shared, because their
+// handlers hold one test's database and caches.
 import {Router} from '#web/http/router.ts'
 
 type Compiled = {regexp: RegExp; paramNames: unknown[]}

@@ -11,18 +11,21 @@ export type DocketPage = {sections: {aside: {view: string; model: People}[]}}
 export const peopleOf = ({sections}: DocketPage): People =>
   sections.aside.find(({view}) => view === 'integrity/docket/_people')?.model as People
 
-/** The address of the first such form that the page of a docket offers; empty if it offers none. */
+/** Returns the URL of the first form with this name that a docket's page offers, or an empty string. */
 export const wayTo = (page: object, form: string): string =>
   new RegExp(`"form":"${form}","label":"[^"]+","href":"([^"]+)"`).exec(JSON.stringify(page))?.[1] ?? ''
 
-/** Another day begins; sessions go on. */
+/** Sets the current date without expiring any session. */
 export function onDay({clock}: Deps, day: string): void {
   clock.today = () => day
 }
 
 export const planGuard = ({db}: Deps) => planJob(db, {kind: 'integrity.guard'})
 
-/** The administrator makes a link for an account without a powerful role, and uses it himself. */
+/**
+ * Takes over an account without a privileged role: the administrator creates its password setup link and uses it.
+ * Returns the signed-in client.
+ */
 export async function takeOver(admin: Client, {accountId}: {accountId: string}): Promise<Client> {
   const [link = ''] = /\/links\/[\w-]{20,}/.exec((await admin.post(`/accounts/${accountId}/links`)).text) ?? []
   const password = 'ม้าสีหมอก ข้ามโขง 2570 x'

@@ -1,10 +1,10 @@
-// The files of the source with what they import, for the tests of the architecture.
+// Lists source files with their imports, for the architecture tests.
 import {globSync} from 'node:fs'
 import {dirname, join, relative, sep} from 'node:path'
 import {fileURLToPath} from 'node:url'
 import {readText} from '#lib'
 
-/** `name` is as written; `target` is the file it leads to, or the name of a package. */
+/** An import. `name` is the specifier as written, and `target` is the resolved file or the package name. */
 type Import = {name: string; target: string; kind: 'value' | 'type' | 'lazy'}
 
 export type Source = {path: string; text: string; imports: Import[]}
@@ -13,7 +13,7 @@ const statement = /^(?:import|export)\s+(type\s+)?(?:[^'"=]*?from\s+)?'([^']+)'/
 const augmentation = /^declare module '([^']+)'/gm
 const dynamic = /import\('([^']+)'\)/g
 
-/** The rules name paths with `/`, on Windows too. */
+/** Converts a path to forward slashes, which the architecture rules use on Windows too. */
 const withSlashes = (path: string) => path.replaceAll(sep, '/')
 
 function targetOf(path: string, name: string): string {
@@ -39,7 +39,10 @@ function sourceAt(path: string): Source {
 export const sourcesIn = (folder: string): Source[] =>
   globSync(`${folder}/**/*.ts`).map(withSlashes).sort().map(sourceAt)
 
-/** The nodes on circles: what is left without those that point nowhere, or that nothing points to. */
+/**
+ * Finds the cycles in a directed graph, by repeatedly removing nodes without incoming or outgoing edges. Returns the
+ * remaining nodes with their edges.
+ */
 export function circles(arrows: ReadonlyMap<string, string[]>): string[] {
   const pointedAt = new Set([...arrows.values()].flat())
   const left = [...arrows]

@@ -1,7 +1,7 @@
 import {everybody, type ReadTasks, type TaskSource} from '#services/tasks'
 import type {Client} from './app.ts'
 
-/** The `tasks` of a module that a test makes up. */
+/** Builds the `tasks` of a fake module: one task source that applies to every user. */
 export const forEverybody = (read: ReadTasks): TaskSource[] => [{concerns: everybody, read}]
 
 type Row = {href: string; items?: Row[]}

@@ -1,4 +1,4 @@
-// Small files that tell who made them.
+// Builds small files with an author's name in their metadata, for testing metadata removal.
 import {crc32, deflateSync} from 'node:zlib'
 
 export const maker = 'Somsri Klaphut'

@@ -2,12 +2,14 @@
 import {existsSync, globSync, readFileSync} from 'node:fs'
 import {dirname, join, normalize} from 'node:path/posix'
 
-/** Paths have forward slashes on Windows too, because they are part of the tests' titles. */
+/** Converts a path to forward slashes, also on Windows, because paths are part of test titles. */
 const withSlashes = (path: string) => path.replaceAll('\\', '/')
 
 export const allTestFiles = (): string[] => globSync('test/**/*.test.ts').map(withSlashes).sort()
 
-/** Whether `name` is a folder of the file at any depth, several folders in a row, or the file itself. */
+/**
+ * Whether `name` selects a test file: as one of its folders, as several consecutive folders, or as the file's own name.
+ */
 export function isNamed(file: string, name: string): boolean {
   const steps = (path: string) => `/${normalize(withSlashes(path)).split('/').filter(Boolean).join('/')}/`
   return [file, file.replace(/(\.(http|db|galera|main))?\.test\.ts$/, '')].some((path) =>
@@ -15,7 +17,7 @@ export function isNamed(file: string, name: string): boolean {
   )
 }
 
-/** Those of the files that import `helper`, themselves or through other helpers. */
+/** Returns the files that import `helper`, directly or indirectly. */
 export function importersOf(helper: string, files: readonly string[]): string[] {
   return files.filter((file) => {
     const reached = new Set([file])

@@ -1,4 +1,4 @@
-// Asks every address, as somebody who may not know of some dockets, whether anything tells of them.
+// Detects leaks of confidential dockets, by requesting every route as users who may not know of them.
 
 import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
@@ -12,7 +12,7 @@ export type Outsiders = Record<string, Client>
 
 type Row = {id: string; sort: string}
 
-/** Ids by table. `sort` tells apart the rows that pages treat differently. */
+/** Row ids by table. `sort` combines a row's type and status, to distinguish rows that pages treat differently. */
 export type Rows = Map<string, Row[]>
 
 export async function rowsIn({db}: Deps, but: Rows = new Map()): Promise<Rows> {
@@ -33,7 +33,7 @@ export async function rowsIn({db}: Deps, but: Rows = new Map()): Promise<Rows> {
   return found
 }
 
-/** All that an answer says, but for what differs between any two. */
+/** Serialises a response for comparison, masking the values that differ between any two responses. */
 const plain = ({status, text, headers}: Answer): string =>
   `${status} ${[...headers.keys()].sort()} ${headers.get('location')} ${text}`
     .replace(/[0-9A-HJKMNP-TV-Z]{26,}/g, 'ID')
@@ -48,10 +48,10 @@ function difference(one: string, other: string): string {
 
 const withoutIds = Object.keys(addresses).flatMap((address) => (/^GET [^:]*$/.test(address) ? address.slice(4) : []))
 
-/** These differ from one moment to the next, or tell the reader what he himself has just done. */
+/** Pages that are not compared, because they change constantly or show the reader's own recent activity. */
 const unsteady = /^\/(health|account|jobs)$/
 
-/** With its cells as its text. */
+/** Downloads a workbook, and returns a response whose `text` has the cells as CSV. */
 export async function workbook({url, cookie}: Client, path: string): Promise<Answer> {
   const answer = await fetch(url + path, {redirect: 'manual', headers: {cookie: cookie ?? ''}})
   const {status, headers} = answer
@@ -63,19 +63,23 @@ export async function workbook({url, cookie}: Client, path: string): Promise<Ans
 
 export type Pages = Map<string, Answer>
 
-/** Every address without an id, and `more`, as JSON; the first page and those of dockets as pages too. */
+/**
+ * Fetches every route without parameters, and the paths in `more`, as JSON for each outsider. The home page and the
+ * integrity pages are also fetched as HTML.
+ */
 export async function pagesOf(outsiders: Outsiders, more: string[], earlier?: Pages): Promise<Pages> {
   const pages: Pages = new Map()
-  // Today comes first, because it renews the counts that the navigation shows on the other pages
+  // The Today page comes first, because it refreshes the counts in the navigation of the other pages.
   const paths = [...new Set(['/', ...withoutIds, ...more])]
-  // reading is on the trail too: so that it is as it was left, it is read last before and first afterwards
+  // Viewing pages adds events to the trail. To keep those out of the comparison, the trail is read last in the first
+  // pass and first in the second.
   const [trails = [], others = []] = [true, false].map((is) => paths.filter((path) => path.startsWith('/trail') === is))
   for (const some of earlier ? [trails, others] : [others, trails]) {
     await allRecorded()
     for (const [name, who] of Object.entries(outsiders))
       for (const path of some) {
         const key = `${path} as ${name}`
-        // whom a page refuses by his role, it refuses before any record is read
+        // Skip pages that refused this user before: a refusal by role happens before any record is read.
         if (earlier && !path.startsWith('/integrity') && (earlier.get(key)?.status ?? 200) >= 400) continue
         pages.set(key, path.endsWith('.xlsx') ? await workbook(who, path) : await who.getJson(path))
         if (/^\/($|integrity)/.test(path)) pages.set(`page ${key}`, await who.get(path))
@@ -96,7 +100,9 @@ export const pagesWith = (pages: Pages, secrets: readonly string[]): string[] =>
   return [...pages].flatMap(([key, {text}]) => any.exec(text)?.map((found) => `${key}: ${found}`) ?? [])
 }
 
-/** The table that an id stands for, by the word before it in an address. Where none is known, a docket's id is tried. */
+/**
+ * The table that an id in a route refers to, by the path segment before it. For other segments, a docket's id is used.
+ */
 const tables: Record<string, string> = {
   dockets: 'docket',
   steps: 'docket_step',
@@ -112,12 +118,14 @@ const tables: Record<string, string> = {
   items: 'agenda_item',
 }
 
-/** Each of these leads to one record alone, so it is asked for with a record of every sort. */
+/** Routes that show a single record. Each is requested with one record of every type and status. */
 const direct = /^GET \/(files|trail|decisions|compliance\/results|integrity\/(own|steps|accused))\/:\w+$/
 
 const ofDockets = /^\w+ \/(integrity|decisions|files|trail|compliance\/results)\//
 
-/** An address with real ids: those that the docket's own page links to belong together. */
+/**
+ * Fills a route's parameters with real ids. Prefers a link from the docket's own page, because its ids belong together.
+ */
 function filled(address: string, rows: Rows, links: readonly string[]): string[] {
   const path = address.split(' ')[1] ?? ''
   const linked = links.findLast((link) => new RegExp(`^${path.replace(/:\w+/g, '[^/]+')}$`).test(link))
@@ -131,8 +139,8 @@ function filled(address: string, rows: Rows, links: readonly string[]): string[]
 }
 
 /**
- * Where the answer for a hidden record is not that for one that does not exist. Addresses of dockets are asked by
- * everybody, by turns as a page and as JSON; each of the others by one.
+ * Lists the routes whose response for a hidden record differs from that for a nonexistent record. Docket routes are
+ * requested by every outsider, alternately as HTML and JSON. Each other route is requested by one outsider.
  */
 export async function unlikeAbsent(
   outsiders: Outsiders,

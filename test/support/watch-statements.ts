@@ -1,15 +1,15 @@
-// Shows tests every statement that this thread runs on the embedded database.
+// Lets tests observe every SQL statement that this thread runs on SQLite.
 import {StatementSync} from 'node:sqlite'
 
 type Listener = (sql: string, isRefused: boolean, values: readonly unknown[]) => void
 
-/** While an intruder's request is under way, the statements are not the test's own. */
+/** Whether a request is being replayed as an unauthorised user. Statements during a replay are not the test's own. */
 export const replayState = {isUnderWay: false}
 
 const listeners = new Set<Listener>()
 const texts = new WeakMap<StatementSync, string>()
 
-// not at `prepare`, because a prepared statement serves many tests
+// Hook into execution rather than `prepare`, because a prepared statement is reused by many tests.
 for (const name of ['all', 'run', 'iterate'] as const) {
   const original = StatementSync.prototype[name]
   StatementSync.prototype[name] = function (this: StatementSync, ...values: unknown[]) {
@@ -26,7 +26,10 @@ for (const name of ['all', 'run', 'iterate'] as const) {
 
 const textOf = (statement: StatementSync) => texts.getOrInsertComputed(statement, () => statement.sourceSQL)
 
-/** @returns the function that ends the watch */
+/**
+ * Calls `listener` for every statement from now on.
+ * @returns A function that stops the watching.
+ */
 export function watchStatements(listener: Listener): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)

@@ -1,14 +1,20 @@
-// What the transactions write into an embedded database, compared with what their events tell of it.
+// Compares what transactions write to a SQLite database with what their audit trail events record.
 import {sql} from 'kysely'
 import type {Deps, Listener, Payload} from '#core'
 import {camelCase} from '#core/db/camel-case.ts'
 import {housekeeping} from '#core/transaction.ts'
 import {unreadable} from './readable.ts'
 
-/** A column that was filled in a new row, or changed in an old one, while no event of the same work told its value. */
+/**
+ * A column that was filled in a new row or changed in an existing row, while no event of the same transaction recorded
+ * its value.
+ */
 type Untold = {column: string; how: 'filled' | 'changed'; value: unknown; events: string[]}
 
-/** What was found, as lists that grow. */
+/**
+ * Gaps in the audit trail. `untold` has the written columns that no event records, and `unread` the event fields
+ * without a label.
+ */
 export type Found = {untold: Untold[]; unread: string[]}
 
 type WrittenRow = {table: string; how: Untold['how']; ids: string; columns: string}
@@ -26,7 +32,7 @@ function partsOf(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(partsOf) : [String(value)]
 }
 
-/** Triggers that keep every row as it is written, until the end of the transaction. */
+/** Creates temporary triggers that log every written row until the end of the transaction. */
 async function keepRows({db}: Pick<Deps, 'db'>): Promise<void> {
   const {rows} = await sql<{table: string; name: string}>`select t.name as "table", c.name
     from sqlite_schema t, pragma_table_info(t.name) c where t.type = 'table' and t.name not like 'sqlite%'
@@ -61,7 +67,10 @@ const fieldsOf = (events: Payload[]) =>
 
 const isEmpty = (value: unknown) => value === null || value === '' || value === 0 || value === '[]' || value === '{}'
 
-/** Watches all that is written from now on. Each column is listed once for new rows and once for changed ones. */
+/**
+ * Starts watching all writes, and returns a function that lists the gaps in the audit trail. Each column is listed at
+ * most once for inserts and once for updates.
+ */
 export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise<() => Found> {
   const untold = new Map<string, Untold>()
   const unread = new Set<string>()
@@ -72,7 +81,7 @@ export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise
       join event on event.id = ids left join event_payload on event_id = event.id where how = 'told'`.execute(db)
     await sql`delete from written`.execute(db)
     const told = events.map(({body, ...event}) => ({...event, ...(JSON.parse(body ?? '{}') as Payload)}))
-    // when it was, who did it and to what is said by every event
+    // Every event already records its time, actor and subject, so these values count as recorded.
     const values = new Set([now, today, ...told.flatMap(partsOf)])
     for (const lack of told.flatMap(unreadable)) unread.add(lack)
     const about = Map.groupBy(told, ({subjectId}) => subjectId)
@@ -86,7 +95,7 @@ export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise
         const column = `${camel(table)}.${camel(name)}`
         const key = `${column} ${how}`
         if (untold.has(key) || fields.has(camel(name.replace(/_id$/, '_name')))) continue
-        // the same value under another name; a short one may be there by chance
+        // Accept a value that an event records under another name, unless it is short enough to match by chance.
         if (partsOf(value).every((part) => part.length > 2 && values.has(part))) continue
         untold.set(key, {column, how, value, events: [...new Set(its.map(({type}) => type))]})
       }

@@ -4,7 +4,7 @@ import {bars, columns, timeline} from '#web/charts'
 
 const marksOf = (count: number, late: number) => bars('', [{label: '', count, late}], translator('en')).rows[0]?.marks
 
-test('under twenty things are a block each, more are a bar, and the late ones come first', (t) => {
+test('a count under twenty is drawn as one block per item and a larger count as a bar, with late items first', (t) => {
   t.deepEqual(
     marksOf(3, 1)?.map(({shade}) => shade),
     ['late', 'hollow', 'hollow'],
@@ -16,14 +16,14 @@ test('under twenty things are a block each, more are a bar, and the late ones co
   ])
 })
 
-test('a period with nothing has no column, but its number for screen readers', (t) => {
+test('a period with a count of zero has no visible column, but screen readers get the zero', (t) => {
   t.like(columns('', [{day: '2027-01-15', count: 0}], 'en'), {
     columns: [{height: 0, value: null, label: '15 Jan'}],
     rows: [{label: '15 Jan 2027', value: '0'}],
   })
 })
 
-test('a timeline goes on to today when its last day has passed', (t) => {
+test('a timeline extends to today once its due date has passed', (t) => {
   const on = (day: string) => ({day, label: ''})
   const moments = {from: on('2027-01-01'), due: on('2027-01-06'), now: on('2027-01-11')}
   t.like(timeline('', moments, [], 'en'), {isLate: true, due: {x: 50}, now: {x: 100}})

@@ -7,7 +7,7 @@ import {stagesOf} from '#web'
 const line = (reached: string) =>
   stagesOf(['a', 'b', 'c'], reached, (label) => ({label, on: 'day'})).map(({done, current, on}) => [done, current, on])
 
-test('stages before the present one are done, and those ahead have no day', (t) => {
+test('stages before the current stage are marked as done, and later stages have no date', (t) => {
   t.deepEqual(line('b'), [
     [true, false, 'day'],
     [false, true, 'day'],
@@ -16,11 +16,11 @@ test('stages before the present one are done, and those ahead have no day', (t) 
   t.deepEqual(line('c').at(-1), [true, false, 'day'])
 })
 
-test('a record that has left its path has no stages', (t) => {
+test('a record whose status is outside the normal sequence, such as cancelled, has no stages', (t) => {
   t.deepEqual(line('cancelled'), [])
 })
 
-test('a docket shows no stage as done that it skipped', (t) => {
+test('a docket does not show a skipped stage as done', (t) => {
   const dossier = {
     docket: {kind: 'complaint', state: 'report', receivedOn: '2027-01-04', closedOn: null},
     steps: [{kind: 'finding-received', onDay: '2027-01-05', details: {}}],

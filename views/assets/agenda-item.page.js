@@ -1,8 +1,8 @@
-// An agenda item's page brings the item into sight among the others.
+// Scrolls the strip of agenda items so that the current item is visible.
 const strip = document.querySelector('.item-strip')
 strip.scrollLeft = strip.querySelector('[aria-current]').offsetLeft - strip.offsetLeft - strip.clientWidth / 3
 
-// Pages take their true heights as they load. The one that he went to stays in view until he moves on by himself.
+/** Keeps the linked enclosure page in view until the user interacts, because pages change height as they load. */
 function holdPage() {
   const page = document.getElementById(location.hash.slice(1))
   if (!page?.closest('.enclosure-pages')) return
@@ -13,6 +13,6 @@ function holdPage() {
     addEventListener(type, () => holding.disconnect(), {once: true})
 }
 
-// coming back, he finds the place where he left off
+// Only on a fresh navigation: after going back or reloading, the browser restores the user's scroll position.
 if (performance.getEntriesByType('navigation')[0]?.type === 'navigate') holdPage()
 addEventListener('hashchange', holdPage)

@@ -1,4 +1,4 @@
-// What somebody chooses about a table is kept at once, so that closing the page loses nothing.
+// Saves the user's choices about an imported table immediately, so that closing the page loses nothing.
 let sending = Promise.resolve()
 let unsaved = false
 
@@ -17,7 +17,7 @@ document.addEventListener('change', ({target}) => {
   sending = mine
 })
 
-// The rows on the page are those of the reading before: they are not applied while a choice waits.
+// The preview is outdated while a choice is unsubmitted, so applying the import submits the choices instead.
 document.addEventListener(
   'submit',
   (event) => {

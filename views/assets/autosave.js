@@ -1,5 +1,6 @@
-// A form with `data-autosave` is saved while one types. Its words stay in this tab until the server has them: they are sent
-// after a pause, one request at a time, again after a fault, and from the next page when somebody has gone on.
+// Saves a form with `data-autosave` while the user types. The text stays in `sessionStorage` until the server has it.
+// It is sent after a pause, one request at a time, and retried after a failure or from the next page if the user has
+// navigated away.
 const pause = 1200
 const patience = 5000
 const prefix = `unsaved ${document.querySelector('[data-person]')?.dataset.person ?? ''} `
@@ -7,8 +8,8 @@ const sending = new Set()
 const timers = new Map()
 
 /**
- * `text` is what was typed, `was` what the server had before, `sent` what is on its way or may have arrived, `refused` that
- * somebody must look first.
+ * Reads a form's unsaved entry. `text` is the typed text, `was` is the server's previous text, and `sent` is the text
+ * that is in flight or may have arrived. `refused` means that the user must review a conflict first.
  */
 const read = (action) => JSON.parse(sessionStorage.getItem(prefix + action) ?? 'null')
 const write = (action, entry) => sessionStorage.setItem(prefix + action, JSON.stringify(entry))
@@ -51,7 +52,10 @@ function saved(action, sent) {
   return send(action)
 }
 
-/** Somebody else saved other words there: both are shown, and only a click decides. */
+/**
+ * Handles a conflict with text that someone else saved. Both texts are shown, and saving resumes only when the user
+ * submits the form.
+ */
 async function refused(action, message) {
   const entry = read(action)
   const now = await fetch(action, {headers: {accept: 'application/json'}}).then((answer) => answer.json())
@@ -60,7 +64,7 @@ async function refused(action, message) {
   say(action, `${message}\n${theirs}`)
 }
 
-/** At the form; on another page as a notice that leads to where the words are. */
+/** Shows a status message in the form or, on another page, as a notice that links to the form. */
 function say(action, words) {
   const form = formOf(action)
   if (form) {

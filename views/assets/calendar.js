@@ -1,4 +1,5 @@
-// A calendar beside a typed date, in the Buddhist Era on Thai pages. What stands in the field remains the truth.
+// A date picker beside a date field, using the Buddhist Era on Thai pages. The field's text remains the source of
+// truth.
 const thai = document.documentElement.lang === 'th'
 const era = thai ? 543 : 0
 const locale = thai ? 'th-TH' : 'en-GB'

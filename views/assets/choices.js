@@ -1,4 +1,4 @@
-// A long list of ticks gets a box to search in; what is ticked stays in sight.
+// Adds a search box to a long list of checkboxes. Ticked options always stay visible.
 
 for (const list of document.querySelectorAll('[data-sought]')) {
   const box = Object.assign(document.createElement('input'), {type: 'search', className: 'form-control choices-search'})

@@ -62,7 +62,7 @@ function show(box, sought) {
   )
   box.list.hidden = box.shown.length === 0
   box.input.setAttribute('aria-expanded', String(!box.list.hidden))
-  // the only one that fits is taken with Enter or Tab
+  // If only one option matches, it is highlighted so that Enter or Tab selects it.
   mark(box, sought !== '' && options.length === 1 ? 0 : box.shown.findIndex(({selected}) => selected))
 }
 
@@ -80,7 +80,8 @@ function leave(box) {
   const typed = searchKey(box.input.value)
   const options = [...box.select.options]
   const exact = options.find(({text, value}) => (typed === '' ? value === '' : searchKey(text) === typed))
-  // nobody types a remark in brackets, but it may be all that tells two namesakes apart
+  // Users do not type an option's bracketed suffix, so it is ignored, unless it is needed to distinguish options with
+  // the same name.
   const alike = options.filter(({text}) => searchKey(text.split(' (')[0]) === typed)
   choose(box, exact ?? (alike.length === 1 ? alike[0] : undefined))
 }

@@ -1,4 +1,5 @@
-// A button that copies what stands in a field; where the browser refuses, the field is marked for the person to copy.
+// A button that copies a field's value to the clipboard. If the browser refuses, the text is selected for the user to
+// copy.
 for (const button of document.querySelectorAll('[data-copy]')) {
   button.addEventListener('click', async () => {
     const field = document.getElementById(button.dataset.copy)

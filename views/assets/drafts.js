@@ -1,11 +1,13 @@
-// What was typed survives an ended session or a closed laptop: in this tab only, until it is saved or one signs out. Long texts
-// are kept while one types; a form that was sent and not saved is kept whole. A draft is found by where its form is sent, not
-// by the page, which may show another record next.
+// Keeps form drafts in `sessionStorage`, so that input survives an expired session, until the form is saved or the user
+// signs out. Text areas are stored while typing; a form that was submitted but not saved is stored whole. A draft is
+// keyed by the form's action, not by the page, which may show another record next.
 const person = document.querySelector('[data-person]')?.dataset.person ?? ''
 const prefix = `draft ${person} `
-/** Holds the key of the draft whose form is on its way. */
+/** The storage key that holds the draft key of the form being submitted. */
 const sent = 'draft-sent'
-/** The other forms keep their drafts on the server. */
+/**
+ * The forms whose drafts are stored here. Forms with `data-autosave` or `data-draft` keep their drafts on the server.
+ */
 const forms = 'form[method="post"]:not([data-autosave], [data-draft])'
 
 function keyOf(form) {
@@ -15,11 +17,17 @@ function keyOf(form) {
   return prefix + [form.getAttribute('action'), ...hidden].join(' ')
 }
 
-/** A password is known by its button, because its type is 'text' while it is shown. */
+/**
+ * The fields that are never stored. A password field is also recognised by its reveal button, because its type is
+ * 'text' while revealed.
+ */
 const never =
   '[type="hidden"], [type="file"], [type="password"], :has(+ [data-reveal]), [autocomplete="one-time-code"], [readonly], :disabled'
 
-/** Of a stranger only long texts are kept: his name is not to stay on a phone. */
+/**
+ * Lists the fields to store. For an anonymous visitor only text areas are stored, so that their name does not remain on
+ * the device.
+ */
 function fieldsOf(form, isWhole) {
   const fields = form.querySelectorAll(isWhole && person ? 'input, select, textarea' : 'textarea')
   return [...fields].filter((field) => field.name && !field.matches(never))
@@ -49,14 +57,14 @@ function restore(form) {
     (field) => nameOf(field) in values && values[nameOf(field)] !== field[propertyOf(field)],
   )
   if (differing.length === 0 && !hadFiles) return
-  // what is written over was seen in that version: if somebody has changed it since, saving says so
+  // The draft's version is restored too, so that saving reports a conflict if someone has changed the record since.
   if (version && (isWhole || differing.some(({value}) => value !== ''))) {
     versionOf(form).value = version
     baselineOf(form).value = baseline
   }
   const put = (field) => Object.assign(field, {[propertyOf(field)]: values[nameOf(field)]})
   for (const field of differing) put(field).dispatchEvent(new Event('change', {bubbles: true}))
-  // a choice may have filled in other fields
+  // The values are set again, because a change handler may have overwritten other fields.
   for (const field of fieldsOf(form, isWhole)) if (nameOf(field) in values) put(field)
   for (const folded of document.querySelectorAll('details'))
     if (folded.contains(differing[0] ?? form)) folded.open = true
@@ -75,21 +83,22 @@ function settle(isSaved) {
   sessionStorage.removeItem(sent)
 }
 
-// only the server knows that a form was saved: a redirect may as well lead to the sign-in page
+// A draft is deleted only when the server confirms the save, because a redirect could also lead to the sign-in page.
 settle('saved' in pageData)
 document.addEventListener('saved', () => {
   settle(true)
   document.querySelector('form .notice-added')?.remove()
 })
 
-// a refused form stands at the address it was sent to, where signing in again could not lead back
+// A rejected form is shown at its POST URL, to which signing in again could not return. That URL is replaced with the
+// form's own.
 if (pageData.formPage && document.querySelector(`main ${forms}`)) history.replaceState(null, '', pageData.formPage)
 
-// whoever signs in next finds nothing of the one before him
+// Deletes other users' drafts, so that a user never sees the previous user's input.
 for (const key of Object.keys(sessionStorage))
   if (person && key.startsWith('draft ') && !key.startsWith(prefix)) sessionStorage.removeItem(key)
 
-// after the other scripts, which follow what is chosen
+// Drafts are restored after the other scripts have registered their change handlers.
 queueMicrotask(() => {
   for (const form of document.querySelectorAll(forms)) {
     if (!pageData.formPage) restore(form)
@@ -108,10 +117,10 @@ document.addEventListener(
   'submit',
   ({target: form, submitter}) => {
     settle(false)
-    // such a button saves nothing: the form comes back filled in
+    // A GET button saves nothing, and the server returns the form with its values.
     if (submitter?.formMethod === 'get') return
     if (form.matches('[action="/sign-out"], [data-leaves]')) sessionStorage.clear()
-    // the form that is kept for the village bears the officer's name; matters that wait stay
+    // The cached offline form contains the officer's name, so signing out deletes it. Unsent matters are kept.
     if (form.matches('[action="/sign-out"]')) globalThis.caches?.delete('entry')
     const fields = fieldsOf(form, true)
     const hadFiles = [...form.querySelectorAll('[type="file"]')].some(({files}) => files.length > 0)

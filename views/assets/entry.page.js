@@ -6,7 +6,7 @@ const made = (name, properties, ...children) => {
   return element
 }
 
-/** Asks with the fields as they are a moment after the last key; an earlier question is given up. */
+/** Looks up related matters shortly after the named fields last changed, and aborts any earlier request. */
 function watch(kind, names, event) {
   const section = document.getElementById(kind)
   let [timer, question] = []
@@ -84,7 +84,7 @@ function fill(fields) {
   for (const select of form.querySelectorAll('select')) select.dispatchEvent(new Event('change'))
 }
 
-/** Signs that are not mistaken for each other, each as likely as the others. */
+/** Returns `count` uniformly random characters from an alphabet without look-alikes. */
 function signs(count) {
   const all = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
   const draws = [...crypto.getRandomValues(new Uint8Array(count * 4))].filter((byte) => byte < 240)
@@ -96,7 +96,10 @@ function signs(count) {
         .join('')
 }
 
-/** The key, code and moment of the matter in the form, once it was submitted: they stay when it is corrected. */
+/**
+ * The submission key, receipt code and time of the matter in the form. They are set on the first submission and reused
+ * after a correction.
+ */
 let taken = null
 let isBusy = false
 
@@ -120,7 +123,7 @@ function submit(event) {
     if (errors) return
     taken = null
     document.dispatchEvent(new Event('saved'))
-    // the next villager stands in the same place
+    // The place, channel and mobile unit are kept, because the next petitioner is usually at the same location.
     fill(fields.filter(([name]) => ['mobile', 'channel', 'place'].includes(name)))
   }
   isBusy = true
@@ -129,7 +132,7 @@ function submit(event) {
 }
 
 if (form) {
-  // a name is asked for when it is whole: each matter that it finds goes on the trail
+  // A name is looked up only when complete, because each matter found is recorded in the audit trail.
   watch('same', ['name', 'phone'], 'change')
   watch('similar', ['title', 'what', 'place', 'topic'], 'input')
   form.addEventListener('submit', submit)
@@ -143,7 +146,7 @@ if (form) {
     fill(fields)
     showErrors(errors)
   })
-  // the form that is kept for the village knows of no mobile unit
+  // The cached offline form has no mobile unit filled in, so the unit is taken from the URL.
   const mobile = new URLSearchParams(location.search).get('mobile')
   if (mobile && form.elements.mobile.value === '') {
     form.elements.mobile.value = mobile

@@ -1,4 +1,4 @@
-// Opens the form for a new matter without a line. What it answers with is put into the cache by `outbox.page.js`.
+// A service worker that serves the form for a new matter while offline. `outbox.page.js` fills its cache.
 const [desk, entry] = ['/damrongtham', '/damrongtham/matters/new']
 const patience = 4000
 
@@ -7,7 +7,10 @@ addEventListener('activate', (event) => event.waitUntil(clients.claim()))
 
 const kept = (address) => caches.match(address, {cacheName: 'entry', ignoreVary: true})
 
-/** The server's page; `instead` when there is no line, it is too weak, or the server is away. */
+/**
+ * Returns the server's response, or `instead()` if the device is offline, the connection is too slow or the server
+ * fails.
+ */
 async function pageOr(request, instead) {
   const asked = fetch(request)
   if (!(await kept(entry))) return asked

@@ -1,5 +1,5 @@
-// A part of a page that answers otherwise than expected (signed out, refused, failed) is shown as the page it is. While the
-// server is away the page stays, because only it can ask again.
+// Handles unexpected htmx responses. A redirect or error (signed out, refused, failed) is opened as a full page. If the
+// server is unreachable, the current page stays with a notice, so that it can retry.
 const unreachable = noticeOf('tone-attention', pageData.unreachable)
 const sayUnreachable = () => unreachable.isConnected || document.querySelector('.page-head')?.before(unreachable)
 

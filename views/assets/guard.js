@@ -1,4 +1,5 @@
-// A form left half-way warns; a form that was sent shows that it is on its way and is not sent twice.
+// Warns before the user leaves a form with unsaved changes. Marks a submitted form as busy and prevents a second
+// submission.
 const forms = '.shell form.form[method="post"]'
 let changed = false
 
@@ -28,7 +29,7 @@ document.addEventListener('submit', ({target, submitter}) => {
       button.dataset.sent = ''
     }
   })
-  // An answer that is a file leaves the page where it is.
+  // The buttons are enabled again after a while, because a file download does not leave the page.
   setTimeout(release, 10_000)
 })
 

@@ -1,9 +1,10 @@
-// What is over a limit is refused as soon as it is typed or chosen; the browser sends no form with an invalid field.
+// Validates text length and file limits as soon as the user types or chooses a file. The browser then blocks submission
+// while a field is invalid.
 const megabyte = 1024 * 1024
 
 const filled = (message, values) => message.replace(/\[(\w+)\]/g, (_, key) => values[key].toLocaleString('en'))
 
-/** What is wrong with the chosen files, or nothing. */
+/** Returns the error message if the chosen files are too many or too large, or else an empty string. */
 function overLimit({files, dataset}, field) {
   const office = Number(field.querySelector('[data-megabytes]')?.textContent) * megabyte
   const most = office || Number(dataset.mostBytes)
@@ -15,7 +16,10 @@ function overLimit({files, dataset}, field) {
   return files.length > Number(dataset.mostFiles) ? dataset.tooMany : said.join(' · ')
 }
 
-/** Many a .xls is a web page, to which the lower limit does not apply. */
+/**
+ * Whether the file is a binary workbook above the lower size limit for that format. The signature is checked, because
+ * many .xls files are really HTML.
+ */
 async function isLargeBinary({files: [file], dataset}) {
   if (!(file?.size > Number(dataset.binaryBytes))) return false
   const start = new DataView(await file.slice(0, 4).arrayBuffer())
@@ -49,7 +53,7 @@ document.addEventListener('click', ({target}) => {
   input.focus()
 })
 
-// `maxlength` would cut a pasted text without a word.
+// The length is checked here, because `maxlength` would silently truncate pasted text.
 document.addEventListener('input', ({target: input}) => {
   if (!input.matches('[data-max]')) return
   const {length} = input.value.trim()

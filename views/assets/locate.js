@@ -1,4 +1,5 @@
-// A button that writes where the device is into a field. Browsers tell that only over https, so elsewhere it stays hidden.
+// A button that writes the device's coordinates into a field. Geolocation requires HTTPS, so the button otherwise stays
+// hidden.
 for (const box of document.querySelectorAll('[data-locate]')) {
   if (!isSecureContext || !navigator.geolocation) continue
   const [field, status] = [document.getElementById(box.dataset.locate), box.querySelector('[role=status]')]

@@ -1,4 +1,4 @@
-// Menus close when one goes elsewhere: a click outside, or Escape, which leads back to the button.
+// Closes an open menu on a click outside it, or on Escape, which also returns the focus to the menu's button.
 const menus = 'details.menu[open], details.list-filters[open]'
 
 document.addEventListener('click', ({target}) => {

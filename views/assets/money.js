@@ -1,4 +1,4 @@
-// Thousands get their commas when one leaves the field; what cannot be read stays as typed.
+// Adds thousands separators when a money field loses focus. Input that cannot be parsed is left unchanged.
 document.addEventListener('focusout', ({target}) => {
   if (!target.matches?.('[data-money]')) return
   const [whole, ...fraction] = target.value.trim().replaceAll(',', '').split('.')

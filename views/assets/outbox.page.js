@@ -1,10 +1,11 @@
-// A matter that is typed is first kept on this device, then sent, and forgotten when the server has answered with its
-// number. It keeps one key through all attempts, so the server registers it once. The form itself is in `entry.page.js`.
+// The offline outbox for new matters. A matter is stored on the device, then sent, and deleted once the server returns
+// its number. All attempts use one idempotency key, so the server registers the matter once. The form itself is in
+// `entry.page.js`.
 const box = document.querySelector('#outbox')
 const entry = box?.dataset.entry
 const [again, longest] = [20_000, 300_000]
 
-/** By key, what this page knows beside the store: `sent` with its receipt, or `signed-out`. */
+/** The in-memory delivery status of each matter, by key: `sent` with its receipt, or `signed-out`. */
 const news = new Map()
 const onItsWay = new Map()
 let latest = null
@@ -30,7 +31,10 @@ async function inStore(act, mode = 'readwrite') {
 
 const stored = () => inStore((store) => store.getAll(), 'readonly').catch(() => [])
 
-/** `{receipt}`, `{errors}` by field, `{signedOut}`, or nothing while it is not known whether it arrived. */
+/**
+ * Sends a matter. Returns `{receipt}`, `{errors}` by field, `{signedOut}`, or `{}` if it is unknown whether the matter
+ * arrived.
+ */
 async function post({key, code, takenAt, fields}) {
   const body = new FormData()
   for (const [name, value] of fields) body.append(name, value)
@@ -39,7 +43,7 @@ async function post({key, code, takenAt, fields}) {
   body.set('waited', Math.max(0, Math.round((Date.now() - takenAt) / 1000)))
   const headers = {accept: 'application/json'}
   const answer = await fetch(entry, {method: 'POST', body, headers, signal: AbortSignal.timeout(longest)})
-  // a server in front of ours found the files too large
+  // A reverse proxy rejected the files as too large.
   if (answer.status === 413 && !answer.headers.get('content-type')?.includes('json'))
     return {errors: {files: box.dataset.tooLarge}}
   const said = await answer.json()
@@ -67,7 +71,7 @@ function send(matter) {
   return onItsWay.get(matter.key)
 }
 
-/** In the order in which they were taken, so that their numbers are too. */
+/** Sends the stored matters in the order of their entry, so that they are numbered in that order. */
 async function sendAll() {
   for (const matter of (await stored()).sort((a, b) => a.takenAt - b.takenAt)) {
     if (matter.errors || news.get(matter.key)?.receipt) continue
@@ -104,7 +108,7 @@ function lineOf(matter) {
   })
   for (const each of line.querySelectorAll(`[data-when]:not([data-when="${state}"])`)) each.remove()
   line.dataset.state = state
-  // the next villager is not to read the codes of those before him
+  // Only the latest entry is expanded, so that a petitioner cannot read earlier petitioners' receipt codes.
   line.querySelector('details').open = key === latest
   return line
 }
@@ -114,7 +118,7 @@ let drawn = ''
 async function draw() {
   const waiting = (await stored()).filter(({key}) => !news.get(key)?.receipt)
   const all = [...waiting, ...[...news.values()].filter(({receipt}) => receipt)].sort((a, b) => b.takenAt - a.takenAt)
-  // the same again would take the focus away, and be read aloud
+  // An unchanged list is not redrawn, because that would lose the focus and make screen readers announce it again.
   const look = JSON.stringify(all.map(({key, title, errors}) => [key, title, errors, news.get(key)?.state]))
   if (look !== drawn) box.querySelector('ul').replaceChildren(...all.map(lineOf))
   drawn = look
@@ -127,7 +131,10 @@ function mend(matter) {
   else location.assign(`${entry}#${matter.key}`)
 }
 
-/** The form hands over a matter, and hears in `done` how it went: `kept`, `lost`, or the server's answer. */
+/**
+ * Stores and sends a matter from the form. Calls `done` with the server's errors, or with `isLost` if the matter could
+ * be neither stored nor sent.
+ */
 async function take({detail: {matter, done}}) {
   const isKept = await inStore((store) => store.put(matter)).then(Boolean, () => false)
   latest = matter.key
@@ -144,14 +151,18 @@ async function take({detail: {matter, done}}) {
   sending.then(draw)
 }
 
-/** Keeps the empty form and the files that it needs, the form last: what is kept is always whole. */
+/**
+ * Caches the empty form and its assets for offline use. The form is cached last, so that a cached form always has its
+ * assets.
+ */
 async function prepare() {
   await navigator.serviceWorker.register(box.dataset.worker, {scope: '/damrongtham'})
   const named = [...document.head.querySelectorAll('link[href], script[src]')].map(({href, src}) => href ?? src)
   const needed = [...named, box.dataset.font].map((address) => new URL(address, location).href)
   const [cache, page] = [await caches.open('entry'), await fetch(entry)]
   const text = await page.clone().text()
-  // a page that came from the cache names the files of an earlier release
+  // Caching is skipped if this page's assets differ from the fresh form's, because this page may be a cached copy from
+  // an earlier release.
   if (!page.ok || page.redirected || !named.every((address) => text.includes(new URL(address).pathname))) return
   const there = (await cache.keys()).map(({url}) => url)
   await cache.addAll(needed.filter((address) => !there.includes(address)))
@@ -166,7 +177,7 @@ async function begin() {
   addEventListener('online', sendAll)
   document.addEventListener('visibilitychange', () => document.hidden || sendAll())
   setInterval(sendAll, again)
-  // browsers allow it only over https
+  // Service workers are available only over HTTPS.
   if (navigator.serviceWorker) prepare().catch(() => null)
   await draw()
   const wanted = (await stored()).find(({key, errors}) => errors && location.hash === `#${key}`)

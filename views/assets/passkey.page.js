@@ -1,4 +1,4 @@
-// Offers passkeys where the browser has them, and sends what the device answers with the form.
+// Offers passkeys if the browser supports them, and submits the authenticator's response with the form.
 const bytesOf = (text) => Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (it) => it.charCodeAt(0))
 
 const textOf = (bytes) =>
@@ -26,7 +26,7 @@ async function ask(event) {
   const form = event.target
   const failed = form.querySelector('[data-failed]')
   event.preventDefault()
-  // nothing is on its way yet, so the button stays as it is
+  // Nothing is submitted yet, so the handler that disables the button must not run.
   event.stopPropagation()
   failed.hidden = true
   try {

@@ -1,4 +1,4 @@
-// Shows a password for as long as one wishes.
+// Toggles whether a password field shows its text.
 document.addEventListener('click', ({target}) => {
   const button = target.closest('[data-reveal]')
   if (!button) return
@@ -9,5 +9,5 @@ document.addEventListener('click', ({target}) => {
   input.focus()
 })
 
-// Where a code is all that is asked for, it can be typed at once. An error takes the focus itself.
+// Focuses the input on a page that asks only for a code, unless an error summary takes the focus.
 if (!document.getElementById('errors')) document.querySelector('[data-at-once] input')?.focus()

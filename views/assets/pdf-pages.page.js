@@ -13,14 +13,14 @@ async function library() {
 }
 
 async function open(holder) {
-  // where the count of pages is known, each has its place already, so that a link can lead to it
+  // If the page count is known, each page already has a placeholder, so that links can point to it.
   const places = holder.querySelectorAll('[data-sheet]')
   const messages = places.length > 0 ? places : [holder.firstElementChild]
   for (const message of messages) message.textContent = opening
   try {
     const [{getDocument}, answer] = await Promise.all([library(), fetch(holder.dataset.pdf)])
     const data = await answer.arrayBuffer()
-    // the page's policy allows no WebAssembly
+    // The Content Security Policy does not allow WebAssembly.
     const pdf = await getDocument({data, useWasm: false, useSystemFonts: true, verbosity: 0}).promise
     const sheets = []
     for (let number = 1; number <= pdf.numPages; number++) sheets.push(sheetOf(await pdf.getPage(number)))
@@ -44,7 +44,7 @@ function sheetOf(page) {
 
 async function draw(sheet) {
   const {page, width} = pages.get(sheet)
-  // twice as fine as the screen, so that it stays sharp when it is enlarged
+  // Pages are rendered at twice the screen's resolution, so that they stay sharp when zoomed.
   const scale = Math.min(mostPixelsAcross, 2 * sheet.clientWidth * devicePixelRatio) / width
   const viewport = page.getViewport({scale})
   const canvas = Object.assign(document.createElement('canvas'), {width: viewport.width, height: viewport.height})

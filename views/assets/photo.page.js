@@ -1,4 +1,4 @@
-// Makes a photo small before it is sent. The browser can read what a phone's camera writes, and turns it upright.
+// Downscales a photo before upload. The browser can decode a phone camera's formats, and corrects the orientation.
 const longestSide = 600
 
 async function madeSmall(file) {
@@ -7,7 +7,7 @@ async function madeSmall(file) {
   const [width, height] = [picture.width, picture.height].map((side) => Math.max(1, Math.round(side * scale)))
   const canvas = Object.assign(document.createElement('canvas'), {width, height})
   const context = Object.assign(canvas.getContext('2d'), {fillStyle: '#fff', imageSmoothingQuality: 'high'})
-  // JPEG would make what is transparent black
+  // A white background is drawn first, because JPEG would turn transparent areas black.
   context.fillRect(0, 0, width, height)
   context.drawImage(picture, 0, 0, width, height)
   const blob = await new Promise((resolve) => canvas.toBlob(resolve, 'image/jpeg', 0.85))
@@ -31,6 +31,6 @@ document.addEventListener('change', async ({target: input}) => {
   chosen.items.add(small)
   input.files = chosen.files
   input.after(Object.assign(canvas, {className: 'portrait-chosen', ariaHidden: 'true'}))
-  // so that the limit of size is checked anew
+  // Triggers the file size check again for the smaller file.
   input.dispatchEvent(new Event('change', {bubbles: true}))
 })

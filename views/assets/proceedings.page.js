@@ -48,7 +48,8 @@ for (const type of ['input', 'change'])
     saveAfter(pauseMs)
   })
 
-// The server keeps a long text that is not sent, so texts that still are as recorded are left out.
+// Unchanged long texts are left out of the request, because the server keeps the stored text for a field that is not
+// sent.
 form.addEventListener('formdata', ({formData}) => {
   const names = [...form.querySelectorAll('[data-unchanged]')].flatMap(({dataset}) => dataset.unchanged.split(' '))
   for (const name of names.filter(Boolean))

@@ -1,4 +1,5 @@
-// The stylesheet chooses the panel of a record. This marks its tab, and keeps the page still when another is chosen.
+// CSS selects a record's visible panel. This script highlights that panel's tab, and prevents scrolling when the user
+// switches tabs.
 const lastTab = 'last tab'
 const seenPanel = () => [...document.querySelectorAll('.tab-panel')].find((panel) => panel.offsetParent)
 
@@ -27,11 +28,11 @@ document.addEventListener('click', (event) => {
   withoutJump(() => location.assign(tab.hash))
 })
 
-// A saved form leads back to the record, and so to the tab from which it was opened.
+// After a form is saved, reopens the tab from which the form was opened.
 const [path, id] = sessionStorage.getItem(lastTab)?.split('#') ?? []
 if ('saved' in pageData && path === location.pathname && !location.hash) withoutJump(() => location.replace(`#${id}`))
 
 markTab()
-// The target of an address may be known only when the page has loaded.
+// `:target` may match only after the page has loaded.
 for (const type of ['load', 'hashchange']) addEventListener(type, markTab)
 document.addEventListener('htmx:after:swap', markTab)

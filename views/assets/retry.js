@@ -1,4 +1,4 @@
-// While the database is away the page asks every few seconds whether it is back, and then shows itself again.
+// While the database is unavailable, polls `/health` every few seconds and reloads the page once it is back.
 async function isBack() {
   try {
     return (await fetch('/health')).ok

@@ -1,4 +1,4 @@
-// A row opens as its link does; its text can still be selected and copied.
+// Clicking a table row follows the row's link. Its text can still be selected and copied.
 document.addEventListener('click', (event) => {
   const link = event.target.closest('.list tbody tr')?.querySelector('.row-link')
   if (!link || event.target.closest('a, button, summary, input, label, select')) return

@@ -114,7 +114,9 @@ function cancel() {
 
 const element = (name, properties) => Object.assign(document.createElement(name), properties)
 
-/** Opens the panel under the preview. `warnings` are the fields with which the form lets a person accept its warnings. */
+/**
+ * Opens the panel under the preview. `warnings` are the form fields with which the user accepts the server's warnings.
+ */
 function openPanel({problems = [], warnings = []} = {}) {
   const isNew = !change.bar
   // The days of an existing bar cannot be edited in the panel, so a problem with them leaves nothing to save.
@@ -232,7 +234,7 @@ async function save() {
   focusBar(undo.engagementId, row.dataset.auditor, from)
 }
 
-/** Saves a changed bar. For a new bar, asks for its work first. */
+/** Saves a changed bar. For a new bar, first opens the panel to choose the audit work. */
 function finish() {
   const {bar, row, from, to} = change
   if (!bar) {
@@ -268,7 +270,10 @@ panel.addEventListener('submit', (event) => {
 })
 panel.addEventListener('reset', () => isSaving || cancel())
 
-/** Returns what the mouse would take at this point. An end can be taken from just outside its bar, which may be narrow. */
+/**
+ * Returns what a drag from this point would move: a bar, one of its ends, or a new bar. An end can be grabbed from just
+ * outside its bar, which may be narrow.
+ */
 function gripAt({target, clientX: x, clientY: y}) {
   const row = target.closest('.gantt-track')?.closest('.gantt-row')
   if (!row) return null
@@ -280,7 +285,7 @@ function gripAt({target, clientX: x, clientY: y}) {
   const {left, right, width} = bar.getBoundingClientRect()
   const {from, to} = savedPlaceOf(bar)
   const edge = Math.min(7, width / 4)
-  // An end that lies outside the axis is not where the bar is cut off.
+  // An end outside the chart's date range cannot be dragged, because the visible edge is not the real end.
   if (x < left + edge && from >= firstDay) return {bar, part: 'from', row, x, y}
   return {bar, part: x > right - edge && to <= lastDay ? 'to' : 'bar', row, x, y}
 }
@@ -302,7 +307,7 @@ function dragTo({clientX, clientY}) {
   showChange(shift === 0 ? current : movedTo(current, day))
 }
 
-/** The click that ends a drag does not open the slot. */
+/** Set during a drag, so that the click that ends the drag does not open the slot. */
 let wasDragged = false
 
 chart.addEventListener('pointerdown', (event) => {

@@ -1,4 +1,5 @@
-// The grid of risk scores: a digit fills its cell and moves on, and a row that is whole is saved when it is left.
+// The grid of risk scores. Typing a digit fills a cell and moves to the next, and a complete row is saved when it loses
+// focus.
 const grid = document.querySelector('form[data-scoring]')
 const cells = [...document.querySelectorAll('.scoring-score')]
 const across = cells.filter((cell) => cell.closest('tbody') === cells[0].closest('tbody')).length
@@ -6,7 +7,10 @@ let saving = Promise.resolve()
 let waiting = 0
 let leaving = false
 
-/** `state`: unsaved, refused (only the button sends it again) or saved. */
+/**
+ * Sets a row's status and message. `state` is 'unsaved', 'saved' or 'refused'; a refused row is sent again only by the
+ * submit button.
+ */
 function tell(row, state, words) {
   row.dataset.state = state
   row.querySelector('.scoring-said').textContent = words
@@ -44,7 +48,7 @@ function keyed(event) {
     Enter: at - (at % across) + (shiftKey ? -across : across),
     ...(cell.value === '' && {Backspace: at - 1}),
   }
-  // by the place of the key, because a Thai keyboard has letters where the digits are
+  // The physical key also counts, because the Thai layout has letters on the digit keys.
   const digit = key.length === 1 && (/^\d$/.exec(searchKey(key)) ?? /(?<=^Digit)\d$/.exec(code))?.[0]
   if (key in moves) moveTo(moves[key])
   else if (key === ' ' && cell.dataset.suggested) score(cell, Number(cell.dataset.suggested))
@@ -54,7 +58,7 @@ function keyed(event) {
   event.preventDefault()
 }
 
-/** The keyboards of phones name no keys. */
+/** Handles `input` events, because phone keyboards do not report the key in `keydown`. */
 function typed({target, data}) {
   const row = target.closest('tbody')
   if (!cells.includes(target) || target.value === '') return changed(row)
@@ -67,7 +71,7 @@ function typed({target, data}) {
 const fieldsOf = (row) => new URLSearchParams([...row.querySelectorAll('[name]')].map(({name, value}) => [name, value]))
 const isWhole = (row) => [...row.querySelectorAll('.scoring-score')].every(({value}) => value !== '')
 
-/** The answer is the page with this row alone. */
+/** Saves a complete row. The server responds with a page that contains only this row. */
 async function save(row) {
   if (row.dataset.state !== 'unsaved' || !isWhole(row)) return
   const sent = fieldsOf(row)
@@ -86,7 +90,7 @@ async function save(row) {
   if (isSame) tell(row, 'saved', grid.dataset.saved)
 }
 
-/** Everything but the fields, in which somebody may be typing. */
+/** Updates the page from the server's response, except for the input fields, in which the user may be typing. */
 function renew(row, theirs) {
   const page = theirs.ownerDocument
   for (const part of page.querySelectorAll('[data-live]')) document.getElementById(part.id)?.replaceWith(part)
@@ -107,7 +111,10 @@ function saveInTurn(row) {
     })
 }
 
-/** The whole grid is sent only after the rows on their way, so that it knows what the server has. */
+/**
+ * Delays submitting the whole grid until pending row saves finish, so that the submission is based on the server's
+ * latest state.
+ */
 function submitted(event) {
   leaving = waiting === 0
   if (leaving) return

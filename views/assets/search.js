@@ -1,11 +1,12 @@
-// The search field of every page: `/` leads to it, the arrows go through its suggestions, Escape closes them.
+// Keyboard control of the search field: `/` focuses it, the arrow keys move through the suggestions, and Escape closes
+// them.
 const seekField = () => document.getElementById('seek')
 
 document.addEventListener('keydown', (event) => {
   const field = seekField()
   if (!field || event.ctrlKey || event.metaKey || event.altKey) return
   const {key, target} = event
-  // a Thai keyboard has ฝ on that key
+  // The Thai keyboard layout has ฝ on the slash key.
   const isSlash = key === '/' || (key === 'ฝ' && event.code === 'Slash')
   if (isSlash && !target.closest('input, textarea, select, [contenteditable]')) {
     event.preventDefault()
@@ -36,7 +37,7 @@ document.addEventListener('mousedown', (event) => {
   if (event.target.closest('#seek-found a')) event.preventDefault()
 })
 
-// an answer that comes late must not take the focus away with the suggestion that had it
+// Moves the focus back to the field before a late response replaces the focused suggestion.
 document.addEventListener('htmx:before:swap', ({target}) => {
   if (target === seekField() && document.activeElement?.closest('#seek-found')) seekField().focus()
 })

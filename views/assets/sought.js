@@ -1,6 +1,10 @@
-// What the search boxes of choices share; unlike those of other scripts, these names are known to all.
+// Text matching for the search boxes of selects and checkbox lists. Unlike in other scripts, the names declared here
+// are visible to all scripts.
 
-/** A text without what cannot be seen, in Arabic digits and small letters, with Thai spelt in one way. */
+/**
+ * Normalises a text for matching: removes invisible characters, converts Thai digits, lowers the case and unifies
+ * equivalent Thai character sequences.
+ */
 const searchKey = (text) =>
   text
     .normalize('NFC')

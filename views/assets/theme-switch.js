@@ -1,4 +1,4 @@
-// Light or dark by the person's own choice, kept on this device.
+// Toggles between the light and dark themes, and stores the choice on this device.
 document.addEventListener('click', ({target}) => {
   if (!target.closest('[data-theme-toggle]')) return
   const {dataset} = document.documentElement

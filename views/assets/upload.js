@@ -1,4 +1,4 @@
-// Files on their way show how far they are; a line that breaks loses nothing: what was chosen can be sent again.
+// Uploads files with a progress bar. If the connection fails, the chosen files stay selected and can be sent again.
 const kept = 'said after sending'
 
 const flash = sessionStorage.getItem(kept)
@@ -23,7 +23,7 @@ function advance({bar, percent}, {loaded, total, lengthComputable}) {
   percent.textContent = `${done}%`
 }
 
-/** Titles are typed in the order of the files, which a browser does not show. */
+/** Lists the chosen files in order. The user types their titles in that order, which the browser does not show. */
 function listChosen(input) {
   if (!input.files || !input.form?.elements.fileTitles) return
   const list = input.parentElement.querySelector('ol') ?? input.parentElement.appendChild(document.createElement('ol'))
@@ -34,7 +34,10 @@ function listChosen(input) {
 
 document.addEventListener('change', ({target}) => listChosen(target))
 
-/** A browser cannot take one file out of a choice, so those that the errors name are left out here. */
+/**
+ * Selects the chosen files again, without those named in the errors, because a browser does not let the user deselect a
+ * single file.
+ */
 function chooseAgain(input, chosen, errors) {
   const good = new DataTransfer()
   for (const file of chosen) if (!errors.includes(`“${file.name}”`)) good.items.add(file)
@@ -44,7 +47,7 @@ function chooseAgain(input, chosen, errors) {
   if (isMixed) document.getElementById(`${input.id}-error`)?.lastChild.append(` ${input.dataset.othersStay}`)
 }
 
-/** The page that came instead, with the files that were chosen still there. */
+/** Shows the server's error page in place of the current content, keeping the chosen files selected. */
 function showRefused(form, content) {
   const files = [...form.querySelectorAll('input[type="file"]')].map(({name, files}) => [name, files])
   document.querySelector('#content').replaceWith(document.adoptNode(content))
@@ -67,7 +70,7 @@ function arrived(form, request) {
   const page = new DOMParser().parseFromString(request.responseText, 'text/html')
   const content = page.querySelector('#content')
   if (request.status >= 400 && content) return showRefused(form, content)
-  // a server in front of ours answered: the page and what was chosen stay
+  // The response came from a reverse proxy, so the page and the chosen files are kept.
   if (!content) return stopped(form, request.status < 500 ? 'refused' : 'broken')
   const said = page.querySelector('.flash')
   if (said) sessionStorage.setItem(kept, said.outerHTML)
@@ -78,7 +81,7 @@ function arrived(form, request) {
 function send(form) {
   const parts = partsOf(form)
   const request = new XMLHttpRequest()
-  // a field that is named 'action' hides the property
+  // `getAttribute` is used because a field named 'action' would shadow `form.action`.
   request.open('POST', form.getAttribute('action'))
   request.setRequestHeader('Accept', 'text/html')
   request.upload.addEventListener('progress', (event) => advance(parts, event))

@@ -99,7 +99,10 @@ function grant(args: string[]): Promise<Exit> {
   })
 }
 
-/** For whoever has lost his second factor and has no administrator to turn to. Powerful roles need a second person. */
+/**
+ * Resets the second factor of a user who has lost it and has no administrator to ask. Privileged roles need a second
+ * person.
+ */
 function reset(args: string[]): Promise<Exit> {
   const {positionals, values} = readArgs(args, {why: {type: 'string'}, alone})
   const [name] = positionals

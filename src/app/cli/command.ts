@@ -20,16 +20,19 @@ import {modules} from '../modules.ts'
 import {prepare} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
 
-/** Exit status: 0 done, 1 the check found something wrong, 2 wrong use. */
+/** A command's exit code: 0 for success, 1 if a problem was found, and 2 for incorrect usage. */
 export type Exit = 0 | 1 | 2
 
 /**
- * A command of the command line. `usage` holds each way to write it after `npm run -s mukda --`, with the message under
- * `cli.does` that says what it does.
+ * A CLI command. `usage` maps each syntax that can follow `npm run -s mukda --` to its description's message key under
+ * `cli.does`.
  */
 export type Command = {usage: Record<string, string>; run(args: string[]): Promise<Exit>}
 
-/** Wrong use: reported with the command's usage, exit status 2. `key` is a message under `cli.wrong`. */
+/**
+ * An error for incorrect usage, printed with the command's usage text and exit code 2. `key` is a message key under
+ * `cli.wrong`.
+ */
 export class WrongUse extends Error {
   constructor(key: string, values: Record<string, string> = {}) {
     super(t(`cli.wrong.${key}`, values))
@@ -38,21 +41,21 @@ export class WrongUse extends Error {
 
 type Options = Record<string, {type: 'string' | 'boolean'}>
 
-/** Parses options and positional arguments; anything unknown is wrong use. `--json` is always allowed. */
+/** Parses options and positional arguments. An unknown option throws `UsageError`. `--json` is always allowed. */
 export function readArgs<O extends Options>(args: string[], options: O) {
   try {
     return parseArgs({args, options: {...options, json: {type: 'boolean'}}, allowPositionals: true, strict: true})
   } catch (error) {
-    // Node.js names the option in an English sentence: "Unknown option '--all'"
+    // Extract the option from Node.js's English error message, such as "Unknown option '--all'".
     const [, option = ''] = /'(-[^' ]*)/.exec((error as Error).message) ?? []
     throw new WrongUse('option', {option})
   }
 }
 
-/** A year from 2400 on is one of the Buddhist Era, typed where a Gregorian year belongs. */
+/** Years from 2400 on are rejected as Buddhist Era years entered where a Gregorian year is expected. */
 const lastYear = '2400'
 
-/** A day given as `--as-of 2027-01-15`. */
+/** Validates and returns the value of a date option such as `--as-of 2027-01-15`, or null if the option is absent. */
 export function readDay(option: string, input: string | undefined): string | null {
   if (input === undefined) return null
   if (isDay(input) && input < lastYear) return input
@@ -90,10 +93,13 @@ export async function withDeps<T>(
 const hasOldData = async ({db}: Deps): Promise<boolean> =>
   (await pendingMigrations(db)).length > 0 && (await seenMigrations(db)).length > 0 && !(await isRestoring(db))
 
-/** For a command that only reads, and can read the data of any version. */
+/**
+ * Runs `read` like `withDeps`, but does not migrate older data. For read-only commands that can handle any version's
+ * data.
+ */
 export const withoutUpgrade = <T>(read: (deps: Deps) => Promise<T>): Promise<T> => withDeps(read, {onOldData: read})
 
-/** Prints the answer: one JSON document with `--json`, otherwise lines for people. */
+/** Prints a command's result: one JSON document with `--json`, and otherwise human-readable lines. */
 export function answer(json: boolean | undefined, document: unknown, lines: () => string[]): void {
   const text = json ? JSON.stringify(document) : lines().join('\n')
   if (text) process.stdout.write(`${text}\n`)
@@ -101,12 +107,12 @@ export function answer(json: boolean | undefined, document: unknown, lines: () =
 
 export const printError = (line: string): void => void process.stderr.write(`${line}\n`)
 
-/** The command line answers in Thai, or in English with `MUKDA_LANG=en` in the environment or in `.env`. */
+/** The language of CLI output: Thai, or English if `MUKDA_LANG=en` is set in the environment or in `.env`. */
 export const lang: Lang = loadEnvironment().MUKDA_LANG === 'en' ? 'en' : 'th'
 
 export const t = translator(lang)
 
-/** A refusal in words, with each of its problems on a line. */
+/** Formats a refusal as its message followed by one line per validation error. */
 export const refusalLines = (refusal: Refusal): string[] => [
   t(refusal.reason.key, refusal.reason.values),
   ...refusal.problems.map(({field, message}) => `  ${field}: ${t(message.key, message.values)}`),

@@ -2,7 +2,7 @@ import {forecastReport} from '#modules/compliance'
 import {addYears} from '#thai'
 import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
 
-/** The longest duty comes back every five years. */
+/** The longest forecast period. It covers the least frequent duty, which recurs every five years. */
 const mostYears = 10
 
 export const forecast: Command = {

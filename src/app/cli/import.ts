@@ -13,9 +13,8 @@ import {type ImportReport, importOfficials, importUnits, shippedUnits, unitNamed
 import type {QuestionView} from '#services/imports'
 import {answer, type Command, lang, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
 
-// What the commands that take a table share: its file, the file of answers, and the open questions.
 
-/** A file over the limit is refused before it is in memory. */
+/** Reads an input file, rejecting a file over the size limit before loading it into memory. */
 async function fileBytes(file: string): Promise<Uint8Array> {
   const found = await stat(file).catch(() => null)
   if (!found || found.isDirectory()) throw new WrongUse('noFile', {file})
@@ -25,7 +24,10 @@ async function fileBytes(file: string): Promise<Uint8Array> {
   })
 }
 
-/** Answers by the ids of their questions, or the questions as they were printed, each with its `answer`. */
+/**
+ * The schema of the `--answers` file: either answers keyed by question id, or the printed list of questions with an
+ * `answer` added to each.
+ */
 const answersFile = z.union([
   z.record(z.string(), z.string()),
   z
@@ -96,7 +98,10 @@ function linesOf(report: ImportReport, dryRun: boolean): string[] {
   return more > 0 ? [...lines.slice(0, mostLines), t('import.told.more', {count: more})] : lines
 }
 
-/** The shipped table holds Mukdahan's units, which could never be removed from another province's register. */
+/**
+ * Returns whether the installation belongs to a province other than Mukdahan. The built-in table holds Mukdahan's
+ * units, which could never be removed from another province's register.
+ */
 const isAnotherProvince = async ({db}: Deps): Promise<boolean> =>
   (await provinceUnit(db)) !== null && !(await unitNamed(db, 'จังหวัดมุกดาหาร'))
 

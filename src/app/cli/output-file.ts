@@ -7,11 +7,12 @@ import {loadEnvironment} from '../start.ts'
 import {t, WrongUse} from './command.ts'
 
 /**
- * Call this before `withDeps`, which would create an empty installation if the command was run from the wrong folder.
- * @throws WrongUse if the settings lead to no installation, or if the file cannot be written
+ * Checks that an installation exists and that the output file is writable. Call this before `withDeps`, which would
+ * create an empty installation if the command was run from the wrong folder.
+ * @throws UsageError if either check fails
  */
 export async function validateOutputCommand(file: string): Promise<void> {
-  // `withDeps` reads the settings again and prints their warnings.
+  // Warnings are suppressed here, because `withDeps` reads the settings again and prints them.
   const {databaseUrl} = readConfig(loadEnvironment(), {warn: () => {}})
   if (!(await isInstalled(databaseUrl))) throw new WrongUse('noInstallation', {database: shownUrl(databaseUrl)})
   if (!(await isWritable(file))) throw new WrongUse('unwritable', {file})

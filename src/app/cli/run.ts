@@ -4,7 +4,7 @@ import {refuseBuddhistClock} from '#services/health'
 import {type Command, type Exit, printError, refusalLines, t, WrongUse} from './command.ts'
 import {commands} from './commands.ts'
 
-// whatever a command writes is readable by this user alone
+// Make every file that a command creates readable only by the current user.
 process.umask(0o077)
 process.exitCode = await main(process.argv.slice(2))
 

@@ -37,7 +37,7 @@ export const trail: Command = {
 
 async function verify(args: string[]): Promise<Exit> {
   const {values, positionals} = readArgs(args, {against: {type: 'string'}})
-  // a seal named without `--against` would seem to have been checked
+  // Reject a seal file passed without `--against`, because the user would wrongly assume that it was checked.
   if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
   const options = values.against === undefined ? {} : {against: await sealIn(values.against)}
   return report(await withoutUpgrade((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
@@ -72,7 +72,8 @@ async function exportTrail(file: string, json?: boolean): Promise<Exit> {
       const verification = await verifyTrail(deps, {
         onSeal: (each, leaves) => out.appendFile([...leaves.map(leafText), sealText(each)].join('\n')),
       }).finally(() => out.close())
-      // An export only ever grows. If the new export differs earlier, the old export is the evidence of what changed.
+      // A new export must start with the old export. If it does not, the old export is evidence of what changed and
+      // must be kept.
       await protectExistingFile(file, () => startsWithFile(temporaryFile, file), 'cli.notReplaced.trail')
       return verification
     })

@@ -1,4 +1,5 @@
-// The turn of the fiscal year: one page with each role's steps, on Today from August to December.
+// The checklist for the new fiscal year: one page with each role's steps, linked from the Today page from August to
+// December.
 import type {Module} from '#core'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {monthOf} from '#thai'

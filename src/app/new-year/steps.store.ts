@@ -1,4 +1,5 @@
-// The steps into a new fiscal year. Nobody ticks them off: each is read from the records that its reader keeps.
+// The checklist steps for a new fiscal year. Steps are not ticked manually; each status is derived from the records
+// that the user maintains.
 
 import {type Action, anyTable, type Caller, can, canSome, type Deps, type Subject, type Table, visible} from '#core'
 import {auditUnits, newYearProgress} from '#modules/audit'
@@ -10,10 +11,13 @@ import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 type Step = {name: string; href: string; isDone: boolean; number: number}
 type Keeper = {deps: Deps; caller: Caller; year: number}
 
-/** They cannot be taken before 1 October. */
+/** The steps that cannot be done before the fiscal year starts on 1 October. */
 const afterTurn = ['annualReport', 'finalReports', 'salaryRound', 'giftPolicy']
 
-/** The rows of a table with which he may do `action`. Null if that is not his work. */
+/**
+ * Creates an existence check over the rows of a table on which the user may perform `action`. Returns null if the user
+ * lacks that permission.
+ */
 function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: Action<S>, subject: S, table: Table) {
   if (!canSome(ability, action, subject)) return null
   const rows = anyTable(deps.db)
@@ -21,7 +25,7 @@ function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: A
     .select('id')
     .where(visible(ability, action, subject, table))
     .limit(1)
-  /** Whether one has these values, and something in the column `filled`. */
+  /** Returns whether a row has these values and a non-null value in the column `filled`. */
   return async (values: Record<string, unknown>, filled = 'id') =>
     (
       await rows
@@ -31,7 +35,10 @@ function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: A
     ).length > 0
 }
 
-/** Without `isDone` it is not his step. `number`: how many are left, where its note says so. */
+/**
+ * Builds a step, or none if `isDone` is undefined because the step does not apply to the user. `number` is the count of
+ * remaining items, for notes that mention it.
+ */
 const step = (name: string, href: string, isDone: boolean | undefined, number = 0): Step[] =>
   isDone === undefined ? [] : [{name, href, isDone, number}]
 
@@ -77,7 +84,7 @@ async function auditSteps(keeper: Keeper): Promise<Step[]> {
   ]
 }
 
-/** Only while somebody's work waits for him. */
+/** Returns the handover step only while the user has a pending handover task. */
 async function handoverSteps({deps, caller}: Keeper): Promise<Step[]> {
   const {accountId} = caller.actor
   const [next] = accountId ? toDo(await handoverTasks(deps, {...caller, actor: {...caller.actor, accountId}})) : []
@@ -90,7 +97,7 @@ async function agreementSteps(keeper: Keeper): Promise<Step[]> {
   if (!hasAgreement) return []
   const {open, done} = await renewalProgress(deps.db, caller.ability, year, deps.clock.today())
   const isBegun = await hasAgreement({fiscalYear: year})
-  // every official may draft his own, but few have one
+  // Hide the steps from ordinary officials without an agreement: all may draft their own, but few have one.
   if (open + done === 0 && !isBegun && !canSome(caller.ability, 'reopen', 'Agreement')) return []
   const isDrafted = isBegun && open === 0
   const unsigned = await Promise.all(
@@ -135,7 +142,7 @@ async function officeSteps(keeper: Keeper): Promise<Step[]> {
   ]
 }
 
-/** The reader's own steps, in the order in which they are taken. From August on they lead into the coming year. */
+/** Loads the user's checklist steps in order. From August on, the steps refer to the coming fiscal year. */
 export async function stepsOf(deps: Deps, caller: Caller) {
   const today = deps.clock.today()
   const year = fiscalYearOf(addMonths(today, 2))

@@ -12,7 +12,7 @@ export const officeStart: Module = {
     {
       hears: ['Setting'],
       async listen(tx, events) {
-        // every process keeps these two with its abilities
+        // Every process caches these two settings together with the abilities, so a change must invalidate that cache.
         if (events.some(({subjectId}) => ['modules.off', 'records.office'].includes(subjectId)))
           await renewAbilities(tx)
       },

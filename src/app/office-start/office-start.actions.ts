@@ -7,7 +7,10 @@ import {changeSettings, optionalModules, settingRows} from '#services/settings'
 import type {Day} from '#thai'
 import {lastNumberField, type StartInput} from './office-start.fields.ts'
 
-/** What the office has so far. `version` grows with every change of a setting or of one of these registers. */
+/**
+ * Loads the office's province and unused number registers. `version` increases with every change to a setting or to one
+ * of these registers.
+ */
 export async function officeSoFar(db: Reader, today: Day) {
   const provinceId = await provinceUnit(db)
   const registers = await unusedRegisters(db, provinceId, today)
@@ -15,7 +18,10 @@ export async function officeSoFar(db: Reader, today: Day) {
   return {provinceId, registers, version}
 }
 
-/** Stores what differs from the present state. @throws Refusal conflict when somebody else changed it meanwhile */
+/**
+ * Saves the values of the office setup form that differ from the current state.
+ * @throws Refusal conflict if someone else changed them in the meantime
+ */
 export async function startOffice(tx: Tx, input: StartInput, version: number): Promise<void> {
   tx.require('change', 'Setting', {})
   const before = await officeSoFar(tx.db, tx.today)
@@ -26,7 +32,7 @@ export async function startOffice(tx: Tx, input: StartInput, version: number): P
     'office.name': input.office ?? `สำนักงาน${await provinceName(tx.db, provinceId)}`,
     'office.address': input.address ?? '',
     'office.phone': input.phone ?? '',
-    // the slash is added with the number
+    // Remove a trailing slash, because one is added when a letter is numbered.
     'centre.letterPrefix': input.letterPrefix.replace(/\s*\/$/, ''),
     'centre.places': [...new Set(places)],
     'records.office': input.recordsBegin ?? '',
@@ -39,7 +45,7 @@ export async function startOffice(tx: Tx, input: StartInput, version: number): P
       await openRegister(tx, provinceId, {code, lastNumber: last, field: lastNumberField(code)})
 }
 
-/** The unit at the top, to which the registers belong. The table of units adds the others below it. */
+/** Creates the province as the root unit, which owns the number registers. The other units are added below it later. */
 async function addProvince(tx: Tx, typed: string): Promise<string> {
   const name = `จังหวัด${typed.replace(/^(จังหวัด|จ\.)\s*/, '')}`
   const place = {abbreviation: null, parent: null, reportsTo: null}

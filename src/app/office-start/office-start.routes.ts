@@ -1,4 +1,4 @@
-// All that the administrator says of a new office, in one form. It can be opened again to change any of it.
+// The form in which the administrator enters all details of a new office. It can be reopened to change them.
 import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {isSettingStored, modulesOff, optionalModules, readSettings, settingKeys, startPath} from '#services/settings'
@@ -43,7 +43,8 @@ async function storedValues({db, clock}: Deps) {
     phone: setting('office.phone'),
     letterPrefix: setting('centre.letterPrefix'),
     places: setting('centre.places').join('\n'),
-    // an office that has been at work is not led to declare its past unrecorded
+    // Suggest today only for a new office, so that an existing office does not accidentally declare its past
+    // unrecorded.
     recordsBegin: setting('records.office') || (isNew ? today : null),
     modules: optionalModules.filter((name) => !off.includes(name)),
   }

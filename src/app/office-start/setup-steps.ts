@@ -10,7 +10,10 @@ export const standardUnitsPath = `${startPath}/units`
 
 const newAccountPath = '/accounts/new'
 
-/** The steps in their order. The head of HR gets her account before the others, because she confirms their roles. */
+/**
+ * Loads the setup steps in order. The head of HR's account comes before other accounts, because the head of HR confirms
+ * their roles.
+ */
 async function readSteps({db, clock, config}: Deps, ability: Ability) {
   if (config.demo || !can(ability, 'read', 'Health', {})) return []
   const today = clock.today()
@@ -43,7 +46,10 @@ export const setupSteps = async (ability: Ability, deps: Deps): Promise<FirstSte
   steps: await readSteps(deps, ability),
 })
 
-/** The open steps as tasks, for programs and reminders. The accounts wait for the units, because a role needs a unit. */
+/**
+ * Returns the incomplete setup steps as tasks, for API clients and reminders. Account steps are omitted until units
+ * exist, because a role needs a unit.
+ */
 export const setupTasks: ReadTasks = async (deps, {ability}) => {
   const open = (await readSteps(deps, ability)).filter(({isDone}) => !isDone)
   const lacksUnits = open.some(({href}) => href === standardUnitsPath)

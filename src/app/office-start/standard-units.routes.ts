@@ -13,7 +13,7 @@ import {districtsIn, standardUnits} from './standard-units.ts'
 
 const maxDistrictLength = 30
 
-/** Null until the office has named its province. */
+/** Loads the province's name and letter prefix. Returns null until the office has named its province. */
 async function provinceOf(db: Reader, today: Day) {
   const id = await provinceUnit(db)
   if (id === null) return null

@@ -1,4 +1,4 @@
-// The units that every province has. They are those of the shipped table, under the name of the office's province.
+// The standard units of a province, taken from the built-in unit table and renamed for the office's province.
 import {readFile} from 'node:fs/promises'
 import {readUnits, shippedUnits} from '#modules/personnel'
 import {cleanText} from '#thai'
@@ -15,10 +15,16 @@ export const districtsIn = (lines: readonly string[]): string[] => [
   ),
 ]
 
-/** `name` begins with the word for province. `letterPrefix` begins with the province's two letters, as ยส 0017.1 does. */
+/**
+ * A province for which units are generated. `name` starts with จังหวัด (province). `letterPrefix` starts with the
+ * province's two-letter code, as in ยส 0017.1.
+ */
 type Province = {name: string; letterPrefix: string; districts: readonly string[]}
 
-/** The rows for `seedUnits`, beginning with the province. Without the province's letters, abbreviations have no suffix. */
+/**
+ * Builds the unit rows for `seedUnits`, starting with the province. If the province's two-letter code is unknown,
+ * abbreviations get no suffix.
+ */
 export async function standardUnits({name: province, letterPrefix, districts}: Province) {
   const shipped = readUnits(await readFile(shippedUnits))
   const shippedProvince = shipped.find(({kind}) => kind === 'province')?.name ?? ''

@@ -1,4 +1,4 @@
-/** How a person calls the command line here, as help texts have to name it. */
+/** The command that runs Mukda's command line in this installation, for use in help texts. */
 export const cliCommand = process.env.MUKDA_CALLED ?? 'npm run -s mukda --'
 
 /** The command that starts the demo with the Thai or the English example province. */

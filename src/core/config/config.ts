@@ -1,5 +1,5 @@
-// The settings, read once from the environment. A wrong one stops the program, which says its name, what is wrong and
-// an example.
+// Reads the configuration from environment variables. An invalid variable stops the program with a message that gives
+// the variable's name, the problem and an example.
 import {existsSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {dirname, join, resolve} from 'node:path'
@@ -84,9 +84,9 @@ export type Config = {
   migrationDatabaseUrl: string | null
   processes: number
   secretFile: string
-  /** Null if no nightly backups are made. */
+  /** The folder for nightly backups, or null if they are switched off. */
   backupDir: string | null
-  /** False if `backupDir` is the default. */
+  /** True if `BACKUP_DIR` is set, false if `backupDir` is the default. */
   isBackupDirSet: boolean
   libreOffice: string | null
   logLevel: (typeof logLevels)[number]
@@ -97,11 +97,11 @@ export type Config = {
   provider: Provider | null
   today: string | null
   demo: boolean
-  /** The language of the example province's content. Outside the demo it means nothing. */
+  /** The language of the example province's content. It is ignored outside the demo. */
   demoLang: 'th' | 'en'
 }
 
-/** What is wrong with the settings, one sentence each. */
+/** Thrown for an invalid configuration. `wrong` has one sentence for each problem. */
 export class ConfigError extends Error {
   readonly wrong: string[]
   constructor(wrong: string[]) {
@@ -116,14 +116,17 @@ const printWarning = (line: string): void => void process.stderr.write(`Mukda: $
 
 type ConfigOptions = Partial<Pick<Config, 'demo' | 'demoLang'>> & {warn?: typeof printWarning}
 
-/** Reads and checks the settings. @throws ConfigError naming every wrong variable at once */
+/**
+ * Reads and validates the configuration.
+ * @throws ConfigError that lists every invalid variable
+ */
 export function readConfig(env: Environment, options: ConfigOptions = {}): Config {
   const wrong: string[] = []
   const read = <K extends keyof typeof settings>(name: K): z.infer<(typeof settings)[K]['schema']> => {
     const {schema, wants, example} = settings[name]
     const input = env[name] === '' ? undefined : env[name]
     const parsed = schema.safeParse(input)
-    // a database URL may contain a password, and in a malformed one it could be anywhere
+    // Hide the value: a database URL may contain a password, which could be anywhere in a malformed URL.
     const text = /DATABASE_URL|TOKEN/.test(name) ? '…' : input
     if (!parsed.success) wrong.push(`${name}="${text}" is not ${wants}. Example: ${name}=${example}`)
     return parsed.data as z.infer<(typeof settings)[K]['schema']>
@@ -164,8 +167,8 @@ export function readConfig(env: Environment, options: ConfigOptions = {}): Confi
 }
 
 /**
- * The embedded database is backed up by default. A database server is not, because several machines may use the server
- * and must then share one folder.
+ * Chooses the folder for nightly backups, or null for no backups. The embedded database is backed up by default. A
+ * database server is not, because several machines may use the server and must then share one folder.
  */
 function chooseBackupDir(
   setting: string | undefined,
@@ -181,7 +184,11 @@ function chooseBackupDir(
 export const embeddedDatabaseFile = (url: string): string | null =>
   url.startsWith('sqlite:') ? resolve(url.slice('sqlite:'.length)) : null
 
-/** An unknown option is no reason to stop, because addresses are copied from other programs. @returns what is wrong */
+/**
+ * Validates the URLs of the database server. An unknown option causes only a warning, because URLs are often copied
+ * from other programs.
+ * @returns the error messages
+ */
 function checkServerUrls(config: Config, warn: typeof printWarning): string[] {
   const urls = Object.entries({DATABASE_URL: config.databaseUrl, MIGRATION_DATABASE_URL: config.migrationDatabaseUrl})
   const servers = urls.flatMap(([name, url]) => (url?.startsWith('mysql:') ? {name, ...parseServerUrl(url)} : []))
@@ -194,10 +201,10 @@ function checkServerUrls(config: Config, warn: typeof printWarning): string[] {
   return servers.flatMap(({name, problems}) => problems.map((problem) => `${name}: ${problem}`))
 }
 
-/** The address of a database as it may be shown: without user, password and options. */
+/** Removes the user, password and options from a database URL, so that it is safe to display. */
 export const shownUrl = (url: string): string => url.replace(/^mysql:\/\/(?:[^/]*@)?([^?]*).*/, 'mysql://$1')
 
-/** The folders that the program writes to, each after the setting that names it. */
+/** Lists the folders that the program writes to, as pairs of environment variable name and path. */
 export function writtenFolders({dataDir, databaseUrl, secretFile, backupDir}: Config): [string, string][] {
   const file = embeddedDatabaseFile(databaseUrl)
   const database = file && dirname(file)

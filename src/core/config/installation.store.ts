@@ -1,5 +1,5 @@
-// A database works only with the keys it was written with: with others, nothing encrypted opens and nobody is found by
-// national id.
+// Checks that the encryption keys belong to this database. With other keys, nothing can be decrypted and searches by
+// national ID find nobody.
 import type {Kysely} from 'kysely'
 import {blindIndex, type Keys} from '#lib'
 import type {Database, Writer} from '../db/database.ts'
@@ -12,15 +12,18 @@ declare module '../db/database.ts' {
 }
 
 /**
- * Stores a fingerprint of the keys at the first start and compares it at every later one.
- * @throws Error with what to do when the keys are not those of the database
+ * Stores a fingerprint of the keys at the first start and compares it at every later start.
+ * @throws Error with advice if the database was written with other keys
  */
 export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
   if (!(await knownMark(db))) await remember(db, blindIndex(keys, 'installation', 'keys'))
   await compareKeys(db, keys, secretFile)
 }
 
-/** `confirmKeys` for a database of any version, to which nothing may be written. */
+/**
+ * Checks the keys against the stored fingerprint, if there is one. Unlike `confirmKeys`, it writes nothing and works
+ * with any schema version.
+ */
 export async function compareKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
   const known = await knownMark(db).catch((error) => (isNoTable(error) ? null : Promise.reject(error)))
   if (!known || known === blindIndex(keys, 'installation', 'keys')) return
@@ -33,7 +36,7 @@ export async function compareKeys(db: Kysely<Database>, keys: Keys, secretFile: 
 const knownMark = async (db: Kysely<Database>): Promise<string | null> =>
   (await db.selectFrom('installation').select('mark').where('fact', '=', 'keys').executeTakeFirst())?.mark ?? null
 
-/** When several programs start at once, the mark stored first counts. */
+/** Stores the fingerprint of the keys. If several processes start at once, the first fingerprint stored wins. */
 async function remember(db: Kysely<Database>, mark: string): Promise<void> {
   try {
     await db.insertInto('installation').values({fact: 'keys', mark}).execute()
@@ -42,7 +45,10 @@ async function remember(db: Kysely<Database>, mark: string): Promise<void> {
   }
 }
 
-/** From now on the database belongs to these keys. What was encrypted with others stays unreadable. */
+/**
+ * Replaces the stored fingerprint, so that the database accepts `keys` from now on. Data encrypted with other keys
+ * stays unreadable.
+ */
 export const adoptKeys = (db: Writer, keys: Keys) =>
   db
     .updateTable('installation')

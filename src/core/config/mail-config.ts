@@ -8,9 +8,14 @@ export type MailConfig = {
   /** `at-once`: implicit TLS. `demanded`: STARTTLS is required. `none`: for a server on this machine. */
   tls: 'at-once' | 'demanded' | 'none'
   auth: {user: string; pass: string} | null
-  /** `url` is the token endpoint. Without a `refreshToken` the program asks by its own credentials. */
+  /**
+   * OAuth2 credentials. `url` is the token endpoint. Without a `refreshToken`, the client credentials grant is used.
+   */
   oauth: {user: string; url: string; id: string; secret: string; refreshToken: string | null} | null
-  /** This limit and the next hold for all programs of one database together. */
+  /**
+   * The maximum number of SMTP connections. Like `perMinute`, the limit is shared by all processes that use one
+   * database.
+   */
   connections: number
   perMinute: number | null
   /** The certificates of the office's own certificate authority. */
@@ -39,7 +44,10 @@ const wrongs = {
   demo: 'SMTP_URL is refused in the demo: its mail is shown on a page and never sent',
 }
 
-/** Null where no mail is set up, or where something is wrong, which is added to `wrong`. */
+/**
+ * Reads the mail configuration and appends any error messages to `wrong`. Returns null if mail is not set up or the
+ * configuration is unusable.
+ */
 export function readMailConfig(env: Environment, demo: boolean, wrong: string[]): MailConfig | null {
   if (!env.SMTP_URL || demo) {
     if (env.SMTP_URL) wrong.push(wrongs.demo)
@@ -65,7 +73,7 @@ export function readMailConfig(env: Environment, demo: boolean, wrong: string[])
     tls: secure ? 'at-once' : loopback.test(host) && !ca ? 'none' : 'demanded',
     auth: client ? null : auth,
     oauth: client && {...client, user: auth?.user ?? from.address},
-    // Microsoft publishes this limit.
+    // Microsoft publishes a limit of 30 messages per minute for Office 365.
     perMinute: perMinute ?? (/\.office365\.com$/i.test(host) ? 30 : null),
   }
 }

@@ -7,13 +7,16 @@ export type Provider = {
   /** The name shown to users. */
   name: string
   scopes: string
-  /** Null: no claim is trusted to be a national id. */
+  /** The claim that holds the national ID, or null if no claim is trusted for it. */
   nationalIdClaim: string | null
-  /** How it is told to ask who signs in. Null: it may answer for whoever used the browser last. */
+  /**
+   * The OIDC `prompt` parameter, which makes the provider ask who is signing in. If null, the provider may sign in the
+   * browser's previous user.
+   */
   prompt: string | null
-  /** Nobody can sign in with it; it is only for the administrator's test sign-in. */
+  /** If true, the provider serves only the administrator's test sign-in, and users cannot sign in with it. */
   trialOnly: boolean
-  /** The timeout of each request to it, in seconds. */
+  /** The timeout of each request to the provider, in seconds. */
   patience: number
 }
 
@@ -21,7 +24,7 @@ const thaid = {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid'}
 
 const presets: Record<string, Partial<Provider>> = {
   thaid: {...thaid, issuer: 'https://imauth.bora.dopa.go.th'},
-  // the sandbox lets anybody type any national id
+  // The sandbox is only for testing, because it lets anyone enter any national ID.
   'thaid-sandbox': {...thaid, issuer: 'https://imauthsbx.bora.dopa.go.th', trialOnly: true},
 }
 
@@ -31,7 +34,8 @@ const isIssuer = ({protocol, hostname, href, origin, pathname}: URL) =>
   !pathname.includes('/.well-known/')
 
 /**
- * Null if no provider is set. Errors are added to `wrong` without the values, since any of them might be the secret.
+ * Reads the identity provider's configuration, or returns null if none is set. Error messages are appended to `wrong`
+ * without the values, since any value might be the secret.
  */
 export function readProvider(env: Record<string, string | undefined>, wrong: string[]): Provider | null {
   const {OIDC_ISSUER: named = '', OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret} = env
@@ -51,7 +55,7 @@ export function readProvider(env: Record<string, string | undefined>, wrong: str
   if (!clientSecret) reportProblem('OIDC_CLIENT_SECRET', 'set, which sign-on needs', 'what-the-provider-gave')
   if (!scopes.split(' ').includes('openid'))
     reportProblem('OIDC_SCOPES', 'a list with openid, separated by spaces', '"openid email"')
-  // Google has a choice of accounts in place of `login`, and other providers refuse `select_account`.
+  // Google supports `select_account` instead of `login`, and other providers reject `select_account`.
   const prompt = env.OIDC_PROMPT || (url?.hostname === 'accounts.google.com' ? 'select_account' : 'login')
   if (!['login', 'select_account', 'off'].includes(prompt))
     reportProblem('OIDC_PROMPT', 'login, select_account or off', 'login')
@@ -69,6 +73,6 @@ export function readProvider(env: Record<string, string | undefined>, wrong: str
   }
 }
 
-/** The provider by which people sign in, if there is one. */
+/** Returns the identity provider that users can sign in with, or null if there is none or it is only for testing. */
 export const signOnProvider = ({provider}: {provider: Provider | null}): Provider | null =>
   provider && !provider.trialOnly ? provider : null

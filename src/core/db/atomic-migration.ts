@@ -1,4 +1,5 @@
-// How each database keeps a migration whole, and knows whether whoever began one is still alive.
+// Runs a migration as atomically as each database allows, and provides a lock that shows whether the migrating process
+// is still alive.
 import {type Kysely, sql} from 'kysely'
 import type {Database} from './database.ts'
 import {isBusy, isServer} from './dialect.ts'
@@ -8,18 +9,18 @@ import {lockFile} from './sqlite/one-server.ts'
 type Db = Kysely<Database>
 
 /**
- * Stores all that `act` does, or nothing. A server commits at each change of a table, so there this holds for the rows
- * written between two such changes, and after the last.
+ * Runs `act` so that either all of its writes are stored or none. MariaDB and MySQL commit at every schema change, so
+ * there the guarantee covers only the rows written between two schema changes, or after the last.
  */
 export function atomically(db: Db, act: (db: Db) => Promise<void>): Promise<void> {
   if (!isServer(db))
     return db.transaction().execute((tx) => {
-      // a migration's own transaction joins this one
+      // A transaction that the migration opens itself joins this outer transaction.
       const transaction = () => ({execute: (inner: typeof act) => inner(tx)})
       return act(Object.assign(tx, {transaction}))
     })
   return db.connection().execute(async (connection) => {
-    // unlike `begin`, this outlasts a change of a table
+    // Unlike `begin`, this setting stays in effect after a schema change.
     await sql`set autocommit = 0`.execute(connection)
     try {
       await act(connection)
@@ -31,7 +32,10 @@ export function atomically(db: Db, act: (db: Db) => Promise<void>): Promise<void
   })
 }
 
-/** A lock that ends with its process. Null where there is none: on a server, or if its file is another user's. */
+/**
+ * Acquires a file lock that is released when the process ends. Returns 'busy' if it is already taken, and null if no
+ * lock is available: on a database server, or if another user owns the lock file.
+ */
 export async function processLock(db: Db): Promise<{close(): void} | 'busy' | null> {
   if (isServer(db)) return null
   try {

@@ -5,7 +5,7 @@ export async function inBatches<T>(rows: T[], write: (batch: T[]) => Promise<unk
   for (let from = 0; from < rows.length; from += size) await write(rows.slice(from, from + size))
 }
 
-/** The rows that `query` gives for up to 500 keys at a time. Without keys it asks nothing. */
+/** Runs `query` for up to 500 keys at a time and returns all rows. No query runs if there are no keys. */
 export async function readInBatches<Key, Row>(
   keys: Iterable<Key>,
   query: (batch: Key[]) => {execute(): Promise<Row[]>},
@@ -22,22 +22,22 @@ export async function readInBatches<Key, Row>(
 export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
 /**
- * Waits for statements that do not need each other's results. They run one after another, but while the server works on
- * one, the next is built. If one fails, the others still end first, because after a rollback a late one would be
- * written alone.
+ * Waits for independent statements. They run one after another, but the next is built while the server executes the
+ * current one. If one fails, the others are still awaited, because a statement that ran after the rollback would be
+ * committed on its own.
  * @throws the first error
  */
 export async function allDone(statements: readonly Promise<unknown>[]): Promise<void> {
   for (const ended of await Promise.allSettled(statements)) if (ended.status === 'rejected') throw ended.reason
 }
 
-/** Yields the same pieces in the same order, but asks for the next one while the current one is being used. */
+/** Yields the items of a generator in order, fetching the next item while the caller processes the current one. */
 export async function* oneAhead<T>(pieces: AsyncGenerator<T>): AsyncGenerator<T> {
   for (let coming = pieces.next(); ; ) {
     const {done, value} = await coming
     if (done) return
     coming = pieces.next()
-    // if the caller stops early, nobody awaits this piece, and its error must not end the process
+    // If the caller stops early, nothing awaits this promise, and its rejection must not end the process.
     coming.catch(() => {})
     yield value
   }

@@ -10,27 +10,30 @@ import {cachedQuery} from './cached-query.ts'
 import type {Reader, Writer} from './database.ts'
 
 /**
- * `shelves`: the packed buckets in which a trigram occurs. A trigram can have several rows, which together hold all of
- * its buckets.
+ * A row of a trigram index. `shelves` holds the packed numbers of the buckets in which the trigram occurs. A trigram
+ * can have several rows, which together hold all of its buckets.
  */
 export type TrigramTable = {trigram: number; id: string; shelves: Uint8Array}
 
 /** The buckets that a transaction has added and not yet written, by trigram. */
 type Noted = {shelves: Map<number, number[]>; count: number}
 
-/** With more pending entries than this they are written early, to save memory. */
+/** The maximum number of pending index entries. Above it, they are written early to save memory. */
 const mostNoted = 1_000_000
 
-/** Once a trigram has this many rows, new entries are merged with its smaller ones. */
+/** Once a trigram has this many rows, new entries are merged into its smaller rows. */
 const mostRows = 8
 
-/** Further trigrams of a long search text would hardly narrow the result. */
+/** The maximum number of trigrams used from a search text. More would hardly narrow the result. */
 const mostTrigrams = 12
 
-/** With so few buckets left, scanning them costs less than narrowing them further. */
+/** With at most this many candidate buckets, scanning them costs less than narrowing them further. */
 const fewBuckets = 32
 
-/** The index stored in `table`, whose rows are of the type `TrigramTable`. Several share a table by their `number`. */
+/**
+ * Creates the functions that read and write a trigram index in `table` (see `TrigramTable`). Several indexes can share
+ * a table if each has its own `number`.
+ */
 export function bucketsIn(table: string, number = 0) {
   const base = number << 24
   const noted = new WeakMap<object, Noted>()
@@ -41,7 +44,10 @@ export function bucketsIn(table: string, number = 0) {
     lists(db).where('trigram', '>=', from).where('trigram', '<=', to),
   )
 
-  /** Notes that a text is in a bucket. Call `write` before the transaction ends, or the text will not be found. */
+  /**
+   * Queues the index entries for a text in a bucket. Call `write` before the transaction ends, or the text will not be
+   * found.
+   */
   async function note(db: Writer, bucket: number, text: string): Promise<void> {
     const notes = noted.get(db) ?? {shelves: new Map<number, number[]>(), count: 0}
     for (const each of trigramsOf(text)) {
@@ -55,7 +61,7 @@ export function bucketsIn(table: string, number = 0) {
     if (notes.count > mostNoted) await write({db})
   }
 
-  /** Writes what the transaction has noted. Call it at the end of the transaction. */
+  /** Writes the index entries that `note` has queued. Call it at the end of the transaction. */
   async function write({db}: {db: Writer}): Promise<void> {
     const notes = noted.get(db)
     if (!notes) return
@@ -84,7 +90,10 @@ export function bucketsIn(table: string, number = 0) {
     })
   }
 
-  /** The packed lists of each trigram of `part`, the rarest first. A matching text's bucket is listed for each. */
+  /**
+   * Loads the packed bucket lists for each trigram of `part`, rarest trigram first. The bucket of a matching text is
+   * listed under every trigram.
+   */
   async function listsOf(db: Reader, part: string): Promise<Uint8Array[][]> {
     const sought = soughtFor(part)
     if ('from' in sought) return [packed(await between(db, {from: base + sought.from, to: base + sought.to}))]
@@ -122,8 +131,8 @@ export function bucketsIn(table: string, number = 0) {
 }
 
 /**
- * The smaller rows, from the smallest up, until one is more than twice as large as all before it. Large rows are thus
- * seldom rewritten.
+ * Picks the index rows to merge with a new entry of `size` bytes. It starts with the smallest and stops at a row more
+ * than twice the total so far, so large rows are seldom rewritten.
  */
 function alike<Row extends {shelves: Uint8Array}>(rows: readonly Row[], size: number): Row[] {
   const found: Row[] = []

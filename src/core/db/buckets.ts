@@ -2,13 +2,16 @@
 // consecutive characters) occurs.
 
 /**
- * A character in eight bits. Thai and ASCII have codes of their own; other characters share codes, which is safe
- * because every text found is compared again.
+ * Maps a character code to eight bits. Thai and ASCII characters get distinct codes. Other characters share codes,
+ * which is safe because every candidate is compared with the search text afterwards.
  */
 const short = (code: number): number =>
   code >> 7 === 0x1c ? (code & 0xff) | 0x80 : code < 0x80 ? code : 1 + (code % 31)
 
-/** Every three neighbouring characters of a text as a number. The last two numbers hold fewer than three. */
+/**
+ * Encodes every three consecutive characters of a text as a number. The last two numbers encode fewer than three
+ * characters.
+ */
 export function trigramsOf(text: string): number[] {
   const trigrams: number[] = []
   let next = text.length > 0 ? short(text.charCodeAt(0)) : 0

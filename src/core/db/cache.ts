@@ -1,5 +1,5 @@
-// The one cache of what was read from the database. An answer is kept until a table that was read for it is written, by
-// whichever process. docs/developing/cache.md has the rules.
+// The cache for database reads. A result stays cached until any process writes to a table that it was read from. See
+// docs/developing/cache.md for the rules.
 import {AsyncLocalStorage} from 'node:async_hooks'
 import {hash} from 'node:crypto'
 import type {Reader, Writer} from './database.ts'
@@ -18,17 +18,17 @@ type Cache = {
   reads?: WeakMap<Entry, Read>
 }
 
-/** What is changed by hand in the database shows after this time. */
+/** The maximum age of a cache entry. Manual changes to the database become visible after this time. */
 const maxAgeMs = 10 * 60_000
 
-/** In rows that were read for the answers. */
+/** The capacity of the cache, measured in the database rows that were read to produce its entries. */
 const maxSize = 100_000
 const sizeOf = ({rows}: Reading) => Math.min(4 + rows, maxSize / 20)
 
-/** A request that lasts longer looks again for the changes of other processes. */
+/** A read-only request that runs longer than this checks again for writes by other processes. */
 const maxRequestMs = 1000
 
-/** By the adapter, which a database shares with its copies that have plugins. */
+/** The cache of each database, keyed by its adapter, which is shared with the copies that `withPlugin` makes. */
 const caches = new WeakMap<object, Cache>()
 const currentReading = new AsyncLocalStorage<Reading>()
 const currentRequest = new AsyncLocalStorage<{since: number; isOver: boolean}>()
@@ -36,10 +36,15 @@ const currentRequest = new AsyncLocalStorage<{since: number; isOver: boolean}>()
 export const openCache = (db: Reader, changes: TableChanges): void =>
   void caches.set(db.getExecutor().adapter, {db, changes, entries: new Map(), size: 0})
 
-/** A transaction has none: what is saved or signed is decided on the database itself. */
+/**
+ * Returns the cache of a database. A transaction has no cache, because saving and signing must rely on current data.
+ */
 const cacheOf = (db: Reader) => ((db as Writer).isTransaction ? undefined : caches.get(db.getExecutor().adapter))
 
-/** Every statement passes here, so that no answer has to name its tables. */
+/**
+ * Records which tables a statement read and how many rows it returned. Every statement passes through here, so cached
+ * functions need not declare their tables.
+ */
 export function noteRead<Rows extends unknown[]>(sql: string, rows: Rows): Rows {
   const reading = currentReading.getStore()
   if (!reading) return rows
@@ -48,7 +53,7 @@ export function noteRead<Rows extends unknown[]>(sql: string, rows: Rows): Rows 
   return rows
 }
 
-/** Lets a request that only reads look once for changes, and not before every answer. */
+/** Runs a read-only request, in which the cache checks for table changes once instead of before every lookup. */
 export function asReadingRequest<T>(act: () => Promise<T>): Promise<T> {
   const request = {since: performance.now(), isOver: false}
   return currentRequest.run(request, act).finally(() => Object.assign(request, {isOver: true}))
@@ -93,7 +98,10 @@ function add(cache: Cache, key: string, read: Read): Entry {
   return entry
 }
 
-/** An answer that is still being read is waited for, because only then are its tables known. */
+/**
+ * Returns the valid cache entry for `key`, or creates one. An entry that is still loading is awaited first, because
+ * only then are its tables known.
+ */
 async function entryOf(cache: Cache, key: string, read: Read): Promise<Entry> {
   const askedAt = performance.now()
   for (let entry = cache.entries.get(key); entry; entry = cache.entries.get(key)) {
@@ -118,9 +126,9 @@ function keyOf(value: unknown): string {
 }
 
 /**
- * Keeps what `read` answers. It may depend only on the database and its arguments: not on the clock, nor on a cache of
- * another kind. Texts, numbers, lists and conditions count by their value, other objects by identity. All who ask get the
- * same answer, so none may alter it.
+ * Wraps `read` so that its results are cached. `read` may depend only on the database and its arguments, not on the
+ * clock or another kind of cache. Strings, numbers, arrays and SQL conditions are compared by value, other objects by
+ * identity. All callers share the result and must not modify it.
  */
 export function cached<Given extends unknown[], T>(
   read: (db: Reader, ...args: Given) => Promise<T>,
@@ -140,8 +148,9 @@ export function cached<Given extends unknown[], T>(
 }
 
 /**
- * For a single statement, whose rows each caller gets as copies. Only a reading request takes them from the cache:
- * elsewhere, looking for changes would cost as much as the statement. Plugins may change rows, so they pass it by too.
+ * Caches a single statement and gives each caller copies of its rows. Only read-only requests use the cache, because
+ * elsewhere checking for changes would cost as much as the statement. A database with extra plugins also bypasses the
+ * cache, because plugins may change rows.
  */
 export function cachedStatement<Given extends unknown[], R>(
   read: (db: Reader, ...args: Given) => Promise<R[]>,
@@ -153,7 +162,10 @@ export function cachedStatement<Given extends unknown[], R>(
   }
 }
 
-/** For tests. From now on the arguments are kept too, and the result lists the current answers with a way to read each anew. */
+/**
+ * For tests: makes the cache remember how each new entry was loaded. Returns a function that lists the valid entries,
+ * each with a `read` function that loads it again.
+ */
 export function watchAnswers(db: Reader) {
   const cache = Object.assign(cacheOf(db) as Cache, {reads: new WeakMap<Entry, Read>()})
   return async () => {

@@ -7,7 +7,10 @@ import {isServer, overwriting, updating} from './dialect.ts'
 
 const cache = new Map<string, CompiledQuery>()
 
-/** Inserts one row into a table that is written to all the time. Its rows must always have the same columns. */
+/**
+ * Inserts one row with cached SQL, for tables that are written very often. All rows of the table must have the same
+ * columns.
+ */
 export async function insertCached<T extends keyof Database & string>(
   db: Writer,
   table: T,
@@ -25,22 +28,22 @@ export async function insertCached<T extends keyof Database & string>(
   await db.executeQuery({...query, parameters: Object.values(row as object)})
 }
 
-/** The most rows written in one statement. */
+/** The maximum number of rows written in one statement. */
 export const batchRows = 250
 
-/** After a batch of this size, other requests get a turn. */
+/** After a batch of at least this many rows, the writer yields to the event loop so that other requests can run. */
 const turnRows = 100
 
 type Rows<T extends keyof Database> = readonly Insertable<Database[T]>[]
 
 /**
- * Inserts many rows in few statements. The text for one row is repeated, because building it row by row costs more than
- * running it. All rows must have the same columns in the same order. Other requests get a turn between batches.
+ * Inserts many rows in few statements. The SQL for one row is repeated, because building it row by row costs more than
+ * running it. All rows must have the same columns in the same order. Other requests can run between batches.
  */
 export const insertMany = <T extends keyof Database & string>(db: Writer, table: T, rows: Rows<T>): Promise<void> =>
   writeMany(db, table, rows, () => '')
 
-/** The same for rows that already exist. The first column identifies them. */
+/** Like `insertMany`, but overwrites rows that already exist. The first column is the key. */
 export const overwriteMany = <T extends keyof Database & string>(db: Writer, table: T, rows: Rows<T>): Promise<void> =>
   writeMany(db, table, rows, ([key = '', ...others]) => overwriting(db, key, others))
 
@@ -49,7 +52,10 @@ type Change<T extends keyof Database> = {row: Insertable<Database[T]>; next: Ins
 
 type Fields = Record<string, unknown>
 
-/** Writes only columns in which at least one row has changed, so that the indexes of other columns stay untouched. */
+/**
+ * Updates many rows in few statements. Only columns that changed in at least one row are written, so that the indexes
+ * of other columns stay untouched.
+ */
 export async function changeMany<T extends keyof Database & string>(
   db: Writer,
   table: T,
@@ -94,7 +100,7 @@ async function writeMany<T extends keyof Database & string>(
   for (let from = 0; from < rows.length; from += batchRows) {
     const batch = rows.slice(from, from + batchRows)
     const sql = `${head}${tuple}${`, ${tuple}`.repeat(batch.length - 1)}${end}`
-    // parsing so many values takes a server about as long as storing them
+    // Prepare the statement only once: a server takes about as long to parse this many values as to store them.
     if (batch.length === batchRows) markReusable(sql)
     const parameters = batch.flatMap((row) => Object.values(row))
     await db.executeQuery({...one, sql, parameters})

@@ -9,11 +9,17 @@ import {SqlCondition} from './sql-condition.ts'
 
 const mark = '\u0000'
 
-/** A list is for `in`; a condition is what `visible` returns. */
+/**
+ * A query parameter. An array is used with SQL `in`, and a `SqlCondition` is the permission filter that `visible`
+ * returns.
+ */
 type Value = string | number | null | undefined | readonly string[] | SqlCondition
 type Values = Record<string, Value>
 
-/** `at`: where each value stands among the parameters. `rowOf` is made when the first row arrives. */
+/**
+ * A compiled query. `at` maps parameter positions to input values. `rowOf` converts a row to camel case, and is created
+ * when the first row arrives.
+ */
 type Built<R> = {
   sql: string
   parameters: readonly unknown[]
@@ -21,10 +27,13 @@ type Built<R> = {
   rowOf: ((row: Row) => R) | null
 }
 
-/** Lists of every length would otherwise fill the memory. */
+/**
+ * The maximum number of compiled variants of one query. Each array length needs its own variant, which could otherwise
+ * fill the memory.
+ */
 const mostShapes = 100
 
-/** What decides the text of the query. */
+/** Describes the aspect of a parameter that affects the SQL text: its presence, its array length or its condition. */
 function shapeOf(value: Value): string {
   if (value instanceof SqlCondition) return value.text
   return Array.isArray(value) ? String(value.length) : value === undefined ? '' : '?'
@@ -33,7 +42,7 @@ function shapeOf(value: Value): string {
 const flattened = (value: Value): readonly unknown[] =>
   value instanceof SqlCondition ? value.values : Array.isArray(value) ? value : value === undefined ? [] : [value]
 
-/** The same values, each replaced by a mark with its number. */
+/** Returns a copy of `values` with each value replaced by a numbered placeholder. */
 function placeholders(values: Values): Values {
   let count = 0
   const next = () => mark + count++
@@ -45,9 +54,9 @@ function placeholders(values: Values): Values {
 }
 
 /**
- * Turns a query into a function of its values. `build` is called once for each kind of database and each shape of the
- * values: which are given, how long a list is, what a condition says. It gets placeholders, and must pass each one into
- * the query unchanged. A request that only reads gets the rows from the cache.
+ * Turns a query into a function of its parameters and caches the compiled SQL. `build` is called once for each database
+ * type and each parameter shape (which values are present, array lengths, the SQL of conditions). It receives
+ * placeholders and must pass them into the query unchanged. Read-only requests also get the rows from the cache.
  */
 export function cachedQuery<V extends Values, R>(
   build: (db: Reader, value: V) => Compilable<R>,
@@ -86,13 +95,16 @@ const runText = cachedStatement(
     (await db.executeQuery<R>(CompiledQuery.raw(text, values))).rows,
 )
 
-/** Runs a query that is put together anew each time. A request that only reads gets the rows from the cache. */
+/** Runs a query that is built anew for each call. Read-only requests get the rows from the cache. */
 export function cachedRows<R>(db: Reader, query: Compilable<R>): Promise<R[]> {
   const {sql, parameters} = query.compile()
   return runText<R>(db, sql, [...parameters])
 }
 
-/** A query's tree is not kept, because it is many times as large as its text. */
+/**
+ * Compiles a query and locates its placeholders. The syntax tree is discarded, because it is many times larger than the
+ * SQL text.
+ */
 function built<R>(compilable: Compilable<R>): Built<R> {
   const {sql, parameters} = compilable.compile()
   const at = parameters.flatMap((value, index): Built<R>['at'] =>

@@ -1,15 +1,15 @@
 // The program writes names in camel case, the database in snake case.
 import {CamelCasePlugin, type Dialect, type KyselyPlugin, type PluginTransformQueryArgs, type QueryId} from 'kysely'
 
-/** A column's name as the program writes it. */
+/** Converts a column name from snake case to camel case. */
 export const camelCase = (column: string): string =>
   column.replace(/_([a-z0-9])/g, (_, letter: string) => letter.toUpperCase())
 
 const toRename = new WeakSet<QueryId>()
 
 /**
- * Kysely's plugin copies the whole tree of a query to rename its identifiers, which costs as much as building it. This
- * one only marks the query, and the compiler of `withSnakeCase` renames them as it writes them.
+ * Marks a query so that the compiler in `withSnakeCase` renames its identifiers while it writes the SQL. Kysely's own
+ * plugin copies the whole query tree instead, which costs as much as building the query.
  */
 class MarkingPlugin extends CamelCasePlugin {
   override transformQuery({node, queryId}: PluginTransformQueryArgs) {
@@ -26,10 +26,10 @@ const plugin = new MarkingPlugin()
 
 export const camelCasePlugin: KyselyPlugin = plugin
 
-/** A name as the database writes it. */
+/** Converts a camel-case name to the snake case that the database uses. */
 export const snakeCase = (name: string): string => plugin.snakeCase(name)
 
-/** Every compiler of Kysely passes each identifier through this method, which its interface does not name. */
+/** The internal method through which every Kysely compiler passes identifiers. Kysely's public interface omits it. */
 type Sanitizing = {sanitizeIdentifier(name: string): string}
 
 export const withSnakeCase = (dialect: Dialect): Dialect => ({

@@ -1,4 +1,5 @@
-// Everything in which the embedded database and a server differ. Other code does not ask which one is in use.
+// Hides the SQL and error-code differences between embedded SQLite and MariaDB or MySQL, so that other code need not
+// check which is in use.
 import {dirname} from 'node:path'
 import {
   type Expression,
@@ -37,7 +38,7 @@ export function openDatabase(url: string, open?: typeof connect): Kysely<Databas
     overwriting: (columns) => overwriting(db, 'id', columns),
     isUnavailable: (error) => isNoTable(error) || isDenied(error),
   })
-  // a duplicate key is the only error after which a transaction may go on
+  // A duplicate key is the only error after which a transaction may continue.
   const whole = withSnakeCase(wholeTransactions(dialect, isDuplicate, changes))
   const db: Kysely<Database> = new Kysely({dialect: whole, plugins: [camelCasePlugin]})
   if (read) directReaders.set(db, read)
@@ -51,19 +52,19 @@ type Fault = {code?: string; errno?: number; errcode?: number; message?: string}
 
 const fault = (error: unknown): Fault => (typeof error === 'object' && error !== null ? (error as Fault) : {})
 
-/** A unique key already exists. */
+/** Whether the error is a violation of a unique key. */
 export const isDuplicate = (error: unknown): boolean => {
   const {code, errcode} = fault(error)
   return code === 'ER_DUP_ENTRY' || errcode === 2067 || errcode === 1555
 }
 
-/** The row cannot be deleted because another one refers to it. */
+/** Whether the error means that a row cannot be deleted because another row refers to it. */
 export const isReferenced = (error: unknown): boolean => {
   const {code, errcode} = fault(error)
   return code === 'ER_ROW_IS_REFERENCED_2' || code === 'ER_ROW_IS_REFERENCED' || errcode === 787 || errcode === 1811
 }
 
-/** The table does not exist. */
+/** Whether the error means that a table does not exist. */
 export const isNoTable = (error: unknown): boolean => {
   const {code, errcode, message} = fault(error)
   return code === 'ER_NO_SUCH_TABLE' || (errcode === 1 && message?.startsWith('no such table') === true)
@@ -72,22 +73,25 @@ export const isNoTable = (error: unknown): boolean => {
 export const isNoColumn = (error: unknown): boolean =>
   fault(error).code === 'ER_BAD_FIELD_ERROR' || fault(error).message?.startsWith('no such column') === true
 
-/** The program's user may not do this to a table. */
+/** Whether the error means that the database user lacks a privilege on a table. */
 export const isDenied = (error: unknown): boolean => fault(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
 
-/** A deadlock, a lock timeout or a failed certification. The whole transaction can be tried again. */
+/**
+ * Whether the error is a deadlock, a lock timeout or a Galera certification failure. The whole transaction can then be
+ * retried.
+ */
 export const isBusy = (error: unknown): boolean => {
   const {code, errno, errcode} = fault(error)
   return code === 'ER_LOCK_DEADLOCK' || code === 'ER_LOCK_WAIT_TIMEOUT' || errno === 1213 || (errcode ?? 0) % 256 === 5
 }
 
-/** The disk or the table space is full. */
+/** Whether the error means that the disk or the table space is full. */
 export const isFull = (error: unknown): boolean => {
   const {code, errcode} = fault(error)
   return errcode === 13 || code === 'ER_DISK_FULL' || code === 'ER_RECORD_FILE_FULL' || code === 'ENOSPC'
 }
 
-/** The database cannot be reached now, but may be back soon. */
+/** Whether the error means that the database is unreachable, possibly only for a short time. */
 export const isDatabaseUnavailable = (error: unknown): boolean => {
   const {errcode, message} = fault(error)
   return hostIsAway(error) || errcode === 14 || errcode === 10 || message === 'Pool is closed.'
@@ -105,14 +109,14 @@ export const triggerAdvice = (error: unknown): string | null =>
 export const contains = (column: Expression<unknown>, text: string) =>
   sql<SqlBool>`${column} like ${likePattern(text)} escape '!'`
 
-/** `contains` for a user's search text in a column of plain text: any of its spellings matches. */
+/** A condition that a plain-text column contains a user's search text in any of its equivalent spellings. */
 export const matches = (column: Expression<unknown>, text: string) =>
   sql<SqlBool>`(${sql.join(
     writingsOf(text).map((each) => contains(column, each)),
     sql` or `,
   )})`
 
-/** The value for `contains` in a handwritten statement: `column like ? escape '!'`. */
+/** Builds the escaped pattern for a substring search in handwritten SQL: `column like ? escape '!'`. */
 export const likePattern = (text: string): string => `%${text.replace(/[!%_]/g, '!$&')}%`
 
 /** Inserts a row. If its `keys` already exist, sets `changes` on the existing row instead. */
@@ -129,13 +133,16 @@ export function upsert<T extends keyof Database & string>(
     : query.onConflict((conflict) => conflict.columns(keys as never).doUpdateSet(changes as never))
 }
 
-/** The end of an insert statement that makes it overwrite the row with the same `key`. Names are as in the database. */
+/** Builds the clause that makes an insert overwrite the row with the same `key`. Column names are in snake case. */
 export const overwriting = (db: Pick<Writer, 'getExecutor'>, key: string, columns: string[]): string =>
   isServer(db)
     ? ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`
     : ` on conflict (${key}) do update set ${columns.map((column) => `${column} = excluded.${column}`).join(', ')}`
 
-/** An update of many rows, each with its own values. It has a `?` for every column of every row, the id first. */
+/**
+ * Builds the SQL that updates many rows, each with its own values. It has a `?` for every column of every row, the ID
+ * first.
+ */
 export function updating(
   db: Pick<Writer, 'getExecutor'>,
   table: string,
@@ -148,7 +155,7 @@ export function updating(
     const values = `(?${others})${`, (?${others})`.repeat(rows - 1)}`
     return `update ${table} set ${set} from (values ${values}) as said where ${table}.${id} = said.column1`
   }
-  // the id must have the character set of its column, or the index is not used
+  // The ID must have the character set of its column, or the index is not used.
   const first = `select convert(? using ascii) as column1${columns.map((_, at) => `, ? as column${at + 2}`).join('')}`
   const more = ` union all select convert(? using ascii)${others}`.repeat(rows - 1)
   return `update ${table} join (${first}${more}) as said on ${table}.${id} = said.column1 set ${set}`
@@ -164,7 +171,10 @@ export function lockRow<D, T extends keyof D, Row extends Lockable>(db: Reader, 
   return inCluster(db) && writer.isTransaction ? query.forUpdate().withPlugin(announceLocks(writer)) : query.forUpdate()
 }
 
-/** Goes after a table's name to force the use of an index, for statements that depend on its order. */
+/**
+ * Returns the SQL hint that follows a table name and forces the use of an index, for statements that depend on the
+ * index's order.
+ */
 export const byIndex = (db: Pick<Reader, 'getExecutor'>, index: string): string =>
   isServer(db) ? ` force index (${index})` : ` indexed by ${index}`
 

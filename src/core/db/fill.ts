@@ -26,7 +26,10 @@ const unchecked = <Result>(
       }
     })
 
-/** One transaction. Rows may come before those they refer to. Names are as in the database. */
+/**
+ * Inserts copied rows in one transaction without foreign key checks, so rows may precede those they refer to. Table and
+ * column names are in snake case.
+ */
 export const insertCopied = (db: Kysely<Database>, table: string, rows: readonly Row[]): Promise<void> =>
   unchecked(db, (connection) =>
     connection.transaction().execute((tx) => insertMany(tx, table as 'event', rows as never)),

@@ -5,8 +5,8 @@ import {isServer} from './dialect.ts'
 const manyRows = 20_000
 
 /**
- * `rows`: how many rows will be added to the first table. `kept`: indexes that `write` itself needs. All names are as
- * in the database.
+ * Describes a bulk insert. `rows` is the number of rows to be added to the first table, and `kept` lists the indexes
+ * that must not be dropped. All names are in snake case.
  */
 type Filling = {tables: string[]; rows: number; kept: string[]}
 

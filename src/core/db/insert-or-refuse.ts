@@ -1,8 +1,11 @@
-// Handles two requests that create the same thing at once: the second gets a refusal.
+// Handles two requests that create the same record at once: the second request is rejected.
 import type {Refusal} from '#lib'
 import {isDuplicate} from './dialect.ts'
 
-/** @throws the refusal if a row with one of the same unique keys already exists */
+/**
+ * Executes an insert.
+ * @throws the result of `refusal` if the row violates a unique key
+ */
 export async function insertOrRefuse<R>(insert: {execute(): Promise<R>}, refusal: () => Refusal): Promise<R> {
   try {
     return await insert.execute()

@@ -5,7 +5,7 @@ import {sql} from 'kysely'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
 
-/** For example `MariaDB 10.11.14`, `MySQL 8.4.3` or `SQLite 3.53.0`. */
+/** Returns the database product and version, for example `MariaDB 10.11.14`, `MySQL 8.4.3` or `SQLite 3.53.0`. */
 export async function databaseVersion(db: Reader): Promise<string> {
   const server = isServer(db)
   const query = server
@@ -17,7 +17,7 @@ export async function databaseVersion(db: Reader): Promise<string> {
   return `${kind} ${/^[\d.]+/.exec(version)?.[0] ?? version}`
 }
 
-/** Why the program does not work with this database; null if it does. */
+/** Returns an error message if the database version is too old, or null if it is supported. */
 export const unsuitable = (version: string): string | null =>
   /^MySQL ([0-7]|8\.[0-3])\./.test(version)
     ? `DATABASE_URL leads to ${version}, which is too old: it may ignore the checks or refuse the triggers that protect the data. ` +
@@ -50,7 +50,7 @@ async function embeddedSize(db: Reader): Promise<DatabaseSize> {
     from pragma_page_count(), pragma_page_size()`.execute(db)
   const {rows: names} = await sql<{name: string}>`select name from pragma_table_list
     where schema = 'main' and type = 'table' and wr = 0 and name not like 'sqlite_%'`.execute(db)
-  // the highest row number is found at once, while counting would read every row
+  // The highest row ID is found immediately, whereas counting would read every row.
   const each = names.map(
     ({name}) => sql`select ${name} as name, (select max(rowid) from ${sql.table(name)}) as estimate`,
   )
@@ -68,7 +68,8 @@ export async function hasTrigger(db: Reader, table: string, trigger: string): Pr
     : sql<{name: string}>`select tbl_name as name from sqlite_master where type = 'trigger' and name = ${trigger}`
   const [found] = (await query.execute(db)).rows
   if (found || !isServer(db)) return found?.name === table
-  // MySQL lists a trigger only to users who may drop it. To others it says either "denied" or "does not exist"
+  // MySQL lists a trigger only to users who may drop it. For other users, the error ("denied" or "does not exist")
+  // reveals whether it exists.
   try {
     await sql`show create trigger ${sql.id(trigger)}`.execute(db)
   } catch (error) {

@@ -1,5 +1,5 @@
-// A lease row makes programs that migrate or restore take turns, even on a cluster. A second row, which never expires,
-// marks a restore from before its first change until after its last.
+// A lease row ensures that only one process migrates or restores at a time, even on a cluster. A second row, which
+// never expires, marks a restore as in progress until it has finished.
 import {constants} from 'node:os'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Kysely, sql} from 'kysely'
@@ -12,7 +12,10 @@ import {tryAgain} from './try-again.ts'
 /** Extends the lease. @throws Error if another program has taken it over */
 export type Renew = () => Promise<void>
 
-/** Waits for the lease and holds it while `act` runs, which calls `renew` before each step so as to stop once it is lost. */
+/**
+ * Acquires the migration lease and holds it while `act` runs. `act` must call `renew` before each step, so that it
+ * stops if the lease is lost.
+ */
 export async function withLease<T>(
   db: Kysely<Database>,
   act: (renew: Renew) => Promise<T>,
@@ -27,7 +30,10 @@ export async function withLease<T>(
   }
 }
 
-/** `isAlone`: whoever has left a row is known to be dead. */
+/**
+ * Options for acquiring the lease. `isAlone` means that this process holds the file lock, so any existing lease row
+ * belongs to a dead process.
+ */
 type Terms = {leaseMs: number; wait(): Promise<void>; isAlone: boolean}
 
 async function withRow<T>(db: Kysely<Database>, act: (renew: Renew) => Promise<T>, terms: Terms): Promise<T> {
@@ -44,9 +50,9 @@ async function withRow<T>(db: Kysely<Database>, act: (renew: Renew) => Promise<T
     )
     if (!numAffectedRows) throw new Error('another program has taken over the migration or restore of this database')
   }
-  // for long steps; a failure shows before the next one
+  // Renew the lease during long steps. A lost lease is reported by the `renew` call before the next step.
   const timer = setInterval(() => renew().catch(() => {}), leaseMs / 12)
-  // if this fails the lease runs out, and the error of `act` is the one to report
+  // Ignore a failed release: the lease expires anyway, and an error from `act` must not be hidden.
   const release = () =>
     tryAgain(() => sql`delete from migration_lease where owner = ${owner}`.execute(db)).catch(() => {})
   const quit = (signal: NodeJS.Signals) =>
@@ -62,7 +68,10 @@ async function withRow<T>(db: Kysely<Database>, act: (renew: Renew) => Promise<T
   }
 }
 
-/** Waits until another's lease is renewed or gone. One that stands still is removed, whatever its clock has written. */
+/**
+ * Waits until another process renews or releases its lease. A lease that is not renewed within `leaseMs` is deleted,
+ * regardless of its stored expiry time.
+ */
 async function outwait(db: Kysely<Database>, {leaseMs, wait, isAlone}: Terms): Promise<void> {
   const query = sql<{until: string}>`select until from migration_lease where name = 'migrate'`
   const read = async () => (await query.execute(db)).rows[0]?.until ?? ''
@@ -87,7 +96,10 @@ async function take(db: Kysely<Database>, owner: string, until: string): Promise
   }
 }
 
-/** Whether a restore is under way or was broken off. Nothing else may use the database then. One read by primary key. */
+/**
+ * Whether a restore is running or was interrupted, in which case nothing else may use the database. Costs one read by
+ * primary key.
+ */
 export async function isRestoring(db: Reader): Promise<boolean> {
   try {
     return (await sql`select name from migration_lease where name = 'restore'`.execute(db)).rows.length > 0

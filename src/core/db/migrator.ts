@@ -13,16 +13,17 @@ import {isRestoring, type Renew, withLease} from './migration-lease.ts'
 const folder = new URL('../../../migrations/', import.meta.url)
 
 export type MigrationProgress = {
-  /** Another program has the lease. */
+  /** Called when the migration must wait because another process holds the lease. */
   onWait?(): void
-  /** With the lease, before the first change. */
+  /** Called after the lease is acquired and before the first migration runs. */
   before?(steps: number): Promise<void>
   onStep?(name: string, at: number, of: number): void
 }
 
 /**
- * Runs the migrations that are still missing: all, or the `wanted` ones for tables as an earlier version had them.
- * @returns their names @throws Error with advice if the database refuses triggers (error 1419), or is half restored
+ * Runs the pending migrations. Pass `wanted` to run only those named, which builds the schema of an earlier version.
+ * @returns the names of the migrations run
+ * @throws Error with advice if the database rejects triggers (error 1419) or is partly restored
  */
 export async function migrate(
   db: Kysely<Database>,
@@ -48,7 +49,7 @@ async function refuseHalfRestored(db: Kysely<Database>): Promise<void> {
     )
 }
 
-/** For the holder of the lease. */
+/** Runs the pending migrations. The caller must hold the migration lease. */
 export async function runMigrations(
   db: Kysely<Database>,
   renew: Renew,
@@ -72,10 +73,13 @@ export async function runMigrations(
   return pending
 }
 
-/** A database or a backup that this version would damage. */
+/** Thrown for a database or backup from a later version of Mukda, which this version would damage. */
 export class LaterVersion extends Error {}
 
-/** The names of the migrations that this database still needs. @throws LaterVersion if one has changed it */
+/**
+ * Lists the migrations that this database still needs.
+ * @throws LaterVersionError if a later version of Mukda has migrated the database
+ */
 export async function pendingMigrations(
   db: Kysely<Database>,
   wanted: readonly string[] = migrationNames(),
@@ -90,16 +94,16 @@ export async function pendingMigrations(
   return wanted.filter((name) => !seen.includes(name))
 }
 
-/** `.ts` in the source, `.js` in the packed program. */
+/** The file extension of migrations: `.ts` in the source, `.js` in the packaged program. */
 const ending = extname(import.meta.url)
 
-/** The names of all migrations, from an empty database to the present one: their files without the ending. */
+/** Lists the names of all migrations in order. A name is the file name without its extension. */
 const migrationNames = (): string[] =>
   readdirSync(folder)
     .flatMap((file) => (/^\d{4}-/.test(file) && extname(file) === ending ? basename(file, ending) : []))
     .sort()
 
-/** The migrations that were done, in order. */
+/** Lists the migrations that have been applied, in order. */
 export async function seenMigrations(db: Kysely<Database>): Promise<string[]> {
   try {
     const {rows} = await sql<{name: string}>`select name from kysely_migration order by name`.execute(db)
@@ -110,7 +114,10 @@ export async function seenMigrations(db: Kysely<Database>): Promise<string[]> {
   }
 }
 
-/** Its rows are stored together with the note that it is done, so that they are never changed twice. */
+/**
+ * Runs one migration. Its data changes are committed together with the record that it has run, so that they are never
+ * applied twice.
+ */
 async function runMigration(db: Kysely<Database>, name: string): Promise<void> {
   const {up}: Migration = await import(new URL(name + ending, folder).href)
   await atomically(db.withoutPlugins().withPlugin(replaceJobs), async (tx) => {
@@ -119,7 +126,10 @@ async function runMigration(db: Kysely<Database>, name: string): Promise<void> {
   })
 }
 
-/** Migrations plan jobs under fixed ids, which an interrupted run of an earlier version may have left behind. */
+/**
+ * Turns inserts into the `job` table into replacements. Migrations schedule jobs under fixed IDs, and an interrupted
+ * run of an earlier version may have left such jobs behind.
+ */
 const replaceJobs: KyselyPlugin = {
   transformQuery: ({node}) =>
     InsertQueryNode.is(node) && node.into?.table.identifier.name === 'job' ? {...node, replace: true} : node,

@@ -4,12 +4,15 @@ import {markReusable} from './cached-texts.ts'
 import type {Database, Reader} from './database.ts'
 import type {ReadAtOnce} from './sqlite/committed-reads.ts'
 
-/** They read from the embedded database without Kysely. A server has none, nor has a transaction. */
+/**
+ * For each embedded database, a function that reads from it without Kysely. Database servers and transactions have no
+ * entry.
+ */
 export const directReaders = new WeakMap<object, ReadAtOnce>()
 
 /**
- * Runs a handwritten statement that is used often. It must begin with `select ` and name its columns as the rows should
- * have them.
+ * Runs a frequently used handwritten query. It must begin with `select `, and its column names become the row's
+ * properties without conversion to camel case.
  */
 export async function rawQuery<R>(db: Reader, text: string, values: readonly unknown[]): Promise<R[]> {
   markReusable(text)
@@ -20,7 +23,7 @@ export async function rawQuery<R>(db: Reader, text: string, values: readonly unk
 
 const plainly = new WeakMap<object, Kysely<Database>>()
 
-/** The same database without plugins, which would process every query and row. */
+/** Returns `db` without its plugins, which would otherwise process every query and row. */
 function plain(db: Reader): Kysely<Database> {
   let found = plainly.get(db)
   if (!found) {

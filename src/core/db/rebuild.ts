@@ -13,7 +13,10 @@ import {tryAgain} from './try-again.ts'
 
 export class NotEmpty extends Error {}
 
-/** `migrations` make the tables as they were for these rows; later ones then run on the rows. */
+/**
+ * The data to restore. `migrations` create the schema that the rows were saved from, and later migrations run after the
+ * rows are inserted.
+ */
 type Content = {migrations: readonly string[]; pieces: AsyncIterable<{table: string; rows: Row[]}>}
 
 export type RebuildOptions = MigrationProgress & {
@@ -24,8 +27,10 @@ export type RebuildOptions = MigrationProgress & {
 }
 
 /**
- * Only a database that `isUnused`, or that an earlier call left unfinished, is touched.
- * @param content null for a new installation @throws NotEmpty
+ * Drops all tables and recreates the database from `content`. Only a database that `isUnused`, or that an earlier call
+ * left unfinished, is changed.
+ * @param content null for a new installation
+ * @throws DatabaseNotEmptyError
  */
 export async function rebuild(
   db: Kysely<Database>,
@@ -62,7 +67,10 @@ export async function rebuild(
   )
 }
 
-/** Rows that were saved half way through a migration have its columns already. It will add and fill them again. */
+/**
+ * Removes from `rows` the columns that the restored schema does not have yet. A backup taken during a migration can
+ * contain them, and the migration will add and fill them again.
+ */
 function dropLaterColumns(present: readonly string[], table: string, rows: Row[]): void {
   const columnsIn = (lines: readonly string[]) =>
     new Set(
@@ -75,7 +83,10 @@ function dropLaterColumns(present: readonly string[], table: string, rows: Row[]
     for (const row of rows) delete row[column]
 }
 
-/** Asks before marking, because the mark allows wiping, and again after, because only the mark keeps others out. */
+/**
+ * Marks an unused database as being restored. `isUnused` is checked before marking, because the mark permits wiping,
+ * and again afterwards, because only the mark keeps other writers out.
+ */
 async function claim(db: Kysely<Database>, isUnused: () => Promise<boolean>): Promise<void> {
   if (!(await isUnused())) throw new NotEmpty()
   await markRestoring(db)

@@ -1,10 +1,10 @@
-// Statements that are alike for every table. They check no permission.
+// Generic row queries that work on any table. They check no permissions.
 import {type Kysely, type SelectQueryBuilder, type StringReference, sql} from 'kysely'
 import type {Database, Reader, Writer} from './database.ts'
 
 export type Table = keyof Database & string
 
-/** Any table, for statements over columns that all of them have. */
+/** Casts the database to a loosely typed one, for queries whose table is known only at run time. */
 export const anyTable = (db: Reader) => db as unknown as Kysely<{any: Record<string, unknown>}>
 
 export const rowById = <T extends Table>(db: Reader, table: T, id: string) =>
@@ -14,7 +14,7 @@ export const rowById = <T extends Table>(db: Reader, table: T, id: string) =>
     .where('id', '=', id)
     .executeTakeFirst() as Promise<Database[T] | undefined>
 
-/** Changes a locked row and counts up its version, if it has one. The caller records the event. */
+/** Updates a locked row and increments its version, if it has one. The caller must record the audit event. */
 export const updateRow = <T extends Table>(db: Writer, table: T, row: {id: string}, changes: Partial<Database[T]>) =>
   anyTable(db)
     .updateTable(table as 'any')
@@ -22,7 +22,7 @@ export const updateRow = <T extends Table>(db: Writer, table: T, row: {id: strin
     .where('id', '=', row.id)
     .execute()
 
-/** Some records by their ids, or the next `limit` of all. */
+/** Selects a batch of records: either by ID, or the next `limit` records after the ID `after`. */
 export type Batch = {ids: string[]} | {after: string | null; limit: number}
 
 /** The rows of `query` that are in the batch, in order of the column `id`. */

@@ -19,7 +19,10 @@ export async function tablesOf(db: Reader): Promise<string[]> {
   return own.sort().map((name) => [name, ...(tables.get(name) ?? []).map(({c}) => c).sort()].join(' '))
 }
 
-/** @throws Error with what is missing and what to do */
+/**
+ * Checks that the database has every table and column that the migrations create.
+ * @throws Error that lists what is missing, with advice
+ */
 export async function confirmTables(db: Reader): Promise<void> {
   const missing = missingIn(await tablesOf(db), expectedLines())
   if (missing.length === 0) return
@@ -30,7 +33,10 @@ export async function confirmTables(db: Reader): Promise<void> {
   )
 }
 
-/** Columns that a later version or an administrator added do no harm. */
+/**
+ * Lists the expected tables and columns that are missing. Extra columns, added by a later version or an administrator,
+ * are harmless and ignored.
+ */
 function missingIn(there: readonly string[], wanted: readonly string[]): string[] {
   const known = new Map(there.map((line) => line.split(' ')).map(([name = '', ...columns]) => [name, new Set(columns)]))
   return wanted.flatMap((line) => {

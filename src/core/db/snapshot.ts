@@ -1,4 +1,4 @@
-// Reads a whole database as it is at one moment, while people go on writing.
+// Reads a consistent snapshot of the whole database while other transactions keep writing.
 import {DatabaseSync} from 'node:sqlite'
 import {type Kysely, sql} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
@@ -7,7 +7,7 @@ import {isServer} from './dialect.ts'
 
 export type Row = Record<string, unknown>
 
-/** Calls `act` with a function that reads a table, all of them as at the same moment. */
+/** Calls `act` with a function that streams the rows of a table. All tables are read from one consistent snapshot. */
 export const inSnapshot = <T>(
   db: Kysely<Database>,
   act: (rowsOf: (table: string) => AsyncIterable<Row>) => Promise<T>,

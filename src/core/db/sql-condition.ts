@@ -30,10 +30,15 @@ export const joined = (operator: 'and' | 'or' | 'and not', all: readonly SqlCond
     ([] as unknown[]).concat(...all.map(({values}) => values)),
   )
 
-/** Readers of one kind have the same texts with other values, and each would keep his own copy. */
+/**
+ * Interns the SQL of conditions to save memory. Users with similar roles produce identical SQL with different values.
+ */
 const sharedText = cacheFor<object, string>(2000)
 
-/** A large condition or subquery as text, so that the queries that use it do not each go through its tree. */
+/**
+ * Compiles a large condition or subquery to SQL once, so that the queries that use it need not each traverse its syntax
+ * tree.
+ */
 export function compiledCondition(db: Reader, condition: Expression<unknown>): SqlCondition {
   const compiled = sql`${condition}`.compile(db as Kysely<Database>)
   return new SqlCondition(

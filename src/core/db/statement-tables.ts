@@ -2,7 +2,10 @@
 import {once} from '#lib'
 import {expectedLines} from './table-columns.ts'
 
-/** They change all the time, or their rows are large. Their changes are not announced, and nothing of them is cached. */
+/**
+ * Tables that are never cached, because they change constantly or have large rows. Writes to them are not announced to
+ * other processes.
+ */
 export const uncachedTables = new Set([
   'file_chunk',
   'file_rendition',
@@ -23,21 +26,29 @@ export const uncachedTables = new Set([
   'trusted_time',
 ])
 
-/** Every answer depends on it, because a change may be lost with its rows. */
+/**
+ * The table in which writes are announced. Every cache entry depends on it, because deleting its rows may lose an
+ * announcement.
+ */
 export const changesTable = 'table_change'
 
 const tables = once(
   () => new Set([...expectedLines().map((line) => line.split(' ', 1)[0]), ...uncachedTables, changesTable]),
 )
 
-/** A word beside a full stop is an alias or a column. Any other column with a table's name only ends an answer early. */
+/**
+ * Lists the table names that occur in an SQL text, skipping words next to a dot (aliases and qualified columns). A
+ * column named like a table only causes an unnecessary cache invalidation.
+ */
 export const tablesRead = (sql: string): string[] =>
   (sql.match(/(?<![\w.]|\.["`])\w+\b(?!["`]?\.)/g) ?? []).filter((word) => tables().has(word))
 
 const writing =
   /^\s*(?:(?:insert|replace)\b[\w\s]*?\binto|update|delete\s+from|drop table(?: if exists)?)\s+["`]?(\w+)/i
 
-/** Null also if no row was written, and for a table that is not cached. */
+/**
+ * Returns the cached table that a statement wrote to. Null if the statement changed no rows or the table is not cached.
+ */
 export function tableWritten(sql: string, rows?: bigint): string | null {
   if (rows === 0n && !sql.startsWith('drop')) return null
   const table = writing.exec(sql)?.[1]

@@ -1,26 +1,39 @@
-// Every commit says in `table_change` which tables it wrote, so that all processes learn of it, also on a cluster.
+// Every commit records in `table_change` which tables it wrote, so that all processes can invalidate their caches, also
+// on a cluster.
 import {CompiledQuery, type DatabaseConnection, sql} from 'kysely'
 import {newId, readJson} from '#lib'
 import {markReusable} from './cached-texts.ts'
 import type {Writer} from './database.ts'
 import {changesTable} from './statement-tables.ts'
 
-/** `serial` counts a row's commits, and `byTable` has for each table the last of them that wrote it. */
+/**
+ * A row of `table_change`. `serial` counts the commits announced through this row, and `byTable` maps each table to the
+ * serial of the last commit that wrote it.
+ */
 type Row = {id: string; serial: number; byTable: Record<string, number>}
 
 type Access = {
   read<R>(text: string, values: unknown[]): Promise<R[]>
-  /** The end of an insert that overwrites these columns. */
+  /** Builds the upsert clause that overwrites these columns. */
   overwriting(columns: string[]): string
-  /** Before its migration and its grant, nothing is announced and nothing cached. */
+  /**
+   * Whether an error means that `table_change` does not exist yet or access to it is denied. Nothing is announced or
+   * cached in that case.
+   */
   isUnavailable(error: unknown): boolean
 }
 
 export type TableChanges = ReturnType<typeof tableChanges>
 
-/** All moments are those of `performance.now()`. */
+/**
+ * Creates the tracker that announces this process's writes and detects those of all processes. Timestamps are values of
+ * `performance.now()`.
+ */
 export function tableChanges({read, overwriting, isUnavailable}: Access) {
-  /** Commits that are under way together have a row each, so that none waits for another or conflicts with it. */
+  /**
+   * This process's `table_change` rows that no commit is using. Concurrent commits each take their own row, so they
+   * neither wait nor conflict.
+   */
   const freeRows: Row[] = []
   const seen = new Map<string, Omit<Row, 'id'>>()
   const changedAt = new Map<string, number>()
@@ -53,7 +66,10 @@ export function tableChanges({read, overwriting, isUnavailable}: Access) {
   }
 
   return {
-    /** Writes the announcement as the last statement before `commit`. A row whose commit failed may be locked, and is left. */
+    /**
+     * Records the written tables as the last statement of a transaction, then calls `commit`. After a failed commit the
+     * row is not reused, because it may still be locked.
+     */
     async announce(connection: DatabaseConnection, tables: Iterable<string>, commit?: () => Promise<void>) {
       const row = freeRows.pop() ?? {id: newId(), serial: 0, byTable: {}}
       row.serial += 1
@@ -73,7 +89,10 @@ export function tableChanges({read, overwriting, isUnavailable}: Access) {
       }
     },
 
-    /** Learns of all that was committed before `moment`, and of all this process's commits. False if that is not possible. */
+    /**
+     * Loads the table changes committed before `moment`, and all of this process's own commits. Returns false if they
+     * cannot be read.
+     */
     catchUp(moment: number): Promise<boolean> {
       if (lastLook.at <= Math.max(moment, committedAt))
         lastLook = {at: performance.now(), succeeded: look().catch(unlessUnavailable)}
@@ -84,5 +103,8 @@ export function tableChanges({read, overwriting, isUnavailable}: Access) {
   }
 }
 
-/** Every process that has ended leaves its rows behind. Those that run write theirs again. It is no change for the trail. */
+/**
+ * Empties `table_change`, in which ended processes leave rows behind. Running processes write their rows again. No
+ * audit event is needed.
+ */
 export const clearTableChanges = (db: Writer) => sql`delete from table_change`.execute(db.withoutPlugins())

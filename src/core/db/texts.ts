@@ -6,7 +6,10 @@ import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
 import {rawQuery} from './raw-query.ts'
 
-/** The unit separator. Nobody types it; if a pasted text contains one, the rows are read the usual way. */
+/**
+ * The ASCII unit separator, which joins the values. Users do not type it, but if a pasted text contains one, the rows
+ * are read with the plain query.
+ */
 const separator = '\u001f'
 
 type Columns<R> = {readonly [name in keyof R & string]: string}
@@ -15,13 +18,15 @@ export type TextsQuery<R> = {plain: string; piece: {text: string; width: number;
 
 type RowOf<R> = (texts: string[], at: number) => R
 
-/** Queries by shape. Lists have few shapes, but combinations of filters can make many. */
+/**
+ * Built queries, keyed by their shape (the list and the filters in use). Filter combinations can produce many shapes.
+ */
 const cache = new Map<string, unknown>()
 const maxCached = 500
 
 /**
- * The query for a shape, built the first time it is needed. Begin the shape with the name of the list, so that lists do
- * not mix.
+ * Returns the cached query for the key `shape`, building it with `make` on first use. Begin the key with the list's
+ * name, so that different lists do not collide.
  */
 export function cachedTextsQuery<R>(shape: string, make: () => TextsQuery<R>): TextsQuery<R> {
   const known = cache.get(shape) as TextsQuery<R> | undefined
@@ -35,15 +40,15 @@ export function cachedTextsQuery<R>(shape: string, make: () => TextsQuery<R>): T
 /** The columns that a list shows. */
 export type Shown<R> = {
   columns: Columns<R>
-  /** The columns that the statement sorts by, which it needs inside the limit. */
+  /** The columns that the statement sorts by. They must also be selected in the inner query that applies the limit. */
   order: readonly (keyof R & string)[]
   /** The columns that hold numbers. All others hold text. */
   numbers?: readonly (keyof R & string)[]
 }
 
 /**
- * Builds a query in which empty texts are read as null. `statement` returns the whole statement for a list of selected
- * columns.
+ * Builds a list query that, on SQLite, returns all rows concatenated into one value for speed. Empty strings are then
+ * read as null. `statement` builds the full SQL from a select list.
  */
 export function textsQuery<R>(
   db: Pick<Reader, 'getExecutor'>,
@@ -70,7 +75,7 @@ function rowMaker<R>(names: readonly string[], numbers: readonly string[]): RowO
 
 type Piece = {texts: Uint8Array | null; amount: number}
 
-/** The rows, in the order of the statement. */
+/** Runs a `ConcatenatedQuery` through the cache and returns its rows in order. */
 export const askTexts = cachedStatement(readTexts)
 
 async function readTexts<R>(db: Reader, {plain, piece}: TextsQuery<R>, values: readonly unknown[]): Promise<R[]> {

@@ -1,8 +1,8 @@
 import {setImmediate} from 'node:timers/promises'
 
 /**
- * Batches lookups made at the same moment into one query, so that under load several readers share it. `ask` gets each
- * key once. It starts after the last lookup has arrived, so that none gets data older than its call.
+ * Batches simultaneous lookups into one call of `load`, which gets each key once. `load` starts after the last lookup
+ * of the batch has arrived, so no caller gets data older than its call.
  */
 export function together<K, V>(ask: (keys: K[]) => Promise<Map<K, V>>): (key: K) => Promise<V | null> {
   let gathering: {keys: Set<K>; answers: Promise<Map<K, V>>} | null = null

@@ -1,4 +1,4 @@
-// Repeats a transaction that lost against another writer, or whose node failed.
+// Retries a transaction that conflicted with another writer, or whose cluster node failed.
 import {setTimeout as pause} from 'node:timers/promises'
 import {isBusy} from './dialect.ts'
 import {outlastFailure} from './mysql/errors.ts'
@@ -7,9 +7,9 @@ import {outlastFailure} from './mysql/errors.ts'
 const patienceMs = 10_000
 
 /**
- * Runs `act`, and again after a short pause if the database was busy, ended a deadlock or lost a node. A lost node
- * may have stored a statement outside `transact`, so that must do no harm when it runs twice.
- * @throws any other error of `act`; the busy database's, after some seconds
+ * Runs `act`, and retries it after a short pause if the database was busy, reported a deadlock or lost a node. A lost
+ * node may already have stored a statement run outside `transact`, so such statements must be idempotent.
+ * @throws any other error of `act`, or the busy error after about ten seconds
  */
 export async function tryAgain<T>(act: () => Promise<T>): Promise<T> {
   const until = Date.now() + patienceMs - 100

@@ -1,5 +1,5 @@
-// A transaction is written whole or not at all. After some errors, such as a deadlock or a full disk, the database has
-// undone it by itself, and would write every further statement alone.
+// Keeps transactions atomic. After some errors, such as a deadlock or a full disk, the database rolls the transaction
+// back by itself and would then commit each further statement separately.
 import type {DatabaseConnection, Dialect, Driver} from 'kysely'
 import {noteRead} from './cache.ts'
 import {tableWritten} from './statement-tables.ts'
@@ -13,9 +13,9 @@ type TrackedConnection = DatabaseConnection & {
 }
 
 /**
- * After an error in a transaction, every further statement of it and its commit fail with that same error.
- * The cache is told here of what is read and written.
- * @param isMinor errors that leave the transaction as it was, so that the program may go on
+ * Wraps a dialect so that after an error in a transaction, all its further statements and its commit fail with that
+ * error. The wrapper also reports reads and writes to the cache.
+ * @param isMinor identifies errors that leave the transaction intact, so that it may continue
  */
 export const wholeTransactions = (
   dialect: Dialect,
@@ -44,7 +44,7 @@ function guarded(driver: Driver, isMinor: (error: unknown) => boolean, changes: 
           noteRead(sql, result.rows)
           const table = tableWritten(sql, result.numAffectedRows)
           if (table && tracked.isOpen) tracked.written.add(table)
-          // the write stands, so its caller must not be made to repeat it
+          // Ignore a failed announcement: the write is already committed, so its caller must not retry it.
           else if (table) await changes.announce(inner, [table]).catch(() => {})
           return result
         } catch (error) {

@@ -6,11 +6,17 @@ import {isBusy, isServer} from './dialect.ts'
 
 const recheckMs = 5000
 const patienceMs = 3000
-/** Some 120 KB, more than a sign-in writes, because a single page may still fit into the embedded database's log. */
+/**
+ * The number of test rows written to the embedded database: about 120 KB, more than a sign-in writes. A single page
+ * might still fit into the write-ahead log when real writes no longer do.
+ */
 const embeddedRows = 150
 const location = 'ก'.repeat(255)
 
-/** Tells whether the database takes writes. However often it is asked, it tries once in `recheckMs`, and leaves no row. */
+/**
+ * Creates a health check for whether the database accepts writes. It makes at most one test write per `recheckMs` and
+ * leaves no rows behind.
+ */
 export function writeProbe(db: Kysely<Database>): (now: string) => Promise<boolean> {
   let answer = Promise.resolve(true)
   let triedAt = 0
@@ -31,7 +37,8 @@ export function writeProbe(db: Kysely<Database>): (now: string) => Promise<boole
       .finally(() => {
         isUnderWay = false
       })
-    // a server waits for room on its disk; the embedded database waits only for a long change, such as an import
+    // A timeout counts as failure on a server, which blocks when its disk is full. The embedded database blocks only
+    // during a long transaction, such as an import.
     answer = Promise.race([attempt, pause(patienceMs, !isServer(db), {ref: false})])
     return answer
   }

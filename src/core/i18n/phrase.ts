@@ -5,7 +5,10 @@ export type Phrase = (values: Record<string, string | number>) => string
 
 const place = /\{\{\s*([\w.]+)\s*(?:,\s*(\w+)\s*)?\}\}/
 
-/** Null for a message that contains more than that, such as a reference to another message. */
+/**
+ * Compiles a message into a function that fills in its values. Returns null if the message needs more than simple
+ * placeholders, such as a reference to another message.
+ */
 export function phraseOf(text: string, formats: Formats, missing: (name: string) => string): Phrase | null {
   const pieces = text.split(new RegExp(place, 'g'))
   const words = pieces.filter((_, at) => at % 3 === 0)

@@ -4,7 +4,7 @@ import {join} from 'node:path'
 import {once} from '#lib'
 import {messageFolders} from './translator.ts'
 
-/** `[thai, english]` from each owner's `messages/terms.json`, whose groups only order the file. */
+/** Reads the `[thai, english]` pairs from every `messages/terms.json`. The groups in those files have no effect. */
 export const readTerms = (): [string, string][] =>
   messageFolders()
     .map((folder) => join(folder, 'terms.json'))
@@ -16,12 +16,12 @@ const glossary = once(() => {
   const english = new Map(readTerms())
   const longestFirst = [...english.keys()].sort((one, other) => other.length - one.length)
   const any = longestFirst.map((thai) => thai.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')
-  // the second group is there when another term follows, as a level follows a position
+  // The second capture group matches when another term follows, as a level follows a position title.
   return {english, term: new RegExp(`(${any})(?:( ?)(?=${any})|)`, 'g')}
 })
 
 const thai = /\p{Script=Thai}/u
-/** Quotes hold what somebody typed, or has to type. */
+/** Matches Thai in quotation marks. It is not translated, because it is text that a user typed or must type. */
 const quotedThai = /[“"][^”"]*\p{Script=Thai}/u
 
 function partInEnglish(part: string): string {
@@ -31,8 +31,8 @@ function partInEnglish(part: string): string {
 }
 
 /**
- * Translates each part (between ` · `) whose Thai is nothing but known terms. A name or a typed sentence stays whole,
- * even if a term occurs in it.
+ * Translates each part of a text (separated by ` · `) whose Thai consists only of known terms. A name or free text
+ * stays unchanged, even if it contains a term.
  */
 export const termsInEnglish = (text: string): string =>
   thai.test(text) ? text.split(' · ').map(partInEnglish).join(' · ') : text

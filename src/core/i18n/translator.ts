@@ -15,7 +15,10 @@ export type Translate = (key: string, values?: Values) => string
 
 const strict = process.env.NODE_ENV === 'test'
 
-/** Each folder of the source has its own messages: `messages/th/finding.json` holds the keys `finding.*`. */
+/**
+ * Lists the `messages` folders of all layers, services and modules. In each, a file such as `th/finding.json` holds the
+ * keys `finding.*`.
+ */
 export const messageFolders = once(() => {
   const src = join(import.meta.dirname, '..', '..')
   const within = (layer: string) => readdirSync(join(src, layer)).map((name) => join(layer, name))
@@ -40,12 +43,12 @@ function readArea(file: string): unknown {
   }
 }
 
-/** `{area: messages}` of a language. An area's file is read when its first message is needed. */
+/** Returns a language's messages, grouped by area (one file each). A file is read when its first message is needed. */
 export function readAreas(lang: Lang): Record<string, unknown> {
   const areas = {}
   for (const file of messageFiles(lang).sort((one, other) => (basename(one) < basename(other) ? -1 : 1))) {
     const read = once(() => readArea(file))
-    // throws if two folders claim the same area
+    // `defineProperty` throws if two folders have a file for the same area.
     Object.defineProperty(areas, basename(file, '.json'), {get: read, enumerable: true})
   }
   return areas
@@ -115,7 +118,7 @@ function load(lang: Lang): Translate {
 
 const translators = new Map<Lang, Translate>()
 
-/** The messages of one language, read once. */
+/** Returns the translate function for a language, creating it on first use. */
 export function translator(lang: Lang): Translate {
   const known = translators.get(lang)
   if (known) return known

@@ -1,12 +1,12 @@
-// CASL indexes all rules of an ability at once, in 50 kB for each person. A visit needs few of them, so they are
-// given to CASL by action and subject, when they are first asked for.
+// CASL indexes all rules of an ability at once, which takes 50 kB per user. A session needs few of the rules, so they
+// are passed to CASL lazily, by action and subject.
 import {createMongoAbility, detectSubjectType, type ForcedSubject, type MongoAbility} from '@casl/ability'
 import {type ConditionSource, holds, readCondition} from './conditions.ts'
 
 export type Untyped = MongoAbility<[string, string | ForcedSubject<string>]>
 type Rules = ReturnType<Untyped['rulesFor']>
 
-/** Makes CASL read conditions as the SQL of `visible` does. */
+/** Makes CASL evaluate conditions with the same semantics as the SQL that `visible` generates. */
 function conditionsMatcher(source: ConditionSource) {
   const condition = readCondition(source)
   return (row: Record<string, unknown>) => holds(condition, row)
@@ -20,12 +20,15 @@ const none: Rules = []
 const numbers = new Map<string, Map<string, number>>()
 let questions = 0
 
-/** Numbers the questions that the program asks, so that an ability can keep all its answers in one short array. */
+/**
+ * Assigns a sequential index to each pair of action and subject, so that an ability can cache its rule lookups in one
+ * short array.
+ */
 function numberOf(action: string, subject: string): number {
   return numbers.getOrInsertComputed(subject, () => new Map()).getOrInsertComputed(action, () => questions++)
 }
 
-/** Answers as CASL's own ability with the same rules does. */
+/** A replacement for CASL's ability that gives the same results, but indexes rules only when they are first needed. */
 export class AbilityOnDemand {
   readonly rules: Untyped['rules']
   readonly #answers: (Rules | undefined)[] = []
@@ -43,7 +46,7 @@ export class AbilityOnDemand {
   #find(action: string, subject: string): Rules {
     const own = this.rules.filter((rule) => names(rule.subject, subject, 'all') && names(rule.action, action, 'manage'))
     if (own.length === 0) return none
-    // CASL lists a rule once for each of its actions that applies
+    // Remove duplicates, because CASL lists a rule once for each of its matching actions.
     return [...new Set(createMongoAbility<Untyped>(own, {conditionsMatcher}).possibleRulesFor(action, subject))]
   }
 

@@ -1,5 +1,5 @@
-// What an actor may do, as CASL rules: modules define them with `allow` and `forbid`; everybody else only asks, with
-// `can`.
+// An actor's permissions as CASL rules. Modules define the rules with `allow` and `forbid`, and other code checks them
+// with `can`.
 import {AbilityBuilder, createMongoAbility, type ForcedSubject, subject as tagged} from '@casl/ability'
 import {AbilityOnDemand, type Untyped} from './ability-on-demand.ts'
 import type {Actor, Role} from './actor.ts'
@@ -12,7 +12,10 @@ export interface Permissions {}
 export type Subject = keyof Permissions
 export type Action<S extends Subject = Subject> = Permissions[S]
 
-/** Each module adds the names of its ties: `'committee.barred-items': string[]`. See `TiesOf`. @public */
+/**
+ * Named lists of record IDs that affect an actor's permissions. Each module adds its own, such as
+ * `'committee.barred-items': string[]`. See `LoadActorLinks`. @public
+ */
 // biome-ignore lint/suspicious/noEmptyInterface: modules add to it
 export interface TieLists {}
 export type TieName = keyof TieLists
@@ -29,7 +32,7 @@ export type Ability = {
   possibleRulesFor<S extends Subject>(action: Action<S>, subject: S): Rules
 }
 
-/** `manage` is CASL's word for every action. */
+/** The signature of `allow` and `forbid`. `manage` is CASL's wildcard for every action. */
 type Define = <S extends Subject>(
   action: Action<S> | readonly Action<S>[] | 'manage',
   subject: S,
@@ -37,8 +40,8 @@ type Define = <S extends Subject>(
 ) => void
 
 /**
- * What a module's `abilities.ts` is given. `units(role...)`: ids of the units reached by the actor's grants of these
- * roles.
+ * The functions with which a module's `abilities.ts` defines permissions. `units(...roles)` returns the IDs of the
+ * units in which the actor has those roles.
  */
 export type Abilities = {
   actor: Actor
@@ -48,18 +51,21 @@ export type Abilities = {
   units(...roles: Role[]): string[]
   /** The provinces in which the actor holds one of these roles, at whatever unit. */
   provinces(...roles: Role[]): string[]
-  /** Ids of single records that concern the actor, by the name of the tie: see `TiesOf`. */
+  /** Returns the IDs in one named list of records linked to the actor. See `LoadActorLinks`. */
   tied(to: TieName): string[]
-  /** What the actor may decide in another's place, with the units that each mandate reaches, and their provinces. */
+  /** Lists the actor's mandates to decide on another's behalf, each with the units and provinces it covers. */
   mandates(): {mandate: Mandate; units: string[]; provinces: string[]}[]
 }
 
 export type DefineAbilities = (define: Abilities) => void
 
-/** Ids of the units reached by each grant, by its id, and by each agency of a mandate, by `placeOf`. */
+/**
+ * The IDs of the units that each scope covers. The key is a role assignment's ID, or `mandateAgencyKey` for an agency
+ * of a mandate.
+ */
 export type Reach = Map<string, string[]>
 
-/** The key under which `Reach` holds the province of a grant. */
+/** The key under which `UnitsByScope` holds the province of a role assignment. */
 export const provinceOfGrant = (grantId: string): string => `province of ${grantId}`
 
 export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach: Reach, ties: Ties = {}): Ability {
@@ -73,7 +79,7 @@ export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach
     },
     forbid: cannot as Define,
     has: (...wanted) => granted(wanted).length > 0,
-    // the same list for the same grants, because a hundred rules would each keep their own
+    // Share one array per set of role assignments, because a hundred rules would otherwise each hold a copy.
     units: (...wanted) =>
       unitLists.getOrInsertComputed(
         granted(wanted)
@@ -92,10 +98,11 @@ export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach
         provinces: mandate.agencyIds.flatMap((unitId) => reach.get(provinceOfGrant(placeOf(mandate, unitId))) ?? []),
       })),
   }
-  // whoever can start a command here holds the database and its keys anyway; the trail says it was the console
+  // Anyone who can run a command on this machine already has the database and its keys. The audit trail names the
+  // console as the actor.
   if (actor.kind === 'console' || actor.kind === 'system') can('manage', 'all')
   else for (const part of definitions) part(define)
-  // a prohibition holds whatever another module allows: in CASL the last rule decides
+  // Put prohibitions last, so that they override what any module allows: in CASL the last rule wins.
   const last = rules.toSorted((one, other) => Number(one.inverted ?? false) - Number(other.inverted ?? false))
   return new AbilityOnDemand(last)
 }
@@ -106,7 +113,10 @@ const reachesNothing = (condition: unknown): boolean =>
   condition !== null &&
   Object.values(condition).some((wanted) => wanted?.$in?.length === 0)
 
-/** Whether the ability allows an action on one row. The row is copied, because CASL marks what it is given. */
+/**
+ * Whether the ability allows an action on one row. The row is copied, because CASL tags the object with its subject
+ * type.
+ */
 export const can = <S extends Subject>(
   ability: Ability,
   action: Action<S>,
@@ -115,7 +125,10 @@ export const can = <S extends Subject>(
   field?: string,
 ): boolean => ability.can(action, tagged(type, {...row}), field)
 
-/** The same for many fields of one row, which is examined only once. */
+/**
+ * Returns a function that checks whether the action is allowed on a field of one row. The row's conditions are
+ * evaluated only once.
+ */
 export function canOn<S extends Subject>(
   ability: Ability,
   action: Action<S>,

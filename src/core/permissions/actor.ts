@@ -1,7 +1,7 @@
 // Who acts: an account with its grants, the console, or the system itself.
 import type {Mandate} from './mandate.ts'
 
-/** All roles. Whoever has an account tied to an official may read his own file without any of them. */
+/** All roles. An account that is linked to an official needs no role to read that official's own file. */
 export const roles = [
   'administrator',
   'governor',
@@ -30,8 +30,8 @@ export const roles = [
 export type Role = (typeof roles)[number]
 
 /**
- * A role over a scope, from a day to a day, both included. `scopeKind` names the kind, which one module owns and
- * resolves.
+ * A role assignment: a role over a scope, for a period that includes both end dates. Each `scopeKind` is owned and
+ * resolved by one module.
  */
 export type Grant = {id: string; role: Role; scopeKind: string; scopeId: string | null; from: string; to: string | null}
 
@@ -41,15 +41,18 @@ export type Actor = {
   /** The name written in the trail. */
   name: string
   officialId: string | null
-  /** Grants in force on the actor's day. */
+  /** The role assignments in force on the date for which the actor was loaded. */
   grants: Grant[]
-  /** What the actor may decide in another's place on that day. */
+  /** The mandates in force, under which the actor may decide on another's behalf. */
   mandates: Mandate[]
-  /** The token with which a program acts for the account. */
+  /** The API token, if other software is acting for the account. */
   token?: {id: string; name: string}
 }
 
-/** The actor's name, with a token's name and the end of its id, as the page of tokens shows them. */
+/**
+ * Formats an actor's name for the audit trail. For an API call it adds the token's name and the end of its ID, as shown
+ * on the tokens page.
+ */
 export const nameInTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
   token ? `${name.slice(0, 179)} (API: ${token.name} #${token.id.slice(-6)})` : name
 

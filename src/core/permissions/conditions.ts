@@ -1,5 +1,5 @@
-// A condition on a row, read once and evaluated in two ways: by `ability.can` for one row, by SQL for a list. Both are
-// two-valued.
+// Permission conditions on a row, parsed once and evaluated in two ways: by `ability.can` for one row, and as SQL for a
+// list. Both always give true or false, never SQL's unknown.
 import {snakeCase} from '../db/camel-case.ts'
 import {joined, SqlCondition} from '../db/sql-condition.ts'
 
@@ -16,7 +16,10 @@ export type ConditionSource = {[key: string]: unknown}
 
 const operators = new Set<string>(['eq', 'ne', 'lt', 'lte', 'gt', 'gte', 'in', 'nin'])
 
-/** Parses a condition. @throws Error for an operator that would not mean the same in both places */
+/**
+ * Parses a permission condition.
+ * @throws Error for an operator that would not behave identically in JavaScript and SQL
+ */
 export function readCondition(source: ConditionSource): Condition {
   const of = Object.entries(source).flatMap(([key, input]) => readEntry(key, input))
   return of.length === 1 && of[0] ? of[0] : {kind: 'and', of}
@@ -38,7 +41,7 @@ const compare = (field: string, operator: Operator, value: Value | Value[]): Con
   kind: 'compare',
   field,
   operator,
-  // prepared here once, because it is compared with every row
+  // Normalise the list once here, because it is compared with every row.
   value: operator === 'in' || operator === 'nin' ? list(value) : value,
 })
 
@@ -68,11 +71,17 @@ function compares({operator, value}: Comparison, actual: Plain): boolean {
 
 type Plain = string | number | null
 
-/** Flags are 0 and 1 in the database. */
+/**
+ * Converts a value to its database form: booleans become 0 or 1, and anything other than a string or number becomes
+ * null.
+ */
 const plain = (value: unknown): Plain =>
   typeof value === 'boolean' ? Number(value) : typeof value === 'string' || typeof value === 'number' ? value : null
 
-/** Most are lists of ids, which are used as they are. */
+/**
+ * Converts an operand to a list of non-null database values. Most operands are lists of IDs, which are returned without
+ * copying.
+ */
 function list(value: Value | Value[]): Plain[] {
   const all = Array.isArray(value) ? value : [value]
   return all.every((each) => typeof each === 'string') ? all : all.map(plain).filter((each) => each !== null)
@@ -80,7 +89,10 @@ function list(value: Value | Value[]): Plain[] {
 
 const symbols = {eq: '=', lt: '<', lte: '<=', gt: '>', gte: '>='}
 
-/** Both databases take backticks. Aliases and fields are written in the source, and are never what somebody typed. */
+/**
+ * Quotes an identifier with backticks, which both databases accept. No escaping is needed, because aliases and fields
+ * come from source code and never from user input.
+ */
 const quoted = (name: string) => `\`${snakeCase(name)}\``
 
 export function toSql(condition: Condition, alias: string): SqlCondition {

@@ -16,15 +16,15 @@ export type Mandate = {
   id: string
   kind: MandateKind
   office: Office
-  /** The position of whoever decides in the other's place, as written under his signature. */
+  /** The position title of the mandate holder, as printed under their signature. */
   position: string
   /** The kinds of approval request it covers; null for all. */
   matters: string[] | null
-  /** In satang; null without limit. */
+  /** The maximum amount that the mandate holder may approve, in satang, or null for no limit. */
   limit: number | null
   /** Units whose approval requests it covers, each including the units that report to it. */
   agencyIds: string[]
 }
 
-/** The key under which `Reach` holds one of a mandate's agencies. */
+/** The key under which `UnitsByScope` holds the units of one of a mandate's agencies. */
 export const placeOf = ({id}: Mandate, agencyId: string): string => `${id} ${agencyId}`

@@ -1,4 +1,4 @@
-// Turns CASL's rules into a condition for a list, so that one row and a thousand follow the same rules.
+// Turns CASL's rules into SQL conditions, so that lists follow the same permissions as single rows.
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {cacheFor} from '#lib'
@@ -32,14 +32,17 @@ export function visible<S extends Subject>(
 export const withoutIndex = (rows: Expression<SqlBool>): Expression<SqlBool> =>
   sql<SqlBool>`case when ${rows} then 1 else 0 end = 1`
 
-/** Whether a subquery with the column `id` has this one. With `in`, the embedded database would first list them all. */
+/**
+ * A condition that the subquery `ids` has a row with this `id`. It uses `exists`, because with `in` SQLite would first
+ * list all the IDs.
+ */
 export const hasId = (ids: Expression<unknown>, id: string | Expression<unknown>): Expression<SqlBool> =>
   sql<SqlBool>`exists (select 1 from ${ids} as known where known.id = ${id})`
 
 /**
- * The same rows as separate branches, so that each can be read in order from an index: `{field, values}` for rules of
- * the form `{field: value}` or `{field: {$in: [...]}}`. Null when the rules have another form; then only `visible` will
- * do.
+ * Splits the permitted rows into `{field, values}` branches, so that each can be read in order from an index. This
+ * works for rules of the form `{field: value}` or `{field: {$in: [...]}}`. Returns null for other rules, which require
+ * `visible`.
  */
 export const branches = <S extends Subject>(
   ability: Ability,
@@ -79,10 +82,10 @@ function reachOf(ability: Ability, action: Action, subject: Subject, field?: str
 }
 
 /**
- * Whether the ability allows the action (or allows it for one field) on every row with these values: for a single row,
- * and for lists of one unit whose SQL is written by hand.
- * @throws Error for rules over other fields, or of a form that `branches` does not know, because such a list could show
- * the wrong rows
+ * Whether the ability allows the action (optionally for one field) on every row that has the `known` column values. Use
+ * it for a single row, or for a handwritten SQL list of one unit.
+ * @throws Error if the rules use other columns or a form that `listPermissionBranches` does not support, because the
+ * list could then show the wrong rows
  */
 export function reaches<S extends Subject>(
   ability: Ability,

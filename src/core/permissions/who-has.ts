@@ -1,4 +1,5 @@
-// Most people have no gift to report, no request under way, and so on. One statement for everybody tells who may have.
+// Skips per-user queries that would find nothing. Most users have no gift to report or pending request, so one cached
+// query for all users finds out who might.
 import type {SelectQueryBuilder} from 'kysely'
 import {cached} from '../db/cache.ts'
 import {cachedQuery} from '../db/cached-query.ts'
@@ -6,19 +7,22 @@ import type {Reader, Writer} from '../db/database.ts'
 import type {Ability} from './ability.ts'
 import {type Condition, type ConditionSource, readCondition} from './conditions.ts'
 
-/** With more rows, reading them after every change would cost more than it saves. */
+/**
+ * The precheck is disabled above this many rows, because rereading them after every change would cost more than it
+ * saves.
+ */
 const maxRows = 1000
 
 /** The values that occur in each column. */
 type Columns = Map<string, Set<unknown>>
 
-/** From `ability.rulesFor`, or a condition such as `{accountId}`. */
+/** Selects one user's rows: rules from `ability.rulesFor`, or a condition such as `{accountId}`. */
 type Who = ReturnType<Ability['rulesFor']> | ConditionSource
 
 /**
- * Makes a test that spares somebody a query which would find nothing. `everybodys` finds at least that query's rows for
- * all people, with the columns that tell whose they are; it must pass `day` on unchanged. False is certain. True only
- * means that the query has to be run, and is no permission.
+ * Creates a cached check of whether a per-user query could find any rows. `selectForAllUsers` must select at least that
+ * query's rows for all users, with the columns that identify their owners, and must pass `day` on unchanged. False
+ * means that there are no rows. True only means that the query must run, and grants no permission.
  */
 export function whoHas<Tables, From extends keyof Tables, Row>(
   everybodys: (db: Reader, day: string) => SelectQueryBuilder<Tables, From, Row>,
@@ -43,7 +47,10 @@ function columnsOf(rows: object[]): Columns | null {
   return columns
 }
 
-/** Only a demand for texts that do not occur rules a condition out. */
+/**
+ * Whether any row could match the condition. It is ruled out only if it requires strings that do not occur in
+ * `columns`.
+ */
 function mayHold(condition: Condition, columns: Columns): boolean {
   if (condition.kind === 'and') return condition.of.every((part) => mayHold(part, columns))
   if (condition.kind === 'or') return condition.of.some((part) => mayHold(part, columns))

@@ -10,7 +10,7 @@ export type CatalogueProblem = {file: string; property: string; message: Message
 
 export type Report = (property: string, key: string, values?: Message['values']) => void
 
-/** Collects the problems of one file. The key is that of a message under `rules.load`. */
+/** Returns a function that appends a problem of `file` to `problems`. Its `key` names a message under `rules.load`. */
 export const reportOn =
   (file: string, problems: CatalogueProblem[]): Report =>
   (property, key, values) =>

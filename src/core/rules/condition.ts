@@ -1,15 +1,22 @@
 // Conditions as they are written in a rule file, after the catalogue has checked them.
 import type {Known, Term} from './subject.ts'
 
-/** A fact, `asOf`, or a term with what it is computed from. */
+/**
+ * A reference to a value: a fact, the check date `asOf`, or a term (a computed value) with its arguments in `params`.
+ */
 export type Reference = {fact: string; params?: Readonly<Record<string, Argument>>}
-/** The name of a fact or of a parameter (the term determines which), several names, or another term. */
+/**
+ * An argument of a computed term: the name of a fact or parameter (the term determines which), a list of names, or
+ * another term.
+ */
 export type Argument = string | readonly string[] | Reference
 export type Operand = Known | {parameter: string} | Reference
 export type Leaf = Reference & {operator: string; value: Operand}
 export type Condition = {all: readonly Condition[]} | {any: readonly Condition[]} | Leaf
 
-/** One way to find a day: the first step whose `when` holds gives it. */
+/**
+ * One alternative for calculating a date, such as a deadline. The first step whose `when` is true supplies the date.
+ */
 export type Step = {when?: Condition; day: Reference}
 
 /** The comparisons within a condition, in the order of the file. */
@@ -19,7 +26,7 @@ export function leavesOf(condition: Condition): Leaf[] {
   return [condition]
 }
 
-/** Answers a condition from the given answers to its comparisons. */
+/** Evaluates a condition, using `answer` to decide each of its comparisons. */
 export function holdsWith(condition: Condition, answer: (leaf: Leaf) => boolean): boolean {
   if ('all' in condition) return condition.all.every((each) => holdsWith(each, answer))
   return 'any' in condition ? condition.any.some((each) => holdsWith(each, answer)) : answer(condition)

@@ -3,7 +3,7 @@
 /** A decimal number: `units` divided by ten to the power of `scale`. */
 type Decimal = {units: bigint; scale: number}
 
-/** The sum of numbers, each taken exactly as it is written: 0.1 and 0.2 are 0.3. */
+/** Adds numbers as exact decimals, so that 0.1 + 0.2 is 0.3. */
 export function sumOf(numbers: readonly number[]): number {
   const decimals = numbers.map(decimalOf)
   const scale = Math.max(0, ...decimals.map((decimal) => decimal.scale))
@@ -11,7 +11,9 @@ export function sumOf(numbers: readonly number[]): number {
   return Number(`${units}e-${scale}`)
 }
 
-/** A percentage of an amount, less what does not fill a whole `step`: 4 % of 28,455 in steps of 10 are 1,130. */
+/**
+ * Calculates a percentage of an amount, rounded down to a multiple of `step`: 4 % of 28,455 with a step of 10 is 1,130.
+ */
 export function percentRoundedDown(amount: number, percent: number, step: number): number {
   const whole = decimalOf(amount)
   const part = decimalOf(percent)

@@ -4,8 +4,8 @@ import type {Outcome, Parameters} from './rule.ts'
 import type {Known} from './subject.ts'
 
 /**
- * One comparison. `holds` is null when it depends on something not recorded; a value that is not recorded is shown as
- * null.
+ * One comparison that contributed to a rule's outcome. `holds` is null if it depends on an unrecorded fact, and an
+ * unrecorded value appears as null.
  */
 export type Reason = {fact: string; operator: string; expected: Known; actual: Known; holds: boolean | null}
 
@@ -16,9 +16,9 @@ export type Reason = {fact: string; operator: string; expected: Known; actual: K
 export type Missing = {facts: readonly string[]; holidayYears: readonly number[]; recordsBeginOn?: Day}
 
 /**
- * `version`: the first day of the version that was applied, null when none was in force. `dueOn`: the last day to
- * fulfil the duty. `nextOn`: until when a met rule stays met. `parameters`: the numbers used, the office's own where it
- * has set any. `fingerprint` changes when the meaning of the version or a number used changes.
+ * The result of evaluating a rule for one subject. `version` is the start date of the version applied, or null if none
+ * was in force. `dueOn` is the deadline, and `nextOn` the date until which a met rule stays met. `parameters` are the
+ * values used, including office-defined ones. `fingerprint` changes when the version's logic or a value changes.
  */
 export type Evaluation = {
   rule: string

@@ -4,13 +4,19 @@ import type {Evaluation} from './evaluation.ts'
 import type {Certainty, Outcome, Parameters, Severity} from './rule.ts'
 import type {Facts} from './subject.ts'
 
-/** The numbers of a rule of law; `periods` are in order of time, and `href` is the page that explains them. */
+/**
+ * The parameters of a legal rule, with functions that apply the rule. `periods` are in date order, and `href` is the
+ * page that explains the rule.
+ */
 export type LawNumbers = {
   periods: readonly {from: Day; parameters: Parameters}[]
   dueOn(facts: Facts): Day | null
-  /** Judges facts that are not stored yet, as in a form. For rules that count no working days themselves. */
+  /**
+   * Evaluates the rule for facts that are not stored yet, such as form input. Use it only for rules that do not count
+   * working days.
+   */
   evaluate(facts: Facts, asOf: Day): Evaluation
-  /** The same as of today, in words. */
+  /** Evaluates the rule as of today, and returns the outcome with its explanatory sentence. */
   judge(facts: Facts, lang: Lang): {outcome: Outcome; sentence: string}
   severity: Severity
   instrument: string
@@ -21,9 +27,9 @@ export type LawNumbers = {
 declare module '#core' {
   interface Module {
     /**
-     * A rule's numbers, the office's own where it set some. Compliance provides it, for personnel, which may not import
-     * compliance.
-     * @throws Error when there is no such rule
+     * Loads a rule's parameters, including office-defined values. The compliance module provides this hook for the
+     * personnel module, which may not import it.
+     * @throws Error if the rule does not exist
      */
     lawNumbers?(deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader}, rule: string): Promise<LawNumbers>
   }

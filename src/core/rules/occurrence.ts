@@ -1,4 +1,4 @@
-// One time that a duty falls due: a year's acknowledgement, the third follow-up, the second objection.
+// One occurrence of a duty that can fall due several times, such as one year's acknowledgement or the third follow-up.
 import type {Day} from '#thai'
 import type {Fact, Facts} from './subject.ts'
 

@@ -1,4 +1,4 @@
-// How a module gives its records to the rules.
+// The interface through which a module supplies its records to the compliance rules.
 
 import type {Expression} from 'kysely'
 import type {Ability, Batch, Caller, Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
@@ -6,43 +6,63 @@ import type {Day} from '#thai'
 import type {Occurrence} from './occurrence.ts'
 import type {Facts, Subject} from './subject.ts'
 
-/** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
+/**
+ * A record type that the compliance rules check, with the function that loads its facts. Facts are always loaded in
+ * batches.
+ */
 export interface RuleSubject {
   subject: Subject
-  /** Ids of rules of one other subject that apply to these records too. It then has their facts and no own rules. */
+  /**
+   * The IDs of rules of one other subject that also apply to these records. The borrowing subject must supply those
+   * rules' facts, and has no rules of its own.
+   */
   borrows?: readonly string[]
-  /** Ids of its own rules that apply only to the records of a subject that `borrows` them. */
+  /**
+   * The IDs of this subject's rules that do not apply to its own records, but only to a subject that `borrows` them.
+   */
   leaves?: readonly string[]
-  /** Its name in abilities and in the trail, such as `Official`. */
+  /** The records' subject name in permissions and the audit trail, such as `Official`. */
   record: keyof Permissions
   /**
-   * Facts of the given records, or of all in order of id after `after`: `limit` of them, unless fewer are left. They
-   * are those of today or, with `on`, of another day, as far as the records tell.
+   * Loads the facts of a batch of records: those with the given IDs, or the next `limit` in ID order (fewer only at the
+   * end). The facts are as of today or, as far as the records allow, as of the date `on`.
    */
   facts(deps: Deps, which: Batch, on?: Day | null): Promise<RuleRecord[]>
   /** Finds the form that resolves a result. `fact` is the first fact that is missing or fails the rule. */
   mend(subjectId: string, fact: string, context: MendContext): ResolvingForm | Promise<ResolvingForm>
-  /** Whether the reader keeps the record. The default is the action `correct` on `record`. */
+  /** Whether the user may correct the record. By default, this requires the action `correct` on `record`. */
   mayMend?(ability: Ability, record: {id: string; unitId: string | null}): boolean
   /** The role that is responsible for these records, and may change the settings of their rules. */
   keeper?: Role
   /**
-   * For the page of another record, such as an order with its lines: ids of the records whose results are shown there
-   * too. Subjects of one `record` give the same answer.
+   * Selects the IDs of the records whose results also appear on another record's page, such as the entries of an order.
+   * Subjects that share a `record` must return the same IDs.
    */
   within?(db: Reader, page: {subject: string; id: string}): Expression<unknown> | null
-  /** Its records have no page, so the page that `within` names shows all their results, not only pressing ones. */
+  /**
+   * Set if the records have no page of their own. The page that `within` refers to then shows all their results, not
+   * only the urgent ones.
+   */
   hasNoPage?: true
-  /** Nobody may learn that such a record changed: its checks are in no count, no event and no list of jobs. */
+  /**
+   * Set if even the fact that a record changed is confidential. Its checks then appear in no count, audit event or job
+   * list.
+   */
   secret?: true
-  /** A fact may change on a coming day and change back, as with a duty for two weeks. The forecast reads every day. */
+  /**
+   * Set if a fact may change on a future date and later revert, as with a two-week assignment. The forecast then loads
+   * the facts for every date.
+   */
   changesBack?: true
   /**
-   * Instead of `changesBack`, where records are many: the days after `after` on which their dated rows begin or end.
-   * Between two of them nothing changes back. Only those of `ids` are needed, unless that is null.
+   * A faster alternative to `changesBack` for large tables. Lists the dates after `after` on which the records' dated
+   * rows begin or end; no fact reverts between two such dates. `ids` limits the records, and null means all.
    */
   turningDays?(db: Reader, after: Day, ids: string[] | null): Promise<TurningDay[]>
-  /** Records whose facts change through events of other records. Left out: only the records the events are about. */
+  /**
+   * Finds the records whose facts are affected by events of other records. If omitted, an event affects only its own
+   * record.
+   */
   touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
 }
 
@@ -58,9 +78,9 @@ export type MendContext = {
 }
 
 /**
- * The path of a form. A plain path is offered to readers who pass `mayMend`, and others are referred to the `keeper`.
- * A form with other permissions states whether the reader may send it, and the role that may.
- * `waitsFor` names what must happen before any form can be sent. Null means that no form changes the result.
+ * The form that resolves a rule result. A plain path is offered to users who pass `mayMend`, and others are referred to
+ * the `keeper` role. A form with other permissions states whether the user may submit it, and which role may.
+ * `waitsFor` names what must happen before any form can be submitted. Null means that no form changes the result.
  */
 export type ResolvingForm =
   | string
@@ -68,14 +88,17 @@ export type ResolvingForm =
   | {waitsFor: 'agency' | 'assessor' | 'meeting' | 'period'}
   | null
 
-/** `id` null: of every record. */
+/** A date on which a record's facts change. A null `id` means every record. */
 export type TurningDay = {id: string | null; day: Day}
 
 export type RuleRecord = {
   id: string
   label: string
   unitId: string | null
-  /** Another unit that owes what these rules (or all) demand, and so has the results. Null: a body outside the register. */
+  /**
+   * Another unit that is responsible for the listed `rules` (by default all) and is assigned their results. A null
+   * `unitId` means a body outside the unit register.
+   */
   owedBy?: {unitId: string | null; rules?: readonly string[]}
   facts: Facts
   /** For each rule that the record may owe several times, its occurrences, oldest first. Each gets its own result. */
@@ -84,7 +107,10 @@ export type RuleRecord = {
   onlyOccurrences?: boolean
 }
 
-/** For `facts` that leaves rows out after reading them. It reads on, because a check ends at the first short batch. */
+/**
+ * Loads a full batch for a `facts` function that filters rows after reading them. It keeps reading until the batch is
+ * full, because a compliance check stops at the first short batch.
+ */
 export async function fullBatch<Row extends {id: string}, Kept>(
   which: Batch,
   read: (which: Batch) => Promise<Row[]>,
@@ -102,7 +128,7 @@ export async function fullBatch<Row extends {id: string}, Kept>(
 
 declare module '#core' {
   interface Module {
-    /** Its records as facts for the rules. */
+    /** The module's record types that the compliance rules check. */
     ruleSubjects?: RuleSubject[]
   }
 }

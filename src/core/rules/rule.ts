@@ -30,7 +30,7 @@ export const severities = ['high', 'medium', 'low'] as const
 export const outcomes = ['met', 'due', 'breached', 'undecided', 'not-applicable'] as const
 
 export type Certainty = (typeof certainties)[number]
-/** Whether the uncertainty must be shown wherever the rule is applied. */
+/** Whether a rule's legal basis is unconfirmed, which must be shown wherever the rule is applied. */
 export const isUnsure = (certainty: Certainty): boolean => !certainty.startsWith('confirmed')
 export type Severity = (typeof severities)[number]
 export type Outcome = (typeof outcomes)[number]
@@ -39,13 +39,13 @@ export type Parameters = Readonly<Record<string, number | string | readonly stri
 const text = z.string().trim().min(1, 'rules.load.empty')
 const labels = z.strictObject({th: text, en: text})
 /**
- * `instead`: sentences for special cases. The first one whose comparisons all came out as stated replaces the plain
- * sentence.
+ * A comparison and its required result, which select a special-case sentence under `instead`. The first such sentence
+ * whose comparisons all match replaces the default sentence.
  */
 const comparison = z.strictObject({fact: text, operator: text, holds: z.boolean()})
 const other = labels.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})
 const sentence = labels.extend({instead: z.array(other).min(1, 'rules.load.emptyList').optional()})
-/** `missed`: what this sentence describes fails only by a day or number of the office's own. */
+/** Marks a breach sentence whose case violates only an office-defined deadline or value, and no law. */
 const missed = {missed: z.literal(true).optional()}
 const breachSentence = labels.extend({
   ...missed,
@@ -53,7 +53,10 @@ const breachSentence = labels.extend({
 })
 const day = z.string().refine(isDay, 'rules.load.day')
 
-/** Conditions and deadlines are checked separately, against the subject's facts. */
+/**
+ * The schema of one version in a rule file. Conditions and deadlines are validated separately, against the subject's
+ * facts.
+ */
 const versionSchema = z.strictObject({
   from: day,
   to: day.nullable(),
@@ -77,9 +80,12 @@ export const ruleSchema = z.strictObject({
   title: labels,
   /** What went wrong, as the heading of a breach. An office's own rules may have none. */
   breachTitle: labels.optional(),
-  /** How Mukda's forms or calculations keep this rule. The statement of compliance lists such rules separately. */
+  /**
+   * Describes how Mukda's forms or calculations enforce this rule. The compliance statement lists such rules
+   * separately.
+   */
   enforced: labels.optional(),
-  /** The duty cannot be made up after its deadline, so a breach is not open work. */
+  /** Set if the duty cannot be fulfilled after its deadline, so a breach does not count as outstanding work. */
   lapses: z.literal(true).optional(),
   /** The rule in one sentence. An office's rules from earlier releases have none. */
   summary: labels.optional(),
@@ -90,7 +96,10 @@ export const ruleSchema = z.strictObject({
     certainty: z.enum(certainties),
     fact: z.union([text, z.array(text).min(1, 'rules.load.emptyList')]),
     reviewBy: day,
-    /** For each parameter that was looked for in the text, the values found. Any other is the office's own. */
+    /**
+     * For each parameter that was checked against the legal text, the values found there. Any other value counts as
+     * office-defined.
+     */
     numbers: z.record(z.string(), z.array(z.number())).optional(),
   }),
   versions: z.array(versionSchema).min(1, 'rules.load.emptyList'),
@@ -140,7 +149,9 @@ export type Version = {
   note: Bilingual | null
   terms: Readonly<Record<string, Term>>
   fingerprint: string
-  /** Former settings, each with the day from which an approved change fixes its number. */
+  /**
+   * Parameters that used to be office settings, each with the date from which an approved rule change fixes its value.
+   */
   fixedFrom?: Readonly<Record<string, Day>>
 }
 
@@ -148,11 +159,11 @@ export type Rule = Omit<RuleFile, 'subject' | 'versions'> & {
   subject: Subject
   versions: readonly Version[]
   cases: readonly RuleCase[]
-  /** What it was read from. */
+  /** The content of the file that the rule was parsed from. */
   file: RuleFile
 }
 
-/** All conditions of a version, so that whatever prepares them misses none. */
+/** Lists all conditions of a rule version, including the `when` conditions of its dates. */
 export const conditionsOf = (version: Version): Condition[] =>
   [version.applies, version.requires, version.tooLateWhen, ...stepsOf(version).map((step) => step.when)].filter(
     (condition): condition is Condition => condition != null,

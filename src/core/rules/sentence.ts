@@ -1,4 +1,4 @@
-// Writes a result as a sentence for people, with its days and numbers.
+// Formats a rule's result as a readable sentence, with its dates and numbers filled in.
 
 import {translator} from '#core'
 import {type Day, daysBetween, formatDay, formatInstant, isDay, isInstant, type Lang} from '#thai'
@@ -8,13 +8,13 @@ import type {Evaluation, Reason} from './evaluation.ts'
 import type {ComparedSo, Rule, Sentence} from './rule.ts'
 import {type Fact, factOf, type Known} from './subject.ts'
 
-/** A place in a template where a value is filled in. */
+/** Matches a `{{name}}` placeholder in a sentence template. */
 export const hole = /\{\{\s*([^}]*?)\s*\}\}/g
 
 /**
- * The rule's sentence for the outcome, with its `{{names}}` filled in: a fact's value; `expected.<fact>`, what the rule
- * compares it with; `late.<fact>`, by how many days it came after that; a parameter; `dueOn` or `nextOn`. An undecided
- * result names what is not recorded. The date of a late act is added if the sentence does not state it.
+ * Formats a result with the rule's sentence for its outcome. A placeholder is a fact, `expected.<fact>` (the value it
+ * was compared with), `late.<fact>` (the days late), a parameter, `dueOn` or `nextOn`. An undecided result lists what
+ * is not recorded. The date of a late act is appended if the sentence does not state it.
  */
 export function sentenceOf(rule: Rule, evaluation: Evaluation, lang: Lang): string {
   if (evaluation.outcome === 'undecided') return undecidedSentence(rule, evaluation, lang)
@@ -45,7 +45,7 @@ export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | nu
   return typeof limit === 'string' && isDay(limit) ? limit : dueOn
 }
 
-/** The first special sentence that fits the result, or else the plain one. */
+/** Returns the first special-case sentence (`instead`) that matches the result, or else the default sentence. */
 export const fittingSentence = (
   sentence: Sentence,
   {reasons}: Pick<Evaluation, 'reasons'>,
@@ -55,7 +55,7 @@ export const fittingSentence = (
 const cameOut = (wanted: ComparedSo, reasons: readonly Reason[]): boolean =>
   reasons.find((reason) => isSame(wanted, reason))?.holds === wanted.holds
 
-/** Whether both compare the same fact in the same way. */
+/** Whether two comparisons have the same fact and operator. */
 export const isSame = (left: Pick<Leaf, 'fact' | 'operator'>, right: Pick<Leaf, 'fact' | 'operator'>): boolean =>
   left.fact === right.fact && left.operator === right.operator
 
@@ -74,9 +74,9 @@ function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): strin
 }
 
 function named(name: string, evaluation: Evaluation): Known {
-  // some subjects have a fact of this name, and most of their rules set no day of their own
+  // If the rule calculates no such date, fall through: some subjects have a fact with the same name.
   if ((name === 'dueOn' || name === 'nextOn') && evaluation[name] !== null) return evaluation[name]
-  // a fact comes before a parameter of the same name, which `expected.` still gives
+  // A fact takes precedence over a parameter of the same name, which remains available as `expected.<fact>`.
   const compared = evaluation.reasons.find(({fact}) => fact === name)
   if (compared) return compared.actual ?? null
   const parameter = evaluation.parameters[name]
@@ -92,7 +92,10 @@ function daysLate(fact: string, reasons: readonly Reason[]): number | null {
   return daysBetween(reason.expected, reason.actual)
 }
 
-/** A value as people read it: days in full, `ใช่` and `ไม่ใช่`, numbers with separators, codes by their names. */
+/**
+ * Formats a fact's value for display: dates in full, booleans as yes or no, numbers with separators, and codes by their
+ * labels.
+ */
 export function inText(value: Known, lang: Lang, fact?: Fact): string {
   const t = translator(lang)
   if (value === null) return t('rules.sentence.none')

@@ -1,7 +1,7 @@
-// What the rules may look at. Modules declare their subjects and facts in this form, as plain data.
+// The types with which modules declare, as plain data, the subjects and facts that rules can check.
 import type {Calendar} from '#thai'
 
-/** The same words in both languages. */
+/** A text in Thai and in English. */
 export type Bilingual = {th: string; en: string}
 
 export type FactType = 'date' | 'instant' | 'int' | 'number' | 'flag' | 'text' | 'list'
@@ -11,30 +11,34 @@ export type FactType = 'date' | 'instant' | 'int' | 'number' | 'flag' | 'text' |
  * `YYYY-MM-DD`, Gregorian.
  */
 export type Known = string | number | boolean | readonly string[] | null
-/** Undefined when it is not recorded; a rule that needs it is then undecided. */
+/** A fact's value, or undefined if it is not recorded. A rule that needs an unrecorded fact is undecided. */
 export type Value = Known | undefined
 export type Facts = Record<string, Value>
 
 type Kind =
-  /** `plan`: the day is a plan, so it counts although it lies ahead. Any other day in the future has not happened. */
+  /** A date. A future date counts as not having happened, unless `plan` marks it as a planned date. */
   | {type: 'date'; plan?: true; absent?: null}
-  /** A moment with its time zone. It has not happened before its day in Bangkok; terms make days and hours of it. */
+  /**
+   * A timestamp with a time zone. It counts as not having happened before its date in Bangkok. Terms derive dates and
+   * hours from it.
+   */
   | {type: 'instant'}
   /** A count: never negative, nor higher than the count named by `atMost`. `absent`: the value of a missing fact. */
   | {type: 'int'; atMost?: string; absent?: number}
   | {type: 'number'}
   | {type: 'flag'; absent?: boolean}
   /**
-   * `values`: the only allowed ones. `none`: null or blank is a value and means 'none'. `absent`: the value of a
-   * missing fact.
+   * A text. `values` lists the allowed values. With `none`, null or blank is valid and means 'none'. `absent` is the
+   * default for a missing fact.
    */
   | {type: 'text'; values?: readonly string[]; none?: true; absent?: string | null}
   | {type: 'list'; values?: readonly string[]}
 
 /**
- * `confidential`: the value never appears in a stored result or in a sentence. `valueKeys`: the messages that name
- * coded values. `ofOccurrence`: only the occurrences of a duty have the fact, so an office's own rule cannot use it.
- * `disciplinary`: a rule that reads the fact counts only in the secret annex of the statement of compliance.
+ * The declaration of a fact that rules can check. `confidential`: the value never appears in a stored result or
+ * sentence. `valueKeys`: the message keys that label coded values. `ofOccurrence`: only the occurrences of a duty have
+ * the fact, so an office's own rule cannot use it. `disciplinary`: a rule that reads the fact counts only in the
+ * confidential annex of the compliance statement.
  */
 export type Fact = Kind & {
   label: Bilingual
@@ -48,9 +52,10 @@ export type Fact = Kind & {
 export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; optional?: true}
 
 /**
- * `compute` is given arguments of the declared types, none of them null, and only those in the file. It returns
- * undefined when the answer cannot be known (no holiday table). `exactlyOne` names arguments of which exactly one must
- * be given. `words` describes the term on the page of a rule, with its arguments as `{{names}}`.
+ * A function that rule conditions can use to compute a value. `compute` receives the arguments written in the rule
+ * file, with their declared types and never null. It returns undefined if the result cannot be known, as without a
+ * holiday table. `exactlyOne` lists arguments of which exactly one is required. `words` describes the term on a rule's
+ * page, with arguments as `{{names}}`.
  */
 export type Term = {
   gives: FactType
@@ -63,22 +68,22 @@ export type Term = {
 export type Arguments = Record<string, Known | readonly Known[]>
 
 /**
- * A kind of thing that the rules judge. `terms` are values that its rules may compute from facts and parameters,
- * besides the built-in ones.
+ * A type of record that rules check, with its facts. `terms` are the computed values that its rules may use in addition
+ * to the built-in ones.
  */
 export type Subject = {name: string; label: Bilingual; facts: Record<string, Fact>; terms?: Record<string, Term>}
 
 /** The day of the check, which every rule may name like a fact. */
 const asOfFact: Fact = {type: 'date', plan: true, label: {th: 'วันที่ตรวจสอบ', en: 'day of the check'}}
 
-/** What every subject has besides its facts; no rule may look at it. */
+/** Metadata keys that may accompany any subject's facts. Rules cannot refer to them. */
 export const carried: readonly string[] = ['id', 'label', 'unitId']
 
 /** The declaration of a fact by its name, `asOf` included. */
 export const factOf = (subject: Subject, name: string): Fact | undefined =>
   name === 'asOf' ? asOfFact : Object.hasOwn(subject.facts, name) ? subject.facts[name] : undefined
 
-/** Whether null is among the values of a fact. */
+/** Whether null is a valid value of the fact. */
 export const mayBeNull = (fact: Fact): boolean =>
   fact.type === 'date' || fact.type === 'instant' || (fact.type === 'text' && fact.none === true)
 

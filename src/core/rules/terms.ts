@@ -1,4 +1,5 @@
-// Values that conditions can compute: a later day, the day before, a sum. A module adds its own to its subject.
+// The built-in terms with which rule conditions compute values, such as a later date or a sum. A module can add further
+// terms to its subject.
 import {addDays, addMonths, addWorkingDays, addYears, type Day, firstWorkingDay as rolled} from '#thai'
 import {sumOf} from './decimal.ts'
 import type {Term} from './subject.ts'
@@ -34,14 +35,17 @@ const sum: Term = {
   compute: (input) => sumOf(input.of as number[]),
 }
 
-/** The eve of a day: the last day of what ends when that day begins. */
+/** The day before a date, such as the last day before a new period begins. */
 const dayBefore: Term = {
   gives: 'date',
   params: {day: {from: 'fact', type: 'date'}},
   compute: ({day}) => addDays(day as Day, -1),
 }
 
-/** The last day of a person's duty, which moves from a holiday to the next working day (DY-03). */
+/**
+ * The date itself if it is a working day, or else the next working day. A person's deadline moves off a holiday in this
+ * way (DY-03).
+ */
 const firstWorkingDay: Term = {
   gives: 'date',
   params: {from: {from: 'fact', type: 'date'}},

@@ -1,7 +1,7 @@
 import type {Translate} from '../i18n/translator.ts'
 import {system} from '../permissions/actor.ts'
 
-/** Who did it, in words: people by name, the system and the command line by what they are. */
+/** Formats an event's actor for display: a person's name, or a translated label for the system or the command line. */
 export function actorText(actor: string, accountId: string | null, t: Translate): string {
   if (accountId !== null) return actor
   if (actor === system.name) return t('trail.system')

@@ -5,7 +5,10 @@ import type {EventTable} from './tables.ts'
 
 const none = '\x01'
 
-/** All that an event says beside its id. Seals that were handed out depend on this text: it must never change. */
+/**
+ * Serialises all fields of an event except its ID, for hashing. The format must never change, because audit trail seals
+ * already issued depend on it.
+ */
 export const eventContent = (event: EventTable): string =>
   `${event.at}\0${event.accountId ?? none}\0${event.actor}\0${event.actingFor ?? none}\0${event.type}\0` +
   `${event.subject}\0${event.subjectId}\0${event.unitId ?? none}\0${event.address ?? none}\0` +

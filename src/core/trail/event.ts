@@ -1,30 +1,30 @@
-// An event, as it is kept in the trail for ever.
+// The types of audit trail events, which are stored permanently.
 
 /** The part of an event that an action supplies. The transaction adds who did it, when and from where. */
 export type NewEvent = {
   /** `module.entity.verb`, past tense: `personnel.official.corrected`. */
   type: string
-  /** The subject's name in abilities: `Official`. */
+  /** The record's permission subject, such as `Official`. */
   subject: string
   subjectId: string
-  /** The unit whose people may deal with it, if there is one. */
+  /** The unit responsible for the record, if any. */
   unitId?: string | null
   actingFor?: string | null
-  /** Only what changed. Encrypted fields stay encrypted here. */
+  /** The old values of the changed fields, whose new values are in `after`. Encrypted fields stay encrypted. */
   before?: Record<string, unknown>
   after?: Record<string, unknown>
-  /** Why, in the actor's own words. */
+  /** The reason that the actor entered. */
   reason?: string
-  /** Puts the event before the overseers until one of them, other than the actor, acknowledges it. */
+  /** Shows the event to the oversight officers until one of them, other than the actor, acknowledges it. */
   alert?: Alert | undefined
 }
 
-/** A value may be a message itself, such as the name of a role, or a list. */
+/** A value in an alert's message: text, a number, a nested message (such as a role's name) or a list. */
 export type AlertValue = string | number | Alert | AlertValue[]
 
 /**
- * The sentence of an alert. Key and values are stored, and are read also by overseers who may not read the record,
- * unless it is secret. `concerns`: an account that may not acknowledge it either.
+ * The message of an alert. Its key and values are stored, and are shown even to oversight officers who may not read the
+ * record, unless the record is secret. `concerns` is an account that, like the actor, may not acknowledge the alert.
  */
 export type Alert = {key: string; values?: Record<string, AlertValue>; concerns?: string | null}
 
@@ -40,16 +40,16 @@ export type Event = {
   unitId: string | null
 }
 
-/** Looking at a record does not change it. */
+/** Whether an event type records only read access, such as viewing, exporting or printing. */
 export const isLook = (type: string): boolean => /\.(viewed|revealed|(\w+-)?exported|printed|downloaded)$/.test(type)
 
-/** What may happen while the clock is in doubt, beside looking. */
+/** Event types, besides read access, that are still allowed while the system clock is suspected to be wrong. */
 const withoutDate = [
-  // reading; the first export of the traffic log begins its record
+  // Other kinds of reading. The first export of the traffic log also records `traffic.begun`.
   /-(downloaded|exported)$|\.(sealed-file-read|complainant-opened|traffic\.begun)$/,
-  // getting into an account
+  // Signing in and regaining access to an account.
   /^identity\.(sign-in\.|factor\.|account\.(link-|password-|session-|signed-out-|language-|sign-on-))/,
-  // shutting somebody out
+  // Revoking someone's access.
   /^identity\.(account\.closed|role-grant\.revoked)|^api\.token\.(revoked|ended)/,
   /^(backup|health)\./,
 ]

@@ -82,9 +82,9 @@ export async function historyOf(db: Reader, subject: string, subjectId: string, 
 
 export type Payload = Pick<NewEvent, 'before' | 'after' | 'reason'> & {
   /**
-   * Only in the example province: when the event happens in its story. Histories and the trail's pages show this
-   * instant. The event's own instant cannot serve, because a story may lie after the real date and the trail accepts no
-   * future instant.
+   * Used only in the example province: the fictional time of the event, which histories and trail pages show. The
+   * event's own timestamp cannot be used, because the fictional time may be in the future and the trail accepts no
+   * future timestamps.
    */
   storyAt?: string | undefined
 }
@@ -95,7 +95,7 @@ export async function newestEvent(db: Reader): Promise<string | null> {
   return row?.id ?? null
 }
 
-/** The latest event of each of these records, by the record's id. Ask only for records that the reader may see. */
+/** Loads the latest event of each record, keyed by record ID. Pass only the IDs of records that the user may see. */
 export async function latestEvents(
   db: Reader,
   subject: string,
@@ -130,7 +130,7 @@ export async function payloadsOf(db: Reader, subject: string, subjectIds: string
   return rows.map(({body, ...event}) => ({...event, ...readJson<Payload>(body)}))
 }
 
-/** What a field held before events of these types, in any record. */
+/** Lists the `before` values of a field in all events of these types, across all records of the subject. */
 export async function formerValues(db: Reader, subject: string, types: string[], field: string) {
   const rows = await db
     .selectFrom('event')

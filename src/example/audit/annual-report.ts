@@ -14,7 +14,10 @@ import type {Deed} from './engagement-deeds.ts'
 import {annualReportText as text} from './texts/index.ts'
 import {torts} from './torts.ts'
 
-/** Does nothing if the days for it are still in the future. */
+/**
+ * Returns the steps that write, submit and note the annual report. Returns no steps if their dates are still in the
+ * future.
+ */
 export function annualReport(deps: Deps, year: number): Deed[] {
   const sent = addDays(fiscalYearStart(year + 1), 40)
   const decided = addDays(sent, 6)

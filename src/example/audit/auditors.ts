@@ -1,4 +1,5 @@
-// The people of the example's audits. The unit's independence is confirmed, and one auditor has a duty she may not have.
+// Seeds the example's auditors and agency heads. The unit's independence is confirmed, and one auditor has a prohibited
+// second duty.
 import {console as consoleActor, type Deps, type Tx, transact} from '#core'
 import {auditUnits} from '#modules/audit'
 import {agencies} from '#modules/audit/agencies.ts'
@@ -92,15 +93,17 @@ export async function auditors(deps: Deps): Promise<void> {
   })
 }
 
-// The heads of three audited agencies. The demo accounts do not include any, and somebody has to answer for them.
-
+/**
+ * The heads of three audited agencies. The standard demo accounts include none, and someone has to respond for these
+ * agencies.
+ */
 const heads = [
   {account: 'works-head', called: text.heads.works, unit: 'ยผจ.มห'},
   {account: 'health-head', called: text.heads.health, unit: 'สสจ.มห'},
   {account: 'disaster-head', called: text.heads.disaster, unit: 'ปภจ.มห'},
 ] as const
 
-/** Who answers for an agency, by its name. An agency that does not exist does not answer. */
+/** The accounts that respond for each agency, by agency name. An agency that is not listed does not respond. */
 export const desks: Record<string, Desk> = {
   สำนักงานโยธาธิการและผังเมืองจังหวัดมุกดาหาร: {head: 'works-head', contact: ''},
   สำนักงานสาธารณสุขจังหวัดมุกดาหาร: {head: 'health-head', contact: ''},

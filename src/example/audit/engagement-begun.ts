@@ -25,14 +25,16 @@ import {matrixPlanned} from './engagement-matrix.ts'
 import {workText} from './texts/engagements.ts'
 import {audits, things} from './things.ts'
 
-// Places the example's auditors in the schedule, as the chief auditor would.
 
-/** Depending on today's date, there may be more warnings. The chief auditor accepts them all with the same reason. */
+/**
+ * Schedules the engagement's auditors. The scheduling warnings vary with today's date, so the chief auditor accepts all
+ * of them with one reason.
+ */
 function placed({story, ids, officials, put, later}: Telling): void {
   for (const {who, from, to, days, inYear} of story.slots ?? [])
     put(-24, 'chief-auditor', (tx) => {
       const start = fiscalYearStart(story.year)
-      // once the months of the plan have begun, the days move with the fieldwork
+      // Slots count from the start of the fiscal year, but are shifted so that none begins before the fieldwork.
       const origin = start > later(-from) ? start : later(-from)
       const on = (day: number) => (inYear ? addDays(origin, day) : later(day))
       return placeSlot(tx, {
@@ -47,7 +49,9 @@ function placed({story, ids, officials, put, later}: Telling): void {
     })
 }
 
-/** The lineages of the items in a year's approved plan, by the position of the audited item. */
+/**
+ * Returns the lineage IDs of the items in a year's approved plan, keyed by the index of the example's auditable area.
+ */
 async function approvedItemsOf(tx: Tx, year: number): Promise<Record<number, string>> {
   const [unit] = await auditUnits(tx.db)
   const rows = await tx.db
@@ -123,7 +127,10 @@ const notified = (scenario: Telling): void =>
     await issueNotice(tx, deps, scenario.ids.engagement, {onDay: tx.today, letter: scenario.letter, version})
   })
 
-/** The auditor drafts the programme and the chief auditor approves it, because authors never do. */
+/**
+ * Adds the steps in which the auditor drafts the work programme and the chief auditor approves it, because an author
+ * may not approve their own programme.
+ */
 function programme(scenario: Telling): void {
   const {ids, kit, officials, put, at} = scenario
   put(-15, 'auditor', async (tx) => {

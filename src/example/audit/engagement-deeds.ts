@@ -1,4 +1,5 @@
-// Tells the story of an engagement as dated actions, each in a transaction of its own, as on the pages.
+// Builds an example engagement as a list of dated steps. Each step runs in its own transaction, as it would from a
+// page.
 import type {Deps, Tx} from '#core'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {pathOf} from '#modules/audit/fieldwork/engagement/engagement.ts'
@@ -17,7 +18,7 @@ type Act = (tx: Tx, deps: Deps, self: string) => Promise<unknown>
 /** Who answers for an agency: the account of its head and, if there is one, that of its contact. */
 export type Desk = {head: string; contact: string}
 
-/** What the actions of one engagement share: the ids created so far. */
+/** The context shared by the steps of one example engagement, including the IDs created so far. */
 export type Telling = {
   story: Story
   kit: Kit
@@ -36,7 +37,7 @@ export type Telling = {
   }
   /** The date this many days after the first day of fieldwork, but not after today. */
   at: (days: number) => Day
-  /** The same, but possibly in the future. */
+  /** Returns the date this many days after the first day of fieldwork, even if it is in the future. */
   later: (days: number) => Day
   put: (days: number, account: string, act: Act) => void
   /** Whether the story has reached this state. */
@@ -45,7 +46,10 @@ export type Telling = {
 
 export const kindOf = ({ordered}: Story): string => ordered?.kind ?? ''
 
-/** `floor`: the plan exists from this day, so the engagement cannot be opened before. */
+/**
+ * Creates the scenario for an example engagement, whose `put` appends to `steps`. `floor` is the date from which the
+ * plan exists; no step is dated earlier.
+ */
 export function telling(
   deps: Deps,
   story: Story,
@@ -71,7 +75,7 @@ export function telling(
   }
 }
 
-/** The present engagement, for its version. */
+/** Locks and reloads the scenario's engagement, to get its current version. */
 export const standing = (tx: Tx, {ids}: Telling): Promise<EngagementTable> =>
   engagements.locked(tx, ids.engagement, null)
 
@@ -81,6 +85,6 @@ export async function attendeesOf({db, actor}: Tx, deps: Deps, {desk}: Telling):
   return workText.meetings.attendees(head, actor.name).trim()
 }
 
-/** Returns the number that the register reaches a few letters after this one. */
+/** Returns a letter number that is `count` higher than `letter`. */
 export const laterLetter = (letter: string, count: number): string =>
   letter.replace(/\d+$/, (number) => String(Number(number) + count))

@@ -16,7 +16,7 @@ import type {DemoFinding} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
-/** How many days after the start of fieldwork the draft report is sent, and how many days later it is answered. */
+/** How many days after the start of fieldwork the draft report is sent. */
 export const draftAt = 38
 const answeredAt = 52
 

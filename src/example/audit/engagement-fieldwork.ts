@@ -97,7 +97,7 @@ function hours({ids, put, kit, story}: Telling): void {
         recordHours(tx, ids.engagement, {
           officialId: null,
           workedOn: tx.today,
-          // in minutes; several engagements may share a day
+          // Despite its name, `hours` is in minutes. The values are small, because several engagements may share a day.
           hours: account === 'chief-auditor' ? 60 : 120,
           what: kit.procedures[day % Math.max(1, kit.procedures.length)]?.subject ?? workText.consultingHours,
         }),

@@ -1,4 +1,4 @@
-// The text of the example's findings, without what became of them.
+// The content of the example's findings, without their responses and follow-up.
 import type {DemoFinding} from './engagement-story.ts'
 import {findingsText} from './texts/engagements.ts'
 

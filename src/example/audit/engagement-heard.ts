@@ -19,7 +19,7 @@ import {workText} from './texts/engagements.ts'
 
 const usualReply = workText.usualReply
 
-/** Every objection gets its reply. */
+/** Adds the step in which the auditor replies to the agency's response to a finding, unless the agency agreed. */
 export function replied({story, ids, put}: Telling, at: number, day: number): void {
   const {stance, reply = usualReply} = story.findings[at]?.answer ?? {}
   if (stance === 'agree') return
@@ -30,7 +30,10 @@ export function replied({story, ids, put}: Telling, at: number, day: number): vo
   })
 }
 
-/** The auditor proposes an edition, and the head of the unit issues it on the next day. */
+/**
+ * Adds the steps in which the auditor proposes to amend or withdraw a finding, and the head of the unit issues the
+ * change on the next day.
+ */
 export function revised(scenario: Telling, at: number, day: number): void {
   const {story, ids, put, letter} = scenario
   const revision = story.findings[at]?.revised
@@ -49,7 +52,7 @@ export function revised(scenario: Telling, at: number, day: number): void {
   if (!found) put(day + 1, 'auditor', (tx) => reassessControls(tx, scenario))
 }
 
-/** What the agency has delivered so far becomes evidence of the paper. */
+/** Attaches a file that the agency has delivered, if there is one, as evidence to a working paper. */
 export async function restOnDelivery(tx: Tx, scenario: Telling, paperId: string): Promise<void> {
   const engagement = await standing(tx, scenario)
   const [file] = await sentFiles(tx.db, engagement, {most: 1})

@@ -22,7 +22,10 @@ const {vendors, goods} = workText.ledger
 
 type Order = {number: string; day: Day; party: string; description: string; amount: number}
 
-/** 180 orders of a fiscal year, with a split purchase, a double, a Sunday and two numbers missing. */
+/**
+ * Generates 180 purchase orders for a fiscal year, including a split purchase, a duplicate, an order dated on a Sunday
+ * and two missing numbers.
+ */
 function ordersOf(year: number): Order[] {
   const days = Array.from({length: 365}, (_, step) => addDays(fiscalYearStart(year), step))
   const weekdays = days.filter((day) => weekdayOf(day) % 6 > 0)
@@ -108,7 +111,10 @@ const queries: AnalysisQuery[] = [
   {kind: 'strata', parameters: {size: 20, seed: '2468013579', bounds: [10_000_00, 100_000_00], side: 'positive'}},
 ]
 
-/** The split purchase goes into the first paper, before that is signed. */
+/**
+ * Adds the step that runs the ledger tests on the purchase orders. The split purchase is added to the first working
+ * paper before that paper is signed.
+ */
 export function testedOrders(scenario: Telling): void {
   scenario.put(3, 'auditor', async (tx) => {
     const ledger = await ledgerOf(tx, scenario)

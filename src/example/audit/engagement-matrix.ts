@@ -1,4 +1,5 @@
-// The matrix of an example engagement: starting rows of the library, tested by the procedures of its kit.
+// The risk and control matrix of an example engagement: starter entries from the library, tested by the procedures of
+// its work programme.
 import type {Tx} from '#core'
 import {findingsInFile} from '#modules/audit/fieldwork/engagement/engagement-file.store.ts'
 import {startingRows} from '#modules/audit/fieldwork/matrix/library/library.ts'
@@ -10,7 +11,10 @@ import type {Telling} from './engagement-deeds.ts'
 import type {KitName} from './engagement-kits.ts'
 import {matrixText} from './texts/engagements.ts'
 
-/** `none`: the agency has no control. The first rows go with the procedures of the kit, in their order. */
+/**
+ * A starter entry's ID and its test result; `none` means that the agency has no control. Rows are matched to the work
+ * programme's procedures by index.
+ */
 type DemoMatrixRow = readonly [starting: string, result: TestResult | 'none']
 
 const matrices: Record<KitName, readonly DemoMatrixRow[]> = {
@@ -65,7 +69,10 @@ export async function matrixPlanned(tx: Tx, {story, ids}: Telling): Promise<void
   }
 }
 
-/** The control of a withdrawn finding has failed all the same: another finding on it stands. */
+/**
+ * Confirms the result 'failed' for controls whose finding was withdrawn, because another finding on the same control
+ * remains.
+ */
 export async function reassessControls(tx: Tx, {ids}: Telling): Promise<void> {
   const findings = await findingsInFile(tx.db, ids.engagement)
   for (const row of await matrixOf(tx.db, ids.engagement))
@@ -75,7 +82,10 @@ export async function reassessControls(tx: Tx, {ids}: Telling): Promise<void> {
     }
 }
 
-/** During fieldwork, only the first control has been tested. */
+/**
+ * Adds the step that records the control test results and links the findings. If fieldwork is still in progress, only
+ * the first control is tested.
+ */
 export function matrixTested({story, ids, kit, put, reaches}: Telling): void {
   const done = reaches('draft-report')
   put(done ? 21 : 9, 'auditor', async (tx) => {

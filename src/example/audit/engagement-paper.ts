@@ -23,8 +23,9 @@ import {workText} from './texts/engagements.ts'
 export type DemoPaper = {at: number; procedure: DemoProcedure; until: 'draft' | 'noted' | 'reviewed' | undefined}
 
 /**
- * The auditor prepares the first two papers and the chief auditor reviews them. The second auditor prepares the third
- * or, if there is none, the chief.
+ * Adds the steps that write, sign and review one working paper. The auditor prepares the first two papers, and the
+ * chief auditor reviews them. The second auditor prepares the third paper or, if there is no second auditor, the chief
+ * auditor does.
  */
 export function addWorkingPaper(scenario: Telling, {at, procedure, until}: DemoPaper): void {
   const {ids, put} = scenario
@@ -83,7 +84,7 @@ async function written(tx: Tx, scenario: Telling, at: number, procedure: DemoPro
   if (at === 0) await restOnDelivery(tx, scenario, id)
 }
 
-/** All items but the last three are examined, and one lacks its evidence. */
+/** Partly fills in the sample test sheet: all items except the last three are tested, and one lacks its evidence. */
 async function beginTicking(tx: Tx, {ids}: Telling, at: number): Promise<void> {
   const ref = {engagementId: ids.engagement, paperId: ids.papers[at] ?? '', key: ownSample}
   const checks = [workText.papers.agreesWithRegister, workText.papers.evidenceComplete]

@@ -30,7 +30,7 @@ import {workText} from './texts/engagements.ts'
 
 const proposedAt = 68
 
-/** Consulting has advice instead of findings. */
+/** Adds the steps of a consulting engagement, which gives advice instead of findings. */
 export function advised(scenario: Telling): void {
   const {ids, put} = scenario
   put(0, 'chief-auditor', async (tx) => {
@@ -89,8 +89,7 @@ export const cancelled = (scenario: Telling, reason: string): void =>
     await cancelEngagement(tx, scenario.ids.engagement, {reason, version})
   })
 
-// The follow-up of an example engagement's findings.
-
+/** Adds the follow-up steps for an example engagement's findings. */
 export function remedied({story, ids, put, desk}: Telling): void {
   for (const [at, {steps}] of story.findings.entries())
     for (const step of steps ?? [])

@@ -8,7 +8,10 @@ import {planInForceOn} from './planning.ts'
 import {findingsText, storiesText} from './texts/engagements.ts'
 import {audits, things} from './things.ts'
 
-/** Fieldwork that began before the plan was approved was ordered outside it, and may run on from last year. */
+/**
+ * Returns this year's example engagements. An engagement whose fieldwork would begin before the plan's approval becomes
+ * a special order outside the plan, and may have begun last year.
+ */
 export function presentStories(today: Day): Story[] {
   const year = fiscalYearOf(today)
   return plannedStories(year).map((story) => {

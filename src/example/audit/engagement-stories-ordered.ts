@@ -1,10 +1,9 @@
-// Engagements outside the plan: at the treasury, where the demo accounts include staff, a consulting job, and a
-// complaint.
+// Example engagements ordered outside the plan: audits of the treasury office (whose staff have demo accounts), a
+// consulting engagement, and an audit after a complaint.
 import type {DemoFinding, Story} from './engagement-story.ts'
 import {findingsText, storiesText} from './texts/engagements.ts'
 
-// The findings of engagements outside the plan.
-
+/** The content of a finding, without its response and follow-up. */
 type EngagementFindingsOrderedPayload = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
 
 const lateRemittance: EngagementFindingsOrderedPayload = {
@@ -33,7 +32,10 @@ const narrowTerms: EngagementFindingsOrderedPayload = {
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
-/** @param year the fiscal year of today */
+/**
+ * Returns the example engagements ordered outside the plan.
+ * @param year the current fiscal year
+ */
 export const orderedStories = (year: number): Story[] => [
   {
     year: year - 1,

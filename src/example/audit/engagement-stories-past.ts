@@ -11,7 +11,10 @@ const putRight = (text: string, from: number, returned?: number) => [
   {on: from + 14, does: 'close' as const, words: storiesText.remedyClosed},
 ]
 
-/** @param year the fiscal year of today */
+/**
+ * Returns the example engagements of the past two years.
+ * @param year the current fiscal year
+ */
 export const pastStories = (year: number): Story[] => [
   {
     year: year - 2,

@@ -13,8 +13,8 @@ export type FindingStep = {
 }
 
 /**
- * `severity`: the position in the office's list, 0 being the gravest. `dueIn`: days after the draft report. Amounts are
- * in baht.
+ * A finding of an example engagement. `severity` is an index into the office's severity levels, 0 being the most
+ * severe. `dueIn` counts days after the draft report. Amounts are in baht.
  */
 export type DemoFinding = {
   title: string
@@ -25,12 +25,12 @@ export type DemoFinding = {
   effect: string
   advice: string
   owner: string
-  /** The position of the working paper that supports it. */
+  /** The index of the working paper that supports the finding. */
   paper: number
   dueIn: number
   damage?: number
   toReturn?: number
-  /** Without it, the agency does not answer. */
+  /** The agency's response. If omitted, the agency does not respond. */
   answer?: {
     stance: 'agree' | 'in-part' | 'disagree'
     action: string | null
@@ -39,15 +39,21 @@ export type DemoFinding = {
     file?: string
     reply?: string
   }
-  /** After the draft was sent, it is amended to what was `found` then or, without that, withdrawn. */
+  /**
+   * A revision after the draft report was sent. The finding's condition is amended to `found` or, if `found` is
+   * omitted, the finding is withdrawn.
+   */
   revised?: {reason: string; found?: string}
   steps?: FindingStep[]
 }
 
-/** Days are counted from the first day of fieldwork. */
+/** A document request of an example engagement. Its dates are days from the start of fieldwork. */
 export type DemoRequest = {what: string; on: number; dueOn: number; deliveredOn: number | null}
 
-/** In days from the first day of fieldwork or, as `inYear`, from the first day of the fiscal year. */
+/**
+ * An auditor's slot in the schedule. `from` and `to` count days from the start of fieldwork or, with `inYear`, from the
+ * start of the fiscal year.
+ */
 type DemoSlot = {
   who: 'chief' | 'auditor' | 'second'
   from: number
@@ -67,9 +73,15 @@ export type Story = {
   until: EngagementState
   agency: string
   kit: KitName
-  /** The position of a procedure that finds nothing wrong in this story, although it does in others with this kit. */
+  /**
+   * The index of a procedure that finds nothing wrong in this engagement, although it does in others with the same work
+   * programme.
+   */
   passed?: number
-  /** Why it is opened: an item of the year's plan, by what it audits, or an order. */
+  /**
+   * The origin of the engagement: `planned` is the index of the auditable area in the year's plan, and `ordered`
+   * describes a special order.
+   */
   planned?: number
   ordered?: {title: string; kind: AuditKind; reason: string; letter: string; days: number}
   findings: DemoFinding[]

@@ -1,4 +1,4 @@
-// The engagements of the example. Their stories are played in the order of their dates.
+// Seeds the example's engagements. The steps of all engagements run in date order.
 
 import type {Deps} from '#core'
 import {actorNamed} from '#services/accounts'
@@ -41,7 +41,7 @@ export async function engagements(deps: Deps): Promise<void> {
   await expert(deps)
 }
 
-/** Plays the story as far as it goes. */
+/** Adds all steps of an engagement up to its target status. */
 function playScenario(story: Telling): void {
   begin(story)
   if (story.story.cancelled) cancelled(story, story.story.cancelled)

@@ -1,4 +1,4 @@
-// The registry's numbers of the memoranda that the audit unit laid before the governor.
+// Assigns document numbers to the example memoranda that the audit unit submitted to the governor.
 import type {Deps} from '#core'
 import {attachOriginal} from '#services/documents'
 import {as} from '../acting.ts'

@@ -79,7 +79,10 @@ export async function otherFindings(deps: Deps): Promise<void> {
   })
 }
 
-/** @param day when the unit started its library */
+/**
+ * Fills the audit unit's procedure library.
+ * @param day the date on which the unit started its library
+ */
 export const library = (deps: Deps, day: string): Promise<void> =>
   actingOn(deps, day)('auditor', async (tx) => {
     const [unit] = await auditUnits(tx.db)

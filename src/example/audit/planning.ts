@@ -41,14 +41,16 @@ import type {Deed} from './engagement-deeds.ts'
 import {planningText as text} from './texts/index.ts'
 import {audits, charterText, factorOrder, things} from './things.ts'
 
-// The risk assessments of the example province.
 
 const unitOf = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.id ?? ''
 
-/** In the latest year it keeps its score. */
+/** The auditable area whose risk score is carried forward in the latest year. */
 const unchanged = things.find(({kind}) => kind === 'assets')
 
-/** Two auditors score each item. Risks become lower over the years as items are audited. */
+/**
+ * Records a year's risk assessment, in which two auditors score each auditable area. Scores fall over the years as
+ * areas are audited.
+ */
 async function assess(deps: Deps, year: number, day: Day): Promise<void> {
   const act = actingOn(deps, day)
   const years = fiscalYearOf(deps.clock.today()) - year
@@ -156,7 +158,10 @@ async function longTerm(deps: Deps, year: number): Promise<void> {
   await actingOn(deps, addDays(day, 6))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
 }
 
-/** The first year's universe is typed. Each later one starts as a copy of the year before. */
+/**
+ * Creates a year's audit universe. The first year's universe is entered by hand; each later universe is copied from the
+ * year before.
+ */
 async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promise<void> {
   await act('chief-auditor', async (tx) => {
     const unitId = await unitOf(tx)
@@ -178,7 +183,10 @@ async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promi
   })
 }
 
-/** A plan with its items. High risks that it leaves out are explained, except one in the latest year. */
+/**
+ * Drafts an annual plan with its items. If `explains` is set, a reason is recorded for each high-risk area that is left
+ * out.
+ */
 async function draft(act: Acting, year: number, explains: boolean): Promise<string> {
   return act('chief-auditor', async (tx) => {
     const unitId = await unitOf(tx)
@@ -224,7 +232,10 @@ async function publish(deps: Deps, planId: string, day: Day, letter: string): Pr
   )
 }
 
-/** The governor was absent, so a deputy signed on paper on delegated authority, and the front office recorded it. */
+/**
+ * Seeds a plan that a deputy approved on paper, on delegated authority in the governor's absence. The front office
+ * records the approval.
+ */
 async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
   const act = actingOn(deps, day)
   const deputy = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
@@ -284,10 +295,10 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
   await publish(deps, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
 }
 
-/** From this day even the late plan is approved. */
+/** Returns the date by which a year's example plan is approved, even if the approval was late. */
 export const planInForceOn = (year: number): Day => addDays(fiscalYearStart(year), 2)
 
-/** Approved two days after the legal deadline. */
+/** Seeds a plan that is approved two days after the legal deadline. */
 async function late(deps: Deps, year: number): Promise<void> {
   const due = addDays(fiscalYearStart(year), -1)
   const planId = await draft(actingOn(deps, addDays(due, -5)), year, false)
@@ -300,7 +311,10 @@ async function late(deps: Deps, year: number): Promise<void> {
 
 const reason = text.plan.revisionReason
 
-/** After a flood the governor approves an edition of the plan without its last two audits. */
+/**
+ * Returns the step in which, after a flood, the governor approves a new version of the plan without its last two
+ * audits.
+ */
 export function planCut(deps: Deps, year: number): Deed {
   const on = addDays(fiscalYearEnd(year), -90)
   const act = actingOn(deps, on)

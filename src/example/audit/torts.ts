@@ -33,8 +33,8 @@ function storyOf(amount: number, day: (after: number) => string): DemoTortStep[]
 }
 
 /**
- * Records the steps that have happened by `today` and are not recorded yet. Large damage takes every step that its age
- * allows. Small damage was made good, or has only just been found.
+ * Records the tort case steps that are due by `today` and not yet recorded. A case with large damage goes through the
+ * full procedure. A case with small damage is closed as repaid, unless it is too recent.
  */
 export async function torts(deps: Deps, today: Day): Promise<void> {
   await actingOn(deps, today)('chief-auditor', async (tx) => {
@@ -57,7 +57,7 @@ export async function torts(deps: Deps, today: Day): Promise<void> {
   })
 }
 
-/** The audit that is in the field gets an outside expert. */
+/** Adds a referral to an outside expert to each engagement that is in fieldwork. */
 export async function expert(deps: Deps): Promise<void> {
   await actingOn(deps, deps.clock.today())('chief-auditor', async (tx) => {
     for (const {id} of await engagements.all(tx.db, tx.ability).where('state', '=', 'fieldwork').execute())

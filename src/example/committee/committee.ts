@@ -33,7 +33,10 @@ export async function committeesDemo(deps: Deps): Promise<void> {
 
 type Founded = {kind: string; name: string; from: Day; letter: string}
 
-/** @returns its id */
+/**
+ * Establishes a committee and appoints its members.
+ * @returns the committee's id
+ */
 async function founded({deps, caller, unitId}: House, {from, ...input}: Founded, seats: readonly Seat[]) {
   const id = await transact(deps, caller, (tx) => establishCommittee(tx, {...input, unitId, establishedOn: from}))
   for (const {way, capacity, ...seat} of seats)
@@ -51,7 +54,7 @@ const person = (capacity: string, name: string, post: string, more: Partial<NewM
   ...more,
 })
 
-/** Heads of several agencies, each from a different ministry. */
+/** Returns the seats of the elected members: heads of agencies, each from a different ministry. */
 async function elected({deps}: House): Promise<Seat[]> {
   const agencies = ['สำนักงานคลัง', 'สำนักงานเกษตร', 'สำนักงานแรงงาน', 'สำนักงานวัฒนธรรม', 'สำนักงานขนส่ง']
   const seats: Seat[] = []
@@ -150,7 +153,7 @@ async function ethics(house: House): Promise<void> {
   )
 }
 
-/** This committee looks over the results of appraisals before they are announced. */
+/** Seeds the screening committee, which reviews appraisal results before they are announced. */
 async function screening(house: House): Promise<void> {
   const hr = await actorNamed(house.deps, 'hr-head')
   await founded(

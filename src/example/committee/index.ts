@@ -1,4 +1,4 @@
-// The example province's committees with their meetings, minutes, visits and offered matters.
+// The example province's committees with their meetings, minutes, site visits and proposed agenda items.
 
 import type {Deps} from '#core'
 import {committeesDemo} from './committee.ts'

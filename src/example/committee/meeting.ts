@@ -1,4 +1,5 @@
-// Meetings of the example province: some held, with a recusal, a tie and a dissent, one called and one in preparation.
+// Meetings of the example province: past meetings with a recusal, a tied vote and a dissent, one meeting whose notice
+// has been sent, and one in preparation.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {type Block, bindBook, copyOf} from '#lib/pdf'
@@ -60,7 +61,10 @@ type Dealt = Matter & {
 
 const noticeDays = 10
 
-/** The sub-commission decided the oldest disciplinary case on the first working day from this many days ago. */
+/**
+ * How many days ago the sub-commission decided the oldest disciplinary case. The meeting is on the first working day
+ * from that date.
+ */
 export const oldestMeetingAgo = 394
 
 const planned = (committeeId: string, heldOn: Day) => ({
@@ -104,7 +108,10 @@ export async function meetingsDemo(deps: Deps): Promise<void> {
   await screening(house('screening'), today)
 }
 
-/** Plans a meeting, unless it is planned already, and calls its members. @returns the meeting and its voting members */
+/**
+ * Plans a meeting, unless it already exists, and sends its notice.
+ * @returns the meeting's id and its voting members
+ */
 async function called(house: House, heldOn: Day, matters: readonly Matter[], letter: string) {
   const notice = addDays(heldOn, -noticeDays)
   const id = await onDay(house, notice, '02:00', async (tx) => {
@@ -179,8 +186,8 @@ async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefine
 }
 
 /**
- * The story of the disciplinary case holds this meeting. It is planned before the later meetings are written, because
- * a new agenda follows up all resolutions that have open action items.
+ * Plans the meeting that the disciplinary case's scenario will later hold. It must be planned before the later meetings
+ * exist, because a new agenda follows up all resolutions with open action items.
  */
 async function planOldestMeeting(house: House, today: Day): Promise<void> {
   const day = addDays(today, -oldestMeetingAgo)
@@ -234,7 +241,7 @@ async function subCommission(house: House, today: Day): Promise<void> {
   )
 }
 
-/** The coming meeting of the sub-commission, whose agenda also has the matters that were `offered` to it. */
+/** Sends the notice of the sub-commission's next meeting. `offered` are proposed items to add to its agenda. */
 export async function callNextMeeting(house: House, offered: readonly Matter[]): Promise<void> {
   const next = await called(
     house,
@@ -289,8 +296,7 @@ async function screening(house: House, today: Day): Promise<void> {
   await holdMeeting(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
 }
 
-// Minutes of the example's meetings. Each was confirmed at the next meeting; the latest are with the members.
-
+/** The closing paragraph of the example's minutes. */
 const closing = text.closing
 
 export async function minutesDemo(deps: Deps): Promise<void> {

@@ -1,4 +1,5 @@
-// What waits for the committee of good governance: two long overdue findings, and what a member has brought up.
+// Seeds proposed agenda items: two long-overdue findings for the Good Governance Committee, and a member's own
+// proposal.
 import {type Deps, transact} from '#core'
 import {offerRecords, refuseOffer} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
@@ -27,7 +28,7 @@ export async function offerDemo(deps: Deps): Promise<void> {
   )
 }
 
-/** The latest secret matter, and the secretary of the committee it was offered to. */
+/** Loads the latest confidential proposed item, with the context for acting as its committee's secretary. */
 async function secretMatter(deps: Deps) {
   const caller = await callerNamed(deps, 'secretary')
   const waiting = deps.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
@@ -35,7 +36,7 @@ async function secretMatter(deps: Deps) {
   return {house: {deps, caller, committeeId: offer.committeeId}, matter: {title: offer.title, offer}}
 }
 
-/** The secret matter that waits is resolved today. */
+/** Holds a meeting today that passes `resolution` on the pending confidential item. */
 export async function secretMatterDemo(deps: Deps, resolution: string): Promise<void> {
   const {house, matter} = await secretMatter(deps)
   const today = deps.clock.today()
@@ -45,15 +46,20 @@ export async function secretMatterDemo(deps: Deps, resolution: string): Promise<
   await minuted(deps, house.caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
 }
 
-/** It is called after the dockets are written, or what they did earlier would count as changes since its notice. */
+/**
+ * Seeds the sub-commission's next meeting. Call this after the dockets are seeded, or their earlier steps would count
+ * as changes since the meeting notice.
+ */
 export async function nextMeetingDemo(deps: Deps): Promise<void> {
   const {house, matter} = await secretMatter(deps)
   await callNextMeeting(house, [matter])
   await memberActsDemo(deps, house.committeeId)
 }
 
-// What the example's member has done: two questions on the coming meeting, a proposal, and a remark on a visit.
-
+/**
+ * Seeds the example member's contributions: two questions for the next meeting, a proposal, and a remark on a site
+ * visit.
+ */
 async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
   const item = await deps.db
     .selectFrom('agendaItem')

@@ -1,4 +1,5 @@
-// Projects watched by the example's committee of good governance: one visited and answered for, one just chosen.
+// Seeds the projects that the example's Good Governance Committee oversees: one with a site visit and the agency's
+// reply, and one only selected.
 
 import {type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'

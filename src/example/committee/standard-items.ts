@@ -1,4 +1,5 @@
-// The product titles the standard items of an agenda in Thai. The secretary of the English example types over them.
+// Mukda generates the titles of standard agenda items in Thai. In the English example, the secretary replaces them with
+// English titles.
 import type {Deps, Reader, Tx} from '#core'
 import {changeItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {AgendaItemTable} from '#modules/committee/tables.ts'
@@ -37,7 +38,10 @@ async function chooseBackground(db: Reader, {background, sourceSubject, sourceId
   return resolution ? text.standardBackgrounds.resolution({proposed: background, about: resolution.text}) : background
 }
 
-/** Gives the confirmations of minutes and the follow-ups on an agenda their titles and backgrounds from the catalogue. */
+/**
+ * Replaces the titles and backgrounds of a meeting's standard items (confirmation of minutes and follow-ups) with the
+ * texts in the example's language.
+ */
 export async function retitleStandardItems(tx: Tx, meetingId: string): Promise<void> {
   const waiting = tx.db.selectFrom('agendaItem').selectAll().where('state', '=', 'waiting')
   for (const item of await waiting.where('meetingId', '=', meetingId).execute()) {

@@ -21,7 +21,10 @@ import {complianceText as text} from './texts/index.ts'
 
 const weeksChecked = 13
 
-/** Checks once a week for three months, and the ends of earlier years, so that the demo has a past to look back on. */
+/**
+ * Runs the compliance check for each week of the last three months and for the ends of earlier years, so that the demo
+ * has a history.
+ */
 export async function demo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   for (let weeksAgo = weeksChecked; weeksAgo > 0; weeksAgo -= 1) {
@@ -37,7 +40,10 @@ export async function demo(deps: Deps): Promise<void> {
   await signLastStatement(deps)
 }
 
-/** A wrong day of retirement is assigned, and a late evaluation of probation is explained and excepted. */
+/**
+ * Follows up two breaches: a wrong retirement date is assigned to an officer, and a late probation evaluation is
+ * explained and granted an exception.
+ */
 async function followUp(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const as = actingOn(deps, today)
@@ -68,7 +74,7 @@ async function followUp(deps: Deps): Promise<void> {
   await as('governor', (tx) => sign(tx, deps, id, {outcome: 'approve', words: null, returnTo: null, version: 1}))
 }
 
-/** A goal that the chief auditor is trying out. It is only a draft, so it changes no result. */
+/** Drafts an office-defined rule that the chief auditor is trying out. As a draft, it changes no result. */
 async function draftOwnRule(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const fromDay = addYears(today, -1)

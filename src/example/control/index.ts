@@ -26,7 +26,7 @@ import {controlText as text} from './texts/index.ts'
 const secretary = 'control-secretary'
 const straight = {route: null, note: null}
 
-/** By the account of each agency's head. */
+/** Each agency's row in its internal control assessment, keyed by the account of the agency's head. */
 const rows = {'unit-head': text.treasury, 'head-of-office': text.office}
 
 const risks = [
@@ -62,7 +62,7 @@ async function plan(deps: Deps, unitId: string, year: number, isOver: boolean): 
 
 const sentAfter = 83
 
-/** Takes the report as far as today allows. */
+/** Seeds a year's internal control report, with every step whose date has arrived. */
 async function report(deps: Deps, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
   const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
   const on = (days: number) => (hasCome(deps, after(days)) ? actingOn(deps, after(days)) : null)

@@ -1,4 +1,5 @@
-// What becomes of the example's matters: the old ones have ended, the latest stand at every step of the way.
+// Advances the example's Damrongtham cases: old cases are closed, and recent cases are spread over all stages of the
+// workflow.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
 import {notices} from '#modules/damrongtham/consumer/consumer.ts'
@@ -27,10 +28,13 @@ import {casesText, handlingText} from './texts/index.ts'
 
 export type Example = {matter: MatterTable; story: Story; at: number}
 
-/** The district that has an account in the example answers for all its matters. */
+/** The district that has a demo account. Its recent cases are all referred to its own district office. */
 const withContact = 'ดอนตาล'
 
-/** Only some go to an agency, as a signed letter takes the longest to make. */
+/**
+ * Chooses how far a case's referral to an agency gets, or returns null for no referral. Only some cases are referred,
+ * because signed letters are the slowest part of seeding.
+ */
 function linkOf({matter, at}: Example, age: number): LinkStory['until'] | null {
   if (age > 60) return at % 8 === 0 ? 'checked' : null
   if (matter.district === withContact) return age > 30 ? 'sent' : age > 9 ? 'answered' : 'at-work'
@@ -45,7 +49,8 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
   const take = ({matter}: Example, day: Day, ...steps: DemoAct[]) => tellingDemo(deps, head, matter.id, day, steps)
   const seen = examples.filter((each) => ageOf(each) > 1)
   const accusation = seen.findLast(({story}) => story.topic === 'การใช้อำนาจของเจ้าหน้าที่รัฐ')
-  // recent ones, because their meetings are recorded today and the time for mediation runs out
+  // Only recent disputes are used, because their meetings are recorded today and the time limit for mediation would
+  // otherwise have passed.
   const disputes = seen.filter((each) => each.story.nature === 'consumer' && ageOf(each) < 85).slice(-6)
   const links = new Map<Example, LinkStory>()
   const ours: Example[] = []
@@ -85,9 +90,8 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
   })
 }
 
-// The consumers' disputes of the example province.
 
-/** Name of the step, days after the matter came, and its form. */
+/** One step of a consumer dispute: its name, the days since the case was received, and its form input. */
 type Scene = [step: string, days: number, form: (on: string) => State['body']]
 
 const invited = (days: number): Scene => [
@@ -138,7 +142,9 @@ const purchases: Record<string, Record<string, string>> = {
   },
 }
 
-/** Takes consumers' matters that are `ours` along, each by another story and as far as the days since allow. */
+/**
+ * Seeds a dispute for each accepted consumer case. Each follows a different scenario, as far as the case's age allows.
+ */
 export async function consumerDemo(
   tx: Tx,
   deps: Deps,
@@ -170,9 +176,8 @@ export async function consumerDemo(
   }
 }
 
-// Takes sorted matters of the example province to their agencies, each step on its own day.
 
-/** What follows the letter, and how many days after the matter came. */
+/** The steps that follow a referral letter for each target stage, with the days since the case was received. */
 const courses = {
   proposed: [],
   sent: [],
@@ -188,7 +193,10 @@ const courses = {
   ],
 } satisfies Record<string, [ActName, number][]>
 
-/** `agency`: a part of its name; left out, the district of the matter. What would lie after today is left undone. */
+/**
+ * The referral of an example case. `agency` is part of the agency's name, and defaults to the case's district. Steps
+ * dated after today are skipped.
+ */
 type LinkStory = {matter: MatterTable; until: keyof typeof courses; agency?: string; answer?: string}
 
 const payload: Partial<Record<ActName, string>> = {
@@ -237,20 +245,19 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
   }
 }
 
-// Matters of the example province on their way from sorting to their end.
-
+/** The actions that take an example case from triage to closing. */
 const acts = {
-  /** Of a new matter. */
+  /** Triage actions for a new case. */
   ours: (on: On) => sort(on, 'ours', handlingText.triage.accepted),
   advised: (on: On) => sort(on, 'advised', handlingText.triage.advised),
   referred: (on: On) => sort(on, 'referred', handlingText.triage.referred, handlingText.triage.referredTo),
   'handed-over': ({tx, deps, matter: {id, version}}: On) =>
     handOver(tx, deps, id, {category: 'duty', against: handlingText.triage.accused, named: [], version}),
-  /** Of an open one. */
+  /** Actions for an open case. */
   progress: async (on: On) =>
     tellPetitioner(on, 'progress', handlingText.progressNotice(await usualText({...on.deps, db: on.tx.db}, on.matter))),
   withdrawn: (on: On) => close(on, 'withdrawn'),
-  /** Of one that the centre has, or whose answer it has checked. */
+  /** Actions for a case that the centre handles itself, or whose agency answer the centre has checked. */
   result: (on: On) => tellPetitioner(on, 'result', handlingText.closing.solved),
   helped: async ({tx, deps, matter}: On) =>
     matter.replyWay === 'none' ? undefined : noteHelped(tx, deps, matter.id, {helped: 'yes', words: null}),
@@ -305,7 +312,7 @@ const close = (
     version: matter.version,
   })
 
-/** Takes these steps with a matter, in one transaction on that day. `head`: of the centre. */
+/** Applies these steps to a case in one transaction dated `day`. `head` is the head of the centre. */
 export function tellingDemo(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
   const then = onDay(deps, day)
   return transact(then, head, async (tx) => {

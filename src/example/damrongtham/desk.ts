@@ -1,4 +1,5 @@
-// At the desk of the example province: three letters joined, a matter about a matter, and a neighbour's data hidden.
+// Seeds front desk examples: three merged letters, a case that refers to an earlier case, and the redaction of a
+// neighbour's data.
 
 import {type Caller, type Deps, transact} from '#core'
 import {enterMatter} from '#modules/damrongtham/entry/entry.actions.ts'
@@ -24,7 +25,7 @@ const letter = {
   petitionerKind: 'person',
 }
 
-/** Registers four matters of its own. */
+/** Registers four additional cases, and merges, redacts and reveals the petitioner of the first. */
 export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
   transact(deps, head, async (tx) => {
     const fields = {...entryFields, ...listedFields(choicesOf(await listsOn(tx.db, tx.today)))}

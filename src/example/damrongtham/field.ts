@@ -1,4 +1,4 @@
-// The example's centre in the field: outings in every state, and visits to the places of some open matters.
+// Seeds the centre's fieldwork: mobile service days in every status, and site visits for some open cases.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {recordVisit} from '#modules/damrongtham/field/visit.actions.ts'
 import {placeOf} from '#modules/damrongtham/matter/matter.page.ts'
@@ -42,7 +42,7 @@ async function outingsDemo(tx: Tx, unitId: string): Promise<void> {
   }
 }
 
-/** The outing at which one of the last matters was taken. Its result is awaited. */
+/** Seeds the mobile service day on which a recent case was received. Its report is still outstanding. */
 async function lastOutingDemo(tx: Tx, unitId: string): Promise<void> {
   const earlier = matters.all(tx.db, tx.ability).where('receivedOn', '<', tx.today)
   const matter = await earlier.where('subdistrict', 'is not', null).orderBy('id', 'desc').executeTakeFirstOrThrow()

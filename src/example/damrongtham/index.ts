@@ -21,14 +21,17 @@ import {permissionDemo} from './permission.ts'
 import {firstNames, lastNames, stories} from './stories.ts'
 import {deskText as text} from './texts/index.ts'
 
-/** Four more are taken at the desk today. */
+/** The number of generated cases. `deskDemo` adds four more today. */
 const count = 146
 
 const turn = <T>(list: readonly T[], at: number) => list[at % list.length] as T
 
 const weekday = (day: Day): Day => addDays(day, [-2, 0, 0, 0, 0, 0, -1][weekdayOf(day)] ?? 0)
 
-/** Matters are denser towards today, so that the desk has open ones. */
+/**
+ * Returns the receipt date of the case at index `at`. Dates are denser towards today, so that many cases are still
+ * open.
+ */
 function dayOf(at: number, today: Day): Day {
   const span = daysBetween(fiscalYearStart(fiscalYearOf(today) - 1), today) - 3
   return weekday(addDays(today, -Math.round(span * (1 - at / (count - 1)) ** 2)))
@@ -64,7 +67,7 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
   return {story, entry, identity: petitionerKind === 'unnamed' ? null : identity}
 }
 
-/** Matters whose retention period has ended. */
+/** Seeds old cases whose retention period has expired. */
 async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): Promise<void> {
   const receivedOn = weekday(addYears(deps.clock.today(), -11))
   await transact(onDay(deps, receivedOn), head, async (tx) => {
@@ -76,7 +79,10 @@ async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): 
   })
 }
 
-/** The governor delegated last fiscal year's referrals to the Chief. This year's are letters of the Provincial Office. */
+/**
+ * Delegates the signing of last fiscal year's referrals to the Chief of the Provincial Office. This year's referrals
+ * are that office's own letters.
+ */
 async function delegateLetters(deps: Deps, unitId: string): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
   const fromDay = fiscalYearStart(year - 1)

@@ -1,4 +1,5 @@
-// The manuals and requests of the example province. Their papers, days and fees are examples, not law.
+// The example province's citizens' manuals and permit applications. Their documents, time limits and fees are invented,
+// not law.
 
 import type {Deps, Tx} from '#core'
 import {publishManual, receiveRequest, takeRequestStep} from '#modules/damrongtham/permission/permission.actions.ts'

@@ -2,7 +2,10 @@
 import type {Nature} from '#modules/damrongtham/matter/matter.ts'
 import {deskText, casesText as text} from './texts/index.ts'
 
-/** `agency` is an abbreviation, or `อำเภอ` for the district of the place. `what` was told, and `end` is how it ended. */
+/**
+ * An example petition. `agency` is the responsible agency's abbreviation, or `อำเภอ` for the local district office.
+ * `what` is the petitioner's statement, and `end` is the outcome.
+ */
 export type Story = {topic: string; nature: Nature; agency: string; title: string; what: string; end: string}
 
 export const stories: Story[] = [

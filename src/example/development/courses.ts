@@ -18,7 +18,7 @@ import {coursesText as text} from './texts/index.ts'
 
 const analysis = 'การคิดวิเคราะห์'
 
-/** `after`: days from the beginning of its year. */
+/** The example courses. `after` is the start date, in days from the start of the fiscal year. */
 const courses = [
   {
     after: 60,
@@ -46,7 +46,8 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => actorNamed(deps, it)))
   const ids = people.map(({officialId}) => officialId ?? '')
   const names = [...(await officialsOf(deps.db, ids)).values()].map(({name}) => name).sort()
-  // the duty to plan counts as done when the plan was recorded, and the computer's clock may be ahead of today
+  // Timestamps are capped at the demo's today, because the duty to plan counts as done when the plan is recorded, and
+  // the real clock may be later.
   const now = () => [deps.clock.now(), `${today}T03:00:00.000Z`].sort()[0] ?? ''
   const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
     transact({...deps, clock: clockAt(todayAtLatest(deps, day), now())}, await callerOf(deps, actor), act)
@@ -96,7 +97,10 @@ export async function developmentDemo(deps: Deps): Promise<void> {
 
 const seen = async (tx: Tx, id: string) => (await plans.locked(tx, id, null)).version
 
-/** An official says how he will close his gaps, adds a need of his own, and agrees. */
+/**
+ * Creates the acting official's individual development plan, with an activity for each gap and one further need, and
+ * records the official's agreement.
+ */
 async function written(tx: Tx, year: number) {
   const id = await beginPlan(tx, null)
   const days = {startsOn: tx.today, endsOn: fiscalYearEnd(year)}

@@ -1,4 +1,5 @@
-// Last year's list of the example province is in the gazette, and this year's is begun.
+// Seeds nominations for royal decorations: last year's list is published in the Royal Gazette, and this year's is in
+// progress.
 
 import {type Deps, transact} from '#core'
 import {advance, mayActOn} from '#modules/development/decoration/decoration.actions.ts'

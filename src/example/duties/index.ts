@@ -1,4 +1,5 @@
-// The duties of the example province. Openness comes after control, whose live pages it publishes.
+// Seeds the example's ethics and PMQA duties. Openness is seeded later, with internal control, because it publishes
+// that module's live pages.
 import type {Deps} from '#core'
 import {ethicsDemo} from './ethics.ts'
 import {pmqaDemo} from './pmqa.ts'

@@ -64,13 +64,13 @@ const planned = [
   ],
 ] as const
 
-/** One white point. */
+/** A PNG image of one white pixel, in Base64. */
 const picture = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg=='
 
 async function publish(tx: Tx, deps: Deps, item: ItemTable, year: number): Promise<void> {
   const checked = {version: null, met: readJson(item.demands)}
   const {parts, missing} = await produce(deps, tx.db, item, year)
-  // The report of gifts from before the records is on the office's own website.
+  // The gift report for the time before Mukda's records begin is published as a link to the office's own website.
   const lacksGiftReport = missing.some(({page}) => page === 'gift-report')
   if (parts.length > 0 && !lacksGiftReport) return publishPages(tx, deps, item.id, checked)
   const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]

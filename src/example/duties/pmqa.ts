@@ -22,7 +22,7 @@ import {todayAtLatest} from '../acting.ts'
 import {pmqaText as text} from './texts/index.ts'
 import {actingOn} from './years.ts'
 
-/** Answers the first items, each with so many of its check points met. */
+/** Answers the first `maxItems` items. `met` returns the number of check points met for the item at an index. */
 async function answer(tx: Tx, deps: Deps, id: string, most: number, met: (at: number) => number) {
   for (const [at, {item, checks, answer}] of (await standingById(tx.db, id)).asked.slice(0, most).entries()) {
     const link = {

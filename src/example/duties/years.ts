@@ -20,7 +20,7 @@ export const actingOn =
     return transact(deps, caller, (tx) => act(tx, deps))
   }
 
-/** By the live page that its list offers, else by a link. */
+/** Completes a duty item. Its evidence is the item's live page if that has content, or else a link. */
 async function finish(tx: Tx, deps: Deps, {id, unitId, code, title, page, yearsBack}: ItemTable, year: number) {
   const live = {form: 'page', page: page ?? '', fiscalYear: year - yearsBack} as const
   const link = {form: 'link', title, url: `https://www.example.org/${year}/${encodeURIComponent(code)}`} as const
@@ -28,7 +28,10 @@ async function finish(tx: Tx, deps: Deps, {id, unitId, code, title, page, yearsB
   await finishItem(tx, id)
 }
 
-/** `account` keeps the duty and owns its items. `fill` writes the records of a year once it is open. */
+/**
+ * Seeds last year and this year of a duty. `account` manages the duty and owns its items. `fill` adds a year's records
+ * once that year is open.
+ */
 export async function exampleYears(
   all: Deps,
   kind: DutyKind,

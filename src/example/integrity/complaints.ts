@@ -2,7 +2,7 @@
 import {agreed, entered, grieved, receiptSent, type Story, signed, step, takenUp} from './deeds.ts'
 import {complaintsText as text} from './texts/index.ts'
 
-/** It lies with the head of the office. */
+/** A complaint against the head of HR, which the Chief of the Provincial Office therefore handles. */
 const againstTheHeadOfHr: Story = [
   [
     2,

@@ -1,4 +1,5 @@
-// What the people of the example do in a docket: through the same actions as the pages, with what they would type.
+// The steps from which the example's dockets are built. Each calls the same action as the pages, with the input that a
+// user would enter.
 import {type Deps, nobody, type Tx, transact} from '#core'
 import {enterComplaint} from '#modules/integrity/complaint/complaint.actions.ts'
 import {entryFields} from '#modules/integrity/complaint/complaint.ts'
@@ -25,11 +26,14 @@ import {callerOf} from '../acting.ts'
 import {exampleLang} from '../language.ts'
 import {officeText} from './texts/index.ts'
 
-/** `deps` are those of the deed's day; `docketId` is set by the first deed of a story. */
+/**
+ * The context of a scenario's steps. `deps` has the clock of the current step's date; `docketId` is set by the first
+ * step.
+ */
 type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string; orderNumber(day: Day): string}
 export type Deed = (scene: Scene) => Promise<unknown>
 
-/** What happened, so many days ago. */
+/** A docket's history: each entry is a number of days ago and the steps taken on that day. */
 export type Story = [ago: number, ...deeds: Deed[]][]
 
 type Typed = State['body']
@@ -59,7 +63,7 @@ export const entered =
     scene.docketId = (await as(scene, by, (tx) => enterComplaint(tx, scene.deps, entry))).id ?? ''
   }
 
-/** Through the public page. The head of HR then names the accused and assigns the officer. */
+/** Submits a complaint through the public page. The head of HR then names the accused and assigns the case officer. */
 export const reported =
   (against: string, typed: Typed): Deed =>
   async (scene) => {
@@ -83,7 +87,10 @@ export const grieved =
     scene.docketId = (await as(scene, 'hr-officer', (tx) => fileGrievance(tx, scene.deps, {...days, ...typed}, []))).id
   }
 
-/** Takes a step, or submits it. What is not typed stays as the form has it, and all members are present. */
+/**
+ * Records a docket step, or submits it for approval. Fields missing from `typed` keep the form's defaults, and all
+ * committee members count as present.
+ */
 export const step =
   (name: StepName, typed: Typed = {}, by = 'hr-officer'): Deed =>
   (scene) =>
@@ -122,7 +129,7 @@ const signature =
 
 export const agreed = signature('head-of-office', 'agree')
 
-/** A step that goes up and is signed on one day. */
+/** Submits a docket step and has it agreed and approved on the same day. */
 export const signed =
   (kind: StepName, typed: Typed): Deed =>
   async (scene) => {

@@ -1,4 +1,4 @@
-// The example province's policy of two years, some gifts, and an auditor's interest.
+// Seeds the example province's No Gift Policy for two years, some gift declarations, and an auditor's private interest.
 
 import {type Deps, type Tx, transact} from '#core'
 import {archiveGiftReport} from '#modules/integrity/gift/archive.actions.ts'
@@ -18,7 +18,7 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   const today = deps.clock.today()
   const ago = (days: number) => addDays(today, -days)
 
-  /** With the roles that the account has today. */
+  /** Runs `act` as an account on a past date, with the roles that the account has today. */
   async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
     const then = onDay(deps, day)
     const caller = await callerNamed(deps, account)

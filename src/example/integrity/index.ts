@@ -54,7 +54,7 @@ async function openReport(deps: Deps): Promise<void> {
   const caller = await callerOf(deps, actor)
   const on = {value: 'on', reason: text.openingReason, from: null, to: null, version: 0}
   await transact(deps, caller, (tx) => changeSetting(tx, 'report.open', on))
-  // the public pages promise only readers who have signed in
+  // The public pages name only those recipients of complaints who have signed in at least once.
   for (const account of ['hr-head', 'head-of-office', 'centre-head']) {
     const reader = await actorNamed(deps, account)
     await transact(deps, {...caller, actor: reader}, (tx) => noteSignIn(tx, reader.accountId ?? ''))

@@ -43,7 +43,7 @@ const cut: Story = [
   [30, signed('reported-up', {to: 'ministry-subcommittee'})],
 ]
 
-/** Against the holder of the account `official`, whose days for an answer are running. */
+/** A case against the demo account `official`, whose time limit to answer the charge is still running. */
 const charged: Story = [
   [
     25,

@@ -19,7 +19,10 @@ import {seriousCasesText} from './texts/index.ts'
 const committee = {chair: seriousCasesText.inquiryChair, members: seriousCasesText.inquiryMember, rankConfirmed: 'yes'}
 const place = seriousCasesText.place
 
-/** A long holiday can put the first meeting off beyond its deadline, and the form then asks for the reason. */
+/**
+ * Records a meeting of the inquiry committee. A long holiday can delay the first meeting past its deadline, so the step
+ * is retried with a reason if the form requires one.
+ */
 const meeting =
   (purpose: string, text: string, by?: string): Deed =>
   (scene) => {
@@ -111,7 +114,7 @@ const appealWon: Story = [
   [239, step('closed'), step('told', {what: 'result', words: seriousCasesText.survey.result})],
 ]
 
-/** The holder of the account `unit-contact` is the secretary of its committee. */
+/** An anonymous complaint whose inquiry committee has the demo account `unit-contact` as its secretary. */
 const anonymous: Story = [
   [
     101,

@@ -47,7 +47,7 @@ const targetsOfInput = (targets: readonly number[]) =>
     number | null
   >
 
-/** HR, or the official who gives the agreement, sends it; then each side signs in turn. */
+/** Submits an agreement as `sender` (HR or the responsible official), and then has each signer sign in turn. */
 export async function signedBy(deps: Deps, day: Day, id: string, signers: readonly string[], sender = 'hr-head') {
   const then = onDay(deps, day)
   const approvalRequestId = await as(then, sender, async (tx) => {
@@ -93,7 +93,7 @@ function cellsOf({value, note, ownSource, parts, outOf}: ReportedRow): Omit<Type
 const versionOf = async ({db}: Tx, id: string, period: number): Promise<number> =>
   (await reportsOf(db, id)).find((report) => report.period === period)?.version ?? 0
 
-/** Records the results that are known for a period and, with `sends`, the report on it. */
+/** Records the known results of a period and, if `sends` is set, submits the period's report. */
 export async function reported(
   deps: Deps,
   account: string,
@@ -115,7 +115,7 @@ export async function reported(
 export const verified = (deps: Deps, id: string, period: number) =>
   as(deps, 'hr-head', async (tx) => verifyReport(tx, id, period, await versionOf(tx, id, period)))
 
-/** In March one side cannot keep its promise, and both agree on easier targets. */
+/** Amends an agreement in March: one indicator's targets are eased, and both sides sign the new version. */
 export async function changedInMarch(deps: Deps, year: number, id: string, account: string): Promise<void> {
   const day = addDays(fiscalYearStart(year), 165)
   await as(onDay(deps, day), account, async (tx) => {

@@ -1,5 +1,5 @@
-// What the agreements of the example province promise, and how they turned out. Targets and results are written as
-// people write them; last year's results come before this year's.
+// The indicators of the example's performance agreements, with their targets and results. Values are plain decimals,
+// not stored units.
 import type {Direction} from '#modules/performance/tables.ts'
 import {agreementsText as text} from './texts/index.ts'
 
@@ -18,11 +18,13 @@ export type DemoIndicator = {
   /** This year's result after 3 months. */
   now: ReportedValue
   note?: string
-  /** Why the province's figure is not that of the agency that carries it. */
+  /** Why the province's result differs from that of the agency to which the indicator is cascaded. */
   ownSource?: string
-  /** Its result adds up over the year, so its targets are divided by months. */
+  /** The result accumulates over the year, so the targets are prorated by month. */
   prorated?: true
-  /** Its result is a percentage of these two, which the province takes from the agencies' reports. */
+  /**
+   * The names of the numerator and denominator of a percentage, which the province rolls up from the agencies' reports.
+   */
   parts?: [numerator: string, denominator: string]
 }
 
@@ -124,8 +126,8 @@ type DemoAgency = {
   account: string
   unit: string
   /**
-   * The province's indicators that this agency carries, each with its weight in the agency's agreement and its own
-   * results. `outOf` is the denominator of a percentage.
+   * The provincial indicators that are cascaded to this agency, each with its weight in the agency's agreement and its
+   * own results. `outOf` is the denominator of a percentage.
    */
   carries: {name: string; weight: number; last: ReportedValue[]; now: ReportedValue; outOf?: number}[]
   own: DemoIndicator[]
@@ -190,7 +192,10 @@ export const agencies: DemoAgency[] = [
   },
 ]
 
-/** The head of a group and one official, each with the indicator they carry from their office's agreement this year. */
+/**
+ * This year's agreements of a group head and one official, each with an indicator cascaded from their office's
+ * agreement.
+ */
 export const below = [
   {
     account: 'hr-head',

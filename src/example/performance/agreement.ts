@@ -1,5 +1,5 @@
-// The agreements of the example province: last year's with its scores, and this year's under way, each carried by three
-// agencies.
+// Seeds the province's performance agreements: last year's with its scores, and this year's in progress. Both are
+// cascaded to three agencies.
 
 import type {Deps, Tx} from '#core'
 import {draftAgreement} from '#modules/performance/agreement/agreement.actions.ts'
@@ -66,7 +66,7 @@ async function thisYear(deps: Deps, year: number): Promise<void> {
   await reported(onDay(deps, addDays(then, 3)), 'hr-head', {id: province, period: 3, sends: true}, rows)
 }
 
-/** Agreements that were drafted, passed on to the agencies and signed by everybody before the fiscal year began. */
+/** Seeds a year's agreements, which are drafted, cascaded to the agencies and signed before the fiscal year begins. */
 async function promised(deps: Deps, year: number): Promise<Promised> {
   const start = fiscalYearStart(year)
   const drafted = onDay(deps, addDays(start, -25))
@@ -101,7 +101,10 @@ async function promised(deps: Deps, year: number): Promise<Promised> {
   return found
 }
 
-/** How often progress is reported is for each agreement to say, as the framework allows. */
+/**
+ * Sets an agreement to quarterly reporting. Each agreement chooses its reporting periods from those that its framework
+ * allows.
+ */
 async function reportEveryQuarter(tx: Tx, id: string): Promise<void> {
   const row = await agreements.locked(tx, id, null)
   if (!row) return

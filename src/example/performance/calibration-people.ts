@@ -1,4 +1,4 @@
-// What everybody does in a round of the example province. Each assessor handles all their forms in one transaction.
+// Simulates the participants of an example appraisal round. Each appraiser handles all their forms in one transaction.
 import {type Actor, type Deps, type Tx, transact} from '#core'
 import {acknowledge, reviewForm} from '#modules/performance/appraisal/appraisal.actions.ts'
 import {agreeIndicators, assessOneself, scoreShare} from '#modules/performance/appraisal/share.actions.ts'
@@ -41,7 +41,7 @@ async function each(shares: ShareToDo[], act: (superior: Superior, own: ShareToD
   for (const [at, own] of groups.entries()) if (own[0]) await act(assessorOf(own[0]), own, at)
 }
 
-/** `takesPart`: whether an assessor takes part, by their place in the list. */
+/** Has the appraisers agree the indicators on their forms. `takesPart` selects appraisers by index. */
 export async function agreedBy(
   deps: Deps,
   round: AppraisalRoundTable,
@@ -90,7 +90,7 @@ export async function scoredBy(deps: Deps, round: AppraisalRoundTable): Promise<
   )
 }
 
-/** All superiors agree, the nearest first. */
+/** Has all reviewers agree with the scores, starting with the nearest superior. */
 export async function reviewed(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   for (const place of ['reviewer', 'upper'] as const) {
     const forms = await formsIn(deps.db, round.id, place)

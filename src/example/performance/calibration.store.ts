@@ -46,7 +46,7 @@ export async function sharesIn(db: Reader, roundId: string): Promise<ShareToDo[]
   }))
 }
 
-/** The ids of the items of each share. */
+/** Returns the item IDs of each appraisal segment in a round, keyed by segment ID. */
 export async function itemsIn(db: Reader, roundId: string): Promise<Map<string, string[]>> {
   const rows = await db
     .selectFrom('appraisalItem')
@@ -61,7 +61,10 @@ export async function itemsIn(db: Reader, roundId: string): Promise<Map<string, 
 
 const states = {reviewer: 'scored', upper: 'forwarded', official: 'told'} as const
 
-/** Forms that wait at a place, with the person they wait for. A form without a person there waits for the governor. */
+/**
+ * Lists the appraisal forms that await a reviewer, an upper reviewer or the official, with that person. A form with no
+ * such person awaits the governor.
+ */
 export async function formsIn(db: Reader, roundId: string, place: 'reviewer' | 'upper' | 'official') {
   const rows = await db
     .selectFrom('appraisal')

@@ -57,7 +57,10 @@ async function opened(deps: Deps, {id, startsOn}: AppraisalRoundTable): Promise<
 
 const reviewedAfter = 9
 
-/** Takes a finished round as far as today allows. Results are told in the fourth week after its end. */
+/**
+ * Seeds a round that has ended, with every step whose date has arrived. Results are released in the fourth week after
+ * the round's end.
+ */
 async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await opened(deps, round)
   await agreedBy(onDay(deps, addDays(round.startsOn, 20)), round)
@@ -80,7 +83,7 @@ function published(deps: Deps, {id, number, fiscalYear}: AppraisalRoundTable): P
   return as(deps, 'hr-head', (tx) => publishHonours(tx, deps, id, input))
 }
 
-/** Two assessors in three have settled the indicators; the others have been reminded. */
+/** Seeds a round in progress: two appraisers in three have agreed the indicators, and the others have been reminded. */
 async function underWay(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await opened(deps, round)
   const agreedOn = addDays(round.startsOn, 20)
@@ -89,8 +92,7 @@ async function underWay(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   if (remindedOn >= agreedOn) await as(onDay(deps, remindedOn), 'hr-head', (tx) => remind(tx, round.id, 'agree'))
 }
 
-// The screening committee of the example province gives its opinion on the finished round.
-
+/** Records the screening committee's opinion on a finished round. */
 async function screenedDemo(deps: Deps, {id, endsOn}: AppraisalRoundTable, toldOn: Day): Promise<void> {
   const committee = await deps.db
     .selectFrom('committee')

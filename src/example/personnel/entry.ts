@@ -14,7 +14,10 @@ const orders = ['เบญจมาภรณ์มงกุฎไทย (บ.ม
 
 const pick = <T>(some: readonly T[], at: number): T => some[at % some.length] as T
 
-/** The entries of a person depend only on his place in name order, so they are the same at every start. */
+/**
+ * Builds a person's file entries. They vary only by the person's index in name order, so every run of the demo produces
+ * the same entries.
+ */
 function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
   const {enteredOn, personnelType, unitId, ministry} = person
   const official = {id: person.id, unitId}
@@ -29,7 +32,7 @@ function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
     entry('belonging', enteredOn, null, {
       ministry,
       department,
-      // for some, the office has not found out yet
+      // For a few officials, the administration is left unknown.
       administration: at % 25 === 3 ? null : 'provincial',
       registerKeeper: department,
       payer: department,

@@ -24,8 +24,8 @@ import {filesText as text} from './texts/index.ts'
 type Written = {nationalId: string; reason: string; fields: Record<string, string>}
 
 /**
- * The days are relative to the example's own day, so that somebody is always late and somebody in time, whatever
- * `TODAY` is.
+ * The edits to personnel files. Dates are relative to the demo's today, so that some cases are always late and others
+ * on time, whatever `TODAY` is.
  */
 const written = (today: Day): Written[] => [
   {
@@ -73,7 +73,8 @@ export async function demo(deps: Deps): Promise<void> {
     const found = await officialOf(deps.db, deps.keys, nationalId)
     const row = found ? await visibleOfficial(deps.db, caller.ability, found.id) : undefined
     if (!row) throw new Error('the example workbook is not the one these entries are for')
-    // on an early day the entry into service moves back with the probation, which cannot begin before it
+    // With an early demo date, the date of first appointment is moved back too, because probation cannot begin before
+    // it.
     const {onProbationSince: since} = fields as {onProbationSince?: string}
     const begun = since && since < row.enteredOn ? {enteredOn: since} : {}
     const body = {...storedValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
@@ -88,10 +89,9 @@ export async function demo(deps: Deps): Promise<void> {
   await duplicatesDemo(deps)
 }
 
-// The offices' telephones in the directory, and a list that an HR officer keeps.
-
+/** Seeds the offices' telephone numbers for the directory, and an HR officer's saved list. */
 async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
-  // the last office has not told its number yet
+  // The last office is left without a telephone number.
   const offices = (await allUnits(deps.db)).filter((unit) => !isGroup(unit)).slice(0, -1)
   await transact(deps, caller, async (tx) => {
     for (const [at, unit] of offices.entries())
@@ -100,8 +100,7 @@ async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
   })
 }
 
-// Somebody who came back and got a second file, which waits to be merged; and a trial file that was voided.
-
+/** Seeds a returning official's duplicate file, which awaits merging, and a test file that was voided. */
 async function duplicatesDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'hr-head')
   const found = await officialOf(deps.db, deps.keys, '9490613660561')

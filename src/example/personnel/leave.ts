@@ -12,7 +12,10 @@ import {demoPeople} from '../people.ts'
 import {sortByThaiName} from '../workbook.ts'
 import {filesText as text} from './texts/index.ts'
 
-/** In half days. Most take little; one has a day more than the increase allows, and one a day without excuse. */
+/**
+ * Returns the leave totals of the official at index `at`, in half days. Most take little leave; one exceeds the limit
+ * for a salary increase by a day, and one has a day of unexcused absence.
+ */
 const totalAt = (at: number) => ({
   leaveDays: at === 40 ? 48 : [0, 2, 5, 0, 8, 3, 12][at % 7]!,
   leaveTimes: at === 40 ? 6 : [0, 1, 2, 0, 3, 2, 4][at % 7]!,
@@ -39,7 +42,7 @@ async function totals(deps: Deps): Promise<void> {
         if (keeps(id, self)) await putTotal(tx, {officialId: id, halfYearFrom}, totalAt(at), null)
       return self
     })
-  // nobody records his own
+  // No one may record their own totals, so the head of HR records the officer's.
   const officer = await put('hr-officer', (id, self) => id !== self)
   await put('hr-head', (id) => id === officer)
 }

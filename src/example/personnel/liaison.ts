@@ -1,4 +1,5 @@
-// The example province has keyed its older orders, compared one export, and has a letter to answer.
+// Seeds the liaison records: older orders are entered in DPIS, one DPIS export has been compared, and one OCSC letter
+// awaits an answer.
 
 import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'

@@ -23,13 +23,19 @@ export function rounds(today: Day): Day[] {
     .filter((day) => day <= today && day > `${year - years}${today.slice(4)}`)
 }
 
-/** The latest round that is over. It is no part of this history: the salary module works it out. */
+/**
+ * Returns the effective date of the latest finished salary round. That round is left out of this history, because the
+ * salary module's demo calculates it.
+ */
 export const finishedRoundOn = (today: Day): Day => rounds(addDays(today, -40)).at(-1) ?? today
 
 /** The salary before this many rounds, in satang: each round raised it by about three per cent. Rounded to ten baht. */
 const payBefore = (salary: number, passed: number): number => Math.round(salary / 1.03 ** passed / 1000) * 1000
 
-/** One order for each round, for everybody in service then. The last round leads to the salary in the workbook. */
+/**
+ * Seeds one salary order for each past round, covering everyone then in service. The last round arrives at the salary
+ * in the workbook.
+ */
 export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
   const officials = (await deps.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
@@ -67,7 +73,7 @@ export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
   })
 }
 
-/** The row without a first day holds the salary from before the first round. */
+/** Sets each official's undated salary row to the salary from before the first round. */
 async function payAtEntry(tx: Tx, officials: readonly OfficialRow[], days: readonly Day[]): Promise<void> {
   for (const {id, salary, enteredOn} of officials) {
     const passed = days.filter((day) => day > enteredOn).length

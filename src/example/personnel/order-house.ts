@@ -1,5 +1,5 @@
-// What the orders of the example province are made from: its HR staff, its officials, and orders as a ministry writes
-// them.
+// Shared context and builders for the example's personnel orders: the acting HR user, a supply of officials, and orders
+// from a ministry.
 
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
@@ -79,7 +79,7 @@ export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<N
 
 let running = 0
 
-/** An order as a department writes it. */
+/** Builds the header of an order issued by the ministry, with the next running number. */
 export function recordedOrderOf(
   kind: NewOrder['kind'],
   effectiveOn: Day,
@@ -105,7 +105,7 @@ export const recorded = (house: House, order: RecordedOrder, lines: readonly New
     for (const line of lines) await addLine(tx, id, line)
   })
 
-/** The same for an order whose lines need more than a `NewLine`: `add` adds them. */
+/** Like `seedRecordedOrder`, for an order whose lines need more than a `NewLine`: the callback `add` adds them. */
 export const issued = (
   {deps, caller, province, today}: House,
   order: RecordedOrder,

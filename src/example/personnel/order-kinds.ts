@@ -1,4 +1,5 @@
-// The other orders that an office sees in a year: people come, stay, leave, or act for others.
+// Seeds the remaining order types: first appointments, probation results, transfers, departures, acting orders and
+// delegations.
 
 import {type Deps, type Tx, transact} from '#core'
 import {createOfficial} from '#modules/personnel/official/official.actions.ts'
@@ -52,8 +53,8 @@ async function newcomer({deps, caller, today}: House, post: Post, who: Newcomer)
 }
 
 /**
- * One new official comes by an order of the province, shown from draft to effect. Two others have finished their
- * probation.
+ * Seeds one new official whose appointment order goes from draft to taking effect, and two officials whose probation
+ * has ended.
  */
 async function newcomers(house: House): Promise<void> {
   const {deps, province, today} = house
@@ -96,7 +97,7 @@ async function newcomers(house: House): Promise<void> {
   }
 }
 
-/** An order that the province issued on paper, before it made its orders in this program. */
+/** Builds the header of an order that the province issued on paper, before it used Mukda for orders. */
 const ofProvince = (
   {province}: House,
   kind: NewOrder['kind'],
@@ -155,7 +156,7 @@ async function transferred(house: House): Promise<void> {
   )
 }
 
-/** Retirements, which are known long before, and the end of a contract. */
+/** Seeds an order for upcoming retirements, and an order that ends a government employee's contract. */
 async function leaving(house: House): Promise<void> {
   const {deps, today, next} = house
   const retiring = await deps.db

@@ -27,7 +27,7 @@ export async function ordersDemo(deps: Deps): Promise<void> {
   await ordersOfOtherKinds(house)
 }
 
-/** The next level of the same type; the highest stays. */
+/** Returns the next level of the official's position type, or the current level if it is the highest. */
 function levelAbove({positionType, positionLevel}: OfficialRow): NewLine['toPositionLevel'] {
   const levels = levelsOf[positionType ?? 'วิชาการ'] as readonly NonNullable<NewLine['toPositionLevel']>[]
   return levels[levels.indexOf(positionLevel ?? 'ปฏิบัติการ') + 1] ?? positionLevel
@@ -44,7 +44,7 @@ const canRise = (row: OfficialRow): boolean =>
 
 async function appliedOrders(house: House): Promise<void> {
   const {today, next, province} = house
-  // after the last pay round, so that nobody's pay changes twice on one day
+  // Salary changes are dated after the last salary round, so that no one's pay changes twice on one day.
   const paid = (back: number): Day => {
     const day = addDays(today, -back)
     const least = addDays(rounds(today).at(-1) ?? today, 1)
@@ -54,7 +54,7 @@ async function appliedOrders(house: House): Promise<void> {
   await recorded(house, recordedOrderOf('second', addDays(today, -15)), [
     {...openLine(next().id), toUnitId: province.id, untilOn: addMonths(today, 5)},
   ])
-  // the letter of resignation came too late for the day it asks for
+  // The resignation letter gives too little notice for its requested date.
   const leaves = {...openLine(next().id), submittedOn: addDays(today, -30), heldDays: 0, politicalOrElection: false}
   await recorded(house, recordedOrderOf('resign', addDays(today, -9)), [leaves])
   const raised = next()
@@ -161,8 +161,7 @@ async function ordersUnderWay(house: House): Promise<void> {
   })
 }
 
-// Somebody in the example province acts for the head of an office: today and the next few days, and once before.
-
+/** The official who acts for the head of a unit in the example. */
 type Stands = {officialId: string; unitId: string; provinceId: string}
 
 async function actingDemo(deps: Deps, caller: Caller, stands: Stands): Promise<void> {

@@ -34,7 +34,10 @@ export async function ownerDemo(deps: Deps): Promise<void> {
   )
 }
 
-/** A certificate states today's salary, so this runs after the salary rounds. */
+/**
+ * Seeds one issued certificate and one pending request. This runs after the salary rounds, because a certificate states
+ * the current salary.
+ */
 export async function certificatesDemo(deps: Deps): Promise<void> {
   const owner = await callerNamed(deps, 'official')
   const hr = await callerNamed(deps, 'hr-officer')

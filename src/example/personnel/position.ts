@@ -55,7 +55,7 @@ function postOf(holder: Holder, at: number): {post: NewPost} {
     unitId: lent ? (parentId ?? unitId) : unitId,
     ministry,
     department: `สำนักงานปลัด${ministry}`.slice(0, 60),
-    // for some, the office has not found out yet
+    // For a few positions, the administration is left unknown.
     administration: at % 25 === 3 ? null : 'provincial',
     registerKeeper: null,
     payer: null,
@@ -75,7 +75,7 @@ export async function positionsDemo(deps: Deps, caller: Caller): Promise<void> {
   const posts = [...known.values()]
   const models = posts.filter(({post}, at) => at % perVacancy === 0 && post.kind === 'ข้าราชการ')
   const movers = people.filter(isMovable).slice(-moves).reverse()
-  // the posts they move to have their titles and units
+  // The vacant positions for the reassigned officials copy those officials' titles and units.
   models.splice(3, moves, ...movers.map((mover) => postOf(mover, 0)))
   const made = addMonths(deps.clock.today(), -14)
   const vacant = models.map(({post}, at) => ({

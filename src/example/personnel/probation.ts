@@ -2,7 +2,10 @@ import {type Caller, type Deps, transact} from '#core'
 import {saveEvaluation} from '#modules/personnel/probation/evaluation.actions.ts'
 import {addDays, addMonths} from '#thai'
 
-/** Dates the evaluations that a file counts: one a week before the end of each quarter of the probation. */
+/**
+ * Records a date for each probation evaluation counted in a personnel file: a week before the end of each three months
+ * of probation.
+ */
 export async function dateEvaluations(deps: Deps, caller: Caller, id: string): Promise<void> {
   const row = await deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const since = row.onProbationSince

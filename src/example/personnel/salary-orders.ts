@@ -12,10 +12,10 @@ import {addMonths, type Day} from '#thai'
 import {actingOn} from '../acting.ts'
 import {governorName} from '../people.ts'
 
-/** Every agency states that its leave of the half-year before this day is recorded. */
+/** Declares every agency's leave records complete for the half-year before `day`. */
 export async function completeLeave(deps: Deps, day: Day): Promise<void> {
   const {from} = halfYearOf(addMonths(day, -1))
-  // a statement does not cover its maker
+  // Two accounts make the declaration, because a declaration does not cover its author's own leave.
   for (const account of ['hr-head', 'hr-officer'])
     await actingOn(deps, day)(account, async (tx) => {
       for (const unitId of new Set([...(await directoryOn(tx.db)).values()].map(({officeId}) => officeId)))

@@ -1,4 +1,5 @@
-// The example province: its record of processing, two requests, and a breach of last year and one of these days.
+// Seeds the record of processing activities, two data subject requests, and two data breaches: an old one and a recent
+// one.
 
 import {type Deps, type Tx, transact} from '#core'
 import {saveProcessingActivity} from '#modules/privacy/activity/activity.actions.ts'

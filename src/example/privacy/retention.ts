@@ -1,4 +1,5 @@
-// An approved list of the centre's oldest matters, one of which was put on hold afterwards.
+// Seeds an approved disposal list of the Damrongtham centre's oldest cases, one of which is then placed under a legal
+// hold.
 
 import type {Deps} from '#core'
 import {listForDisposal, runOut} from '#modules/privacy/retention/disposal.actions.ts'

@@ -22,7 +22,6 @@ import {numberMemoranda} from '../audit/memorandum-numbers.ts'
 import {prepareNext} from './next-cycle.ts'
 import {qualityText as text} from './texts/index.ts'
 
-// What the example unit scored in each practice, better from year to year, and the gaps that were found.
 
 /** Gaps by practice. Each was found in all assessments made more than `until` fiscal years ago. */
 const gaps: Record<string, {until: number; gap: string; remedy: string}> = {
@@ -39,7 +38,7 @@ const lackedOf = (code: string, ago: number) => {
   return lacks && ago > lacks.until ? lacks : null
 }
 
-/** `ago`: how many fiscal years before this one. */
+/** Returns the example score of a practice. `ago` is how many fiscal years ago the assessment was made. */
 function scoreOf(code: string, at: number, ago: number): string {
   const lacks = lackedOf(code, ago)
   if (lacks) return ago > lacks.until + 1 ? '2' : '3'
@@ -53,7 +52,8 @@ const unitOf = async ({db}: {db: Reader}): Promise<string> => (await auditUnits(
 
 export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
-  // the example people have held office since then; anything earlier they entered from its papers
+  // The demo accounts hold office only from about this date, so earlier assessments are entered from paper on this
+  // date.
   const entered = addMonths(fiscalYearStart(year - 2), -2)
   const lastFromOutside = addDays(fiscalYearStart(year - 5), 272)
   await recordReport(deps, entered, lastFromOutside)
@@ -126,7 +126,7 @@ async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<v
   await improve(deps, id, {on, ago})
 }
 
-/** The head states that the gaps which the unit found again are those of the external report. */
+/** Marks the recommendations that repeat an open one from the external report as duplicates. */
 async function linkRepeated(tx: Tx, assessmentId: string): Promise<void> {
   const open = await standingActions(tx.db, await unitOf(tx))
   for (const {id, practice, version} of await actionsOfAssessment(tx.db, assessmentId)) {
@@ -151,10 +151,10 @@ async function fill(tx: Tx, id: string, ago: number): Promise<void> {
   }
 }
 
-// How the example's improvement plans were carried out.
 
 /**
- * Gives every improvement an owner and a day. Those that the next assessment no longer asked for are done and verified.
+ * Gives every improvement an owner and a due date, and completes and verifies those whose gap the next assessment no
+ * longer finds.
  */
 async function improve(deps: Deps, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
   for (const [at, action] of (await actionsOfAssessment(deps.db, id)).entries())
@@ -168,7 +168,7 @@ const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable,
   actingOn(deps, on)('chief-auditor', async (tx) => {
     const people = await colleaguesOf(tx.db, unitId)
     const owner = people[at % people.length]
-    // this makes the first improvement late by now
+    // These due dates make the first improvement overdue today.
     if (owner)
       await planAction(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), plannedOn: null, version})
   })

@@ -15,7 +15,10 @@ import {actingOn} from '../acting.ts'
 import {exampleLang} from '../language.ts'
 import {qualityText as text} from './texts/index.ts'
 
-/** Marks the steps that were due as done, except the last of them, and makes somebody responsible for each step. */
+/**
+ * Seeds the next external assessment. Each preparation step gets an owner, and all steps already due are marked as
+ * done, except the latest.
+ */
 export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
   const today = deps.clock.today()
   const requestedOn = addMonths(dueOn, -13)

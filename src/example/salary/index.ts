@@ -29,7 +29,7 @@ const confirmedTable = (deps: Deps) =>
     }),
   )
 
-/** The latest round of this kind of staff that can begin on that day, with HR's statements. */
+/** Begins the latest possible round for a staff category on `day`, with HR's declarations. Returns the round's ID. */
 const begun = (deps: Deps, day: Day, staffKind: string): Promise<string> =>
   actingOn(deps, day)('hr-head', async (tx, then) => {
     const key = roundsThatCanBegin(day).find((each) => each.staffKind === staffKind)
@@ -41,7 +41,10 @@ const begun = (deps: Deps, day: Day, staffKind: string): Promise<string> =>
     return id
   })
 
-/** Whoever has no score, or a salary from a later order, was raised by his department. Students were away throughout. */
+/**
+ * Answers a round's open questions. Officials with no score, or with a salary from a later order, are marked as handled
+ * by their parent department. Officials on study leave are marked as absent for the whole period.
+ */
 async function leaveOut(deps: Deps, day: Day, roundId: string, effectiveOn: Day): Promise<void> {
   const later = await deps.db
     .selectFrom('officialSalary')

@@ -42,10 +42,13 @@ const kinds = {
 
 export type FileKind = keyof typeof kinds
 export const allFileKinds = Object.keys(kinds) as FileKind[]
-/** Old Office files cannot be cleaned of their authors, so they are accepted only where they are asked for. */
+/**
+ * The file types accepted by default. Old Office files are accepted only on request, because their author metadata
+ * cannot be removed.
+ */
 const fileKinds = allFileKinds.filter((kind) => !oldOfficeKinds.some((old) => old === kind))
 
-/** What people call a media type, such as `PDF`; the type itself when files of it are not accepted. */
+/** Returns a short label for a media type, such as `PDF`, or the media type itself if it is not an accepted type. */
 export const kindWord = (mediaType: string): string =>
   allFileKinds.find((kind) => kinds[kind].mediaType === mediaType)?.toUpperCase() ?? mediaType
 
@@ -58,7 +61,10 @@ export const shownInline = new Set(['image/png', 'image/jpeg', 'image/webp'])
 
 export type KnownFile = {ok: true; name: string; mediaType: string} | {ok: false; problem: Message}
 
-/** The kind of a file, and its name with the extension of that kind; or why it is not accepted. */
+/**
+ * Detects a file's type from its content. Returns its media type and its name with the right extension, or the reason
+ * for rejecting it.
+ */
 export async function detectFileKind(
   input: string,
   bytes: Uint8Array,
@@ -78,10 +84,11 @@ export async function detectFileKind(
   if (!kind) return found ? refuse('otherKind', {found}) : refuse('unknownKind')
   const {mediaType, extensions} = kinds[kind] as Kind
   if (extensions.includes(extension)) return {ok: true, name, mediaType}
-  // a script is text too, and a text may begin like any other kind: for text the name has to agree
+  // For text, the extension must match the content: a script is also text, and text can begin like any other file type.
   if (extension !== '' && (plainText.has(kind) || plainText.has(extension)))
     return refuse('misnamed', {extension, found: kind})
-  // phones and chat programs give pictures any extension; in 'ภาพ 12.10.69' the last part is not an extension
+  // Replace a wrong extension, which phones and chat apps often give pictures. In a name like 'ภาพ 12.10.69', the last
+  // part is not an extension and stays.
   const stem = knownExtensions.has(extension) ? name.slice(0, -extension.length - 1) : name
   return {ok: true, name: tidyName(`${stem}.${extensions[0]}`), mediaType}
 }
@@ -89,7 +96,7 @@ export async function detectFileKind(
 const plainText = new Set(['txt', 'csv'])
 const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): readonly string[] => extensions))
 
-/** What is wrong with each of these attachments whose kind is accepted nowhere. */
+/** Returns an error for each attachment whose file type is not accepted anywhere. */
 export async function wrongKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
   const problems: Problem[] = []
   for (const {name, bytes} of files) {
@@ -103,8 +110,8 @@ export async function wrongKinds(files: readonly {name: string; bytes: Uint8Arra
 const namesOf = (some: readonly FileKind[]) => some.map((kind) => kind.toUpperCase()).join(', ')
 
 /**
- * The kind by its usual extension. Plain text cannot be recognised by its content, so its name decides between the two
- * kinds.
+ * Detects a file's type and returns its usual extension. TXT and CSV cannot be told apart by content, so the file's
+ * extension decides.
  */
 async function contentOf(bytes: Uint8Array, extension: string): Promise<string | null> {
   const found = await (await import('file-type')).fileTypeFromBuffer(bytes)

@@ -1,5 +1,5 @@
-// Draws the filled-in fields and the comments whose look a PDF leaves to the viewer. Each function that draws does so in
-// the coordinates of their page, and gives false if it cannot do it truly.
+// Draws filled-in form fields and comments that have no appearance stream in their PDF. The drawing functions use page
+// coordinates, and return false if they cannot draw an annotation faithfully.
 import {PDFBool, PDFDict, PDFName} from '@cantoo/pdf-lib'
 import {canSet} from './fonts.ts'
 import {type Box, boxOf, type Entry, entryOf, listOf, lookOf, name, numberOf, numbersOf, stringOf} from './objects.ts'
@@ -10,7 +10,7 @@ export const kindOf = (annotation: PDFDict): string => stringOf(entryOf(annotati
 const maxParents = 30
 const fieldFlags = {multiline: 1 << 12, password: 1 << 13, radio: 1 << 15, button: 1 << 16, comb: 1 << 24}
 
-/** A field takes what it lacks from its parents, and at last from the `form`. */
+/** Looks up a form field's entry, falling back to the field's parents and finally to `form`. */
 function inherited(field: Entry, key: string, form?: Entry): Entry {
   let owner = field
   for (let up = 0; up < maxParents && owner && !entryOf(owner, key); up += 1) owner = entryOf(owner, 'Parent')
@@ -22,17 +22,19 @@ const hasFlag = (field: PDFDict, flag: keyof typeof fieldFlags) =>
 
 const isInGroup = (field: PDFDict) => !entryOf(field, 'T') && listOf(entryOf(field, 'Parent', 'Kids')).length > 1
 
-/** Programs that fill in a form often change only its values, and say so. */
+/**
+ * Whether the form sets `NeedAppearances`. Programs that fill in a form often update only its values and set this flag.
+ */
 const isStale = (form: Entry) => entryOf(form, 'NeedAppearances') === PDFBool.True
 
-/** Lets a tick box show the look of its value. */
+/** Sets a checkbox's appearance state (`AS`) to match its value. */
 export function chooseState(annotation: PDFDict, form: Entry): void {
   const value = inherited(annotation, 'V')
   const looks = entryOf(annotation, 'AP', 'N')
   if (!value || !(looks instanceof PDFDict) || (entryOf(annotation, 'AS') && !isStale(form))) return
   const state = value instanceof PDFName ? value : name(stringOf(value))
   if (looks.has(state) || state === name('Off')) annotation.set(name('AS'), state)
-  // the value is then that of another box of its group
+  // Otherwise the value belongs to another box of the same group, so this box is off.
   else if (isInGroup(annotation)) annotation.set(name('AS'), name('Off'))
 }
 
@@ -42,11 +44,14 @@ export function needsLook(annotation: PDFDict, form: Entry): boolean {
   if (kind !== 'Widget') return !look && kind !== 'Link' && kind !== 'Popup'
   if (!look) return ['V', 'AS', 'MK'].some((key) => inherited(annotation, key))
   if (!['Tx', 'Ch'].includes(stringOf(inherited(annotation, 'FT'))) || !inherited(annotation, 'V')) return false
-  // a look that shows no text is still that of the blank form
+  // An appearance that draws no text is left over from the blank form.
   return isStale(form) || (fieldText(annotation) !== '' && !/[^(<][)>]\s*Tj|TJ|Do|['"]/.test(stringOf(look)))
 }
 
-/** Adds a page as large as the annotation's own, with nothing but the annotation on it. */
+/**
+ * Draws an annotation alone on a new page of the same size as its original page. Returns false if it cannot be drawn
+ * faithfully.
+ */
 export function addLook(sheet: Sheet, annotation: PDFDict, form: Entry, [left, bottom, right, top]: Box): boolean {
   sheet.addPage({size: [right - left, top - bottom], margin: 0}).transform(1, 0, 0, -1, -left, top)
   sheet.opacity(numberOf(entryOf(annotation, 'CA')) ?? 1).lineWidth(borderOf(annotation))
@@ -70,7 +75,7 @@ export function addLook(sheet: Sheet, annotation: PDFDict, form: Entry, [left, b
 const borderOf = (annotation: PDFDict): number =>
   numberOf(entryOf(annotation, 'BS', 'W')) ?? numbersOf(entryOf(annotation, 'Border'))[2] ?? 1
 
-/** Of grey, RGB or CMYK; null is transparent. */
+/** Converts grey, RGB or CMYK components to a hex colour. Returns null (transparent) if there are none. */
 function colourOf(parts: readonly number[]): string | null {
   const [first, second = first, third = first, black] = parts
   if (first === undefined) return null
@@ -119,7 +124,7 @@ function drawMarkup(sheet: Sheet, annotation: PDFDict): boolean {
   sheet.lineWidth(1).fillColor(colour).strokeColor(colour)
   for (let at = 0; at + 4 <= corners.length; at += 4) {
     const [a, b, c, d] = corners.slice(at, at + 4) as [Point, Point, Point, Point]
-    // most programs give the corners in a Z from the top; the standard goes round from the bottom
+    // Most programs list the corners in Z order from the top, whereas the PDF standard goes round from the bottom.
     const isZ = (b[0] - a[0]) * (d[0] - c[0]) + (b[1] - a[1]) * (d[1] - c[1]) > 0
     const [topLeft, topRight, right, left] = isZ ? ([a, b, d, c] as const) : ([d, c, b, a] as const)
     const height = kind === 'StrikeOut' ? 0.5 : 0.05
@@ -155,9 +160,9 @@ function drawFreeText(sheet: Sheet, annotation: PDFDict, box: Box): boolean {
   const text = stringOf(entryOf(annotation, 'Contents'))
   const {colour} = styleOf(annotation)
   const fill = colourAt(annotation, 'C')
-  // some programs mean the letters by this colour, not their ground
+  // Some programs use `C` for the text colour instead of the background, so do not fill with the text's own colour.
   drawFrame(sheet, annotation, box, colour, fill === colour ? null : fill)
-  // neither the arrow of a callout is drawn, nor text that is stored only with its formatting
+  // Callout arrows and text stored only as rich text are not drawn.
   const isPlain = !entryOf(annotation, 'CL') && (text !== '' || !entryOf(annotation, 'RC'))
   return drawText(sheet, text, box, {...styleOf(annotation), wraps: true}) && isPlain
 }
@@ -179,13 +184,16 @@ function drawField(sheet: Sheet, field: PDFDict, form: Entry, box: Box): boolean
   const state = stringOf(entryOf(field, 'AS'))
   const value = stringOf(inherited(field, 'V'))
   if (['', 'Off'].includes(isInGroup(field) ? state || value : value || state)) return true
-  // the value of a group does not tell which of its boxes is meant
+  // Without an appearance state, a group's value does not show which of its boxes is selected.
   if (isInGroup(field) && state === '') return false
-  // the caption is a letter of the font ZapfDingbats
+  // The caption is a ZapfDingbats character, in which '8' is a cross.
   return drawText(sheet, caption === '8' ? '✘' : hasFlag(field, 'radio') ? '●' : '✔', box, centred)
 }
 
-/** `align`: the part of the free room that lies left of a line. `cells`: each letter has one of so many boxes. */
+/**
+ * Reads an annotation's text style. `align` is 0 for left, 0.5 for centre and 1 for right. `cells` is the number of
+ * one-letter boxes in a comb field.
+ */
 function styleOf(annotation: PDFDict, form?: Entry) {
   const operators = stringOf(inherited(annotation, 'DA', form))
   const colour = /((?:[\d.]+\s+){1,4})(?:g|rg|k)\b/.exec(operators)?.[1] ?? '0'
@@ -202,7 +210,7 @@ function styleOf(annotation: PDFDict, form?: Entry) {
 const minSize = 4
 const leading = 1.3
 
-/** The font is not the file's own, so the text shrinks until all of it fits. */
+/** Draws text in a box, shrinking it until it fits, because Mukda's font differs from the file's. */
 function drawText(sheet: Sheet, typed: string, box: Box, style: ReturnType<typeof styleOf>): boolean {
   const text = typed.replace(/\r\n?/g, '\n').trimEnd()
   if (text === '') return true
@@ -210,7 +218,7 @@ function drawText(sheet: Sheet, typed: string, box: Box, style: ReturnType<typeo
   const sides: Point = [box[2] - box[0], box[3] - box[1]]
   const [width = 0, height = 0] = turn % 180 === 0 ? sides : sides.toReversed()
   const room = width - 4
-  // text is placed from the top of the page
+  // PDFKit positions text from the top of the page.
   const origin: Point = [(box[0] + box[2]) / 2, sheet.page.height - (box[1] + box[3]) / 2]
   const left = origin[0] - width / 2
   sheet.transform(1, 0, 0, -1, 0, sheet.page.height).rotate(-turn, {origin})

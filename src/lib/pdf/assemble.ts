@@ -1,13 +1,17 @@
-// Puts each page of a book together from drawings: a foreign page, the book's own, the signs of its number, and its stamp.
+// Assembles each page of a combined PDF (a book) from layers: an imported page, Mukda's own content, the page number
+// and the stamp.
 import {type PDFDocument, PDFHexString, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
 import {type Blank, type BoundBook, band, sizeFor} from './book.ts'
 import type {Drawing} from './foreign-page.ts'
 import {writeBody} from './write-pdf.ts'
 
-/** `repeats`: it has no page of its own in the PDF yet, and draws that of the leaf before it. */
+/**
+ * One page of a combined PDF. If `repeats` is true, it has no PDFKit page of its own and reuses the previous page's
+ * header and footer.
+ */
 export type Leaf = {
   label: string
-  /** How far from the left its number is printed; null for none. */
+  /** The x-coordinate of the page number, or null if no number is printed. */
   numberAt: number | null
   isWide: boolean
   repeats: boolean
@@ -19,7 +23,10 @@ const name = PDFName.of
 const placed = (key: string, scale: number, x: number, y: number) =>
   `q ${scale.toFixed(4)} 0 0 ${scale.toFixed(4)} ${x.toFixed(2)} ${y.toFixed(2)} cm /${key} Do Q`
 
-/** `pdf` is PDFKit's: a page for each leaf that does not repeat, and then one for each of the `signs` in their labels. */
+/**
+ * Builds the final pages of a combined PDF. `pdf` is PDFKit's output: one page for each entry of `leaves` that does not
+ * repeat, then one for each character (`signs`) used in page numbers.
+ */
 export function assemble(pdf: PDFDocument, leaves: readonly Leaf[], signs: readonly string[]): BoundBook {
   const {context} = pdf
   const pages = [...pdf.getPages()]
@@ -64,7 +71,7 @@ export function assemble(pdf: PDFDocument, leaves: readonly Leaf[], signs: reado
     const ref = page?.ref ?? context.nextRef()
     context.assign(ref, context.obj({...frame, Contents, Resources: {XObject: forms}}))
     kids.push(ref)
-    // viewers then count as the printed numbers do, also after pages that were left out
+    // Page labels make viewers show the printed page numbers, even after omitted pages.
     if (/\D/.test(label)) labels.push(at, {P: PDFHexString.fromText(label)})
     else if (leaves[at - 1]?.label !== String(Number(label) - 1)) labels.push(at, {S: 'D', St: Number(label)})
   }
@@ -73,7 +80,7 @@ export function assemble(pdf: PDFDocument, leaves: readonly Leaf[], signs: reado
   return {...writeBody(context), blanks: [...blanks.values()].map(({ref: _, ...blank}) => blank)}
 }
 
-/** Makes the one content stream of a page of PDFKit's a drawing that other pages can show. */
+/** Converts the single content stream of a PDFKit page into a form XObject that other pages can draw. */
 function asForm({node, doc}: PDFPage): PDFRef {
   const ref = node.get(name('Contents')) as PDFRef
   const {dict} = doc.context.lookup(ref) as PDFRawStream

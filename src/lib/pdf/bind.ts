@@ -1,4 +1,5 @@
-// Makes a book. PDFKit sets its own text, bookmarks and bands; `assemble` then adds the foreign pages and the page numbers.
+// Builds a combined PDF (a book). PDFKit lays out Mukda's text, bookmarks, headers and footers, and `assembleBookPages`
+// then adds the imported pages and page numbers.
 import {assemble, type Leaf} from './assemble.ts'
 import {type Book, type BoundBook, band, type Section, side, sizeFor, types} from './book.ts'
 import {type Drawing, drawingsOf, openPdf} from './foreign-page.ts'
@@ -46,7 +47,7 @@ export async function bind(book: Book, files: Uint8Array[], progress: (done: num
     for (const [at, page] of pages.entries()) {
       const drawing = 'drawing' in page ? page.drawing : null
       const isWide = drawing !== null && drawing.width > drawing.height
-      // setting a page takes longer than copying one, so foreign pages share the bands of the one before
+      // Laying out a page is slower than reusing one, so an imported page shares the previous page's header and footer.
       const repeats = at > 0 && drawing !== null && leaves.at(-1)?.isWide === isWide
       const numberAt = section.footer === undefined ? null : sizeFor(isWide)[0] - side - numberWidth
       leaves.push({label: labels[at] ?? '', numberAt, isWide, repeats, drawing, stamp: section.stamp ?? null})

@@ -1,32 +1,38 @@
-// What a book is made from: own text, other people's PDFs and pictures, in sections that each begin on a new page.
+// The types for a book: a PDF that combines Mukda's own text, uploaded PDFs and pictures, in sections that each begin
+// on a new page.
 
 export type Style = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note' | 'entry' | 'subentry'
 
 /**
- * `pageOf`: the id of a section, whose first page is printed at the right margin and linked.
- * In the style `text`, rows with tabs between their cells are set as a table.
+ * A paragraph of a book. `pageOf` is the ID of a section whose first page number is printed and linked at the right
+ * margin. In the style `text`, tab-separated rows are laid out as a table.
  */
 export type Block = {style: Style; text: string; pageOf?: string}
 
-/** `file` is the place of the bytes among the book's files. */
+/** The content of a section. `pdf` and `picture` are indexes into the book's list of files. */
 type Content = {blocks: Block[]} | {pdf: number; pages: number} | {picture: number}
 
 export type Section = {
   id: string
-  /** Decides how many page numbers the section takes, also where `instead` is printed. */
+  /** The section's content. It determines how many page numbers the section takes, even if `instead` is printed. */
   content: Content
-  /** Printed in place of the content, on no more pages than that would take; nothing at all if empty. */
+  /**
+   * Replacement text that is printed instead of the content, on at most as many pages. An empty list prints nothing.
+   */
   instead?: Block[]
-  /** Its page numbers, if they do not simply count on. `instead` is filled up to them with blank pages. */
+  /**
+   * Explicit page numbers, if they do not continue from the previous section. `instead` is padded with blank pages to
+   * match them.
+   */
   labels?: string[]
-  /** Stands at the head of each page. */
+  /** The text at the top of each page. */
   header?: string
   bookmark?: {title: string; nested: boolean}
-  /** Stands beside the page number. Without it, as on a cover, no number is printed. */
+  /** The text next to the page number. If omitted, as on a cover, no page number is printed. */
   footer?: string
-  /** Stands in red at the head and foot of each page. */
+  /** A marking printed in red at the top and bottom of each page. */
   mark?: string
-  /** Its pages bear the stamp of this name, which differs from copy to copy. */
+  /** The name of the stamp printed on the section's pages. The stamp's text differs for each copy. */
   stamp?: string
 }
 
@@ -38,37 +44,41 @@ export type Book = {
   attachments: {name: string; mediaType: string; file: number}[]
 }
 
-/** The end of a PDF as it is known before it is written: where each object begins, by its number, and two of them. */
+/**
+ * The data needed to finish a PDF later: the byte offset of each object by number, the length so far, and the numbers
+ * of the root and info objects.
+ */
 export type OpenEnd = {offsets: (number | undefined)[]; length: number; root: number; info: number}
 
-/** A stamp that pages draw, and the number of the object that they expect it in. */
+/** A placeholder for a stamp: its name, the page orientation, and the PDF object number reserved for it. */
 export type Blank = {stamp: string; isWide: boolean; object: number}
 
-/** A book but for its end, which holds the stamps of one copy. `body` alone is no PDF. */
+/** A book's PDF without its final part, which holds the stamps of one copy. `body` alone is not a valid PDF. */
 export type BoundBook = {body: Uint8Array<ArrayBuffer>; end: OpenEnd; blanks: Blank[]}
 
 /** The text of each stamp by its name. */
 export type Stamps = Record<string, string>
 
 /**
- * A form feed ends each page of `text`. `flat`: the PDF with the fields and comments drawn that a browser would leave out.
- * `unfaithful`: it opens, but its pages in a book would not show what a viewer does.
+ * The result of examining an uploaded PDF. In `text`, a form feed ends each page. `flat` is a copy with the form fields
+ * and comments drawn in that a browser would omit. `unfaithful` means that the PDF opens, but would look different in a
+ * book than in a viewer.
  */
 export type Examined =
   | {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array}
   | {outcome: 'encrypted' | 'broken' | 'unfaithful'}
 
-/** Sizes are in points. */
+/** The size of an A4 page in points. */
 export const a4 = {width: 595.28, height: 841.89}
 
 export const sizeFor = (isWide: boolean): [number, number] => (isWide ? [a4.height, a4.width] : [a4.width, a4.height])
 
-/** The bands at the head and foot of a page, into which nothing foreign is drawn. */
+/** The height of the header and footer areas, which imported content never covers. */
 export const band = 40
 
 export const pdfLimits = {pages: 2000, characters: 300_000, secondsEach: 60, heapMb: 512, bufferMb: 768}
 
-/** The margin of what stands in the bands. */
+/** The left and right margin of the header and footer. */
 export const side = 36
 
 export const types = {

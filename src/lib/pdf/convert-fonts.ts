@@ -1,19 +1,20 @@
-// Thai office fonts are a third smaller than others of the same size, so any usual substitute moves lines and pages.
-// Sarabun is TH Sarabun drawn larger: scaled back, it stands in for those that the server lacks.
+// Substitute fonts for document conversion. Thai office fonts are a third smaller than other fonts of the same size, so
+// a normal substitute shifts lines and pages. Sarabun is an enlarged TH Sarabun, so scaled down it can replace the
+// fonts that the server lacks.
 import {mkdir, readFile, writeFile} from 'node:fs/promises'
 import {join} from 'node:path'
 import type {Font} from 'fontkit'
 
 /**
- * `name` is written over Sarabun's, so it has seven letters. `replaces`: parts of font names. `descent` is in thousandths
- * of the type size, as all measures here.
+ * A substitute font. `name` overwrites 'Sarabun' in the font file, so it must have seven letters. `replaces` lists
+ * substrings of font names. `descent`, like all metrics here, is in thousandths of the font size.
  */
 type StandIn = {name: string; replaces: string[]; descent: number; hasThaiDigits?: true}
 
-/** These have about the size of TH Sarabun New, but other letters. */
+/** Fonts that are about the size of TH Sarabun New, but have different letter shapes. */
 const similar = ['Angsana', 'Cordia', 'Browallia', 'UPC', 'TH Niramit', 'TH K2D', 'TH Chakra', 'TH Charm', 'TH Krub']
 
-/** The first that fits is taken. */
+/** The substitute fonts. The first one that matches a font name is used. */
 const standIns: StandIn[] = [
   {name: 'MukdaTh', replaces: ['IT๙', 'TH SarabunIT'], descent: 250, hasThaiDigits: true},
   {name: 'MukdaNw', replaces: ['TH Sarabun New', ...similar], descent: 450},
@@ -25,7 +26,9 @@ const lineGap = 30
 const unitsPerEm = 1527
 const units = (thousandths: number) => Math.round((thousandths * unitsPerEm) / 1000)
 
-/** The frequent characters whose width in TH Sarabun is not Sarabun's. Bold ones are a twentieth wider. */
+/**
+ * The TH Sarabun widths of frequent characters that have a different width in Sarabun. Bold characters are 5 % wider.
+ */
 const widths = {' \u00a0-': 216, '.,': 162, _: 352, '0123456789': 362, bdpqo: 401, hnu: 390, e: 374, c: 331, m: 601}
 
 /** A `cmap` table of format 12, in which 0 to 9 are drawn as ๐ to ๙. */
@@ -40,10 +43,13 @@ function thaiDigitMap(font: Font): Buffer {
 
 const utf16 = (text: string) => Buffer.from(text, 'utf16le').swap16().toString('latin1')
 
-/** The offsets are those of the OpenType specification. */
+/**
+ * Creates a substitute font by renaming and rescaling a Sarabun file. The table offsets come from the OpenType
+ * specification.
+ */
 function scaled(original: Buffer, font: Font, {name, descent, hasThaiDigits}: StandIn): Buffer {
   const renamed = original.toString('latin1').replaceAll(utf16('Sarabun'), utf16(name))
-  // the copyright notice keeps its words
+  // Restore the original name in the copyright notice.
   const file = Buffer.from(renamed.replace(utf16(`The ${name}`), utf16('The Sarabun')), 'latin1')
   const set = (table: string, offset: number, ...values: number[]) => {
     const start = file.readUInt32BE(file.indexOf(table) + 8) + offset
@@ -67,10 +73,16 @@ const rule = (part: string, name: string) =>
   `<match><test name="family" compare="contains"><string>${part}</string></test>
 <edit name="family" mode="assign" binding="strong"><string>${name}</string></edit></match>`
 
-/** LibreOffice asks for a substitute only if it lacks a font, so the real one wins where it is installed. */
+/**
+ * The Fontconfig substitution rules. LibreOffice asks for a substitute only if it lacks a font, so an installed
+ * original is preferred.
+ */
 const rules = standIns.flatMap(({name, replaces}) => replaces.map((part) => rule(part, name)))
 
-/** Fontconfig finds the stand-ins in this home folder. LibreOffice on Windows and macOS does not use it. */
+/**
+ * Installs the substitute fonts and their Fontconfig rules in a home folder. LibreOffice on Windows and macOS does not
+ * use Fontconfig.
+ */
 export async function addStandInFonts(home: string): Promise<void> {
   const {create} = await import('fontkit')
   const fonts = join(home, '.local', 'share', 'fonts')

@@ -1,4 +1,5 @@
-// Excel's number formats, in the spelling that LibreOffice reads. It prints others as 46390 or 3/1/bbbb.
+// Rewrites Excel number formats into the syntax that LibreOffice understands. Otherwise it prints dates as 46390 or
+// 3/1/bbbb.
 
 const localeIds = new Map([
   ['', '0000'],
@@ -12,10 +13,13 @@ const localeIds = new Map([
 ])
 const thaiLetters: Record<string, string> = {ว: 'd', ด: 'm', ป: 'b', ช: 'h', น: 'm', ท: 's'}
 
-/** What is no code for a part of a date: quoted or escaped text, and brackets. */
+/** Matches the parts of a format that are not date codes: quoted text, escaped characters and bracketed sections. */
 const literal = /("[^"]*"|[\\_*].|\[[^\]]*\])/
 const section = new RegExp(`(?:${literal.source}|[^;])+`, 'g')
-/** Digits and calendar stand before the locale's id, or after its name: `[$-107041E]` is `[$-th-TH,107]`. */
+/**
+ * Matches a locale given by numeric ID. The digit and calendar codes precede an ID but follow a name: `[$-107041E]`
+ * equals `[$-th-TH,107]`.
+ */
 const numberedLocale = /\[\$-([\da-f]{3,8})\]/i
 const namedLocale = /\[\$-(?![\da-f]{3,8}\])([\w-]*)(?:,([\da-f]{1,4}))?\]/gi
 
@@ -29,14 +33,14 @@ function readableSection(format: string): string {
       .replace(/[ก-๎]+/g, (word) => (isThai && /^[วดปชนท]+$/.test(word) ? inLatin(word) : `"${word}"`))
       .replace(/b/gi, 'y')
   const rest = pieces.map((piece, at) => (at % 2 === 0 ? latin(piece) : piece)).join('')
-  // as in Excel, Thai codes give Thai digits
+  // As in Excel, Thai format codes produce Thai digits.
   const digits = numberedLocale.exec(format)?.[1]?.slice(0, -6) || (isThai || /^t/.test(rest) ? 'D' : '1')
   return `[$-${digits}07041E]${rest.replace(numberedLocale, '').replace(/^t/, '')}`
 }
 
 const inLatin = (word: string) => Array.from(word, (letter) => thaiLetters[letter]).join('')
 
-/** Null if it names a locale that is not known here. */
+/** Converts an Excel number format for LibreOffice. Returns null if the format names an unknown locale. */
 export function readableFormat(format: string): string | null {
   const numbered = format.replace(/^B1/, '').replace(namedLocale, (whole, name: string, calendar = '') => {
     const id = /^[\da-f]{3,4}$/i.test(name) ? name.padStart(4, '0') : localeIds.get(name.toLowerCase())
@@ -45,7 +49,10 @@ export function readableFormat(format: string): string | null {
   return numbered.search(namedLocale) < 0 ? numbered.replace(section, readableSection) : null
 }
 
-/** The formats of an .xls: each record 0x041E has its length, an id, a count of characters and their width. */
+/**
+ * Yields the number formats in an .xls file. Each 0x041E record holds its length, an ID, a character count and the
+ * character width.
+ */
 export function* binaryFormats(file: Buffer): Generator<string> {
   for (let at = file.indexOf('\x1e\x04'); at >= 0 && at + 9 < file.length; at = file.indexOf('\x1e\x04', at + 1)) {
     const isWide = file[at + 8] === 1

@@ -11,7 +11,10 @@ const setting = (path: string, name: string, value: string) => item(path, proper
  */
 const neverUpdateLinks = {writer: '0', calc: '1'}
 
-/** LibreOffice opens a URL with the content provider of its scheme. This list replaces the one that has http, ftp and smb. */
+/**
+ * The content providers for local URL schemes. They replace LibreOffice's default list, so that it cannot open http,
+ * ftp or smb URLs.
+ */
 const localProviders = Object.entries({
   file: 'FileContentProvider',
   'vnd.sun.star.expand': 'ExpandContentProvider',

@@ -1,8 +1,12 @@
-// Mends what LibreOffice would misread in a file, or finds that it cannot be printed truly.
+// Prepares an office file for PDF conversion: fixes what LibreOffice would misread, or detects that the file cannot be
+// converted faithfully.
 import {binaryFormats, readableFormat} from './convert-formats.ts'
 import {unzipParts, zipParts} from './zip-parts.ts'
 
-/** Tracked changes, which leave open what the text is; text in a foreign format; an equation. */
+/**
+ * Matches content that cannot be converted faithfully: tracked changes (which make the text ambiguous), embedded text
+ * in another format, and equations.
+ */
 const unprintable = /<w:(ins|del|moveFrom|moveTo|altChunk)\s|<m:oMath[\s>]|<text:changed-region\s/
 const content = /^(word\/(document|header|footer|footnotes|endnotes)\d*|ppt\/slides\/\w+|content)\.xml$/
 
@@ -17,12 +21,18 @@ function withReadableFormats(xml: string): string {
   })
 }
 
-/** Calculated again, TODAY() would be another day, and TEXT() with a Thai format nonsense. */
+/**
+ * Matches formulas that have a saved result. They are removed, because recalculation would change TODAY() and garble
+ * TEXT() with a Thai format.
+ */
 const formulaWithResult = /<f(?:\s[^<>]*)?(?:\/>|>[^<]*<\/f>)(?=<v[\s/>])/g
-/** Programs that cannot calculate write this, and ask for a calculation on loading. */
+/**
+ * Matches the dummy result 0 written by programs that cannot calculate formulas and instead request a calculation on
+ * load.
+ */
 const placeholderResult = /(?<=<\/f>)<v>0<\/v>/g
 
-/** In a header or footer, it would print the name of the temporary file. */
+/** Matches the file name and path codes in a header or footer, which would print the temporary file's name. */
 const fileNameCode = /&amp;[FZ](?<!&amp;&amp;.)(?=[^<]{0,2000}<\/\w+(?:Header|Footer)>)/g
 
 async function readableWorkbook(file: Buffer): Promise<Buffer> {
@@ -48,10 +58,13 @@ const volatileFields = 'DATE|TIME|CREATEDATE|PRINTDATE|SAVEDATE|FILENAME|AUTHOR|
 const wordField = new RegExp(`(?<=<w:instrText[^<>]{0,40}>|\\sw:instr=")\\s*(?:${volatileFields})\\b`, 'gi')
 const oldWordField = new RegExp(`\x13 {0,3}(?:${volatileFields}) `)
 
-/** The ticks and boxes of Wingdings 2, which LibreOffice confuses. */
+/** Unicode replacements for the ticks and boxes of Wingdings 2, which LibreOffice renders incorrectly. */
 const ticks: Record<string, string> = {'4F': '✗', 50: '✓', 51: '☒', 52: '☑', 53: '☒', 54: '☒', A3: '☐', '2A': '☐'}
 
-/** A field of an unknown kind keeps the text that it was saved with. */
+/**
+ * Freezes date, file name and author fields at their saved text, and replaces Wingdings 2 ticks. Word fields get an
+ * unknown type, which LibreOffice does not update.
+ */
 const asSaved = (xml: string): string =>
   xml
     .replace(wordField, 'SAVED')
@@ -70,7 +83,9 @@ async function readableDocument(file: Buffer): Promise<Buffer | null> {
   return changed.length > 0 ? zipParts(parts) : file
 }
 
-/** What to give LibreOffice; null if the file is damaged or too large, or its pages would not be true. */
+/**
+ * Returns the bytes to pass to LibreOffice. Null if the file is damaged, too large or cannot be converted faithfully.
+ */
 export async function printableSource(bytes: Uint8Array, extension: string): Promise<Buffer | null> {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (file.length === 0) return null

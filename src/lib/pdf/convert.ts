@@ -20,7 +20,7 @@ const emptyDocument = (kind: string) =>
   `<?xml version="1.0"?><office:document xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0"
  office:mimetype="application/vnd.oasis.opendocument.${kind}"><office:body><office:${kind}/></office:body></office:document>`
 
-/** The parts of LibreOffice are installed one by one. Each is tried with a small file. */
+/** A minimal test file for each LibreOffice component, because the components are installed separately. */
 const samples = {
   'Writer.fodt': emptyDocument('text'),
   'Calc.fods': emptyDocument('spreadsheet'),
@@ -28,7 +28,10 @@ const samples = {
   'Draw.webp': Buffer.from('UklGRiIAAABXRUJQVlA4IBYAAAAwAQCdASoBAAEADsD+JaQAA3AAAAAA', 'base64'),
 }
 
-/** Without a `filter`, LibreOffice guesses the format, and may choose one whose links were not removed, such as RTF or HTML. */
+/**
+ * The LibreOffice component and import filter for each extension. Without a filter, LibreOffice guesses the format, and
+ * may choose one whose links were not removed, such as RTF or HTML.
+ */
 const readers: Record<string, {part: string; filter: string}> = {
   docx: {part: 'Writer', filter: 'MS Word 2007 XML'},
   doc: {part: 'Writer', filter: 'MS Word 97'},
@@ -40,18 +43,19 @@ const readers: Record<string, {part: string; filter: string}> = {
   ppt: {part: 'Impress', filter: 'MS PowerPoint 97'},
   webp: {part: 'Draw', filter: 'WEBP - WebP'},
 }
-/** The word Writer, in UTF-16. */
+/** The PDF metadata entry that names Writer as the creator, in UTF-16. */
 const byWriter = '/Creator<FEFF005700720069007400650072>'
 
 /**
- * `missing`: LibreOffice, or its part for this file. `failed`: it was cut off, or could not read the file.
- * `linked`: the file shows content that is stored outside the file.
+ * Why a file was not converted. `missing`: LibreOffice or the required component is not installed. `failed`:
+ * LibreOffice was killed or could not read the file. `unfaithful`: the PDF would not match the original. `linked`: the
+ * file shows content that is stored outside it.
  */
 export type NotConverted = 'missing' | 'failed' | 'unfaithful' | 'linked'
 
 let last: Promise<unknown> = Promise.resolve()
 
-/** One file at a time. */
+/** Converts an office file to PDF with LibreOffice. Conversions are queued and run one at a time. */
 export function convertToPdf(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | NotConverted> {
   const mine = last.then(() => convert(command, bytes, extension))
   last = Promise.allSettled([mine]).then(() => {})
@@ -77,11 +81,14 @@ async function convert(command: string, bytes: Uint8Array, extension: string): P
   return (await missingOfficeParts(command)).includes(part) ? 'missing' : 'failed'
 }
 
-/** A trial takes seconds, and monitoring asks often, so a good result holds until a conversion fails. */
+/**
+ * Cached results of the LibreOffice self-test, which takes seconds and is polled by monitoring. A good result stays
+ * cached until a conversion fails.
+ */
 const trials = new Map<string, Promise<string[]>>()
 const badTrialMs = 10 * 60_000
 
-/** The parts that do not work, such as Calc; all of them without LibreOffice. */
+/** Lists the LibreOffice components that do not work, such as Calc. If LibreOffice is not installed, all are listed. */
 export const missingOfficeParts = (command: string): Promise<string[]> =>
   trials.getOrInsertComputed(command, async () => {
     const expiry = setTimeout(() => trials.delete(command), badTrialMs).unref()
@@ -91,11 +98,14 @@ export const missingOfficeParts = (command: string): Promise<string[]> =>
     return missing
   })
 
-/** Each is named after the part that is to read it. */
+/** Input files by name. Each is named after the LibreOffice component that should read it, such as `Calc.xlsx`. */
 type Files = Record<string, string | Uint8Array>
 const partsFor = (files: Files) => Object.keys(files).map((name) => parse(name).name)
 
-/** The PDFs by the part that made them; null if LibreOffice was cut off. */
+/**
+ * Converts files in a temporary folder. Returns the PDFs keyed by LibreOffice component, or null if LibreOffice was
+ * killed.
+ */
 async function print(command: string, files: Files, filter?: string): Promise<Map<string, Buffer> | null> {
   const folder = await mkdtemp(join(tmpdir(), 'mukda-convert-'))
   try {
@@ -117,9 +127,12 @@ async function print(command: string, files: Files, filter?: string): Promise<Ma
   }
 }
 
-/** @returns whether it was cut off, by the limit of time or from outside */
+/**
+ * Runs LibreOffice with time and memory limits.
+ * @returns whether it was killed, by the timeout or from outside
+ */
 function run(command: string, options: string[], folder: string): Promise<boolean> {
-  // the program's own environment holds passwords
+  // Pass a minimal environment, because Mukda's own contains passwords.
   const env = {PATH: process.env.PATH, SystemRoot: process.env.SystemRoot, HOME: folder, TMPDIR: folder, TEMP: folder}
   const how = {cwd: folder, env, stdio: 'ignore', detached: !isWindows} as const
   const child = isWindows
@@ -128,13 +141,13 @@ function run(command: string, options: string[], folder: string): Promise<boolea
   let isLate = false
   const timer = setTimeout(() => {
     isLate = true
-    // the command starts LibreOffice as a child, so their whole group is ended
+    // The command starts LibreOffice as a child process, so kill the whole process group.
     try {
       if (isWindows)
         spawn('taskkill', ['/pid', String(child.pid), '/t', '/f'], {stdio: 'ignore'}).on('error', () => child.kill())
       else process.kill(-Number(child.pid), 'SIGKILL')
     } catch {
-      // it has just ended by itself
+      // The process has already exited.
     }
   }, pdfLimits.secondsEach * 1000)
   const {promise, resolve} = Promise.withResolvers<boolean>()

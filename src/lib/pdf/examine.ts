@@ -1,4 +1,5 @@
-// Does to each file what binding will do to it, so that a file which passes here cannot spoil a book.
+// Tests each uploaded file with the same steps that building a combined PDF (a book) uses, so that a file that passes
+// cannot break the book.
 import {drawObject, PDFContext, PDFDocument} from '@cantoo/pdf-lib'
 import {type Examined, pdfLimits} from './book.ts'
 import {drawingsOf, openAsViewed} from './foreign-page.ts'
@@ -15,7 +16,7 @@ async function examinePdf(bytes: Uint8Array): Promise<Examined> {
   const trial = PDFContext.create()
   for (const {formIn} of drawingsOf(source)) formIn(trial)
   if (!isFaithful) return {outcome: 'unfaithful'}
-  // PDF.js would read the text of hidden layers too
+  // Extract the text from a copy without hidden layers, because PDF.js would read those too.
   const shown = hasLayers(source) ? await source.save({useObjectStreams: false, updateFieldAppearances: false}) : bytes
   return {outcome: 'pages', pages, text: await textOf(shown, source), ...(isDrawn && {flat: await flattened(source)})}
 }

@@ -5,7 +5,10 @@ import {withoutPrivateUse} from '#thai'
 
 const maxShapedWords = 5000
 
-/** Opened once for all sheets, which also share its shaped words: both take longer than setting a page. */
+/**
+ * Opens a font and caches its shaped words. All PDF documents share the font, because opening and shaping take longer
+ * than laying out a page.
+ */
 function fontFile(path: string): Font {
   const font = create(readFileSync(new URL(import.meta.resolve(path)))) as Font
   const layout = font.layout.bind(font)
@@ -13,7 +16,7 @@ function fontFile(path: string): Font {
   font.layout = (word) => {
     if (shaped.size > maxShapedWords) shaped.clear()
     const run = shaped.getOrInsertComputed(word, layout)
-    // PDFKit scales the positions in place
+    // Return a copy, because PDFKit scales the positions in place.
     return Object.assign(Object.create(Object.getPrototypeOf(run)), run, {
       positions: run.positions.map((each) => ({...each})),
     })
@@ -29,13 +32,16 @@ export const fonts = {
 
 type Run = {font: keyof typeof fonts; text: string}
 
-/** ASCII and Thai, which most texts keep to. */
+/** Matches text of only ASCII and Thai characters, which is the usual case and needs no fallback font. */
 const plain = /^[ -~ก-\u0e3a฿-๛]*$/
 const lookalikes: Record<string, string> = {'✅': '☑', '❌': '✘', '❎': '☒', '⭐': '★', '⮚': '➢', '❗': '!', '❓': '?'}
 
 const codeOf = (letter: string) => letter.codePointAt(0) ?? 0
 
-/** What a font has at a private code is not what the writer meant. */
+/**
+ * Whether a font has a glyph for a character. Private-use characters never count, because the font's glyph would not be
+ * what the author meant.
+ */
 const has = (font: Run['font'], letter: string) =>
   !/\p{Co}/u.test(letter) && fonts[font].hasGlyphForCodePoint(codeOf(letter))
 
@@ -50,7 +56,7 @@ const lettersOf = (text: string): string[] =>
 export const canSet = (text: string): boolean =>
   lettersOf(text).every((letter) => has('regular', letter) || has('fallback', letter))
 
-/** The text in pieces of one font each. A letter that no font has is given by its code, as [U+4E2D]. */
+/** Splits a text into runs of one font each. A character that no font has is replaced by its code, such as [U+4E2D]. */
 export function runsOf(text: string, font: Run['font']): Run[] {
   if (plain.test(text)) return [{font, text}]
   const runs: Run[] = []

@@ -1,4 +1,4 @@
-// Takes a page of somebody else's PDF as a drawing alone, so that its links, scripts, actions and attachments stay behind.
+// Imports only the visible content of an uploaded PDF's pages, leaving out links, scripts, actions and attachments.
 import {deflateSync} from 'node:zlib'
 import {
   type PDFContext,
@@ -25,10 +25,16 @@ import {
 } from './objects.ts'
 import {bytesOf, newSheet} from './typeset.ts'
 
-/** `formIn` copies it into another PDF, upright and with its lower left corner at the origin. It throws if it is unreadable. */
+/**
+ * The visible content of a PDF page. `formIn` copies it into another PDF as a form XObject, upright and with its lower
+ * left corner at the origin, and throws if the page is unreadable.
+ */
 export type Drawing = {width: number; height: number; formIn(context: PDFContext): PDFRawStream}
 
-/** The file as a viewer shows it, as far as that can be drawn. `isDrawn`: some of it had to be. */
+/**
+ * Opens a PDF and makes it look as it does in a viewer, by removing hidden layers and drawing missing annotation
+ * appearances. `isFaithful` says whether that fully succeeded, and `isDrawn` whether any appearance had to be drawn.
+ */
 export async function openAsViewed(
   bytes: Uint8Array,
 ): Promise<{pdf: PDFDocument; isFaithful: boolean; isDrawn?: boolean}> {
@@ -36,18 +42,18 @@ export async function openAsViewed(
   try {
     const layers = removeHiddenLayers(pdf)
     const looks = await addMissingLooks(pdf)
-    // the pages of an XFA form or of a portfolio only stand in for its content
+    // The pages of an XFA form or a PDF portfolio are only placeholders for the real content.
     const standsIn = entryOf(pdf.catalog, 'AcroForm', 'XFA') ?? entryOf(pdf.catalog, 'Collection')
     return {pdf, isFaithful: layers && looks.every(Boolean) && !standsIn, isDrawn: looks.length > 0}
   } catch {
-    // a file that an earlier version passed must not stop its book
+    // Do not throw: a file accepted by an earlier version must not prevent its book from being built.
     return {pdf, isFaithful: false}
   }
 }
 
 export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openAsViewed(bytes)).pdf
 
-/** For each annotation without a look, whether it could be drawn truly. */
+/** Draws an appearance for each annotation that lacks one. Returns, for each, whether it was drawn faithfully. */
 async function addMissingLooks(pdf: PDFDocument): Promise<boolean[]> {
   const {context} = pdf
   const form = entryOf(pdf.catalog, 'AcroForm')
@@ -55,7 +61,7 @@ async function addMissingLooks(pdf: PDFDocument): Promise<boolean[]> {
     const box = pageBox(page)
     return box ? visibleAnnotations(page).map((annotation) => ({annotation, box})) : []
   })
-  // what is only marked for redaction still stands on the page
+  // Content that is only marked for redaction is still on the page.
   if (all.some(({annotation}) => kindOf(annotation) === 'Redact')) return [false]
   for (const {annotation} of all) chooseState(annotation, form)
   const missing = all.filter(({annotation}) => needsLook(annotation, form))
@@ -70,7 +76,7 @@ async function addMissingLooks(pdf: PDFDocument): Promise<boolean[]> {
   return results
 }
 
-/** By the page's rotation, the matrix that turns it upright. */
+/** Returns the matrices that turn a page upright, keyed by the page's rotation. */
 const uprightBy = ([left, bottom, right, top]: Box): Record<number, number[]> => ({
   0: [1, 0, 0, 1, -left, -bottom],
   90: [0, -1, 1, 0, -bottom, right],
@@ -78,9 +84,12 @@ const uprightBy = ([left, bottom, right, top]: Box): Record<number, number[]> =>
   270: [0, 1, -1, 0, top, -left],
 })
 
-/** @throws Error if a page has no size */
+/**
+ * Returns the visible content of each page of a PDF.
+ * @throws Error if a page has no size
+ */
 export function drawingsOf(source: PDFDocument): Drawing[] {
-  // one copier for all pages, so that they go on sharing their fonts
+  // Use one copier for all pages, so that they continue to share their fonts.
   let copier: PDFObjectCopier | undefined
   return source.getPages().map((page) => {
     const box = pageBox(page)
@@ -124,7 +133,10 @@ function formOf(page: PDFPage, context: PDFContext, copier: PDFObjectCopier, fra
   return context.stream(drawn, {...form, ...frame, Resources: {XObject, ExtGState: {Marker: {BM: 'Multiply'}}}})
 }
 
-/** A single stream is taken as it is packed; several must be unpacked to be joined. */
+/**
+ * Returns a page's content stream with its encoding. A single stream is reused as it is, whereas several are
+ * decompressed and joined.
+ */
 function contentOf(page: PDFPage): {bytes: Uint8Array; coding: [string, PDFObject][]} {
   const [only, second] = streamsOf(page)
   if (only && !second) {
@@ -137,7 +149,10 @@ function contentOf(page: PDFPage): {bytes: Uint8Array; coding: [string, PDFObjec
   return {bytes: deflateSync(unpackedContent(page)), coding: [['Filter', name('FlateDecode')]]}
 }
 
-/** How the page's annotations look, and where: signatures, stamps and filled-in fields are annotations. */
+/**
+ * Lists the appearance and position of each visible annotation on a page, such as signatures, stamps and filled-in
+ * fields.
+ */
 function marksOf(page: PDFPage): {look: PDFRawStream; place: string}[] {
   return visibleAnnotations(page).flatMap((annotation) => {
     const look = lookOf(annotation)
@@ -148,7 +163,7 @@ function marksOf(page: PDFPage): {look: PDFRawStream; place: string}[] {
     const y = (to[3] - to[1]) / (from[3] - from[1])
     const place = [x, 0, 0, y, to[0] - from[0] * x, to[1] - from[1] * y]
     if (!place.every(Number.isFinite)) return []
-    // the text under a highlight shines through
+    // Blend highlights, so that the text beneath stays visible.
     const blend = kindOf(annotation) === 'Highlight' ? ' /Marker gs' : ''
     return {look, place: `${place.map((each) => each.toFixed(4)).join(' ')} cm${blend}`}
   })

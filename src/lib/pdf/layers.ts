@@ -1,4 +1,5 @@
-// Takes out of a PDF what its hidden layers hold. Switching them off in the book would not do: not every viewer knows layers.
+// Removes the content of hidden layers from a PDF. Switching them off in the combined PDF would not be enough, because
+// some viewers do not support layers.
 import {deflateSync} from 'node:zlib'
 import {PDFArray, PDFDict, type PDFDocument, PDFRawStream} from '@cantoo/pdf-lib'
 import {type Entry, entryOf, listOf, name, stringOf, unpacked, unpackedContent, visibleAnnotations} from './objects.ts'
@@ -24,16 +25,19 @@ function holds(rule: string, states: readonly boolean[]): boolean {
   return states.length === 0 || states.includes(rule !== 'AnyOff')
 }
 
-/** False if what is left would not look as it does in a viewer. */
+/**
+ * Removes the content of hidden layers from a PDF in place. Returns false if the result would look different from the
+ * original in a viewer.
+ */
 export function removeHiddenLayers(pdf: PDFDocument): boolean {
   if (!hasLayers(pdf)) return true
   const {context} = pdf
   const settings = entryOf(pdf.catalog, 'OCProperties', 'D')
   let isFaithful = true
 
-  /** Null if nothing in it is hidden. */
+  /** Returns a content stream without its hidden layers, or null if nothing in it is hidden. */
   function shownPart(resources: Entry, read: () => Buffer): PDFRawStream | null {
-    // a form without resources takes its layers from whichever page draws it
+    // A form XObject without resources inherits its layers from whichever page draws it.
     if (!resources && read().includes('/OC')) isFaithful = false
     const properties = entryOf(resources, 'Properties')
     if (!(properties instanceof PDFDict)) return null
@@ -63,14 +67,15 @@ export function removeHiddenLayers(pdf: PDFDocument): boolean {
     const annotations = visibleAnnotations(page).filter((each) => isShown(entryOf(each, 'OC'), settings))
     page.node.set(name('Annots'), context.obj(annotations))
   }
-  // in the book all layers are on, which would hide what is shown because one is off
+  // Remove the visibility rules. All layers are on in the combined PDF, which would hide content that is shown only
+  // while a layer is off.
   for (const [, object] of context.enumerateIndirectObjects())
     if (object instanceof PDFDict && entryOf(object, 'Type') === name('OCMD'))
       for (const key of ['P', 'VE']) object.delete(name(key))
   return isFaithful
 }
 
-/** The operators of a content stream, each with the names among its operands, and with all its text. */
+/** Yields the operations of a content stream, each with its operator, its name operands and its source text. */
 function* operationsOf(content: string) {
   const tokens = /%[^\r\n]*|\(|<[\da-fA-F\s]*>|\/[^\0\t-\r ()<>[\]/%]*|[A-Za-z'"][A-Za-z*]*/g
   let start = 0
@@ -98,7 +103,10 @@ function endOfString(content: string, start: number): number {
   return at
 }
 
-/** An inline picture does not tell its length, and its bytes may spell EI too. Text follows the real one. */
+/**
+ * Finds the end of an inline image. It has no declared length and its data may contain 'EI', so the real end marker is
+ * recognised by the text that follows it.
+ */
 function endOfPicture(content: string, start: number): number {
   const end = /EI(?=[\t-\r ](?:[\t-\r -~]{10}|[\t-\r -~]*(?:\(|$)))/g
   end.lastIndex = start
@@ -108,7 +116,10 @@ function endOfPicture(content: string, start: number): number {
 const showsText = /^(?:Tj|TJ|'|")$/
 const placesText = /^(?:BT|Td|TD|Tm|T\*|'|")$/
 
-/** Hidden content paints nothing, but its colours, clips and moves hold for what follows. */
+/**
+ * Rewrites a hidden operation so that it paints nothing. Its colours, clipping and movements are kept, because they
+ * affect later content.
+ */
 function unpainted(operator: string, text: string): string {
   if (/^(?:[SsF]|[fBb]\*?)$/.test(operator)) return ' n '
   if (/^(?:Do|sh|BI)$/.test(operator)) return ' '
@@ -116,7 +127,10 @@ function unpainted(operator: string, text: string): string {
   return showsText.test(operator) ? text.replace(/[(<].*[)>]/s, '()') : text
 }
 
-/** `movesText`: visible text goes on where hidden text ended, and only the font knows where that is. */
+/**
+ * Removes the painting of the `hidden` layers from a content stream. `movesText` is true if visible text continues
+ * where hidden text ended, since that position depends on font metrics and is lost.
+ */
 export function withoutLayers(source: string, hidden: ReadonlySet<string>): {content: string; movesText: boolean} {
   const open: boolean[] = []
   let content = ''

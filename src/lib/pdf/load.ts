@@ -1,5 +1,5 @@
-// Parses a PDF, also one that is locked only against editing: that is encrypted with the empty password.
-// Two faults of pdf-lib in such files are mended here, in methods that it keeps to itself.
+// Parses a PDF, including one that is locked only against editing, which means encrypted with the empty password. Two
+// pdf-lib bugs with such files are patched here, in its private methods.
 import {PDFDocument, PDFHexString, PDFObjectParser, type PDFRef, type PDFString} from '@cantoo/pdf-lib'
 
 type Parser = {
@@ -12,13 +12,18 @@ type Parser = {
 const parser = PDFObjectParser.prototype as unknown as Parser
 const {parseString, findEndOfStreamFallback} = parser
 
-/** It leaves a decrypted string unescaped, so that a bracket in a palette of colours would spoil the book. */
+/**
+ * Fixes a pdf-lib bug: decrypted strings are left unescaped, so a bracket in a colour palette would corrupt the output.
+ */
 parser.parseString = function (ref) {
   const parsed = parseString.call(this, ref)
   return this.cryptoFactory && ref ? PDFHexString.of(Buffer.from(parsed.asString(), 'latin1').toString('hex')) : parsed
 }
 
-/** It takes a last byte 13 for a part of the line end, and AES then loses a block of 16. */
+/**
+ * Fixes a pdf-lib bug: a final byte 13 in a stream is mistaken for part of the line ending, so AES loses a 16-byte
+ * block.
+ */
 parser.findEndOfStreamFallback = function (position) {
   const start = this.bytes.offset()
   const end = findEndOfStreamFallback.call(this, position)

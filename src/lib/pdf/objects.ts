@@ -1,4 +1,4 @@
-// Reads the objects of somebody else's PDF, where any entry may be missing or of another type.
+// Reads the objects of an uploaded PDF defensively, because any entry may be missing or have an unexpected type.
 import {
   decodePDFRawStream,
   PDFArray,
@@ -20,7 +20,7 @@ export const name = PDFName.of
 export const entryOf = (from: Entry, ...path: string[]): Entry =>
   path.reduce<Entry>((dict, key) => (dict instanceof PDFDict ? dict.lookup(name(key)) : undefined), from)
 
-/** A single object counts as a list of one. */
+/** Returns the items of a PDF array. A single object is treated as a list of one. */
 export const listOf = (entry: Entry): PDFObject[] =>
   (entry instanceof PDFArray ? entry.asArray().map((_, at) => entry.lookup(at)) : [entry]).filter(
     (each) => each !== undefined,
@@ -67,7 +67,7 @@ export const visibleAnnotations = ({node}: PDFPage): PDFDict[] =>
 export function lookOf(annotation: PDFDict): PDFRawStream | null {
   const normal = entryOf(annotation, 'AP', 'N')
   const state = entryOf(annotation, 'AS')
-  // a tick box has a look for each of its states
+  // A checkbox has one appearance for each of its states.
   const look = normal instanceof PDFDict && state instanceof PDFName ? normal.lookup(state) : normal
   return look instanceof PDFRawStream ? look : null
 }

@@ -12,7 +12,7 @@ export type Task =
   | {contents: Section['content'][]}
   | {bound: Omit<BoundBook, 'body'>; stamps: Stamps}
 
-// pdf-lib reports each flaw that it passes over, with words from the file
+// Silence pdf-lib, which warns about every flaw that it skips and quotes the file's content.
 console.warn = () => {}
 
 await answer<Task, Examined | 'begun' | number, BoundBook | Uint8Array | UnlinkedFile | number[] | null>(

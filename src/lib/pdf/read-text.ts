@@ -7,7 +7,7 @@ import {unpackedContent} from './objects.ts'
 
 type Item = {str: string; hasEOL: boolean} | {type: string; tag?: string}
 
-/** `source` is the same file as pdf-lib opened it. */
+/** Extracts a PDF's text, ending each page with a form feed. `source` is the same file, already opened with pdf-lib. */
 export async function textOf(bytes: Uint8Array, source: PDFDocument): Promise<string> {
   const pdf = await getDocumentProxy(bytes.slice(), {verbosity: 0})
   let text = ''
@@ -22,7 +22,7 @@ export async function textOf(bytes: Uint8Array, source: PDFDocument): Promise<st
 
 const isSpan = (item: Item) => 'type' in item && item.type === 'beginMarkedContentProps' && item.tag === 'Span'
 
-/** For each span of a page, the letters that it says it stands for. PDF.js leaves these out. */
+/** Returns the `ActualText` of each marked span on a page, which PDF.js ignores. */
 function actualTexts(page: PDFPage): (string | null)[] {
   const spans = unpackedContent(page)
     .toString('latin1')
@@ -33,7 +33,10 @@ function actualTexts(page: PDFPage): (string | null)[] {
   })
 }
 
-/** LibreOffice and Chromium give many Thai letters only in spans; without these, มุกดาหาร reads มุกด ห ร. */
+/**
+ * Joins a page's text items, preferring each span's `ActualText`. LibreOffice and Chromium store many Thai letters only
+ * there; without it, มุกดาหาร reads มุกด ห ร.
+ */
 function pageText(items: readonly Item[], page: PDFPage): string {
   const spans = items.filter(isSpan).length
   const actual = spans > 0 ? actualTexts(page) : []
@@ -57,7 +60,7 @@ const asTyped = (text: string) =>
   cleanText(
     withoutPrivateUse(text)
       .replace(/\p{Cc}/gu, ' ')
-      // no word begins with a mark or with these vowels
+      // Remove spaces before Thai marks and vowels that cannot begin a word.
       .replace(/ +(?=[\u0e30-\u0e3a\u0e47-\u0e4e])/g, '')
       .toWellFormed(),
   )

@@ -1,4 +1,5 @@
-// The end of one copy of a book: its stamps, each at the head of a page and faintly across it.
+// Writes the final part of one copy of a combined PDF: its stamps, each printed in the page header and as a faint
+// watermark.
 import {PDFContext, PDFRef} from '@cantoo/pdf-lib'
 import {type BoundBook, type Stamps, side, sizeFor, types} from './book.ts'
 import {drawingsOf} from './foreign-page.ts'
@@ -6,12 +7,15 @@ import {loadPdf} from './load.ts'
 import {bytesOf, newSheet, type Sheet, shortened, widthOf, write} from './typeset.ts'
 import {writeEnd} from './write-pdf.ts'
 
-/** @throws Error if a stamp is missing, so that no page goes out without its own */
+/**
+ * Builds the final bytes of one copy, with its stamps and the PDF trailer.
+ * @throws Error if a stamp's text is missing, so that no page is issued unstamped
+ */
 export async function stampedEnd({end, blanks}: Omit<BoundBook, 'body'>, stamps: Stamps) {
   const context = PDFContext.create()
   if (blanks.length === 0) return writeEnd(context, end)
   context.largestObjectNumber = Math.max(end.offsets.length - 1, ...blanks.map(({object}) => object))
-  // only its drawings are taken, and for a later version PDFKit would write metadata too
+  // Only the drawings are used, and for a later PDF version PDFKit would also write metadata.
   const sheet = newSheet({pdfVersion: '1.3'})
   for (const {stamp, isWide} of blanks) {
     const text = stamps[stamp]

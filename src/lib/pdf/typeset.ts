@@ -1,4 +1,5 @@
-// Sets Thai text on A4 pages. PDFKit shapes the letters, but breaks lines only at spaces, which Thai does not put between words.
+// Lays out Thai text on A4 pages. PDFKit shapes the letters, but breaks lines only at spaces, which Thai does not put
+// between words.
 import PdfKit from 'pdfkit'
 import {pastedBlocks, type TableBlock} from '#thai'
 import {a4, type Block, band, type Style, sizeFor} from './book.ts'
@@ -7,7 +8,7 @@ import {fonts, runsOf} from './fonts.ts'
 export type Sheet = PDFKit.PDFDocument
 
 export function newSheet(options: PDFKit.PDFDocumentOptions = {}): Sheet {
-  // without `font`, each sheet would load Helvetica
+  // Without `font`, PDFKit would load Helvetica for every document.
   const sheet = new PdfKit({autoFirstPage: false, font: '', lang: 'th', pdfVersion: '1.7', ...options})
   for (const [name, font] of Object.entries(fonts)) sheet.registerFont(name, font as unknown as Buffer)
   return sheet
@@ -20,7 +21,10 @@ export async function bytesOf(sheet: Sheet): Promise<Buffer> {
 
 export const bufferOf = (bytes: Uint8Array) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 
-/** A page with the picture, turned as its camera noted. @throws Error if it is no JPEG or PNG */
+/**
+ * Adds a page with a picture, rotated according to its EXIF orientation.
+ * @throws Error if it is not a JPEG or PNG
+ */
 export function addPicture(sheet: Sheet, bytes: Uint8Array): void {
   const fit: [number, number] = [a4.width - 2 * band, a4.height - 2 * band]
   sheet.addPage({size: sizeFor(false), margin: 0})
@@ -46,13 +50,16 @@ const width = a4.width - margin.left - margin.right
 const numberWidth = 36
 const leading = 1.6
 
-/** Sara am is a ring and a stroke. The font puts a tone mark above the ring only if the ring comes first. */
+/**
+ * Splits the Thai vowel sara am (ำ) into its ring and stroke, with the ring before any tone mark. The font places the
+ * tone mark correctly only in that order.
+ */
 const shaped = (text: string) => text.replace(/([\u0e48-\u0e4b]?)\u0e33/g, '\u0e4d$1\u0e32')
 
 export const widthOf = (sheet: Sheet, text: string, {font, size}: Type): number =>
   runsOf(text, font).reduce((sum, run) => sum + sheet.font(run.font).fontSize(size).widthOfString(shaped(run.text)), 0)
 
-/** Draws one line. Thai is also given as it was typed, for searching and copying. */
+/** Draws one line of text. Thai is also stored in its original form as `ActualText`, for searching and copying. */
 export function write(sheet: Sheet, text: string, type: Type, x: number, y: number): void {
   sheet.fontSize(type.size).fillColor(type.colour ?? 'black')
   const runs = runsOf(text, type.font)
@@ -71,7 +78,7 @@ const words = new Intl.Segmenter('th', {granularity: 'word'})
 const letters = new Intl.Segmenter('th', {granularity: 'grapheme'})
 const segments = (by: Intl.Segmenter, text: string) => Array.from(by.segment(text), ({segment}) => segment)
 
-/** Breaks between words, and inside one only if it is wider than a line. */
+/** Wraps text to `maxWidth`. Lines break between words, and inside a word only if it is wider than a line. */
 export function linesOf(sheet: Sheet, text: string, type: Type, most: number): string[] {
   const lines: string[] = []
   for (const paragraph of text.replaceAll('\t', '    ').split('\n')) {
@@ -95,21 +102,24 @@ export function linesOf(sheet: Sheet, text: string, type: Type, most: number): s
   return lines
 }
 
-/** The beginning of a text that fits on one line. */
+/** Truncates a text to one line, adding an ellipsis if anything is cut. */
 export function shortened(sheet: Sheet, text: string, type: Type, most: number): string {
   const [first = '', second] = linesOf(sheet, text, type, most)
   return second === undefined ? first : `${first}…`
 }
 
-/** One line of a table's row; `opens` and `closes` if it is the row's first and last. */
+/** One text line of a table row. `opens` marks the row's first line, and `closes` its last. */
 type RowLine = {cells: {text: string; width: number; number: boolean}[]; opens: boolean; closes: boolean}
 
 export type Line = {text: string; look: Look; y: number; pageOf?: string | undefined; row?: RowLine}
 
-/** A line that has no place yet. It `needs` room for so many lines, and `head` stands above it on a new page. */
+/**
+ * A line that has no position yet. `needs` is the number of lines that must still fit on the page, and `head` is the
+ * table header to repeat after a page break.
+ */
 type LooseLine = Omit<Line, 'y'> & {before?: number; needs?: number; head?: Omit<Line, 'y'>[]}
 
-/** The lines of each page. */
+/** Lays out text blocks and returns the lines of each page. */
 export function paginate(sheet: Sheet, blocks: readonly Block[]): Line[][] {
   const pages: Line[][] = blocks.length > 0 ? [[]] : []
   let y = margin.top
@@ -150,17 +160,23 @@ const textLines = (sheet: Sheet, text: string, look: Look, pageOf?: string): Loo
     needs: look.keepsNext ? 3 : 1,
   }))
 
-/** `padding` and `maxWord` are multiples of the size. A row of more than `maxLines` may run over two pages. */
+/**
+ * Table layout settings. `padding` and `maxWord` are multiples of the font size. A row with more than `maxLines` lines
+ * may be split across pages.
+ */
 const table = {size: 11, minSize: 5, padding: 0.4, maxWord: 12, maxLines: 8}
 
 const total = (numbers: readonly number[]) => numbers.reduce((sum, each) => sum + each, 0)
 
-/** Each column gets room for its longest word, in smaller type if need be, and of the rest by how much more it wants. */
+/**
+ * Calculates a table's font size and column widths. Each column gets room for its longest word, in a smaller font if
+ * necessary. The remaining width is shared in proportion to each column's further need.
+ */
 function columnsOf(sheet: Sheet, {head, rows}: TableBlock): {size: number; widths: number[]} {
   const columns = (rows[0] ?? []).map((_, at) => [head, ...rows].flatMap((row) => row[at]?.text.split('\n') ?? []))
   const widest = (texts: string[]) =>
     Math.max(...texts.map((text) => widthOf(sheet, text, {font: 'bold', size: 1}))) + 2.5 * table.padding
-  // a figure keeps its sign, and a date its year
+  // Text without letters is not split, so a number keeps its sign and a date its year.
   const wordsOf = (text: string) => (/\p{L}/u.test(text) ? segments(words, text) : text)
   const least = columns.map((texts) => Math.min(table.maxWord, widest(texts.flatMap(wordsOf))))
   const more = columns.map((texts, at) => Math.max(0.1, widest(texts) - (least[at] ?? 0)))
@@ -217,7 +233,7 @@ function drawRow(sheet: Sheet, {cells, opens, closes}: RowLine, type: Type, top:
   sheet.stroke()
 }
 
-/** `pageOf` gives the number of a section's first page, such as 5 or 5ก. */
+/** Draws laid-out lines on the current page. `pageOf` returns the number of a section's first page, such as 5 or 5ก. */
 export function drawLines(sheet: Sheet, lines: readonly Line[], pageOf: (id: string) => number | string): void {
   for (const {text, look, y, pageOf: target, row} of lines) {
     if (row) drawRow(sheet, row, look, y)

@@ -1,5 +1,5 @@
-// Writes a PDF in two parts, so that many copies can share all but their last few objects. pdf-lib writes only whole
-// files, and an update appended to one could be cut off again, with the stamps in it.
+// Writes a PDF in two parts, so that many copies can share everything but their last few objects. pdf-lib writes only
+// whole files, and an incremental update holding the stamps could simply be cut off.
 import {type PDFContext, PDFRef, PDFTrailer, PDFTrailerDict} from '@cantoo/pdf-lib'
 import type {OpenEnd} from './book.ts'
 
@@ -8,7 +8,7 @@ type Part = string | Writable
 
 const sizeOf = (part: Part) => (typeof part === 'string' ? part.length : part.sizeInBytes())
 
-/** `offsets` gets the place of each object. */
+/** Lists the parts to write for all objects in `context`, and records each object's byte position in `offsets`. */
 function partsOf(context: PDFContext, start: number, offsets: OpenEnd['offsets']) {
   const parts: Part[] = []
   let length = start
@@ -37,12 +37,12 @@ export function writeBody(context: PDFContext): {body: Uint8Array<ArrayBuffer>; 
   const {Root, Info} = context.trailerInfo as {Root: PDFRef; Info: PDFRef}
   return {
     body: joined([header, ...parts], length),
-    // a list with holes is slow to send between threads
+    // Copy the offsets, because a sparse array is slow to send between threads.
     end: {offsets: [...offsets], length, root: Root.objectNumber, info: Info.objectNumber},
   }
 }
 
-/** Each run of numbers that are in use has a heading of its own. */
+/** Builds the PDF cross-reference table, with one subsection for each run of consecutive object numbers. */
 function tableOf(offsets: OpenEnd['offsets']): string {
   let table = 'xref\n'
   let run = ['0000000000 65535 f \n']
@@ -56,7 +56,10 @@ function tableOf(offsets: OpenEnd['offsets']): string {
   return table
 }
 
-/** The objects of `context`, whose numbers the body must not have, and the table of all objects. */
+/**
+ * Writes the end of a PDF: the objects of `context`, the cross-reference table and the trailer. The object numbers must
+ * not occur in the body.
+ */
 export function writeEnd(context: PDFContext, end: OpenEnd): Uint8Array<ArrayBuffer> {
   const offsets = [...end.offsets]
   const {parts, length} = partsOf(context, end.length, offsets)

@@ -12,7 +12,7 @@ export async function unzipParts(file: Buffer): Promise<Map<string, Buffer>> {
   const parts = new Map<string, Buffer>()
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
-    // the reader stops at a part that exceeds its declared size
+    // The declared size is safe to use, because the zip reader stops at a part that exceeds it.
     inflated += entry.uncompressedSize
     if (inflated > maxInflatedBytes || zip.entryCount > maxParts) throw new Error('too large')
     if (!entry.fileName.endsWith('/')) parts.set(entry.fileName, await buffer(await zip.openReadStreamPromise(entry)))

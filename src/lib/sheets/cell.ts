@@ -1,4 +1,4 @@
-// The values of cells, distinguished as far as exact reading requires.
+// The types for spreadsheet cells, rows and sheets.
 import {type Day, formatDay} from '#thai'
 
 /** A cell that is shown as a date. */
@@ -10,30 +10,36 @@ export type DateCell = {date: Day}
  */
 export type BadCell = {bad: 'error' | 'formula' | 'date' | 'bytes'; text: string}
 
-/** Null is an empty cell. Text is as in the file, not cleaned. A number is one that is not shown as a date. */
+/**
+ * The value of a spreadsheet cell. Null is empty, text is exactly as in the file, and a number formatted as a date is a
+ * `DateCell`.
+ */
 export type Cell = null | string | number | DateCell | BadCell
 
 /**
- * `row` is the number that a spreadsheet shows. Rows without any value are left out. `hidden`: by hand or by a filter.
- * `struck`: one of its values is crossed out.
+ * A spreadsheet row that has at least one value. `row` is its displayed number. `hidden` means hidden manually or by a
+ * filter, and `struck` that one of its values is struck through.
  */
 export type Row = {row: number; cells: readonly Cell[]; hidden?: true; struck?: true}
 
-/** Cells shown as one, whose value stands in the first. Rows as shown (from 1), columns from 0, both ends included. */
+/**
+ * A range of merged cells, whose value is in the first cell. Rows count from 1 and columns from 0, with both ends
+ * included.
+ */
 export type Merge = {top: number; left: number; bottom: number; right: number}
 
-/** Rows from `first` to `last`, as `pack` makes them. `hasWords`: one of them `isTextRow`. */
+/** The rows from `first` to `last`, compressed by `packRows`. `hasWords` is true if any of them passes `isTextRow`. */
 export type Packed = {first: number; last: number; hasWords: boolean; bytes: Uint8Array}
 
 export type Sheet = {
   name: string
   rows: readonly Row[]
-  /** Its further rows, where there are more than `limits.unpackedRows`. */
+  /** The remaining rows in compressed form, if the sheet has more than `sheetLimits.unpackedRows`. */
   packed?: readonly Packed[]
-  /** Days are counted from 1904, in case a number has to be read as one. */
+  /** Whether the workbook counts dates from 1904, which matters if a number must be read as a date. */
   from1904: boolean
   merges?: readonly Merge[]
-  /** From 0. */
+  /** The zero-based indexes of the hidden columns. */
   hiddenColumns?: readonly number[]
   /** A hidden sheet is not read, and has no rows. */
   hidden?: true
@@ -46,7 +52,7 @@ export const isBadCell = (cell: Cell): cell is BadCell => typeof cell === 'objec
 const isValue = (cell: Cell) =>
   typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
 
-/** Whether a row has several cells and no day or large number, as headings have. */
+/** Whether a row looks like column headings: it has several cells, and no date or large number. */
 export const isTextRow = ({cells}: Row): boolean => cells.length > 1 && !cells.some(isValue)
 
 /** A cell as text: a number in plain digits, a day as `5 มี.ค. 2531`, the original text of what could not be read. */
@@ -57,7 +63,7 @@ export function textOf(cell: Cell | undefined): string {
   return 'date' in cell ? formatDay(cell.date, 'th', 'short') : cell.text
 }
 
-/** A number as a spreadsheet keeps it: up to 15 digits, without exponent or `.0`. */
+/** Formats a number with a spreadsheet's precision: up to 15 digits, without an exponent or a trailing `.0`. */
 export function plainDigits(value: number): string {
   const shortest = String(value)
   if (shortest.length <= 15 && !shortest.includes('e')) return shortest

@@ -5,7 +5,10 @@ import type {Cell} from './cell.ts'
 const replacement = '\ufffd'
 const looked = 1024 * 1024
 
-/** By its byte order mark or, without one, by the high bytes of Latin and Thai letters in every second place. */
+/**
+ * Detects UTF-16 by its byte order mark or, without one, by the high bytes of Latin and Thai letters in every second
+ * position. Returns null for other encodings.
+ */
 export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be'
@@ -19,12 +22,14 @@ export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
 const decoderFor = (bytes: Uint8Array) =>
   new TextDecoder(utf16Of(bytes) ?? (isMostlyUtf8(bytes) ? 'utf-8' : 'windows-874'))
 
-/** UTF-16, UTF-8 or Windows-874. Bytes that are no text become U+FFFD. */
+/** Decodes text in UTF-16, UTF-8 or Windows-874, detecting the encoding. Invalid bytes become U+FFFD. */
 export const decodeText = (bytes: Uint8Array): string => decoderFor(bytes).decode(bytes)
 
 const pieceBytes = 32 * 1024
 
-/** The same text in pieces of whole lines, so that a large file never stands in memory as text. */
+/**
+ * Decodes text like `decodeText`, but in chunks of whole lines, so that a large file is never in memory as one string.
+ */
 export function* textPieces(bytes: Uint8Array): Generator<string, undefined> {
   const decoder = decoderFor(bytes)
   let rest = ''
@@ -38,8 +43,8 @@ export function* textPieces(bytes: Uint8Array): Generator<string, undefined> {
 }
 
 /**
- * Windows-874 forms valid pairs of UTF-8 by chance, so only Thai letters count for UTF-8: by chance they take a
- * syllable like เธอ, and even that is seldom valid.
+ * Whether the bytes are UTF-8, possibly damaged, rather than Windows-874. Only decoded Thai letters count as evidence,
+ * because Windows-874 forms valid UTF-8 pairs by chance. It forms a Thai letter only rarely, from a syllable like เธอ.
  */
 function isMostlyUtf8(bytes: Uint8Array): boolean {
   if (isUtf8(bytes) || (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf)) return true
@@ -48,7 +53,7 @@ function isMostlyUtf8(bytes: Uint8Array): boolean {
   return text.replace(/[^ก-๛]+/g, '').length > text.replace(/[^\ufffd]+/g, '').length
 }
 
-/** The cell for a piece of decoded text. */
+/** Converts decoded text to a cell: null if it is empty, and a `BadCell` if it had invalid bytes. */
 export function textCell(text: string): Cell {
   if (text === '') return null
   return text.includes(replacement) ? {bad: 'bytes', text} : text

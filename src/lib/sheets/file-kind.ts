@@ -3,10 +3,13 @@ import {Refusal} from '#lib'
 import {decodeText, utf16Of} from './encoding.ts'
 import {binaryTooLarge, encrypted, limits} from './limits.ts'
 
-/** The ending under which a file is stored. A web table is an `xls`, so that a spreadsheet opens it and no browser. */
+/**
+ * The extension under which a spreadsheet file is stored. An HTML table is stored as `xls`, so that it opens in a
+ * spreadsheet program and not in a browser.
+ */
 export type SheetKind = 'xlsx' | 'csv' | 'ods' | 'xls' | 'xlsb' | 'xml'
 
-/** What decides how a file is read. */
+/** The detected format, which selects the parser. `web` is an HTML table. */
 export type SheetFormat = SheetKind | 'web'
 
 export const mediaTypes: Record<SheetKind, string> = {
@@ -18,11 +21,11 @@ export const mediaTypes: Record<SheetKind, string> = {
   xml: 'application/vnd.ms-excel',
 }
 
-/** For the `accept` attribute of a file field. */
+/** The spreadsheet file extensions, for the `accept` attribute of a file field. */
 export const acceptedSheets = '.xlsx,.xls,.xlsb,.ods,.csv,.tsv,.txt,.xml'
 
 const zipMarks = ['504b0304', '504b0506']
-/** An .xls without its container, as simple export scripts write it. */
+/** The signature of an .xls without its compound file container, as simple export scripts write it. */
 const bareRecords = /^090[0248][01].00/
 const oldOfficeMark = 'd0cf11e0a1b11ae1'
 /** The name of the stream that holds an encrypted workbook. */
@@ -37,7 +40,10 @@ const unreadableBytes = new Set([
 ])
 const looked = 64 * 1024
 
-/** @throws Refusal invalid for a file that holds no table, saying what it is; too-large for a large .xls or .xlsb */
+/**
+ * Detects the extension under which to store a spreadsheet file.
+ * @throws Refusal invalid if it is not a spreadsheet, naming its type; too-large for a large .xls or .xlsb
+ */
 export async function sheetKind(bytes: Uint8Array): Promise<SheetKind> {
   const format = await sheetFormat(bytes)
   if ((format === 'xls' || format === 'xlsb') && bytes.length > limits.binaryBytes)
@@ -45,7 +51,10 @@ export async function sheetKind(bytes: Uint8Array): Promise<SheetKind> {
   return format === 'web' ? 'xls' : format
 }
 
-/** @throws Refusal invalid */
+/**
+ * Detects a spreadsheet's format from its content.
+ * @throws Refusal invalid
+ */
 export async function sheetFormat(bytes: Uint8Array): Promise<SheetFormat> {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (file.length === 0) throw refused('empty')
@@ -60,7 +69,10 @@ export async function sheetFormat(bytes: Uint8Array): Promise<SheetFormat> {
   return markup.test(text) ? markupFormat(decodeText(file.subarray(0, 16 * looked))) : 'csv'
 }
 
-/** The names of the parts stand in plain at the end of a zip file. A damaged one is left to the reader of .xlsx. */
+/**
+ * Detects the format of a zipped spreadsheet from the part names, which are uncompressed at the end of the file. A
+ * damaged file is left to the .xlsx parser.
+ */
 function zipFormat(file: Buffer): SheetFormat {
   const names = file.subarray(-4 * looked)
   if (names.includes('xl/workbook.bin')) return 'xlsb'
@@ -83,7 +95,10 @@ function markupFormat(text: string): SheetFormat {
 
 const isText = (file: Buffer) => !file.some((byte) => unreadableBytes.has(byte))
 
-/** The library that knows many kinds is loaded only for a file that is refused. */
+/**
+ * Builds the refusal for a file that is not a spreadsheet, naming its type if known. The `file-type` library is loaded
+ * only in this case.
+ */
 async function otherKind(file: Buffer): Promise<Refusal> {
   const {fileTypeFromBuffer} = await import('file-type')
   const known = await fileTypeFromBuffer(file)

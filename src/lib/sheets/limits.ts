@@ -1,35 +1,42 @@
-// The limits of a file. Sizes are counted while reading; what the file says about itself is not trusted.
+// The limits for spreadsheet files. Sizes are measured while reading, because the sizes that a file declares are not
+// trusted.
 import {type Message, Refusal} from '#lib'
 
 const megabyte = 1024 * 1024
 
 export const limits = {
   fileBytes: 64 * megabyte,
-  /** `.xls` and `.xlsb`, which are held in memory whole. */
+  /** The size limit for `.xls` and `.xlsb` files, which are loaded into memory whole. */
   binaryBytes: 8 * megabyte,
-  /** A damaged one may keep the library busy for ever. */
+  /** The time limit for parsing an `.xls` or `.xlsb` file, because a damaged file can make the parser run forever. */
   binaryMs: 60_000,
   inflatedBytes: 500 * megabyte,
-  /** Rows with a value, of all visible sheets together. */
+  /** The maximum number of non-empty rows in all visible sheets together. */
   rows: 200_000,
-  /** Of each sheet; further ones are packed, and only `readLargeTable` reads those. */
+  /**
+   * The number of rows per sheet that stay uncompressed. Further rows are compressed, and only `readLargeTable` reads
+   * them.
+   */
   unpackedRows: Number.POSITIVE_INFINITY,
   columns: 200,
   sheets: 200,
-  /** A cell holds at most 32,767 characters and a row 200 cells, so a longer run of characters is no workbook. */
+  /**
+   * The maximum length of one XML tag or text. A cell holds at most 32,767 characters and a row 200 cells, so anything
+   * longer is not a valid workbook.
+   */
   runOfCharacters: 8 * megabyte,
   workerMemoryMb: 640,
 } as const
 
 export type Limits = {readonly [Name in keyof typeof limits]: number}
 
-/** Titles, totals and other sheets are no records, so a file may have more rows than its table. */
+/** The extra rows allowed beyond a table's record limit, for titles, totals and other sheets. */
 export const rowsBeside = 20_000
 
-/** No spreadsheet shows a row below this one. */
+/** The highest row number that spreadsheet programs support. */
 export const lastRow = 1_048_576
 
-/** No spreadsheet holds more characters in a cell. */
+/** The maximum number of characters that spreadsheet programs allow in a cell. */
 export const longestText = 32_767
 
 /** The kinds of file and their limits in one sentence, for a page that asks for a table. */

@@ -6,7 +6,7 @@ import {withoutHidden} from './merged-cells.ts'
 
 export const packedAtOnce = 250
 
-/** So large that a result lies in one piece of memory, shared with nothing else. */
+/** A chunk size large enough for each result to have one buffer of its own, shared with nothing else. */
 const inOne = {chunkSize: 256 * 1024}
 const quickly = {...inOne, params: {[constants.ZSTD_c_compressionLevel]: 1}}
 
@@ -26,7 +26,10 @@ export function unpack<Item>(bytes: Uint8Array): Item[] {
   return JSON.parse(text)
 }
 
-/** The rows of a sheet that lie between two of its rows, packed or not. Only what `matters` is unpacked. */
+/**
+ * Yields a sheet's rows strictly between the row numbers `after` and `before`. Compressed blocks are unpacked only if
+ * `isRelevant` accepts them.
+ */
 export function* rowsBetween(
   sheet: Sheet,
   after: number,

@@ -4,7 +4,7 @@ import {checkFileSize, limits} from './limits.ts'
 import {sheetsFromThread} from './sheet-thread.ts'
 
 /**
- * What `parseSheets` gives, read in a thread of its own. `rows` lowers the limit of rows, at which reading stops.
+ * Parses a spreadsheet file in a worker thread. `rows` lowers the maximum number of rows.
  * @throws Refusal too-large, invalid
  */
 export async function readSheets(bytes: Uint8Array, {rows = limits.rows}: {rows?: number} = {}): Promise<Sheet[]> {

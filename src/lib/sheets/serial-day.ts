@@ -14,7 +14,10 @@ const leastBuddhist = 2401
 const leastChristian = 1900
 const greatestChristian = 2100
 
-/** The day of a serial number, without the time. `isBuddhist`: the format shows the Buddhist year. */
+/**
+ * Converts a spreadsheet's serial number to a date cell, dropping the time. `isBuddhist` means that the cell's format
+ * shows the Buddhist year.
+ */
 export function serialDay(serial: number, from1904: boolean, isBuddhist: boolean): DateCell | BadCell {
   const count = Math.floor(serial + halfSecond) + (from1904 ? days1904 : 0)
   if (!(count >= firstTrueSerial && count <= lastSerial)) return noDay(plainDigits(serial))
@@ -22,7 +25,7 @@ export function serialDay(serial: number, from1904: boolean, isBuddhist: boolean
   return shownDay(isBuddhist ? year + buddhistOffset : year, month, day)
 }
 
-/** A cell of type `d`: `1988-03-05`, with or without a time. */
+/** Parses an ISO date such as `1988-03-05`, with or without a time, as stored in cells of type `d`. */
 export function isoDay(text: string, isBuddhist = false): DateCell | BadCell {
   const [, year = '', month = '', day = ''] = /^(\d{4})-(\d\d)-(\d\d)(?:T[\d:.]*Z?)?$/.exec(text) ?? []
   return year === ''
@@ -30,7 +33,10 @@ export function isoDay(text: string, isBuddhist = false): DateCell | BadCell {
     : shownDay(Number(year) + (isBuddhist ? buddhistOffset : 0), Number(month), Number(day))
 }
 
-/** Typing 5/3/2531 into a cell makes it a date in the year 2531, so a year above 2400 is a Buddhist one. */
+/**
+ * Builds a date cell from the date as displayed. A year above 2400 is taken as Buddhist Era, because typing 5/3/2531
+ * into a cell stores the year 2531.
+ */
 function shownDay(shownYear: number, month: number, day: number): DateCell | BadCell {
   const year = shownYear >= leastBuddhist ? shownYear - buddhistOffset : shownYear
   const tooEarly = year < leastChristian && shownYear < leastBuddhist

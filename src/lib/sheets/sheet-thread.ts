@@ -1,14 +1,14 @@
-// Both ends of the way that sheets take from the thread that reads them.
+// Transfers parsed sheets from a worker thread to its caller. This file holds both the sending and the receiving side.
 import type {Row, Sheet} from './cell.ts'
 import type {Limits} from './limits.ts'
 import {answer, inWorker, sendInPieces} from './worker.ts'
 
 type Task = {bytes: Uint8Array; most: Limits}
 
-/** A sheet without its rows, or some rows of the sheet sent last. */
+/** A message from the worker: a sheet without its rows, or a batch of rows for the latest sheet. */
 type Piece = Omit<Sheet, 'rows'> | Row[]
 
-/** Runs a module that calls `answerWithSheets`. */
+/** Runs a worker module that calls `serveSheetParser`, and collects the sheets that it sends. */
 export async function sheetsFromThread(module: URL, task: Task, mostMs?: number): Promise<Sheet[]> {
   const sheets: (Omit<Sheet, 'rows'> & {rows: Row[]})[] = []
   const take = (piece: Piece) => {

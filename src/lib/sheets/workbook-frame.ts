@@ -54,7 +54,10 @@ const workbook = (sheet: string) =>
   `${declaration}<workbook xmlns="${main}" xmlns:r="${office}"><sheets>\
 <sheet name="${escapeText(sheetName(sheet))}" sheetId="1" r:id="rId1"/></sheets></workbook>`
 
-/** A sheet name has at most 31 characters, and none of `[]:*?/\`. */
+/**
+ * Makes a valid sheet name, which has at most 31 characters and no brackets, colons, asterisks, question marks or
+ * slashes.
+ */
 const sheetName = (name: string) => name.replace(/[[\]:*?/\\]/g, ' ').slice(0, 31) || 'Sheet1'
 
 const styles = `${declaration}<styleSheet xmlns="${main}">\

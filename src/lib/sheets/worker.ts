@@ -8,22 +8,23 @@ type Answer<Piece, Result> = {piece: Piece} | {result: Result} | {refused: {kind
 
 type Bounds = {
   mostMs?: number | undefined
-  /** The longest time between two pieces. */
+  /** The maximum time allowed between two messages from the worker. */
   mostSilentMs?: number
   mostMb?: number
-  /** Buffers lie outside the heap that `mostMb` limits. */
+  /** The memory limit for buffers, which are outside the heap that `mostMb` limits. */
   mostBufferMb?: number
-  /** How long the thread waits for the next task of its module, which then need not load and warm up again. */
+  /** How long to keep the thread alive for another task of the same module, which then avoids the start-up cost. */
   idleMs?: number
-  /** Memory of the input that goes to the thread instead of being copied. */
+  /** Input buffers that are transferred to the thread instead of being copied. */
   handed?: ArrayBuffer[]
 }
 
 let last: Promise<unknown> = Promise.resolve()
 
 /**
- * Runs a module that calls `answer` in a thread and returns its result; `onPiece` receives what it sends before that.
- * @throws Refusal as thrown by the task; too-large when the thread needs more memory or time than it may use
+ * Runs a task in a worker thread whose module calls `serveWorkerTasks`, and returns the result. `onPiece` receives
+ * intermediate messages.
+ * @throws Refusal as thrown by the task; too-large if the thread exceeds its memory or time limit
  */
 export function inWorker<Input, Piece, Result>(
   module: URL,
@@ -32,7 +33,7 @@ export function inWorker<Input, Piece, Result>(
   bounds: Bounds = {},
 ): Promise<Result> {
   const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece, bounds))
-  // without its result, which would stay in memory until the next file
+  // Drop the result from the queue's promise, or it would stay in memory until the next task.
   last = Promise.allSettled([mine]).then(() => {})
   return mine
 }
@@ -71,7 +72,7 @@ function run<Input, Piece, Result>(
   })
 }
 
-/** At most one thread waits, and it makes room for that of any other module. */
+/** The single idle worker kept for reuse. It is terminated when a task for another module arrives. */
 let idle: {href: string; worker: Worker; timer: NodeJS.Timeout} | null = null
 
 function leaveIdle({href}: URL, worker: Worker, ms: number): void {
@@ -93,7 +94,10 @@ function takeIdle(module: URL | null): Worker | null {
   return worker
 }
 
-/** The statistics are answered even while the thread is busy. A thread that has ended answers none. */
+/**
+ * Polls a worker's buffer memory and calls `onTooMuch` above the limit. The statistics are available while the thread
+ * is busy, but not after it has ended.
+ */
 const watchBuffers = (worker: Worker, mostMb: number, onTooMuch: () => void) =>
   setInterval(async () => {
     const used = await worker.getHeapStatistics().catch(() => null)
@@ -104,14 +108,15 @@ const isOutOfMemory = (error: NodeJS.ErrnoException) => error.code === 'ERR_WORK
 
 const outOfMemory = () => new Refusal('too-large', {key: 'sheet.memory'})
 
-/** Called by a worker's module: runs its task on the input it was started with, and on each that follows. */
+/** The entry point of a worker module. Runs `task` on the worker's initial input, and on each input sent later. */
 export async function answer<Input, Piece, Result>(
   task: (input: Input, send: (piece: Piece) => void) => Promise<Result>,
   handed: (result: Result) => ArrayBuffer[] = () => [],
 ): Promise<void> {
   if (!parentPort) throw new Error('answer() belongs into a worker')
   const port = parentPort
-  // a thread is ended from outside, so it would take the types from its modules anew each time
+  // Save the compile cache now. The thread is terminated from outside, so Node.js would otherwise strip its modules'
+  // types again at every start.
   flushCompileCache()
   async function serve(input: Input): Promise<void> {
     try {

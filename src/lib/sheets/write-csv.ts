@@ -11,8 +11,8 @@ type Table = {
 }
 
 /**
- * A `.csv` (RFC 4180, UTF-8 with byte order mark, CRLF), piece by piece. Text that a spreadsheet would take for a
- * formula (it begins with = + - @, a tab or a carriage return) gets an apostrophe in front; numbers stay as they are.
+ * Streams a table as CSV (RFC 4180, UTF-8 with byte order mark, CRLF). Text that a spreadsheet would treat as a formula
+ * (beginning with = + - @, a tab or a carriage return) is prefixed with an apostrophe. Numbers are unchanged.
  */
 export async function* csvPieces({headings, rows}: Table): AsyncGenerator<Uint8Array> {
   let text = byteOrderMark + lineOf(headings)
@@ -28,7 +28,7 @@ export async function* csvPieces({headings, rows}: Table): AsyncGenerator<Uint8A
   yield Buffer.from(text, 'utf8')
 }
 
-/** The whole file at once. */
+/** Returns a table as a complete CSV file in memory. */
 export const writeCsv = async (table: Table): Promise<Uint8Array> =>
   Buffer.concat(await Array.fromAsync(csvPieces(table)))
 

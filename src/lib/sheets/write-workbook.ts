@@ -1,4 +1,4 @@
-// Writes an .xlsx workbook with one sheet while its rows are still to come: only the present piece is in memory.
+// Writes an .xlsx workbook with one sheet as a stream, so that only the current chunk of rows is in memory.
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
 import {sheetHead, workbookFrame} from './workbook-frame.ts'
@@ -14,17 +14,17 @@ type Workbook = {
   rows: Iterable<readonly WrittenCell[]> | AsyncIterable<readonly WrittenCell[]>
 }
 
-/** Few enough that nobody has to wait while they are written. */
+/** The number of rows per chunk, small enough not to delay other requests. */
 const rowsAtOnce = 100
 
-/** The first day a zip file can name. It is always the same, so that equal content gives equal bytes. */
+/** A fixed timestamp for zip entries (the earliest that the format allows), so that equal content gives equal bytes. */
 const written = {mtime: new Date(1980, 0, 1), forceDosTimestamp: true}
 
-/** A whole `.xlsx`. */
+/** Returns a workbook as a complete `.xlsx` file in memory. */
 export const writeWorkbook = async (workbook: Workbook): Promise<Uint8Array> =>
   Buffer.concat(await Array.fromAsync(workbookPieces(workbook)))
 
-/** The same, piece by piece. The headings are bold in row 1 and stay in view; the rows follow from row 2. */
+/** Streams a workbook as `.xlsx`. The headings are bold and frozen in row 1, and the data starts in row 2. */
 export async function* workbookPieces(workbook: Workbook): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable

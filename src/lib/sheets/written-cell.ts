@@ -1,4 +1,5 @@
-// The cells of the workbooks we write: text stays text, whatever it looks like.
+// Builds the XML for the cells of exported workbooks. Text is always written as text, even if it looks like a number or
+// formula.
 import {type Day, daysBetween} from '#thai'
 import {longestText} from './limits.ts'
 
@@ -10,7 +11,7 @@ export const styleOf = {text: 0, heading: 1, date: 2, wrapped: 3} as const
 const dayZero = '1899-12-30'
 const firstTrueDay = '1900-03-01'
 
-/** `A` for 0, `AA` for 26. */
+/** Returns the letters of a zero-based column index: `A` for 0, `AA` for 26. */
 export function columnName(column: number): string {
   const letter = String.fromCharCode(65 + (column % 26))
   return column < 26 ? letter : columnName(Math.floor(column / 26) - 1) + letter
@@ -35,7 +36,7 @@ function cellXml(reference: string, cell: WrittenCell, textStyle: number): strin
 const numberXml = (reference: string, value: number) =>
   Number.isFinite(value) ? `<c r="${reference}"><v>${value}</v></c>` : ''
 
-/** Text is never written as a formula: one that begins with `=` or contains tags is shown as it is. */
+/** Builds the XML of a text cell. Text that begins with `=` or contains tags is shown literally, never as a formula. */
 const textXml = (reference: string, text: string, style: number) =>
   `<c r="${reference}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeText(text)}</t></is></c>`
 

@@ -1,4 +1,5 @@
-// Collects the questions and remarks of one reading. Each question is asked once, however many rows depend on it.
+// Collects the questions and warnings for the user while a table is imported. Each question is asked once, however many
+// rows depend on it.
 import type {Message} from '#lib'
 import type {Answers, Choice, Question, Remark} from './reading.ts'
 
@@ -6,14 +7,14 @@ export type OpenQuestion = Omit<Question, 'choices' | 'rows' | 'answer'> & {choi
 
 export type Asking = ReturnType<typeof asking>
 
-/** Nobody answers more unknown words at once. Those with most rows come first. */
+/** The maximum number of questions about unknown values shown at once. Those that affect the most rows come first. */
 const maxTextLength = 50
 const mostWeighed = 500
 
 export const message = (key: string, values?: Message['values']): Message =>
   values ? {key: `table.${key}`, values} : {key: `table.${key}`}
 
-/** Choices that have words of their own among the messages. */
+/** Builds answer choices whose labels are the messages `table.way.<value>`. */
 export const methodChoices = (...values: string[]): Choice[] =>
   values.map((value) => ({value, label: message(`way.${value}`)}))
 
@@ -34,10 +35,13 @@ export function asking(answers: Answers) {
   return {
     answers,
     remark,
-    /** How often anything was asked so far. */
+    /** The number of calls to `ask` so far. */
     times: () => times,
 
-    /** The answer, or else what the table itself `settled`; null while the question is open. */
+    /**
+     * Registers a question and returns the user's answer, or else `settled`, the default inferred from the table. Null
+     * means that it is unanswered.
+     */
     ask(open: OpenQuestion, rows = 1, settled: string | null = null): string | null {
       times += 1
       let question = questions.get(open.id)

@@ -1,5 +1,5 @@
-// Settles how the days of a column are written. One column has one form: what its cells prove holds for all of them,
-// and what they leave open is asked once.
+// Determines the date format of each column. A column has one format: what some cells prove applies to all, and any
+// remaining ambiguity becomes one question for the user.
 import {type Cell, isDateCell} from '#lib/sheets'
 import {addYears, type Day} from '#thai'
 import {type Asking, message, methodChoices} from './asking.ts'
@@ -7,23 +7,28 @@ import {type DayForm, dayIn, type Oddity, oddityOf, orderShown} from './days.ts'
 import type {Column} from './form.ts'
 import {cleanCell, isEmpty, wordKey} from './texts.ts'
 
-/** The cells of a column of days, one for each record. */
+/** A date column with its cells, one for each record. */
 export type DayColumn = {column: Column; cells: readonly Cell[]}
 
 type Place = {
-  /** Tells its questions from those of the workbook's other tables. */
+  /** A suffix that distinguishes this table's questions from those of the workbook's other tables. */
   name: string
   from1904: boolean
   today: Day
-  /** Another sheet, or a column that is not read, has the month first. */
+  /** True if another sheet, or an ignored column, writes the month before the day. */
   monthFirstElsewhere: boolean
 }
 
 const weighed = 200
-/** A form that fewer of a column's days have is not the column's, and may be a slip. */
+/**
+ * The share of a column's dates that must use a notation for it to count as the column's own. Rarer notations may be
+ * typing errors.
+ */
 const usual = 0.1
 const most = 0.8
-/** Among so many more days that prove the usual order, one that does not is a slip. */
+/**
+ * If day-first dates outnumber month-first dates by this factor, the month-first dates are treated as typing errors.
+ */
 const slip = 5
 
 export type Proofs = Record<'dayFirst' | 'monthFirst' | 'either', Cell[]>
@@ -37,7 +42,10 @@ export function proofsOf(cells: readonly Cell[]): Proofs {
   return proofs
 }
 
-/** Undefined where nothing is proven; null where both orders are. */
+/**
+ * Infers whether a column writes the day or the month first. Returns undefined if there is no evidence, and null if the
+ * evidence conflicts.
+ */
 export function orderProven({dayFirst, monthFirst}: Proofs): 'dayFirst' | 'monthFirst' | null | undefined {
   if (monthFirst.length === 0) return dayFirst.length > 0 ? 'dayFirst' : undefined
   if (dayFirst.length === 0) return 'monthFirst'
@@ -98,13 +106,16 @@ export function settleDays(dayColumns: readonly (DayColumn & {proofs: Proofs})[]
   return new Map(all.map(({column, form}) => [column.field, form]))
 }
 
-/** A column that proves nothing follows the others of its table. */
+/**
+ * Chooses a column's order of day and month, or null if the user must be asked. A column without evidence follows the
+ * table's other columns.
+ */
 function orderOf({proofs}: Settling, all: readonly Settling[], {monthFirstElsewhere}: Place): string | null {
   const own = orderProven(proofs)
   if (own !== undefined) return own
   const others = new Set(all.map((each) => orderProven(each.proofs)).filter((order) => order !== undefined))
   if (others.size === 0) return monthFirstElsewhere ? null : 'dayFirst'
-  // American settings write Christian years: one Buddhist day with the month first may be a slip
+  // US settings write Gregorian years, so a single month-first date with a Buddhist year may be a typing error.
   const [only, second] = all.flatMap((each) => each.proofs.monthFirst)
   if (others.has('monthFirst') && second === undefined && /2[45]\d\d/.test(wordKey(cleanCell(only)).slice(-4)))
     return null
@@ -127,7 +138,7 @@ function likelierEra(suits: (era: string) => number): string | null {
   return buddhist > christian ? 'buddhist' : 'christian'
 }
 
-/** The share of these rows in which all days are likely, read in this way. */
+/** Returns the share of these rows whose dates are all plausible when `change` is applied to the date format. */
 function fitting(rows: readonly number[], all: readonly Settling[], change: Partial<DayForm>, today: Day): number {
   const forms = all.map(({form}) => ({...form, order: form.order ?? 'dayFirst', serial: 'days', ...change}))
   const earliest = addYears(today, -30)
@@ -143,13 +154,16 @@ function fitting(rows: readonly number[], all: readonly Settling[], change: Part
   return likely.length / some.length
 }
 
-/** A spreadsheet with American settings makes 3 May of a typed `5/3/1990`, and leaves `25/7/1984` as text. */
+/**
+ * Whether a spreadsheet may have swapped day and month in a column. With US settings it turns a typed `5/3/1990` into 3
+ * May, and leaves `25/7/1984` as text.
+ */
 function mayBeSwapped({proofs, cells}: Settling): boolean {
   const dates = proofs.either.length === 0 ? cells.filter(isDateCell) : []
   return dates.length > 1 && dates.every(({date}) => date.slice(8) <= '12')
 }
 
-/** Of `1/10/55` it makes a day in 1955. */
+/** Detects two-digit Buddhist years that a spreadsheet misread, as when `1/10/55` became a date in 1955. */
 const eraDoubted = (rows: number[], suits: (rows: number[], form: Partial<DayForm>) => number) =>
   rows.length > 1 &&
   suits(rows, {dateCells: 'asShown'}) <= 1 - most &&

@@ -1,10 +1,12 @@
-// Reads the day in a cell, in the form that was settled for its column.
+// Parses the date in a cell, using the format determined for its column.
 import {type Cell, isDateCell, serialDay, textOf} from '#lib/sheets'
 import {arabicDigits, type DateConvention, type Day, plainNumber, readThaiDate} from '#thai'
 import {message} from './asking.ts'
 import type {Wrong} from './form.ts'
 
-/** Each is the answer to a question; null while that is open. */
+/**
+ * How a column's dates are interpreted. Each string field is the answer to a question, or null while it is unanswered.
+ */
 export type DayForm = {
   order: string | null
   shortYear: string | null
@@ -13,7 +15,10 @@ export type DayForm = {
   from1904: boolean
 }
 
-/** Which of day and month a date in digits shows to be first; null for other cells, and where it does not matter. */
+/**
+ * Detects whether a numeric date has the day or the month first, or could be either. Null for other cells, and if the
+ * order makes no difference.
+ */
 export function orderShown(cell: Cell): 'dayFirst' | 'monthFirst' | 'either' | null {
   const found = typeof cell === 'string' && /^\D*(\d\d?)[^\p{L}\d]+(\d\d?)[^\p{L}\d]\D*\d/u.exec(arabicDigits(cell))
   if (!found || /^\W*[a-z]/i.test(cell)) return null
@@ -25,7 +30,10 @@ export function orderShown(cell: Cell): 'dayFirst' | 'monthFirst' | 'either' | n
 
 export type Oddity = 'shortYear' | 'serial' | 'dateCell'
 
-/** Five digits count the days from 1927 on; six those of a year that was typed in the Buddhist Era. */
+/**
+ * Whether a cell looks like a spreadsheet's date serial number: five digits for dates from 1927, or six if the year was
+ * typed in the Buddhist Era.
+ */
 const isSerial = (cell: Cell): boolean =>
   /[\d๐-๙]{5}/.test(textOf(cell)) && /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(plainNumber(textOf(cell)))
 
@@ -54,7 +62,10 @@ function written(text: string, format: DateConvention): Day | Wrong {
   return {problem: read.problem, hint: isNoDay ? {key: 'workbook.day.compareRecord'} : writeDay}
 }
 
-/** Undoes what a spreadsheet made of a typed day. */
+/**
+ * Recovers the date that the user typed from a date that the spreadsheet misread, by swapping day and month or reading
+ * the year as Buddhist.
+ */
 function asTyped(date: Day, answer: string | null): Day | Wrong {
   if (answer === null) return waits
   const [year = '', month, day] = date.split('-')

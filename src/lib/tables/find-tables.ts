@@ -1,4 +1,4 @@
-// Finds the tables of a workbook by their headings, wherever these stand.
+// Finds the tables in a workbook by their headings, wherever they are on a sheet.
 import {Refusal} from '#lib'
 import {isDateCell, isTextRow, limits, type Row, type Sheet} from '#lib/sheets'
 import {message} from './asking.ts'
@@ -6,30 +6,33 @@ import type {Heading, HeadingReader} from './headings.ts'
 import {filledCells, hasFigures, isNumbering, lineOf} from './lines.ts'
 import {hasLongNumber, isEmpty} from './texts.ts'
 
-/** The rows of one sheet under the same headings. */
+/** A table found in a sheet: its titles, its headings and the rows beneath them. */
 export type Found = {
   sheet: Sheet
   titles: string[]
   head: readonly Row[]
   headings: Heading[]
   rows: readonly Row[]
-  /** About as many as it has known headings. */
+  /** How well the headings match: roughly the number of recognised headings. */
   score: number
-  /** See `KnownLayout`. */
+  /** Whether a record can continue in the following rows. See `KnownLayout`. */
   wraps?: boolean
 }
 
-/** Indexes into the rows of a sheet; `to` is the first row after the headings. */
+/** A candidate range of heading rows, as indexes into a sheet's rows. `to` is the first row after the headings. */
 type Head = {from: number; to: number; score: number}
 
 export const searchedRows = 50
-/** A single column with more lines is a list. */
+/** A single-column sheet with more rows than this is a list rather than a cover page. */
 const coverLines = 10
 const deepest = 3
-/** A row with fewer known headings than this share of the best one's is a title or a legend. */
+/** A row that scores less than this share of the best heading row's score is a title or a legend. */
 const enough = 0.6
 
-/** `least`: how many known headings make a table. Where no sheet has them, tables are told by their shape. */
+/**
+ * Finds the tables that have at least `minHeadings` recognised headings. If no sheet has any, tables are detected by
+ * their shape.
+ */
 export function findTables(sheets: readonly Sheet[], reader: HeadingReader, least: number): Found[] {
   const named = sheets
     .values()
@@ -65,7 +68,7 @@ function* tablesOf(sheet: Sheet, reader: HeadingReader, least: number): Generato
   }
 }
 
-/** Of equals, the one that takes fewest rows. */
+/** Picks the heading range with the highest score and, on a tie, the fewest rows. */
 const bestOf = (heads: readonly Head[]): Head =>
   heads.reduce((best, each) =>
     each.score > best.score || (each.score === best.score && each.to - each.from < best.to - best.from) ? each : best,
@@ -73,7 +76,10 @@ const bestOf = (heads: readonly Head[]): Head =>
 
 const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(cell) || hasLongNumber(cell))
 
-/** Scores from 1 to 5 may be headings, but do not make a row one of headings. */
+/**
+ * Counts a row's recognised headings that contain letters. Scores from 1 to 5 can be headings, but do not identify a
+ * heading row.
+ */
 const knownIn = ({cells}: Row, reader: HeadingReader): number =>
   cells.filter((cell) => typeof cell === 'string' && reader.knows(cell) && /\p{L}/u.test(cell)).length
 
@@ -83,10 +89,13 @@ function namesPeriods({cells}: Row, reader: HeadingReader): boolean {
   return others.length > 0 && others.every((cell) => typeof cell === 'string' && reader.isPeriod(cell))
 }
 
-/** The best headings that begin in this row. A row whose cells are merged with those above belongs to them. */
+/**
+ * Finds the best heading range that starts at the row index `from`. A row whose cells are merged with the heading above
+ * is part of the range.
+ */
 function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader): Head {
   const heads: Head[] = [{from, to: from + 1, score: 0}]
-  // an entry has figures, so a row without any may hold halves of headings
+  // A ledger entry always has digits, so a row without any may hold one half of two-row headings.
   const mayBeHalves = (row: Row) => reader.entries && !hasFigures(row)
   const mayName = (row: Row) => !holdsValues(row) && (mayBeHalves(row) || knownIn(row, reader) > 0)
   if (!rows.slice(from, from + deepest).some(mayName)) return heads[0]!
@@ -116,7 +125,7 @@ export const isSameRow = (one: Row, other: Row): boolean =>
 
 export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean => isTextRow(row) && knownIn(row, reader) > 1
 
-/** Where other headings follow on the same sheet. */
+/** Finds the next different set of headings on the same sheet, or null. */
 function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted: number): Head | null {
   const {rows} = sheet
   const own = rows.slice(from, to)
@@ -137,7 +146,10 @@ function tableOf(sheet: Sheet, begins: number, {from, to, score}: Head, end: num
   return {sheet, titles, head, headings: reader.read(head, sheet.merges ?? [], width), rows, score}
 }
 
-/** The first row that is about as wide as the others has the headings, unless it is a record already. */
+/**
+ * Finds a table by its shape. The first row that is about as wide as the others holds the headings, unless it already
+ * contains data.
+ */
 function byShape(sheet: Sheet, reader: HeadingReader): Found {
   const widths = sheet.rows.slice(0, searchedRows).map((row) => filledCells(row).length)
   const usual = widths.toSorted((one, other) => other - one)[Math.floor(widths.length / 4)] ?? 0

@@ -1,11 +1,13 @@
-// What a module declares of a table. Finding, reading and asking are the same for all of them.
+// The types with which a module declares a table that it imports. Detection, parsing and questions to the user are
+// shared by all imports.
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import type {Choice} from './reading.ts'
 
 /**
- * `term`: one Thai expression, which a line break does not part. `lines` keeps its line breaks. `code`: a number that
- * names something. `number` may be a percentage. `any` takes a date as text, which the others refuse.
+ * The value type of an imported column. `term` is one Thai expression, rejoined if a line break splits it. `lines`
+ * keeps its line breaks. `code` is an identifying number. `number` may be a percentage. `any` accepts a date cell as
+ * text, which the other non-date types reject.
  */
 export type Kind =
   | 'text'
@@ -23,21 +25,27 @@ export type Kind =
 export type Wrong = {problem: Message; hint: Message | null}
 
 /**
- * A word that is not understood. With `choices`, nearest first, somebody is asked what it means; `scope` is what the
- * answer depends on. `alone`: the row is refused for this, whatever else it holds.
+ * The error for an unrecognised value. If it has `choices` (closest first), the user is asked what the value means, and
+ * `scope` is the context in which the answer applies. With `alone`, the row is rejected with only this error.
  */
 export type Unknown = Wrong & {choices?(): readonly Choice[]; scope?: string; alone?: true}
 
-/** The values of a column that holds one of known words: offices, levels. */
+/** The allowed values of a column, such as offices or position levels. */
 export type Vocabulary = {
-  /** Answers are remembered under this name, for all tables that use these words. */
+  /** The name under which the user's answers are saved, for all tables that use this vocabulary. */
   name: string
   all: readonly Choice[]
-  /** `within` is the value of the column named so: '' if it is empty, null if it could not be read. */
+  /**
+   * Resolves a cell's text to a value. `within` is the row's value in the parent column (`Column.within`): '' if it is
+   * empty, null if it is invalid.
+   */
   read(text: string, within: string | null): string | Unknown
-  /** The words that a title, a sheet's name or a line between rows mentions, each as a cell would have it. */
+  /**
+   * Finds the vocabulary's values in a title, sheet name or group heading between rows, each written as it would be in
+   * a cell.
+   */
   inLine?(text: string): readonly string[]
-  /** The same for a title or a sheet's name alone, where the column is not needed and the table lacks it. */
+  /** Finds the vocabulary's values in a title or sheet name, for an optional column that the table lacks. */
   inTitle?(text: string): readonly string[]
 }
 
@@ -45,97 +53,122 @@ export type Column<F extends string = string> = {
   field: F
   heading: string
   /**
-   * Everyday headings. A table with two of them is asked about. A pattern sees a heading without spaces and signs,
-   * after that of its group.
+   * Alternative headings. If a table has two of them, the user is asked which to use. A pattern is matched against the
+   * group heading plus the heading, without spaces and punctuation.
    */
   also?: readonly (string | RegExp)[]
-  /** Headings that mean it only where the table has none of the others: what was lent, for what is still owed. */
+  /** Headings that are used only if the table has no other match, such as 'amount lent' for 'amount outstanding'. */
   fallback?: readonly (string | RegExp)[]
-  /** Unknown headings that might mean it too. Beside one of them, the column that was found is asked about. */
+  /**
+   * Unrecognised headings that might also mean this column. If the table has one, the user must confirm the matched
+   * column.
+   */
   rivals?: RegExp
   /**
-   * Headings that mean it in one table and something else in the next: `เงินเดือน` may be the old pay or the new. They are
-   * asked about for each file, and so is a column that only its values would give away.
+   * Ambiguous headings, whose meaning varies between tables: `เงินเดือน` may be the old or the new salary. The user is
+   * asked for each file, as for a column that is recognised only by its values.
    */
   perhaps?: RegExp
   kind: Kind | Vocabulary
-  /** What may follow a `number`, as a pattern: `วัน`. Any other word is refused, since hours are not days. */
+  /**
+   * A pattern for the unit that may follow a `number`, such as `วัน` (days). Any other unit is rejected, so that hours
+   * are not read as days.
+   */
   unit?: string
-  /** A `number` with more decimals, as a formula leaves them, is rounded to these, and the sender is told. */
+  /** The number of decimal places. A `number` with more, as from a formula, is rounded and the user is warned. */
   places?: number
   needed?: boolean
-  /** It is looked for as a needed one, but a table in which no column could be it is read without it. */
+  /** For a `needed` column: the table is still accepted if none of its columns could be this one. */
   dispensable?: boolean
-  /** It says who or what a row is about. A row without any such value is no record. */
+  /** Marks a column that identifies who or what a row is about. A row without any key value is not a record. */
   key?: boolean
   /** No two rows may have the same national id. */
   unique?: boolean
-  /** An earlier column on which the meaning of its words depends. */
+  /** An earlier column on which the meaning of this column's values depends. */
   within?: F
-  /** Whether it means anything in a row with these earlier values. If not, its text is passed on unread. */
+  /**
+   * Whether the column applies to a row, given the values of its earlier columns. If not, the cell's text is passed on
+   * unparsed.
+   */
   applies?(values: Partial<Record<F, string>>): boolean
-  /** Its word may stand in a line between the rows instead; if it is needed, also in the title. */
+  /**
+   * The value may come from a group heading between the rows instead of a column or, if the column is `needed`, from
+   * the title.
+   */
   between?: boolean
-  /** Whether a cell looks like its values, where the kind does not tell. */
+  /** Whether a text looks like a value of this column, for cases where `kind` cannot tell. */
   holds?(text: string): boolean
   /**
-   * Takes values in one cell apart. They fill empty cells, and replace its own. `beside` gives the row's other cells,
-   * undefined for a column that the table lacks.
+   * Splits a cell that holds several values. The parts replace this cell and fill other empty cells. `beside` returns
+   * the row's other cells, or undefined for a column that the table lacks.
    */
   split?(text: string, beside: (field: F) => string | undefined): Partial<Record<F, string>> | null
-  /** The columns for which it stands, where it is no value of its own: a whole name. Without `split` the module parts it. */
+  /**
+   * For a combined column, such as a full name: the fields that it supplies. Without `split`, the module must split it.
+   */
   gives?: readonly F[]
-  /** Whether a day is likely beside the row's other days. By default it is, from 30 years ago to 10 years ahead. */
+  /**
+   * Whether a date is plausible, given the row's other dates. By default, dates from 30 years ago to 10 years ahead are
+   * plausible.
+   */
   fits?(day: Day, beside: (field: F) => Day | null): boolean
-  /** Where no heading names it, it is the table's first column. */
+  /** If no heading matches this column, the table's first unassigned column is used. */
   first?: boolean
 }
 
-/** A published form or export. Its patterns see a heading without spaces and signs. */
+/**
+ * The layout of a standard form or system export. Its patterns are matched against headings without spaces and
+ * punctuation.
+ */
 export type KnownLayout<F extends string = string> = {
-  /** Answers about its headings are remembered apart, under this name. */
+  /** The name under which answers about this layout's headings are saved, separately from other tables. */
   name: string
   remark: Message
-  /** It has a heading for each of these. */
+  /** Patterns that identify the layout. Each must match one of the table's headings. */
   marks: readonly RegExp[]
   /** Headings that mean something else here than in other tables. */
   means?: Partial<Record<F, RegExp>>
-  /** Headings for which the rows may have no cell, so that all later cells stand too far left. */
+  /** Headings that may have no cells in the data rows, so that all later cells are shifted left. */
   phantoms?: RegExp
-  /** A record goes on in the rows beneath it whose first column is empty. */
+  /** If true, a record continues in the following rows whose first column is empty. */
   wraps?: boolean
 }
 
-/** What a table is sent for. A title or a heading that names something else raises a question. */
+/** The year, period or agency that a table is imported for. If a title or heading names another, the user is asked. */
 export type Target = {
-  /** By default it is the fiscal year in which the period ends. */
+  /** The expected fiscal year. The default is the fiscal year in which `period` ends. */
   fiscalYear?: number
-  /** A table of the fiscal year before is expected too, as an audit often examines that year's books. */
+  /** Also accepts the previous fiscal year, because an audit often examines that year's books. */
   orYearBefore?: boolean
-  /** `round` is its number in the year. By default it is that of the half-year in which the period ends. */
+  /** The expected period. `round` is its number within the year, by default that of the half-year in which it ends. */
   period?: {from: Day; to: Day; round?: number}
-  /** `own` and `others` are the `wordKey`s of the names by which this agency and all others are called. */
+  /**
+   * The expected agency. `own` and `others` are the names of this agency and of all others, normalised by `wordKey`.
+   */
   agency?: {name: string; own: readonly string[]; others: readonly string[]} | undefined
 }
 
 export type TableForm<F extends string = string> = {
-  /** Corrected headings are remembered under this name. */
+  /** The name under which the user's column choices are saved. */
   name: string
   columns: readonly Column<F>[]
   layouts?: readonly KnownLayout<F>[]
   target?: Target
   mostRows?: number
-  /** The rows are people, so that a row with a post and nobody in it is a vacancy, not a mistake. */
+  /** Set if the rows are people. A row with a position but no person is then a vacancy, not an error. */
   people?: boolean
   /** A person may have several rows, of which only the first has the name. */
   carriesKeys?: boolean
-  /** The rows are entries of a book, so that each with money counts, unless it sums up others. */
+  /** Set if the rows are ledger entries. Every row with an amount then counts as a record, unless it is a total. */
   entries?: boolean
 }
 
 export const labelsOf = ({kind}: Pick<Column, 'kind'>): Vocabulary | null => (typeof kind === 'string' ? null : kind)
 
-/** No name or post is longer, and the patterns that take one apart may need the square of its length. */
+/**
+ * The maximum length of a cell that is split. No name or position title is longer, and the splitting patterns can take
+ * quadratic time.
+ */
 const longestSplit = 1000
 
 export const splitCell = ({split}: Column, text: string, beside: (field: string) => string | undefined) =>

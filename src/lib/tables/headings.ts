@@ -1,4 +1,4 @@
-// Reads the headings that stand in one to three rows, and tells which columns of a form each may mean.
+// Reads column headings that span one to three rows, and finds which declared columns each may mean.
 import {columnName, isBadCell, type Merge, type Row} from '#lib/sheets'
 import type {Column, TableForm} from './form.ts'
 import {periodsIn} from './periods.ts'
@@ -8,19 +8,21 @@ import {cleanCell, shown, wordKey} from './texts.ts'
 export type Heading = {
   /** The column in the sheet, from 0. */
   at: number
-  /** All its rows, the group first; '' if it has none. */
+  /** The text of all heading rows, group heading first, or '' if there is none. */
   label: string
-  /** Of the question for its meaning. */
+  /** The ID of the question about this heading's meaning. */
   id: string
-  /** What it may mean, the most literal first. A lower rank is a closer match. */
+  /** The declared columns that the heading may mean, most literal first. A lower rank is a closer match. */
   meanings: readonly Meaning[]
-  /** The same, whatever was answered. */
+  /** Like `meanings`, but ignoring the user's answers. */
   plainMeanings: readonly Meaning[]
-  /** It lies under the merged heading of the column before it. */
+  /** True if the column lies under the merged heading of the previous column. */
   isCovered: boolean
-  /** It names a month or a year, which may complete the day before it. */
+  /**
+   * True if the heading says 'month' or 'year', so the column may complete a date that starts in the previous column.
+   */
   isOfDay: boolean
-  /** What it means here says nothing about the next file. */
+  /** True if the heading's meaning varies between files, so the user's answer is not saved. */
   isVague: boolean
   /** Set if the heading names a year, period or agency other than the import's. Holds the values for the question about that. */
   otherTarget?: Record<string, string>
@@ -28,23 +30,28 @@ export type Heading = {
 
 export type Meaning = {column: Column; rank: number}
 
-/** The answer for a column that is not to be read. */
+/** The answer which means that a column or sheet is not imported. */
 export const unread = 'unread'
 export const answeredRank = -1
-/** From this rank on, a heading has words beside those that are known. */
+/** The rank from which a heading matches only if extra words, such as a note in brackets, are ignored. */
 export const asideRank = 200
 export const fallbackRank = 1000
-/** From this rank on, a heading is known only without the period that it names. It yields to all others. */
+/**
+ * The rank from which a heading matches only after the period that it names is removed. Any direct match takes
+ * precedence.
+ */
 export const ofPeriodRank = 5000
-/** Ranks below this belong to declared headings, the others to everyday ones. */
+/**
+ * Ranks below this are matches of a column's declared `heading`. Its alternative headings (`also`) start at this rank.
+ */
 export const everydayRank = 10
-/** From this rank on, somebody has to confirm a meaning. */
+/** The rank from which the user must confirm a heading's meaning. */
 export const vagueRank = 10_000
 
-/** Marks the value of another time or person. */
+/** Matches headings of values that belong to another time or person, such as 'former' or 'spouse', and of remarks. */
 export const ofAnother = /เดิม|เก่า|ใหม่|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ|หมายเหตุ|เหตุผล|reason|remark/
 const former = /เล่น|เดิม|เก่า|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ/
-/** Beneath a heading these say only how its values are written. */
+/** Subheadings that only state a unit or format, such as 'baht' or 'date'. */
 const measure = /^(?:ว|วัน|วันที่|วดป|วันเดือนปี|บาท|ร้อยละ|พศ|13หลัก)$/
 const notBaht = /(?:พัน|หมื่น|แสน|ล้าน)บาท|ร้อยละ|%|million|thousand/i
 const restOfDay = /^(?:ด|ป|(?:เดือน|ปี|พศ|คศ|month|year).{0,8})$/
@@ -76,16 +83,18 @@ export function headingReader({name, columns, target, entries = false}: TableFor
     if (answered) return [{column: answered, rank: answeredRank}]
     const literal = literalMeanings(texts)
     if (literal.length > 0 || !target) return literal
-    // `ผล 9 เดือน` is a `ผล`; whether it is the target's is decided when the table is found
+    // Retry without the period: `ผล 9 เดือน` (9-month result) matches `ผล`. Whether it is the right period is checked
+    // after the table is found.
     return literalMeanings(texts.map((text) => periodsIn(text).rest).filter(Boolean))
       .filter(({column}) => column.needed)
       .map(({column, rank}) => ({column, rank: rank + ofPeriodRank}))
   }
 
   function literalMeanings(texts: readonly string[]): Meaning[] {
-    // `หน่วยงาน (ที่ไปช่วยราชการ)` yields to any heading that means the same without more words
+    // A heading with a qualifier in brackets, such as `หน่วยงาน (ที่ไปช่วยราชการ)`, ranks below the same heading
+    // without one.
     const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? asideRank : 0
-    // and so does the `วันที่` beneath `การส่งใช้`
+    // `วันที่` (date) beneath a group heading, such as `การส่งใช้`, also ranks below a plain date heading.
     const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? asideRank : aside)
     return [...new Set(keysOf(texts))].filter(Boolean).flatMap((key, worse) =>
       [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
@@ -108,7 +117,10 @@ export function headingReader({name, columns, target, entries = false}: TableFor
       return known.get(text) ?? false
     },
 
-    /** `width`: the rows beneath may have columns without a heading. */
+    /**
+     * Reads one heading per column from the heading rows. `width` is the width of the data rows, which may have columns
+     * without a heading.
+     */
     read(rows: readonly Row[], merges: readonly Merge[], width = 0): Heading[] {
       const grid = gridOf(rows, merges)
       const met = new Map<string, number>()
@@ -129,7 +141,7 @@ export function headingReader({name, columns, target, entries = false}: TableFor
   }
 }
 
-/** The ways to read a heading, the most literal first: with its group, then without. */
+/** Lists the lookup keys for a heading, most literal first: with its group heading, then without. */
 function keysOf(texts: readonly string[]): string[] {
   const whole = texts.join('')
   if (former.test(whole)) return [wordKey(whole)]
@@ -138,13 +150,13 @@ function keysOf(texts: readonly string[]): string[] {
   const named = bare.length > 1 && measure.test(bare.at(-1) ?? '') && !isDayOfPaper ? bare.slice(0, -1) : bare
   const shorter = named.map((_, from) => named.slice(from).join(''))
   const unmeasured = named.join('').replace(/\d+หลัก$|บาท$|พศ$/, '')
-  // under a group that means nothing, `วันที่` is a heading of its own
+  // Under an unrecognised group heading, `วันที่` (date) counts as a heading by itself.
   return [wordKey(whole), wordKey(unnumbered(whole)), ...shorter, unmeasured, bare.at(-1) === 'วันที่' ? 'วันที่' : '']
 }
 
 /**
- * The texts of the rows, with a group's over all of its columns. Where nothing is merged, as in a CSV file, a group
- * reaches over the headings beneath it up to the next one.
+ * Builds a grid of heading texts, repeating each group heading over all of its columns. Without merged cells, as in
+ * CSV, a group heading extends up to the next one.
  */
 function gridOf(rows: readonly Row[], merges: readonly Merge[]): string[][] {
   const grid = rows.map(({cells}) => cells.map((cell) => (isBadCell(cell) ? '' : cleanCell(cell).slice(0, longest))))

@@ -1,4 +1,4 @@
-// Tells published forms and exports by their headings, and applies what is known of them.
+// Recognises standard forms and system exports by their headings, and applies their special rules.
 import type {Cell, Sheet} from '#lib/sheets'
 import {type Asking, message} from './asking.ts'
 import {type Found, findTables, searchedRows} from './find-tables.ts'
@@ -26,7 +26,8 @@ export function withKnownLayout(table: Found, form: TableForm, asking: Asking): 
   const headings = aligned(table, layout, asking).map((heading) => {
     const column = form.columns.find(({field}) => layout.means?.[field]?.test(wordKey(heading.label)))
     const known = column ? [{column, rank: 0}] : heading.plainMeanings
-    // Answers about other tables do not reach this id, and one that overrules the layout holds for its file only.
+    // A layout has its own question IDs, so answers saved for other tables do not apply. An answer that overrides the
+    // layout applies only to the current file.
     const id = `${heading.id}:${layout.name}`
     const answered = answeredColumn(form.columns, asking.answers[id])
     const meanings = answered ? [{column: answered, rank: answeredRank}] : known
@@ -44,5 +45,5 @@ function aligned({headings, rows}: Found, {phantoms}: KnownLayout, asking: Askin
   return headings.filter((heading) => !surplus.includes(heading)).map((heading, at) => ({...heading, at}))
 }
 
-/** Files that were put together repeat their headings. */
+/** Whether a cell holds data rather than a copy of its heading. Concatenated files repeat their headings. */
 const isValueOf = ({label}: Heading, cell: Cell | undefined): boolean => !isEmpty(cell) && cell !== label

@@ -1,35 +1,43 @@
-// Tells the records of a table from the other lines in it.
+// Classifies the rows of a table as records, totals, notes, group headings and so on.
 
 import {type Cell, isBadCell, type Row, textOf} from '#lib/sheets'
 import {arabicDigits, splitTitle} from '#thai'
 import {cleanCell, hasLongNumber, isEmpty, isNothing} from './texts.ts'
 
-/** `between`: a few words alone in their row, which may hold for the rows beneath. */
+/**
+ * The type of a table row. `between` is a group heading: a few words alone in a row, which may apply to the rows
+ * beneath.
+ */
 export type LineKind = 'record' | 'blank' | 'numbering' | 'total' | 'note' | 'vacant' | 'between'
 
-/** Columns by their places in the sheet. */
+/** What is known about a table for classifying its rows. Columns are given by their indexes in the sheet. */
 export type Layout = {
   head: Row | undefined
   keys: readonly number[]
   needed: readonly number[]
-  /** Keys in which a record has digits. */
+  /** The key columns that hold digits, such as a national ID or code. */
   numbers: readonly number[]
-  /** Columns that describe a record, and in which no line between would begin. */
+  /** Columns that describe a record, and in which a group heading would not start. */
   details: readonly number[]
   people: boolean
-  /** Where the rows are entries of a book: its columns of money. */
+  /** The money columns, if the rows are ledger entries. */
   money: readonly number[]
-  /** Those of them that hold nothing else. */
+  /** The money columns that hold only an amount, and are not combined with other values. */
   sums: readonly number[]
-  /** For a form of one column: how many cells its rows usually have. */
+  /** For a single-column import: the usual number of filled cells per row. Otherwise null. */
   listWidth: number | null
-  /** Only the title or lines between tell a needed value, so that none of these lines may be missed. */
+  /**
+   * True if a required value comes only from the title or from group headings, so that no group heading may be missed.
+   */
   needsLines: boolean
-  /** Whether one of a row's first cells is exactly such a value. */
+  /**
+   * Whether one of a row's first cells is exactly the name of an office, or another required value that a group heading
+   * can supply.
+   */
   namesOffice(row: Row): boolean
-  /** Columns of free text, which may go on in the row beneath. */
+  /** Free-text columns, whose text may continue in the next row. */
   flowing: readonly number[]
-  /** All that have a meaning. */
+  /** All columns that are imported. */
   read: readonly number[]
   /** Whether a text alone in its row is plainly no record: it is merged across the table, or names an office. */
   standsApart(row: Row, text: string): boolean
@@ -37,7 +45,7 @@ export type Layout = {
 
 export const filledCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmpty(cell))
 
-/** How many cells the fuller ones of these rows have. */
+/** Returns the typical number of filled cells in these rows, taken at the upper quartile. */
 export const usualWidth = (rows: readonly Row[]): number =>
   rows.map((row) => filledCells(row).length).sort((one, other) => other - one)[Math.floor(rows.length / 4)] ?? 0
 
@@ -47,13 +55,13 @@ const isFigure = (cell: Cell | undefined): boolean => /[\d๐-๙]/.test(textOf(
 
 export const hasFigures = ({cells}: Row): boolean => cells.some(isFigure)
 
-/** `(1) (2) (3)` beneath the headings. A spreadsheet makes -1 of `(1)`. */
+/** Whether a row only numbers the columns, like `(1) (2) (3)` beneath the headings. Spreadsheets turn `(1)` into -1. */
 export function isNumbering(row: Row, head: Row | undefined): boolean {
   const cells = filledCells(row)
   const isPlace = (cell: Cell, at: number) =>
     /^[([-]? ?(\d+) ?[)\].]?(?: ?=.*)?$/.exec(arabicDigits(cleanCell(cell)))?.[1] === String(at + 1)
   if (cells.length < 2 || !cells.every(isPlace)) return false
-  // the scores 1 to 5 under one group stand beneath a single heading
+  // Numbers under a single heading are not column numbers, but subheadings such as the scores 1 to 5.
   return !head || row.cells.filter((cell, at) => !isEmpty(cell) && !isEmpty(head.cells[at])).length > 1
 }
 
@@ -70,8 +78,8 @@ const hasLetters = (text: string) => /\p{L}/u.test(text)
 const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|อัตรา|ราย(?:การ)?|ตำแหน่ง/g, ''))
 
 /**
- * `whole` are the row's cells with what merged cells stand for. `noted`: the last note since the last record.
- * In doubt a row is a record, so that it is refused with a reason and not lost.
+ * Classifies a table row. `whole` holds its cells with merged values filled in, and `noted` is the latest note since
+ * the last record. A doubtful row counts as a record, so that it is rejected with a reason instead of being lost.
  */
 export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, noted: string | null): LineKind {
   const {cells} = row
@@ -106,7 +114,10 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
 const sumInBook = /^(?:ยอด)?(?:รวม|คงเหลือ|ยก(?:ไป|มา))|บาท(?:ถ้วน|.*สตางค์)\)?$/
 const nothingToList = /^[- ]*ไม่มี(?:การ|รายการ|ข้อมูล|[- ]*$)/
 
-/** A row with money is a sum if nothing but such words names it, and else an entry, however little it says. */
+/**
+ * Classifies a ledger row, or returns null if undecided. A row with an amount is a total if only words like 'total' or
+ * 'balance' label it, and otherwise an entry, however sparse.
+ */
 function kindInBook(
   {cells}: Row,
   [first = '']: readonly string[],
@@ -125,7 +136,7 @@ function kindInBook(
 
 const aside = /^\((?! ?(?:นาย|นาง|ลงชื่อ|\.))/
 
-/** Whether a row may only go on with texts of the record right above it, which were too long for their cells. */
+/** Whether a row may merely continue text that did not fit into the cells of the record above. */
 export function mayContinue(row: Row, above: readonly Cell[], layout: Layout): boolean {
   const isFilled = (at: number) => !isEmpty(row.cells[at])
   const goesOn = (at: number) => layout.flowing.includes(at) && typeof above[at] === 'string'
@@ -135,7 +146,10 @@ export function mayContinue(row: Row, above: readonly Cell[], layout: Layout): b
   return layout.read.some(isFilled) && !/^รวม|^\(?ว่าง/.test(line) && !total.test(line) && !layout.standsApart(row, line)
 }
 
-/** In a form that wraps: whether a row is a further line of the record above, such as the price beneath a name. */
+/**
+ * For a layout with multi-row records: whether a row is a further line of the record above, such as the price beneath a
+ * name.
+ */
 export function isWrapped(row: Row, above: readonly Cell[], firstColumn: number, layout: Layout): boolean {
   if (!isEmpty(row.cells[firstColumn]) || isEmpty(above[firstColumn])) return false
   if (layout.sums.some((at) => isFigure(row.cells[at]) && isFigure(above[at]))) return false
@@ -144,7 +158,10 @@ export function isWrapped(row: Row, above: readonly Cell[], firstColumn: number,
   return !isNote && !/^(?:ยอด)?รวม|^แบบ ?สขร/.test(line) && !total.test(line) && !layout.standsApart(row, line)
 }
 
-/** Any text may be an item of a list, so it takes a row shorter than the others to make a note of one. */
+/**
+ * Classifies a row of a single-column import. Any text can be a list item, so a note must also have fewer cells than
+ * the other rows.
+ */
 function kindInList(row: Row, texts: readonly string[], layout: Layout, noted: string | null): LineKind {
   if (texts.length === 0) return 'blank'
   if (texts.join() !== '1,2' && isNumbering(row, layout.head)) return 'numbering'
@@ -161,7 +178,10 @@ function kindInList(row: Row, texts: readonly string[], layout: Layout, noted: s
 
 type Sparse = {texts: string[]; words: string[]; hasKey: boolean; isWhole: boolean}
 
-/** Where a name alone makes a record, the post beneath a signer's name would pass for one. */
+/**
+ * Whether a row belongs to a signature block. If a name alone makes a record, the position title beneath a signer's
+ * name would otherwise pass for one.
+ */
 function isOfSignature({texts, words: [first = ''], isWhole}: Sparse, noted: string): boolean {
   const isUnderName = /^\( ?(?:นาย|นาง|\.)/.test(noted)
   return isWhole ? isUnderName && texts.length === 1 && !splitTitle(first) : isUnderName || signer.test(first)

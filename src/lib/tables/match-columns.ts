@@ -1,4 +1,4 @@
-// Gives the columns of a table their meanings: as somebody answered, by their headings, then by what they hold.
+// Matches a table's columns to the declared columns: first by the user's answers, then by headings, then by values.
 import {pastedAddress} from '#lib'
 import {type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {readNationalId, readThaiDate} from '#thai'
@@ -19,24 +19,24 @@ import {filledCells, isNumbering} from './lines.ts'
 import type {Answers} from './reading.ts'
 import {cleanCell, isEmpty, isNothing, wordKey} from './texts.ts'
 
-/** A column of the sheet. */
+/** A sheet column, with the declared column that it was matched to, if any. */
 export type Matched = Heading & {
-  /** Its own place and those of the columns that continue it. */
+  /** The column's index, followed by the indexes of adjacent columns that continue its value. */
   places: number[]
-  /** Its first values. */
+  /** The column's first non-empty values. */
   sample: Cell[]
   column: Column | null
-  /** It was recognised by its values alone. */
+  /** Set if the column was recognised by its values rather than its heading. */
   byValues?: true
-  /** What it might mean, where somebody has to say. */
+  /** The declared columns that this column might be, among which the user must choose. */
   doubts: Column[]
-  /** The field that another column could fill as well. */
+  /** The declared column for which this sheet column competes with another. */
   rivalFor?: Column
 }
 
 export type Matching = {
   matched: Matched[]
-  /** The fields that cells give, in their own column or in another. */
+  /** The fields that the table supplies, either in their own column or as part of a combined one. */
   given: Set<string>
   /** The second of two columns with the same declared heading. */
   doubled: Matched[]
@@ -45,7 +45,7 @@ export type Matching = {
 const sampled = 30
 const most = 0.8
 
-/** The cells of a column and of those that continue it, as one. */
+/** Returns the value of a column, joining the cells if it spans several `places`. */
 export function cellAt(cells: readonly Cell[], places: readonly number[]): Cell {
   if (places.length === 1) return cells[places[0]!] ?? null
   const parts = places.map((at) => cells[at] ?? null).filter((cell) => !isEmpty(cell))
@@ -86,7 +86,10 @@ const looks: Partial<Record<Kind, (text: string) => boolean>> = {
   phone: (text) => /^0\d{8,9}$/.test(text.replace(/[ -]/g, '')),
 }
 
-/** The share of a column's first values that look like those of a declared one; null where looks do not tell. */
+/**
+ * Returns the share of a sheet column's sample values that look like values of a declared column, or null if that
+ * cannot be judged.
+ */
 function share({sample}: Matched, column: Column): number | null {
   const labels = labelsOf(column)
   const holds =
@@ -97,7 +100,7 @@ function share({sample}: Matched, column: Column): number | null {
 const holdsDays = ({sample}: Matched): boolean =>
   sample.some((cell) => isDateCell(cell) || readThaiDate(textOf(cell), {era: 'buddhist'}).ok)
 
-/** Whether somebody could mean this column by one that the table lacks. */
+/** Whether a sheet column's values could belong to a declared column that the table lacks. */
 export function mayBe(each: Matched, column: Column): boolean {
   if (each.sample.length === 0) return false
   if (column.kind === 'day' || holdsDays(each)) return column.kind === 'day' && holdsDays(each)
@@ -106,7 +109,10 @@ export function mayBe(each: Matched, column: Column): boolean {
   return share(each, column) !== 0 && (hasLetters || (column.kind !== 'text' && column.kind !== 'term'))
 }
 
-/** An everyday heading may have several meanings, or one that its words belie: `สถานภาพ` over single and married. */
+/**
+ * Matches columns by their headings, and returns those with a duplicate heading. Values are considered too, because an
+ * alternative heading can mislead: `สถานภาพ` (status) may head marital status.
+ */
 function byHeadings(free: readonly Matched[]): Matched[] {
   const claims = free.flatMap((each) => {
     const isElsewhere = (field: string) =>
@@ -142,8 +148,8 @@ function byHeadings(free: readonly Matched[]): Matched[] {
 }
 
 /**
- * The rank below which a heading competes with the closest match. The declared heading wins over others, except for
- * money: a wrong amount looks like a right one.
+ * Returns the rank below which a heading competes with the closest match. The declared heading normally wins outright,
+ * but not for money, where a wrong amount looks just like a right one.
  */
 function rivalsBelow(lowest: number, {kind}: Column): number {
   if (lowest === answeredRank || (lowest < everydayRank && kind !== 'money')) return lowest
@@ -155,7 +161,7 @@ function rivalsBelow(lowest: number, {kind}: Column): number {
 const hasValuesFor = (each: Matched, column: Column): boolean =>
   column.kind === 'money' ? each.sample.some((cell) => /[\d๐-๙]/.test(textOf(cell))) : mayBe(each, column)
 
-/** A name or a day that lies in two or three columns becomes one. */
+/** Combines two or three adjacent columns that together hold one name or date. */
 function joined(all: Matched[], isFree: (each: Matched) => boolean, sampleOf: (places: number[]) => Cell[]): Matched[] {
   const taken = new Set<Matched>()
   for (const [at, each] of all.entries()) {
@@ -191,8 +197,9 @@ function fieldsPresent(matched: readonly Matched[], rows: readonly (readonly Cel
 }
 
 /**
- * A needed column is taken where only one has its values. Any other might be somebody else's telephone or a level that
- * was applied for, and is asked about. @returns whether one was taken
+ * Matches a declared column by values. A required column is assigned if exactly one sheet column fits. Otherwise the
+ * user is asked, since the values might be someone else's telephone number or a level only applied for.
+ * @returns whether a column was assigned
  */
 function byValues(column: Column, isNeeded: boolean, free: readonly Matched[]): boolean {
   if (free.some(({rivalFor}) => rivalFor === column)) return false

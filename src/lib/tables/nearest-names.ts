@@ -1,4 +1,5 @@
-// Finds the names most similar to a text that matches none. They are only suggested to a person, never used.
+// Finds the names most similar to an unrecognised text. They are only suggested to the user, never applied
+// automatically.
 
 const longestText = 255
 const maxOffered = 3
@@ -16,7 +17,7 @@ export function nearestNames(text: string, names: readonly string[]): string[] {
     .map(({name}) => name)
 }
 
-/** 0 for equal texts, 1 for texts with nothing in common. */
+/** Measures how much two texts differ, from 0 (equal) to 1 (nothing in common). */
 function difference(text: string, name: string): number {
   const bare = name.replace(/\s/g, '')
   const longer = Math.max(text.length, bare.length)

@@ -3,10 +3,13 @@ import {arabicDigits, ungrouped} from '#thai'
 
 const fractions: Record<string, string> = {'½': '5', '1/2': '5', ครึ่ง: '5', '¼': '25', '¾': '75'}
 
-/** @returns a reader that gives plain digits, or else the text, for the field to refuse */
+/**
+ * Creates a parser for numbers with an optional `unit`. It returns plain digits, or the unparsed text for field
+ * validation to reject.
+ */
 export function numberReader(unit = '%'): (text: string) => string {
   const decimal = new RegExp(`^(?:ร้อยละ ?)?(-?[\\d,]*\\.?\\d+) ?(?:%|${unit})?$`)
-  // a bare 1/2 is also how offices write one time and two days
+  // A bare 1/2 is not read as a half, because offices also use it to mean 'one time, two days'.
   const mixed = new RegExp(`^(?!1/2$)(\\d*) ?(${unit})? ?([½¼¾]|ครึ่ง|(?<!\\d)1/2) ?(?:${unit})?$`)
   return (written) => {
     const text = arabicDigits(written)
@@ -18,7 +21,10 @@ export function numberReader(unit = '%'): (text: string) => string {
   }
 }
 
-/** Rounds halves up, by the digits and not in binary, as a spreadsheet shows them. Null if there is nothing to round. */
+/**
+ * Rounds a decimal string half up, as a spreadsheet displays it and without binary rounding errors. Returns null if no
+ * rounding is needed.
+ */
 export function roundedTo(places: number, text: string): string | null {
   const [, sign, size, fraction = ''] = /^(-?)(\d{1,11}\.(\d{1,30}))$/.exec(text) ?? []
   if (!/[1-9]/.test(fraction.slice(places))) return null

@@ -1,4 +1,4 @@
-// Chooses the tables of a workbook that are read together, and says what became of each sheet and column.
+// Selects the tables of a workbook to import together, and reports how each sheet and column was treated.
 import {columnName, type Sheet} from '#lib/sheets'
 import {type Asking, message, methodChoices} from './asking.ts'
 import {type Found, findTables} from './find-tables.ts'
@@ -14,14 +14,17 @@ import {cleanCell, shown} from './texts.ts'
 export type Part = Found &
   Matching &
   ReturnType<typeof recordsOf> & {
-    /** Its sheet among those that are read. */
+    /** The index of the table's sheet among the sheets that are imported. */
     sheetAt: number
     /** Values that hold for the whole table, by field. */
     whole: Map<string, string>
     missing: Column[]
   }
 
-/** @returns the tables that have all needed columns; if there is none, what the likeliest one lacks */
+/**
+ * Selects the tables that have all required columns. If there is none, `problems` lists what the most likely table
+ * lacks.
+ */
 export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Asking, fileName = '') {
   const needed = form.columns.filter((column) => column.needed)
   const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
@@ -67,7 +70,7 @@ function doesWithout({matched}: Part, column: Column, {answers}: Asking): boolea
   return column.dispensable === true && !free.some((each) => each.doubts.includes(column) || mayBe(each, column))
 }
 
-/** Whether lines between the rows, the title or somebody's answer give what no column does. */
+/** Whether a missing column's value is supplied by group headings, the title or the user's answer. */
 function standsAbove(part: Part, column: Column, asking: Asking): boolean {
   const labels = labelsOf(column)
   if (!column.between || !labels) return false
@@ -77,7 +80,7 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
   const [word = ''] = named
   const read = named.size === 1 ? labels.read(word, '') : null
   if (read !== null && typeof read !== 'string' && !read.choices) {
-    // it is known and may not be used: the rows say so
+    // The value is recognised but not allowed. Copy it into the rows, so that each reports the error.
     for (const record of part.records) record.carried = {[column.field]: word, ...record.carried}
     return true
   }
@@ -96,7 +99,10 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
   return true
 }
 
-/** A title may name a word that holds for all rows, or say that amounts are not in baht. */
+/**
+ * Applies a table's titles: a value named there fills a missing optional column, and money columns are ignored if the
+ * title says that amounts are not in plain baht.
+ */
 function heedTitles({titles, sheet, given: input, records, matched}: Part, {columns}: TableForm, asking: Asking): void {
   for (const column of columns.filter(({field, needed}) => !needed && !input.has(field))) {
     const [word, other] = new Set([...titles, sheet.name].flatMap((title) => labelsOf(column)?.inTitle?.(title) ?? []))
@@ -112,7 +118,7 @@ function heedTitles({titles, sheet, given: input, records, matched}: Part, {colu
   }
 }
 
-/** The headings of the columns that could each fill this field; '' if there is no such doubt. */
+/** Lists the headings of the sheet columns that compete for a declared column, or returns '' if there are none. */
 const rivalNames = (part: Part | undefined, column: Column): string =>
   (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
 
@@ -129,7 +135,8 @@ function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: A
       : message(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
     column: name,
     samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
-    // a column without a heading is known only by its place in this file, and a declared heading is never remembered
+    // Do not save the answer for a column without a heading, which is known only by its position in this file, nor for
+    // a declared heading.
     ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
@@ -142,7 +149,7 @@ function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: A
   if (column && each.byValues) asking.remark(message('remark.byValues', {name, column: column.heading}), where)
   if (column && part.sheet.hiddenColumns?.includes(each.at))
     asking.remark(message('remark.hiddenColumn', {name}), where)
-  // a needed column is among the problems already
+  // An unresolved required column is already reported as an error.
   if (column || rivalFor?.needed) return
   if (asking.answers[id] === unread) asking.remark(message('remark.unreadColumn', {name}), where)
   else if (rivalFor)
@@ -150,7 +157,7 @@ function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: A
   else asking.remark({key: `workbook.heading.${label ? 'extra' : 'nameless'}`, values: {name}}, where)
 }
 
-/** A cover is passed over without a word; a sheet that may hold records is not. */
+/** Warns about skipped tables and sheets that may contain records. Cover sheets are skipped silently. */
 function reportUnread(
   sheets: readonly Sheet[],
   all: readonly Part[],

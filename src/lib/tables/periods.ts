@@ -1,7 +1,10 @@
 // Finds the years and periods that a title or a heading names.
 import {arabicDigits, cleanText} from '#thai'
 
-/** `month` counts from 1 for January. `year` is a Buddhist calendar year, or null where the text gives none. */
+/**
+ * A month named in a text. `month` is 1 for January. `year` is a Buddhist calendar year, or null if the text gives
+ * none.
+ */
 export type Month = {month: number; year: number | null}
 
 export type StatedPeriods = {
@@ -11,15 +14,15 @@ export type StatedPeriods = {
   lengths: number[]
   /** Halves of a fiscal year, 1 or 2: `ครึ่งปีแรก`. */
   halves: number[]
-  /** `รอบที่ 2`, `ครั้งที่ 1/2570`. */
+  /** Round numbers, as in `รอบที่ 2` or `ครั้งที่ 1/2570`. */
   rounds: number[]
-  /** `เม.ย. – ก.ย. 2570`. */
+  /** Ranges of months, as in `เม.ย. – ก.ย. 2570`. */
   ranges: {from: Month; to: Month}[]
   /** The months up to which figures are given: `ณ 30 มิ.ย.`, `ไตรมาส 3`. */
   ends: Month[]
-  /** The text calls its table that of one month: `ประจำเดือนมีนาคม`. */
+  /** Whether the text describes a monthly table, as in `ประจำเดือนมีนาคม` (for March). */
   isMonthly: boolean
-  /** The text without these phrases. */
+  /** The text with all years and periods removed. */
   rest: string
 }
 
@@ -62,7 +65,7 @@ const patterns = {
   ),
 }
 
-/** A longer line is prose, and the patterns would be slow on it. */
+/** The number of characters examined. A longer line is prose, on which the patterns would be slow. */
 const maxLength = 500
 
 function buddhistYear(digits: string | undefined): number | null {
@@ -76,7 +79,10 @@ const monthIn = (name = '', year?: string): Month => ({
   year: buddhistYear(year),
 })
 
-/** Whether a day is the first of a half-year or the last of a quarter. Any other is the day on which a table was made. */
+/**
+ * Whether a date is the first day of a half-year or the last day of a quarter. Any other date is taken to be the
+ * table's creation date.
+ */
 const isBoundary = (day: number, month: number): boolean =>
   day === 1 ? month % 6 === 4 : month % 3 === 0 && day === (month === 3 || month === 12 ? 31 : 30)
 
@@ -124,7 +130,7 @@ export function periodsIn(text: string): StatedPeriods {
   })
   take(patterns.date, ([isNoEnd, day, name, year]) => {
     const end = monthIn(name, year)
-    // ก.พ. is also the Civil Service Commission
+    // Ignore ก.พ. without a year: it abbreviates both February and the Civil Service Commission.
     if (isNoEnd || (name?.startsWith('ก.พ') && !year)) return
     if (!day || isBoundary(Number(day), end.month)) stated.ends.push(end)
   })

@@ -1,4 +1,5 @@
-// Reads a table that is too large to be held: found and matched in an outline of its sheets, then read row by row.
+// Reads a table that is too large to keep in memory. Its columns are matched on a sample of each sheet, and its rows
+// are then read one at a time.
 import {type Cell, isDateCell, type Packed, type Row, rowsBetween, type Sheet, tooManyRows} from '#lib/sheets'
 import type {Day} from '#thai'
 import {asking} from './asking.ts'
@@ -16,7 +17,8 @@ import {rowReader, type TableRow} from './rows.ts'
 const end = Number.POSITIVE_INFINITY
 
 /**
- * Gives `take` the rows that `readTable` gives, for a form without `unique` columns and words from titles.
+ * Like `readTable`, but passes each row to `take` instead of returning them all. It does not support `unique` columns
+ * or values from titles.
  * @throws Refusal too-large
  */
 export function readLargeTable<F extends string>(
@@ -50,10 +52,13 @@ export function readLargeTable<F extends string>(
   return {sheets, problems, ...params.finish()}
 }
 
-/** Enough to match the columns of a further table; printed pages repeat the same headings thousands of times. */
+/**
+ * The number of rows sampled beneath new headings (`first`) and repeated headings (`again`). Printed reports repeat
+ * their headings thousands of times.
+ */
 const beneath = {first: 60, again: 3}
 
-/** A sheet's first rows, and each later one that may be headings, with some rows beneath it. */
+/** Samples a sheet: its first rows, and each later row that may hold headings, with some rows beneath it. */
 function outlineOf(sheet: Sheet, reader: HeadingReader): Sheet {
   const rows = [...sheet.rows]
   const met = new Set<string>()
@@ -71,14 +76,16 @@ function outlineOf(sheet: Sheet, reader: HeadingReader): Sheet {
   return {...sheet, rows}
 }
 
-/** The last row of its headings, and the first of the next table's. */
+/**
+ * Returns the row numbers that enclose a table's data: its last heading row, and the next table's first heading row.
+ */
 function boundsOf({sheet, head, rows}: Part): [number, number] {
   const after = head.at(-1)?.row ?? (rows[0]?.row ?? 1) - 1
   const last = rows.at(-1)?.row ?? after
   return [after, sheet.rows.find((row) => row.row > last && filledCells(row).length > 1)?.row ?? end]
 }
 
-/** A year has few days, so equal cells are kept once. */
+/** Collects all cells of the given date columns. Dates repeat often, so equal cells share one object to save memory. */
 function cellsIn(rows: Iterable<Row>, columns: readonly (readonly number[])[]): Cell[][] {
   const all = columns.map((): Cell[] => [])
   const dates = new Map<Cell, Cell>()

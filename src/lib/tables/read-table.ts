@@ -1,4 +1,4 @@
-// The one way in for all tables: finds them in a workbook, matches their columns, and reads their rows.
+// The entry point for importing tables: finds them in a workbook, matches their columns and parses their rows.
 
 import {type Cell, type Sheet, textOf, tooManyRows} from '#lib/sheets'
 import {type Day, readThaiDate} from '#thai'
@@ -14,11 +14,14 @@ import {repeatedRows, rowReader, type TableRow} from './rows.ts'
 export type Table<F extends string = string> = {
   reading: Reading
   rows: TableRow<F>[]
-  /** Some of its rows as one plain table, which is read the same without the rest of the file. */
+  /** Extracts the given rows as a self-contained table, which parses identically without the rest of the file. */
   plain(places: Iterable<number>): PlainTable
 }
 
-/** `columns`: the declared heading for each of the file's, where it has a meaning. `cells` by the places of rows. */
+/**
+ * A self-contained extract of an imported table. `columns` has the declared heading for each of `headings`, or null if
+ * unmatched. `cells` is keyed by row position.
+ */
 export type PlainTable = {
   sheets: string[]
   headings: string[]
@@ -26,7 +29,10 @@ export type PlainTable = {
   cells: Map<number, string[]>
 }
 
-/** Needs no database and changes nothing. @throws Refusal too-large */
+/**
+ * Finds and parses the declared table in a workbook. It uses no database and has no side effects.
+ * @throws Refusal too-large
+ */
 export function readTable<F extends string>(
   workbook: readonly Sheet[],
   declared: TableForm<F>,
@@ -65,7 +71,10 @@ export function readTable<F extends string>(
   }
 }
 
-/** The form of each column of days. `cellsOf` gives all cells of columns, which are named by their places. */
+/**
+ * Determines the format of every date column in these tables. `cellsOf` returns all cells of the columns at the given
+ * indexes.
+ */
 export function daysOf(
   parts: readonly Part[],
   today: Day,
@@ -91,7 +100,10 @@ export function daysOf(
   })
 }
 
-/** One remark for each kind of row that was left out, or read although people do not see it as one. */
+/**
+ * Tracks rows that were skipped, or imported although hidden or struck through. `tell` adds one warning for each
+ * category.
+ */
 export function rowMarks() {
   const byKind = new Map<string, number[]>()
   const hidden: number[] = []
@@ -115,7 +127,10 @@ export function rowMarks() {
   }
 }
 
-/** Days are written out and words from above filled in, because what settled them is not among these rows. */
+/**
+ * Builds a self-contained extract of the wanted rows. Dates are written out and values from group headings filled in,
+ * because their context is not part of the extract.
+ */
 function plainTable(parts: readonly Part[], form: TableForm, rows: readonly TableRow[], wanted: Set<number>) {
   const byPlace = new Map(rows.filter(({place}) => wanted.has(place)).map((row) => [row.place, row]))
   const columns = new Map<string, {heading: string; column: string | null}>()

@@ -1,7 +1,10 @@
-// How a table was read: the meaning of its columns, what was asked, and what was left out.
+// The report of a table import: how its columns were matched, the questions for the user, and what was skipped.
 import type {Message} from '#lib'
 
-/** A label that is a text is a name, the same in all languages. It may be given as an answer in place of the value. */
+/**
+ * A possible answer to an import question. A string label is an untranslated name, and may be submitted in place of the
+ * value.
+ */
 export type Choice = {value: string; label: string | Message}
 
 export type Question = {
@@ -12,18 +15,21 @@ export type Question = {
   choices: readonly Choice[]
   /** How many rows depend on the answer. */
   rows: number
-  /** Null while it is open. */
+  /** The chosen value, or null while the question is unanswered. */
   answer: string | null
-  /** The answer holds for later files too. */
+  /** Set if the answer is saved and applied to later files too. */
   lasting?: true
-  /** For the meaning of a column: its first values. */
+  /** For a question about a column's meaning: the column's first values. */
   samples?: readonly string[]
 }
 
 /** Answers by the ids of their questions. */
 export type Answers = Readonly<Record<string, string>>
 
-/** A problem with one cell. `row` is a place, `column` the declared heading, `value` the text in the cell. */
+/**
+ * An error in one cell. `row` is a position from `encodeRowPosition`, `column` the declared heading, and `value` the
+ * cell's text.
+ */
 export type CellProblem = {row: number; column: string; value: string; problem: Message; hint: Message | null}
 
 export type Remark = {row?: number; column?: string; problem: Message}
@@ -31,9 +37,10 @@ export type Remark = {row?: number; column?: string; problem: Message}
 export const isOfExtraColumn = ({problem}: Remark): boolean => problem.key.startsWith('workbook.heading.')
 
 /**
- * Rows that are left out: `unmatched` names nobody or several, `skipped` has another reason, `known` is recorded already,
- * and `differs` is too, but with other values.
- * Rows that are taken: `outside` with a name that stays mere text, `noted` with something else to check.
+ * The types of note on imported rows.
+ * Skipped rows: `unmatched` matches no person or several, `known` is already recorded, `differs` is already recorded
+ * with other values, and `skipped` has another reason.
+ * Imported rows: `outside` has a name that is kept as plain text, and `noted` has something else to check.
  */
 export const noteKinds = ['unmatched', 'outside', 'skipped', 'differs', 'noted', 'known'] as const
 export type NoteKind = (typeof noteKinds)[number]
@@ -43,27 +50,33 @@ export type RowNote = {place: number; name: string; message?: Message | Message[
 export type Reading = {
   /** The names of the sheets that were read. */
   sheets: string[]
-  /** Everything that somebody may decide otherwise, with the meaning of each column. */
+  /** All decisions that the user can make or change, including the meaning of each column. */
   questions: Question[]
   remarks: Remark[]
-  /** Why no row could be read. */
+  /** The errors that prevented any row from being read. */
   problems: CellProblem[]
-  /** What the import found when it compared the rows with the records. `rows` are the first of `count`. */
+  /**
+   * The notes from comparing the rows with the stored records. `count` is the total of each type, and `rows` lists the
+   * first few.
+   */
   notes?: Partial<Record<NoteKind, {count: number; rows: RowNote[]}>>
-  /** Present if the import is tried out for its sender first: how many rows it takes, or why it takes none. */
+  /** The result of the preview, if there was one: how many rows would be imported, or why none would. */
   trial?: {taken: number | null; problems: Message[]}
 }
 
 export const openQuestions = ({questions}: Pick<Reading, 'questions'>): Question[] =>
   questions.filter(({answer}) => answer === null)
 
-/** More rows than a sheet can have. */
+/** The range of row positions reserved for each sheet, which exceeds the maximum number of rows. */
 const sheetSpan = 2_000_000
 
-/** One number for a row among those of several sheets. On the first sheet that is read it is the row's own. */
+/**
+ * Encodes a sheet index and a row number as one position. On the first imported sheet, the position equals the row
+ * number.
+ */
 export const placeOf = (sheet: number, row: number): number => sheet * sheetSpan + row
 
-/** The row that a spreadsheet shows, with its sheet where several were read. */
+/** Decodes a position into its row number, with the sheet's name if several sheets were imported. */
 export function rowAt(place: number, sheets: readonly string[]): {row: number; sheet?: string} {
   const sheet = sheets.length > 1 ? sheets[Math.floor(place / sheetSpan)] : undefined
   return sheet === undefined ? {row: place % sheetSpan} : {row: place % sheetSpan, sheet}
@@ -71,7 +84,7 @@ export function rowAt(place: number, sheets: readonly string[]): {row: number; s
 
 const mostNamed = 10
 
-/** Rows as a sentence names them: `5, 7 “คลังจังหวัด”; 3 “สสจ.”`. */
+/** Formats row positions for a message, grouped by sheet: `5, 7 “คลังจังหวัด”; 3 “สสจ.”`. */
 export function rowsNamed(places: readonly number[], sheets: readonly string[]): string {
   const rows = places.slice(0, mostNamed).map((place) => rowAt(place, sheets))
   const named = [...Map.groupBy(rows, ({sheet}) => sheet)].map(

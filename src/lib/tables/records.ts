@@ -1,4 +1,4 @@
-// Walks down a table and gives each record the values that merged cells, ditto marks and lines between stand for.
+// Groups a table's rows into records, filling in the values implied by merged cells, ditto marks and group headings.
 
 import {type Cell, type Merge, type Row, textOf} from '#lib/sheets'
 import {type Asking, message, methodChoices} from './asking.ts'
@@ -18,10 +18,13 @@ import {
 import type {Matched} from './match-columns.ts'
 import {cleanCell, isEmpty, isNothing, shown} from './texts.ts'
 
-/** Words from the lines above, by field. */
+/** The values inherited from group headings above a record, by field. */
 type Carried = Readonly<Record<string, string>>
 
-/** `waits`: the places of cells that may go on in the row beneath, until somebody says whether they do. */
+/**
+ * One record of a table, before parsing. `waits` lists the columns whose text may continue in the next row, pending the
+ * user's answer.
+ */
 export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: Carried}
 
 export type LeftOut = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings' | 'continued'; row: number}
@@ -37,7 +40,10 @@ export function recordsOf(table: Table, form: TableForm, asking: Asking) {
   return {records: [...eachRecord(table, table.rows, form, asking, (left) => leftOut.push(left))], leftOut}
 }
 
-/** A record is given when the next one begins, because until then a row may go on with it. */
+/**
+ * Yields a table's records and reports other rows to `leaveOut`. Each record is yielded when the next begins, because
+ * until then a row may still continue it.
+ */
 export function* eachRecord(
   found: Table,
   rows: Iterable<Row>,
@@ -85,7 +91,7 @@ export function* eachRecord(
       endsIn = row.row
     } else if (kind !== 'blank') leaveOut({kind, row: row.row})
     if (kind === 'between') lines.push(lineOf(row))
-    // a printed page repeats the title too
+    // A printed report repeats its title along with the headings, and the title is not a group heading.
     if (kind === 'headings') lines = lines.filter((line) => !found.titles.includes(line.replace(/ ?\(ต่อ\)$/, '')))
     if (kind === 'note') noted = lineOf(row)
     else if (kind === 'record' || kind === 'headings') noted = null
@@ -93,7 +99,10 @@ export function* eachRecord(
   if (last) yield last
 }
 
-/** Whether a row names nobody but has a record's values: a known word, or every needed cell outside a total or a note. */
+/**
+ * Whether a row without a name is a further record of the person above. It must have a recognised value, or all
+ * required cells without being a total or note.
+ */
 function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, layout: Layout): boolean {
   if (!layout.keys.every((at) => isNothing(cleanCell(row.cells[at])))) return false
   const hasKnownWord = matched.some(
@@ -125,7 +134,10 @@ const joinedCells = (upper: readonly Cell[], lower: readonly Cell[]): Cell[] =>
     return isEmpty(upper[at]) ? lower[at]! : `${textOf(upper[at])}\n${textOf(lower[at])}`
   })
 
-/** A first row with words for its money and no figure anywhere is the unknown rest of the headings. */
+/**
+ * Returns all heading rows. The first data row is included if it has no digits and has text in a money column, since it
+ * is then an unrecognised part of the headings.
+ */
 function wholeHead({head, rows: [first]}: Found, {money}: Layout): readonly Row[] {
   const isRest = first && !hasFigures(first) && money.some((at) => /^[(\p{L}]/u.test(cleanCell(first.cells[at])))
   return isRest ? [...head, first] : head
@@ -165,15 +177,15 @@ function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people,
   }
 }
 
-/** A longer line is prose, over which the patterns for names would take long. */
+/** The maximum length of a group heading. A longer line is prose, on which the name patterns would be slow. */
 const longestLine = 2000
 
 export const inLine = (column: Column, text: string): readonly string[] =>
   (column.between && text.length <= longestLine ? labelsOf(column)?.inLine?.(text) : null) ?? []
 
 /**
- * What holds after some lines. A line that names nothing known may name an office that is not known yet: it is taken as
- * one, and so asked about, or the people beneath it would silently join the office above.
+ * Updates the inherited values after some group headings. An unrecognised heading is treated as an unknown office, so
+ * that the user is asked. Otherwise the people beneath it would silently join the office above.
  */
 function carry(before: Carried, lines: readonly string[], columns: readonly Column[]): Carried {
   const now: Record<string, string> = {}
@@ -184,7 +196,7 @@ function carry(before: Carried, lines: readonly string[], columns: readonly Colu
   })
   const main = columns.find(({between, needed}) => between && needed)
   if (main && unknown.length > 0) now[main.field] ??= unknown.at(-1) ?? ''
-  // what was named first is the outer heading: when it changes, those beneath it end
+  // The field named first is the outer group. When it changes, the values of its subgroups end.
   const previous = Object.entries(before)
   const ends = previous.findIndex(
     ([field]) => field in now || (columns.find((each) => each.field === field)?.within ?? '') in now,
@@ -195,7 +207,10 @@ function carry(before: Carried, lines: readonly string[], columns: readonly Colu
   }
 }
 
-/** Gives rows, asked for from top to bottom, the values of the merged cells that reach down into them. */
+/**
+ * Creates a function that fills a row with the values of merged cells that extend down into it. It must be called for
+ * the rows from top to bottom.
+ */
 function mergedDown({sheet}: Found): (row: Row) => readonly Cell[] {
   const beginning = Map.groupBy(sheet.merges?.filter(({top, bottom}) => bottom > top) ?? [], ({top}) => top)
   const reaching = new Map<number, Merge & {value: Cell}>()

@@ -11,28 +11,31 @@ import {cleanCell, isEmpty, isNothing} from './texts.ts'
 import {valueReader} from './values.ts'
 
 export type TableRow<F extends string = string> = {
-  /** See `rowAt`. */
+  /** The row's position in the workbook. `decodeRowPosition` turns it into a sheet and row number. */
   place: number
   /**
-   * Clean texts as a form would send them: days as `YYYY-MM-DD`, words by their values. '' for a cell that is empty or
-   * has a problem; nothing for a column that the table lacks.
+   * The normalised values, as a form would submit them: dates as `YYYY-MM-DD`, choices by their values. An empty or
+   * invalid cell is '', and a column that the table lacks is absent.
    */
   values: Partial<Record<F, string>>
-  /** The cells as they stand in the file. */
+  /** The original cells from the file. */
   written: Partial<Record<F, Cell>>
   problems: readonly CellProblem[]
-  /** It is refused for its one problem, and the rest of it does not matter. */
+  /** Set if the row is rejected for a single error that makes its other cells irrelevant. */
   alone?: true
 }
 
 const none: readonly CellProblem[] = []
 
-/** @returns a reader for the records in their order, which gives null for one that is to be left out */
+/**
+ * Creates a parser for a table's records, which must be passed in order. It returns null for a record that is to be
+ * skipped.
+ */
 export function rowReader(part: Part, columns: readonly Column[], days: ReadonlyMap<string, DayForm>, asking: Asking) {
   const readers = columns
     .filter(({gives, field}) => !gives || part.given.has(field))
     .map((column) => ({column, read: valueReader(column, days.get(column.field), asking)}))
-  // copies of one object take far less memory than objects that grow field by field
+  // Copies of one template object use far less memory than objects built field by field.
   const blank = Object.fromEntries(part.matched.flatMap(({column}) => (column ? [[column.field, '']] : [])))
   const writtenOf = cellsByField(part, columns, blank, asking)
   return (record: TableRecord): TableRow | null => {
@@ -64,7 +67,7 @@ function refuse(row: TableRow, {field, heading}: Column, {problem, hint, alone}:
   if (alone) row.alone = true
 }
 
-/** The cells of a record by field: its own, those taken apart, and those that stand above it. */
+/** Creates a function that maps a record's cells to fields, including split cells and values inherited from above. */
 function cellsByField({matched, whole}: Part, columns: readonly Column[], blank: object, asking: Asking) {
   const own = matched.flatMap(({column, places}) => (column ? [{field: column.field, places}] : []))
   const splitting = columns.filter(({split}) => split)
@@ -100,7 +103,10 @@ function takeApart(column: Column, written: TableRow['written']): void {
   for (const other in parts) if (other === field || isNothing(cleanCell(written[other]))) written[other] = parts[other]
 }
 
-/** Rows with the same id are all refused, unless somebody says which of them counts. @returns the others then */
+/**
+ * Rejects all rows that share an ID, unless the user chooses to keep the first or last.
+ * @returns the rows to drop after such a choice
+ */
 export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: readonly string[], asking: Asking) {
   const byId = Map.groupBy(rows, ({values}) => values[column.field] ?? '')
   byId.delete('')

@@ -1,4 +1,4 @@
-// Compares the year, period and agency that a table names with those for which the table was sent.
+// Checks the year, period and agency named in a table against the import's target.
 import {addDays, addMonths, type Day, fiscalYearOf, formatMonth, monthOf, yearOf} from '#thai'
 import {type Asking, message, methodChoices} from './asking.ts'
 import type {Found} from './find-tables.ts'
@@ -8,20 +8,29 @@ import {type Month, periodsIn, type StatedPeriods} from './periods.ts'
 import type {Answers, Remark} from './reading.ts'
 import {cleanCell, shown, wordKey} from './texts.ts'
 
-/** A program cannot answer questions. With these answers its table is read despite a disagreement, with a remark. */
+/**
+ * The answers for API clients, which cannot be asked. A table that names another year, period or agency is then
+ * imported with a warning.
+ */
 export const unattended: Answers = {target: 'readAnyway'}
 
 const isUnattended = ({answers}: Asking): boolean => answers.target === unattended.target
 
 export const isOfOtherTarget = ({problem}: Remark): boolean => problem.key === 'table.remark.otherTarget'
 
-/** `other` is what the table was sent for, in the respect in which the text disagrees. */
+/**
+ * The result of comparing a text with the import's target. `silent` means that it names no year, period or agency. On a
+ * mismatch, `other` describes what was expected.
+ */
 type Verdict = 'silent' | 'agrees' | {other: Record<string, string>}
 
 const isMonthOf = (day: Day, {month, year}: Month): boolean =>
   month === monthOf(day) && (year === null || year === yearOf(day) + 543)
 
-/** For each kind of statement, whether each one agrees. */
+/**
+ * Compares the periods named in a text with the expected period. Returns one list of results for each way of naming a
+ * period.
+ */
 function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Target['period']>) {
   const {lengths, halves, rounds, ranges, ends, isMonthly} = stated
   const length = ((monthOf(to) - monthOf(from) + 12) % 12) + 1
@@ -31,18 +40,24 @@ function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Tar
     halves.map(isHalf),
     rounds.map((number) => (round === undefined ? number <= 2 && isHalf(number) : number === round)),
     ranges.map((range) => isMonthOf(from, range.from) && isMonthOf(to, range.to)),
-    // offices also name a period after the month in which they report on it
+    // Offices also name a period after the month in which they report on it.
     ends.map((end) => isMonthOf(to, end) || isMonthOf(addDays(to, 1), end)),
-    // a monthly report has the cumulative results of a reporting round, but not the totals of a half-year
+    // A monthly report has the cumulative results of a reporting round, but not the totals of a half-year.
     isMonthly && round === undefined && halves.length + rounds.length + lengths.length === 0 ? [false] : [],
   ]
 }
 
-/** The target of a half-year's table. That of a whole year may have columns for both halves. */
+/**
+ * Builds the import target for a date range: the period itself if it is at most six months, and otherwise the fiscal
+ * year, whose table may have columns for both halves.
+ */
 export const targetOfDays = (from: Day, to: Day): Target =>
   addMonths(from, 6) > to ? {period: {from, to}} : {fiscalYear: fiscalYearOf(to)}
 
-/** Names the sheet of a workbook that Mukda writes for a period, so that the import notices a copy sent for another. */
+/**
+ * Returns the sheet name for a workbook exported for a period, so that the import can detect a copy uploaded for
+ * another period.
+ */
 export const periodSheetName = (target: Target | undefined): string | undefined =>
   target?.period && [target.period.from, target.period.to].map((day) => formatMonth(day, 'th', 'short')).join(' - ')
 
@@ -52,13 +67,19 @@ const yearsOf = ({years, ranges}: StatedPeriods): number[] => [
   ...ranges.flatMap(({to}) => (to.year === null ? [] : to.year + (to.month >= 10 ? 1 : 0))),
 ]
 
-/** The target of an audit's table: the one year that the auditor's name for it gives, or the audit's and the one before. */
+/**
+ * Builds the import target for an audit's table: the year in the table's `name` if it has exactly one, and otherwise
+ * the audit's fiscal year and the year before.
+ */
 export function targetOfAudit(fiscalYear: number, name = ''): Target {
   const [named, other] = new Set(yearsOf(periodsIn(name)))
   return named !== undefined && other === undefined ? {fiscalYear: named} : {fiscalYear, orYearBefore: true}
 }
 
-/** Of names that contain one another, only the longest counts: เกษตรและสหกรณ์จังหวัด is not สหกรณ์จังหวัด. */
+/**
+ * For each agency named in a text, returns whether it is the expected one. If one name contains another, only the
+ * longer counts: เกษตรและสหกรณ์จังหวัด is not สหกรณ์จังหวัด.
+ */
 function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']>): boolean[] {
   const key = wordKey(text)
   const named = [...own, ...others].filter((name) => key.includes(name))
@@ -67,7 +88,10 @@ function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']
     .map((name) => own.includes(name))
 }
 
-/** Texts that name several years, periods or agencies agree if the target's is among them. */
+/**
+ * Compares texts with the import's target. Texts that name several years, periods or agencies match if the expected one
+ * is among them.
+ */
 function compareWithTarget(texts: readonly string[], target: Target): Verdict {
   const {fiscalYear, orYearBefore, period, agency} = target
   const text = texts.map((each) => each.slice(0, 250)).join(' | ')
@@ -94,7 +118,7 @@ const periodHeading = /^(?:ปีงบประมาณ|รอบ(?:ที่|
 function constantColumns({headings, rows}: Found, {agency, period}: Target): string[] {
   return headings.flatMap(({at, label, meanings}) => {
     const key = wordKey(label)
-    // an import that reads a column of periods judges each row itself
+    // If the period column is itself imported, the import checks each row's period.
     const isOfPeriod = period && meanings.length === 0 && periodHeading.test(key)
     if (!isOfPeriod && !(agency && agencyHeading.test(key))) return []
     const [text, other] = new Set(rows.map(({cells}) => cleanCell(cells[at])).filter((cell) => cell && cell !== label))
@@ -102,18 +126,21 @@ function constantColumns({headings, rows}: Found, {agency, period}: Target): str
   })
 }
 
-/** Returns a file's name as a title, unless the table itself agrees with the target where the name does not. */
+/**
+ * Returns the file name for checking like a title, or nothing if the name and the table together do not contradict the
+ * target.
+ */
 function nameAsTitle({titles, sheet, headings}: Found, target: Target, fileName: string): string[] {
   const name = fileName.replace(/\.[a-z]+$/i, '').replaceAll('_', ' ')
   const texts = [name, sheet.name, ...titles, ...headings.map(({label}) => label)]
   return typeof compareWithTarget(texts, target) === 'string' ? [] : [name]
 }
 
-/** Whether a table is read. A table that names another year, period or agency waits for the sender's answer. */
+/** Whether a table should be imported. If it names another year, period or agency, the user must confirm it first. */
 export function isForTarget(table: Found, {target}: TableForm, asking: Asking, fileName: string): boolean {
   if (!target) return true
   const {sheet, titles, head, rows} = table
-  // sheets are often copied with their title, so the sheet's name is judged apart
+  // Check the sheet's name separately, because sheets are often copied with an outdated title.
   for (const texts of [titles, [sheet.name], constantColumns(table, target), nameAsTitle(table, target, fileName)]) {
     const verdict = compareWithTarget(texts, target)
     if (typeof verdict === 'string') continue
@@ -136,8 +163,8 @@ const stemOf = ({label}: Heading): string => wordKey(periodsIn(label).rest)
 const withoutDigits = ({label}: Heading): string => wordKey(label).replace(/\d/g, '')
 
 /**
- * Chooses among columns for several periods or agencies the one for the target. A column for another target is never
- * read without a question. Answers about all such columns hold for one file only.
+ * Picks the columns for the import's target, if a table has columns for several periods or agencies. A column for
+ * another target is never imported without asking. Answers about these columns apply only to the current file.
  */
 export function withTargetColumns(table: Found, {target, columns}: TableForm, asking: Asking): Found {
   if (!target) return table
@@ -145,7 +172,7 @@ export function withTargetColumns(table: Found, {target, columns}: TableForm, as
   const judged = table.headings.map((heading) => ({heading, verdict: compareWithTarget([heading.label], target)}))
   const ofOthers = judged.flatMap(({heading, verdict}) => (typeof verdict === 'string' ? [] : heading))
   const savedMeanings = ({id, meanings}: Heading) => (answers[id] === unread ? [] : meanings)
-  /** `ผล 1` beside `ผล 2` may be periods too, although no word says so. */
+  /** Whether a heading differs from another only by a number. `ผล 1` and `ผล 2` may be periods without saying so. */
   const isInSeries = (heading: Heading) =>
     target.period !== undefined &&
     !isUnattended(asking) &&
@@ -159,7 +186,7 @@ export function withTargetColumns(table: Found, {target, columns}: TableForm, as
   const fitting = judged.map(({heading, verdict}) => {
     if (typeof verdict !== 'string') return null
     if (verdict === 'silent') return isInSeries(heading) ? forThisFile(heading, heading.plainMeanings) : heading
-    // what was answered about `ผลจริง 6 เดือน` in April holds for `ผลจริง 9 เดือน` in July
+    // Reuse answers across periods: the answer for `ผลจริง 6 เดือน` in April applies to `ผลจริง 9 เดือน` in July.
     const siblings = ofOthers.filter((other) => stemOf(other) === stemOf(heading))
     return forThisFile(
       heading,

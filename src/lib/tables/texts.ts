@@ -1,4 +1,4 @@
-// The texts of cells as they are compared.
+// Normalises the text of cells for comparison and display.
 import {type Cell, textOf} from '#lib/sheets'
 import {arabicDigits, cleanText, isClean} from '#thai'
 
@@ -17,7 +17,7 @@ export const isEmpty = (cell: Cell | undefined): boolean =>
 /** Whether a text is empty or a dash, which people write to mean nothing. */
 export const isNothing = (text: string): boolean => text.length < 2 && /^[-‐-―−]?$/.test(text)
 
-/** Only the letters and digits of a text, in small letters and Arabic digits. */
+/** Normalises a text for matching: only its letters and digits, in lower case and with Arabic digits. */
 export const wordKey = (text: string): string =>
   arabicDigits(cleanText(text))
     .toLowerCase()
@@ -25,11 +25,14 @@ export const wordKey = (text: string): string =>
 
 const longNumber = /[\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,}/
 
-/** Whether a cell holds something as long as a national id. */
+/** Whether a cell contains a number of twelve or more digits, such as a national ID. */
 export const hasLongNumber = (cell: Cell | undefined): boolean =>
   typeof cell === 'number' ? cell >= 1e11 : typeof cell === 'string' && longNumber.test(cell)
 
-/** A text for a page: short, and with only the last three digits of what may be a national id. */
+/**
+ * Prepares a cell's text for display: truncates it, and masks all but the last three digits of anything that may be a
+ * national ID.
+ */
 export const shown = (text: string, longest = 120): string =>
   (text.length > longest ? `${text.slice(0, longest).toWellFormed()}…` : text).replace(
     new RegExp(longNumber, 'g'),

@@ -1,4 +1,4 @@
-// Reads the cells of a column by its kind: the same value gives the same text, however it is written.
+// Parses cells according to their column's type, so that a value gives the same text however it was written.
 import {type BadCell, type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
 import {type Asking, message, methodChoices, type OpenQuestion} from './asking.ts'
@@ -8,7 +8,10 @@ import {numberReader, roundedTo} from './numbers.ts'
 import {isDitto} from './records.ts'
 import {cleanCell, isNothing, shown, wordKey} from './texts.ts'
 
-/** '' for an empty cell; null where somebody said that rows with this word are to be left out. */
+/**
+ * Parses one cell into a value or an error. Returns '' for an empty cell, and null if the user chose to skip rows with
+ * this value.
+ */
 export type ValueReader = (cell: Cell, within: string | null) => string | Unknown | null
 
 const wrong = (problem: string, hint: string, values?: Record<string, string>): Wrong => ({
@@ -23,9 +26,9 @@ const badCells: Record<BadCell['bad'], (value: string) => Wrong> = {
   bytes: () => wrong('cell.bytes', 'cell.retype'),
 }
 
-/** In a text file an error is a text like any other. */
+/** Matches spreadsheet errors such as #N/A, which a CSV file stores as ordinary text. */
 const errorText = /^#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC)!|##+)$|^Err:\d{3}$/
-/** What programs and formulas write where they have nothing. */
+/** Placeholders that programs and formulas write for a missing value. */
 const noValue = /^(?:NULL|N\/A|0)$/
 const dateAsText = (day: string) => wrong('cell.dateAsText', 'cell.formatAsText', {day})
 
@@ -45,7 +48,8 @@ export function valueReader(column: Column, days: DayForm | undefined, asking: A
       ? ''
       : read(text, cell, within)
   }
-  // the same few words stand in thousands of rows; those that were asked about count their rows each time
+  // Cache results, because the same few values occur in thousands of rows. Values that raise a question are not cached,
+  // so that each of their rows is counted.
   const known = new Map<Cell, {value: string; within: string | null}>()
   return (cell, within) => {
     if (cell === null) return ''
@@ -59,7 +63,7 @@ export function valueReader(column: Column, days: DayForm | undefined, asking: A
   }
 }
 
-/** Thai has no spaces between words, so a line that was broken to fit its column is joined without one. */
+/** Removes line breaks between Thai letters without adding a space, because Thai has no spaces between words. */
 export const unbroken = (text: string): string => text.replace(/(?<=[ก-๎])[\r\n]+(?=[ก-๎])/g, '')
 
 type ReadCell = (text: string, cell: Cell, within: string | null) => ReturnType<ValueReader>
@@ -104,7 +108,10 @@ function roundingReader({unit, places, heading: column}: Column, asking: Asking)
   }
 }
 
-/** A spreadsheet that takes an id for a number drops a first zero, and writes only its first digits into a text file. */
+/**
+ * Parses a national ID, detecting damage by spreadsheets. Treated as a number, an ID loses a leading zero, and in CSV
+ * all but its first digits.
+ */
 function nationalId(text: string, {field, heading: column}: Column, asking: Asking): string | Wrong {
   if (isNationalId(text)) return text
   const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text.replaceAll(',', ''))

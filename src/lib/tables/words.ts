@@ -7,7 +7,7 @@ import {wordKey} from './texts.ts'
 
 export type Word = {value: string; label: string; also?: readonly string[]}
 
-/** The choices whose labels are like the text, then the others. */
+/** Returns all entries as choices, starting with those whose labels are most similar to the text. */
 export function nearestFirst(text: string, words: readonly Word[]): Choice[] {
   const near = nearestNames(
     wordKey(text),
@@ -17,7 +17,10 @@ export function nearestFirst(text: string, words: readonly Word[]): Choice[] {
   return words.toSorted((one, other) => rank(one) - rank(other)).map(({value, label}) => ({value, label}))
 }
 
-/** Words known by value, label and other names. Any other is asked about, and refused as `wrong` until then. */
+/**
+ * Builds a vocabulary that recognises entries by value, label or alias. The user is asked about any other text, which
+ * until then is rejected with the error from `wrong`.
+ */
 export function vocabularyOf(name: string, words: readonly Word[], wrong?: (text: string) => Wrong): Vocabulary {
   const known = new Map(
     words.flatMap(({value, label, also = []}) => [value, label, ...also].map((each) => [wordKey(each) || each, value])),

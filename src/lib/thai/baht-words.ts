@@ -3,7 +3,10 @@ const digits = ['', 'หนึ่ง', 'สอง', 'สาม', 'สี่', '�
 const places = ['', 'สิบ', 'ร้อย', 'พัน', 'หมื่น', 'แสน']
 const million = 1_000_000
 
-/** A whole number in words; '' for zero. `after`: millions precede it. */
+/**
+ * Spells out a whole number in Thai, or returns '' for zero. `after` is true for the remainder that follows the
+ * millions.
+ */
 function numberText(value: number, after = false): string {
   if (value >= million) return `${numberText(Math.floor(value / million))}ล้าน${numberText(value % million, true)}`
   return [...String(value)]
@@ -18,7 +21,7 @@ function placeText(digit: number, place: number, follows: boolean): string {
   return `${digits[digit]}${places[place]}`
 }
 
-/** An amount in satang in words. */
+/** Spells out an amount, given in satang, as Thai baht text. */
 export function bahtText(satang: number): string {
   const baht = Math.floor(satang / 100)
   const rest = satang % 100

@@ -12,7 +12,10 @@ const months = {
   en: {short: englishMonthsShort, long: englishMonths},
 }
 
-/** short `23 พ.ย. 2569`, long as in official papers `23 พฤศจิกายน พ.ศ. 2569`, numeric `23/11/2569`; English likewise. */
+/**
+ * Formats a date in Thai or English. The styles are short (`23 พ.ย. 2569`), long as in official documents (`23
+ * พฤศจิกายน พ.ศ. 2569`) and numeric (`23/11/2569`).
+ */
 export function formatDay(day: Day, lang: Lang, style: DayStyle): string {
   const month = monthOf(day)
   const year = lang === 'th' ? yearOf(day) + buddhistOffset : yearOf(day)

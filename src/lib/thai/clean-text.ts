@@ -1,29 +1,32 @@
-// Brings typed and pasted text into one form, so that texts that look the same are the same.
+// Normalises typed and pasted text, so that texts that look the same compare as equal.
 import {withoutPrivateUse} from './private-use.ts'
 
 /**
- * One line of text: composed to NFC (never NFKC, which breaks sara am), without invisible characters, with single
- * spaces for all white space, and trimmed. Thai is spelt in one way: sara ae and sara am as one character each, and the
- * marks of a letter once each, vowel before tone. Known private-use characters become standard ones.
- * Cleaning twice changes nothing more.
+ * Normalises one line of text: composes it to NFC (never NFKC, which breaks sara am), removes invisible characters,
+ * collapses white space and trims. In Thai, sara ae and sara am become single characters, and each letter's marks are
+ * deduplicated and ordered, vowel before tone. Known private-use characters become standard ones. The function is
+ * idempotent.
  */
 export const cleanText = (text: string): string => (isClean(text) ? text : cleaned(text))
 
-/** The same for a text of several lines, which it keeps. */
+/** Applies `cleanText` to each line of a text, keeping the line breaks. */
 export const cleanLines = (text: string): string =>
   isClean(text) ? text : text.split(lineBreak).map(cleanText).join('\n').trim()
 
-/** The same with its tabs, which part the cells of a pasted table, also where the first or last cell is empty. */
+/**
+ * Normalises multi-line text but keeps its tabs, including leading and trailing ones, because they separate the cells
+ * of a pasted table.
+ */
 export function cleanProse(text: string): string {
   const lines = text.split(lineBreak).map((line) => withPlainBullet(line.split('\t').map(cleanText).join('\t')))
   const hasWords = (line: string) => line.trim() !== ''
   return lines.slice(lines.findIndex(hasWords), lines.findLastIndex(hasWords) + 1).join('\n')
 }
 
-/** Word's bullet of the second level is the letter o. */
+/** Replaces Word's second-level bullet, which is the letter o, with a dash. */
 const withPlainBullet = (line: string): string => line.replace(/^(\t*)o(?=\t[^\t]+$)/, '$1-')
 
-/** Whether two values differ at most in what cleaning removes. Earlier versions cleaned less before they stored. */
+/** Whether two values are equal after normalisation. Text stored by earlier versions was normalised less strictly. */
 export const sameText = (a: unknown, b: unknown): boolean =>
   a === b || (typeof a === 'string' && typeof b === 'string' && cleanLines(a) === cleanLines(b))
 
@@ -42,11 +45,14 @@ function cleaned(text: string): string {
     .replace(marksOfLetter, inOrder)
     .normalize('NFC')
     .trim()
-  // joining and composing may bring further marks together
+  // Repeat until stable, because joining and composing may bring further marks together.
   return next === text ? text : cleanText(next)
 }
 
-/** The place of each mark after its letter: vowels below, vowels above, tones, the silencer, sara am. Others have 0. */
+/**
+ * The sort order of Thai marks after a letter: vowels below, vowels above, tone marks, thanthakhat, sara am. Other
+ * characters have 0.
+ */
 const places = new Uint8Array(0x80)
 const order = [0x3a, 0x38, 0x39, 0x31, 0x34, 0x35, 0x36, 0x37, 0x47, 0x4d, 0x48, 0x49, 0x4a, 0x4b, 0x4c, 0x4e, 0x33]
 for (const [at, code] of order.entries()) places[code] = at + 1
@@ -64,8 +70,8 @@ const space = 0x20
 const saraE = 0x0e40
 
 /**
- * Whether a text is certainly clean: plain ASCII and Thai, single spaces, marks in their order. Most cells of a table
- * are, and finding out takes a tenth of the time of cleaning them.
+ * Whether a text is certainly normalised: only ASCII and Thai, single spaces, and marks in order. Most table cells
+ * pass, and this check takes a tenth of the time of normalising.
  */
 export function isClean(text: string): boolean {
   let before = space

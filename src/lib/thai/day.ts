@@ -1,6 +1,6 @@
 // Calendar days as text, independent of clocks and time zones.
 
-/** A day of the Gregorian calendar, `YYYY-MM-DD`. The order of the texts is the order of time. */
+/** A Gregorian date as `YYYY-MM-DD`. Such strings sort chronologically. */
 export type Day = string
 
 /** Later than any day in a record. */
@@ -24,7 +24,7 @@ export function isDay(text: string): text is Day {
   return day >= 1 && day <= daysInMonth(yearOf(text), monthOf(text))
 }
 
-/** A moment with its time zone: `2027-01-15T14:30:00+07:00`. */
+/** Whether a text is an ISO timestamp with a time zone, such as `2027-01-15T14:30:00+07:00`. */
 export const isInstant = (text: string): boolean =>
   /^.{10}T([01]\d|2[0-3]):[0-5]\d(:[0-5]\d(\.\d{1,3})?)?(Z|[+-](0\d|1[0-4]):[0-5]\d)$/.test(text) &&
   isDay(text.slice(0, 10))
@@ -36,7 +36,7 @@ export const dayOf = (day: Day): number => twoDigits(day, 8)
 /** The number formed by two digits at a position of a text. */
 const twoDigits = (text: string, at: number): number => text.charCodeAt(at) * 10 + text.charCodeAt(at + 1) - 528
 
-/** Writes a day. The parts must be those of a day that exists. */
+/** Builds a `YYYY-MM-DD` date. The parts must form a valid date. */
 export const dayFrom = (year: number, month: number, day: number): Day =>
   `${String(year).padStart(4, '0')}-${padded(month)}-${padded(day)}`
 
@@ -59,7 +59,7 @@ export const addYears = (day: Day, count: number): Day => addMonths(day, count *
 /** How many days `to` lies after `from`: 0 for the same day, negative when it lies before. */
 export const daysBetween = (from: Day, to: Day): number => dayNumber(to) - dayNumber(from)
 
-/** 0 Sunday to 6 Saturday. */
+/** Returns the day of the week, from 0 for Sunday to 6 for Saturday. */
 export const weekdayOf = (day: Day): number => weekdayOfNumber(dayNumber(day))
 
 /** The weekday of a `dayNumber`; day 0 was a Thursday. */
@@ -84,7 +84,8 @@ export function bangkokMinute(instant: string): string {
 export const bangkokInstant = (day: Day, time = '00:00'): string => new Date(`${day}T${time}:00+07:00`).toISOString()
 
 function inUtc(instant: string): string {
-  // Date would take the machine's time zone for a missing one, and 30 February for a day in March
+  // Validate first: `Date` would assume the machine's time zone if none is given, and would read 30 February as a day
+  // in March.
   if (!/T.+[+-]\d\d:?\d\d$/.test(instant) || !isDay(instant.slice(0, 10)))
     throw new RangeError(`no instant: ${instant}`)
   return new Date(instant).toISOString()
@@ -98,7 +99,7 @@ export function dayNumber(day: Day): number {
   return year * 365 + Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400) + dayOfYear - 719468
 }
 
-/** The day of a `dayNumber`. */
+/** Converts a count of days since 1970-01-01 to a date. The inverse of `dayNumber`. */
 export function numberedDay(count: number): Day {
   const shifted = count + 719468
   const era = Math.floor(shifted / 146097)

@@ -2,8 +2,8 @@
 import {addDays, type Day, dayNumber, numberedDay, weekdayOfNumber, yearOf} from './day.ts'
 
 /**
- * The holidays of those years for which there is a table. `holiday` returns a holiday's name, or null for any other
- * day.
+ * A holiday calendar. `covers` says whether a date's year has a holiday table, and `holiday` returns the holiday's name
+ * or null.
  */
 export type Calendar = {covers(day: Day): boolean; holiday(day: Day): string | null}
 
@@ -14,7 +14,7 @@ export function calendarOf(holidays: readonly {day: Day; name: string}[], years:
   return {covers: (day) => covered.has(yearOf(day)), holiday: (day) => names.get(day) ?? null}
 }
 
-/** Whether government offices are open; null when there is no table for the day's year. A weekend needs none. */
+/** Whether government offices are open on a date. Returns null for a weekday in a year that has no holiday table. */
 export function isWorkingDay(day: Day, calendar: Calendar): boolean | null {
   if (isWeekend(dayNumber(day))) return false
   if (!calendar.covers(day)) return null
@@ -27,8 +27,8 @@ function isWeekend(count: number): boolean {
 }
 
 /**
- * The `count`-th working day after a day, or before it when `count` is negative; the day itself is not counted (s.64
- * para. 1). 0 gives the day itself. Null when a year on the way has no table: the program never guesses.
+ * Returns the `count`-th working day after a date, or before it if `count` is negative. The date itself is not counted
+ * (s.64 para. 1), and 0 returns it unchanged. Returns null if a year in the range has no holiday table.
  */
 export function addWorkingDays(day: Day, count: number, calendar: Calendar): Day | null {
   const step = Math.sign(count)
@@ -44,8 +44,8 @@ export function addWorkingDays(day: Day, count: number, calendar: Calendar): Day
 }
 
 /**
- * The last day of a person's duty: the day itself or, when offices are closed on it, the next working day (s.64 para.
- * 3). Null when a year on the way has no table.
+ * Returns the date itself or, if offices are closed on it, the next working day, as for a person's deadline (s.64 para.
+ * 3). Returns null if a holiday table is missing.
  */
 export const firstWorkingDay = (day: Day, calendar: Calendar): Day | null =>
   addWorkingDays(addDays(day, -1), 1, calendar)

@@ -12,23 +12,28 @@ export const arabicDigits = (text: string): string =>
 export const thaiDigits = (text: string): string =>
   text.replace(/[0-9]/g, (digit) => String.fromCharCode(digit.charCodeAt(0) - 0x30 + 0x0e50))
 
-/** `9,001` as `9001`. Any other text stays as it is, also a list such as `12,13`. */
+/**
+ * Removes thousands separators: `9,001` becomes `9001`. Any other text is unchanged, including a list such as `12,13`.
+ */
 export const ungrouped = (text: string): string =>
   /^[1-9]\d{0,2}(?:,\d{3})+(?:\.0+)?$/.test(arabicDigits(text)) ? text.replaceAll(',', '') : text
 
-/** A number that is a name, such as that of a post: as typed, in Arabic digits, without a spreadsheet's commas and `.0`. */
+/**
+ * Normalises an identifying number, such as a position number: Arabic digits, without the commas and `.0` that
+ * spreadsheets add.
+ */
 export const plainNumber = (text: string): string =>
   ungrouped(arabicDigits(cleanText(text))).replace(/^(\d+)\.0+$/, '$1')
 
-/** The form in which such numbers are compared: also without spaces and leading zeros. */
+/** Returns the comparison key of an identifying number: its `plainNumber` form without spaces and leading zeros. */
 export const numberKey = (text: string): string =>
   plainNumber(text)
     .replaceAll(' ', '')
     .replace(/^0+(?=\d)/, '')
 
 /**
- * A whole number with commas, `25,470`. Every row of a list needs it, and the standard formatter takes ten times as
- * long.
+ * Formats an integer with commas, as in `25,470`. It is used for every row of a list, and `Intl.NumberFormat` takes ten
+ * times as long.
  */
 export function grouped(whole: number): string {
   const digits = String(Math.abs(whole))
@@ -38,7 +43,7 @@ export function grouped(whole: number): string {
   return whole < 0 ? `-${text}` : text
 }
 
-// making one takes 25 ms, and few pages show a fraction
+/** The formatter for decimals. It is created lazily, because that takes 25 ms and few pages show a fraction. */
 const fractions = once(() => new Intl.NumberFormat('en'))
 
 /** A number with commas and at most three decimals, `1,234.5`. */

@@ -15,7 +15,7 @@ export const shippedHolidays = (): Holiday[] =>
     year.days.map(({day, name}) => ({day, nameTh: name.th, nameEn: name.en, certainty: year.certainty as Certainty})),
   )
 
-/** The Gregorian years with a table. The file names its years in the Buddhist Era. */
+/** The Gregorian years for which Mukda ships a holiday table. The file lists them in the Buddhist Era. */
 export const shippedYears = (): number[] => table.years.map(({year}) => year - buddhistOffset)
 
 /** The shipped table as a calendar, its holidays named in Thai. */

@@ -1,6 +1,6 @@
-// How alike two texts are. Thai has no spaces between words, so runs of letters are compared.
+// Measures text similarity by shared character n-grams, because Thai has no spaces between words.
 
-/** No more of a text is looked at. */
+/** The number of leading characters of each text that are compared. */
 export const comparedLength = 400
 
 const run = 4
@@ -11,7 +11,10 @@ const bare = (texts: readonly string[]) =>
     .join('')
     .replace(/\s+/g, '')
 
-/** Tells of other texts whether they have half of their runs in common with these. */
+/**
+ * Returns a function that tests whether other texts are similar to `texts`, meaning that they share about half of their
+ * four-character sequences.
+ */
 export function likeThese(...texts: string[]): (...others: string[]) => boolean {
   const own = bare(texts)
   const runs = new Set(Array.from({length: own.length - run + 1}, (_, at) => own.slice(at, at + run)))

@@ -1,5 +1,5 @@
-// Finds where a text tells who somebody is. Thai has no spaces and many names are everyday words, so a first name or a
-// surname counts only where the words around it make it a name.
+// Finds the passages of a text that identify a person, for redaction. Thai has no spaces and many names are everyday
+// words, so a first name or surname counts only where the context marks it as a name.
 import {arabicDigits} from './digits.ts'
 import {dialled} from './phone.ts'
 import {hiddenMark, patternOf, signsOf} from './phrases.ts'
@@ -8,23 +8,34 @@ import {segmenter} from './word-breaks.ts'
 
 export type Person = Record<'name' | 'address' | 'phone' | 'email', string | null> & {nationalId?: string | null}
 
-/** Not `isCertain`: a part of his name, which may also be a namesake's or an everyday word. */
+/**
+ * A passage that identifies a person. `isCertain` is false for a partial match, such as a first name that may be a
+ * namesake's or an everyday word.
+ */
 export type Mention = {start: number; end: number; words: string; isCertain: boolean}
 
-/** The first group of `source` is the mention. `isName`: it must not be a piece of a longer word. */
+/**
+ * A regular expression whose first group captures a mention. With `isName`, the match must not be part of a longer
+ * word.
+ */
 type Sign = {source: string; isCertain: boolean; isName?: true}
 
 const title = '(?:นางสาว|นาง|นาย|น\\.ส\\.)'
 const self = '(?:ดิฉัน|ฉัน|ข้าพเจ้า|กระผม|ผม|หนู|ลงชื่อ|ผู้ร้อง)'
 const beforeName = '(?:คุณ|ชื่อ|นามสกุล|สกุล|ตระกูล|ครอบครัว|ของ|ลุง|ป้า|ตา|ยาย|ปู่|ย่า|น้า|อา|พ่อ|แม่|พี่|น้อง|ครู|หมอ|ผู้ใหญ่|กำนัน)'
 const afterName = '(?:แจ้ง|บอก|เล่า|กล่าว|ร้องเรียน|ร้องทุกข์|ขอให้|โทร|อายุ|เป็นผู้|อยู่บ้าน)'
-/** Bounded, so that a stranger's text of blank lines costs no time. */
+/** Optional white space. It is bounded, so that untrusted text with many blank lines cannot slow the search. */
 const gap = '\\s{0,3}'
 const letter = '[\\p{L}\\p{M}]'
 
-/** Anything shorter could be an ordinary word or number. */
+/**
+ * The minimum length of a value that is matched without context. Anything shorter could be an ordinary word or number.
+ */
 const shortestWhole = 6
-/** A longer name that follows a title is not the beginning of another word. */
+/**
+ * A name longer than this is accepted without a word boundary after it, because it is unlikely to be the start of
+ * another word.
+ */
 const longestSyllable = 4
 
 const literal = (text: string) => patternOf(text).source
@@ -48,7 +59,7 @@ function nameSigns(name: string): Sign[] {
   ]
 }
 
-/** The field may hold several numbers. Each is found with or without its first zero or +66. */
+/** Builds a pattern for each number in a phone field, which matches with or without the leading zero or +66. */
 function phoneSigns(phone: string): Sign[] {
   const digits = arabicDigits(phone).replace(/[\s().-]/g, '')
   const numbers = [dialled(phone), ...(digits.match(/[689]\d{8}|(?<=0|\+66)[2-57]\d{7}/g) ?? [])]
@@ -59,7 +70,10 @@ function phoneSigns(phone: string): Sign[] {
     .map((number) => certain(`((?:(?:\\+?${spaced('66')}|${spaced('0')})${between})?${spaced(number)})`))
 }
 
-/** His village alone is where the trouble is, and may be named; not so that he lives there. */
+/**
+ * Builds the patterns for a person's address. The village alone may be named, since the reported problem is there, but
+ * not the fact that the person lives there.
+ */
 function houseSigns(typed: string): Sign[] {
   const address = arabicDigits(typed)
   const [, house, next] = /(?:^|เลขที่)\s*(\d+(?:\/\d+)?)[\s,]*(\S*)/.exec(address) ?? []
@@ -77,7 +91,10 @@ function houseSigns(typed: string): Sign[] {
 
 const beginsWithTitle = new RegExp(`^${title}`)
 
-/** Whether a name with the word beside it is not one word (แม่น้ำ) and does not begin or end inside one (ทองคำมี…). */
+/**
+ * Whether a matched name is a word of its own: it does not form one word with its neighbour (แม่น้ำ), and does not
+ * begin or end inside a word (ทองคำมี…).
+ */
 function standsApart(text: string, start: number, found: string, name: string): boolean {
   const from = Math.max(0, start - 30)
   const around = text.slice(from, start + found.length + 30)
@@ -107,7 +124,10 @@ export function mentionsOf(text: string, {name, address, phone, email, nationalI
   )
 }
 
-/** His first name wherever it is no piece of a longer word. It may well be an everyday word, so somebody has to look. */
+/**
+ * Finds a person's first name wherever it is a whole word. It may be an everyday word, so a user must review the
+ * matches.
+ */
 export function bareFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
   if (signsOf(first).length < 2) return []
@@ -129,7 +149,10 @@ function beginsWithSurname(rest: string): boolean {
   return words?.every((word) => !continuation.test(word)) ?? false
 }
 
-/** Finds the first name after a title, unless a surname follows. `mentionsOf` finds the person's own full name. */
+/**
+ * Finds a person's first name after a title, unless a surname follows. The person's full name is found by
+ * `findPersonMentions`.
+ */
 export function titledFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
   if (signsOf(first).length < 2) return []
@@ -141,7 +164,7 @@ export function titledFirstNames(text: string, name: string): Mention[] {
 export const certainMentionsOf = (text: string, person: Person): Mention[] =>
   mentionsOf(text, person).filter(({isCertain}) => isCertain)
 
-/** Mentions that overlap get one mark. */
+/** Replaces each mention with `mark`. Overlapping mentions share one mark. */
 export function withoutMentions(text: string, mentions: readonly Mention[], mark = hiddenMark): string {
   let result = ''
   let at = 0
@@ -152,7 +175,9 @@ export function withoutMentions(text: string, mentions: readonly Mention[], mark
   return result + text.slice(at)
 }
 
-/** For a text that several people read: gives it as each of them may, with his own name and nobody else's. */
+/**
+ * Returns a function that redacts a shared text for one reader, hiding the mentions of all `people` except that reader.
+ */
 export function withoutOthers(text: string, people: readonly (Person | null)[]): (reader: Person | null) => string {
   const all = people.flatMap((person) => (person ? mentionsOf(text, person) : []))
   return (reader) => {

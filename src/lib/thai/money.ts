@@ -6,7 +6,10 @@ import {arabicDigits, grouped} from './digits.ts'
 /** An amount read from text: whole satang, or null when the text is empty or a lone dash. */
 export type ReadBaht = {ok: true; satang: number | null} | {ok: false; problem: Message}
 
-/** The most digits of an amount in baht. More than any salary or provincial budget has is a typing error. */
+/**
+ * The maximum number of digits in a baht amount. Anything longer exceeds every salary and provincial budget, and is a
+ * typing error.
+ */
 const mostDigits = 12
 
 /**
@@ -29,8 +32,9 @@ export function readBaht(text: string, {zero = false}: {zero?: boolean} = {}): R
 const signed = /^(?:\((.*)\)|[-‐-―−] ?(.*)|(.*[^.]) ?(?:[-‐-―−]|cr\.?))$/i
 
 /**
- * Satang as books write them, or null if it is no amount: `(1,250.00)`, `-1,250`, `1,250.00-` and `1,250 Cr` are
- * negative. What a formula left beyond the satang is rounded; three decimals in a text may be thousands, and are not.
+ * Parses a ledger amount into satang, or returns null if it is invalid. `(1,250.00)`, `-1,250`, `1,250.00-` and `1,250
+ * Cr` are negative. Extra decimals from a formula are rounded, but text with exactly three decimals is rejected, since
+ * they may be thousands.
  */
 export function readBookAmount(written: string | number): number | null {
   if (typeof written === 'number') {

@@ -3,7 +3,7 @@ import type {Message} from '#lib'
 import {cleanText} from './clean-text.ts'
 import {arabicDigits} from './digits.ts'
 
-/** Under which the register seals and hashes it. */
+/** The `purpose` label with which the personnel register encrypts and hashes national IDs. */
 export const nationalIdPurpose = 'official.national_id'
 
 export type ReadNationalId = {ok: true; id: string} | {ok: false; problem: Message}
@@ -30,7 +30,7 @@ export function isNationalId(id: string): boolean {
   return (11 - (sum % 11)) % 10 === id.charCodeAt(12) - 48
 }
 
-/** As printed on the card: `1-2345-67890-12-1`. */
+/** Formats a national ID as it is printed on the ID card: `1-2345-67890-12-1`. */
 export const formatNationalId = (id: string): string =>
   `${id.slice(0, 1)}-${id.slice(1, 5)}-${id.slice(5, 10)}-${id.slice(10, 12)}-${id.slice(12)}`
 

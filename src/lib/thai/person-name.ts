@@ -21,7 +21,7 @@ export function readPersonName(text: string): ReadPersonName {
   return {ok: true, name}
 }
 
-/** Shows an invisible character by its number. */
+/** Formats a character for an error message. An invisible character is shown as its code point. */
 const shown = (character: string): string =>
   /[\p{C}\p{Z}]/u.test(character)
     ? `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`

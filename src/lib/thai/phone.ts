@@ -1,10 +1,10 @@
-// Telephone numbers, however they were written.
+// Normalises and compares telephone numbers in any notation.
 import {arabicDigits, plainNumber} from './digits.ts'
 
 /** A Thai number without its first zero: eight digits for a fixed line, nine for a mobile. */
 const withoutZero = /^(?:[2-57]\d{7}|[689]\d{8})$/
 
-/** The number as typed, in Arabic digits, with the first zero that a spreadsheet drops. */
+/** Returns a phone number in Arabic digits, restoring the leading zero that spreadsheets drop. */
 export function readPhone(text: string): string {
   const typed = plainNumber(text)
   return withoutZero.test(typed) ? `0${typed}` : typed
@@ -20,10 +20,12 @@ export const samePhone = (a: string, b: string): boolean => a === b || dialled(a
 
 const thaiNumber = /(?:0|\+66)(?:[689]\d{8}|[2-57]\d{7})/g
 
-/** Fewer digits beside a number are its extension. */
+/** The minimum number of digits in a phone number. A shorter run of digits is taken to be an extension. */
 const shortestNumber = 8
 
-/** The digits of each number in a field that may hold several, once each. A number that is not Thai is never split. */
+/**
+ * Lists the distinct phone numbers in a field that may hold several, as digits only. A non-Thai number is never split.
+ */
 export function phonesIn(text: string): string[] {
   const runs =
     arabicDigits(text)

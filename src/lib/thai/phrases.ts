@@ -1,10 +1,10 @@
-// Takes chosen phrases out of a text.
+// Redacts chosen phrases from a text.
 import type {Problem} from '#lib'
 import {arabicDigits, thaiDigits} from './digits.ts'
 
 export const hiddenMark = '[ปกปิด]'
 
-/** Fewer signs would take parts of other words with them. */
+/** The minimum length of a phrase. A shorter one would also redact parts of other words. */
 const fewestSigns = 3
 
 export const longestPhrases = 2000
@@ -13,7 +13,7 @@ export const linesOf = (text: string | null | undefined) => (text ?? '').split('
 
 export const signsOf = (phrase: string): string[] => [...arabicDigits(phrase).replace(/[\s-]/g, '')]
 
-/** Finds it however it is spaced, with or without dashes, in either kind of digits. */
+/** Builds a pattern that matches a phrase regardless of spaces and dashes, in Thai or Arabic digits. */
 export function patternOf(phrase: string): RegExp {
   const signs = signsOf(phrase).map((sign) =>
     /\d/.test(sign) ? `[${sign}${thaiDigits(sign)}]` : `\\u{${sign.codePointAt(0)?.toString(16)}}`,
@@ -21,7 +21,10 @@ export function patternOf(phrase: string): RegExp {
   return new RegExp(signs.join('[\\s-]*'), 'giu')
 }
 
-/** The longest first, so that a name within a longer phrase leaves nothing of that phrase behind. */
+/**
+ * Creates a function that redacts the phrases. Longer phrases match first, so that redacting a name inside one does not
+ * leave the rest visible.
+ */
 export function hiderOf(phrases: readonly string[]): (text: string) => string {
   const sources = phrases
     .toSorted((a, b) => signsOf(b).length - signsOf(a).length)

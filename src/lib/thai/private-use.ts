@@ -1,6 +1,8 @@
 // Text from Word and from old PDFs contains private-use characters, which only their original font can show.
 
-/** Older Thai fonts have their shifted marks and tailless letters in this order, from U+F700 to U+F71A. */
+/**
+ * The standard characters for U+F700 to U+F71A, where older Thai fonts keep their shifted marks and tailless letters.
+ */
 const thaiGlyphs =
   '\u0e10\u0e34\u0e35\u0e36\u0e37\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e0d\u0e31\u0e4d\u0e47\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e38\u0e39\u0e3a'
 

@@ -2,7 +2,7 @@
 // ranks, which most people in a province who use them hold; those of the navy and air force are given in full. น.ต.,
 // น.ท., น.อ., จ.ต., จ.ท. and จ.อ. can mean either of these two, so a person has to choose.
 
-/** A rank as it is stored, with its abbreviation if that belongs to it alone. */
+/** A military or police rank in its stored form, with the abbreviation that is accepted for it, if any. */
 export type Rank = {title: string; abbreviation?: string}
 
 const army: readonly Rank[] = [

@@ -7,10 +7,10 @@ import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './
 
 export type ReadDate = {ok: true; day: Day} | {ok: false; problem: Message}
 
-/** What is known of a whole column: the month stands before the day; the era of years with two digits. */
+/** What is known about a column's dates: whether the month precedes the day, and the era of two-digit years. */
 export type DateConvention = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
 
-/** `year` as it was written; `era` is พ.ศ. or ค.ศ. without dots, or ''. */
+/** The parts of a date. `year` is as written, and `era` is พ.ศ. or ค.ศ. without dots, or ''. */
 type DateParts = {day: number; month: number; year: string; era: string}
 
 const time = /(?:T| ?เวลา ?| )(?:[01]?\d|2[0-4])[:.][0-5]\d(?:[:.][0-5]\d(?:[.,]\d+)?)?(?: ?(?:น\.?|[AaPp][Mm]))?$/
@@ -53,16 +53,20 @@ export function readThaiDate(text: string, format: DateConvention = {}): ReadDat
   )
 }
 
-/** Late in the day an instant with a time zone falls on another day in Thailand; then neither day is taken. */
+/**
+ * Reads the date of a timestamp with a time zone. It is rejected as ambiguous if it falls on a different date in
+ * Thailand.
+ */
 function readInstant(text: string, written: Day): ReadDate {
   const read = readWritten(written, {})
   if (!read?.ok) return read ?? refused('unreadable')
-  // As it was written, it may be no instant: with a Buddhist leap day, or more decimals than a clock has.
+  // Rebuild the timestamp from the parsed date. The original may be invalid because of a Buddhist-year leap day or too
+  // many decimals.
   const there = bangkokDay(read.day + text.slice(written.length).replace(/\.\d+/, ''))
   return there === read.day ? read : refused('zone', {written: read.day, there})
 }
 
-/** Null when the text does not have the form of a day, month and year. */
+/** Parses an ISO, numeric or month-name date. Returns null if the text has none of these forms. */
 function readWritten(text: string, format: DateConvention): ReadDate | null {
   const isoParts = iso.exec(text)
   if (isoParts)
@@ -102,7 +106,10 @@ function readParts(parts: DateParts, {era}: DateConvention): ReadDate {
   return dayIn(year, parts) ?? refused('noLeapDay', {buddhist: year + buddhistOffset, christian: year})
 }
 
-/** The Christian year meant by a written one; null when it fits neither era, or not the one that is named. */
+/**
+ * Converts a four-digit year to the Gregorian calendar. Returns null if it fits neither era, or contradicts the stated
+ * era.
+ */
 function christianYear({year, era}: DateParts): number | null {
   if (year.length !== 4) return null
   const value = Number(year)
@@ -116,8 +123,8 @@ const dayIn = (year: number, {day, month}: DateParts): ReadDate | null =>
   day <= daysInMonth(year, month) ? {ok: true, day: dayFrom(year, month, day)} : null
 
 /**
- * The refusal of a two-digit year. It offers both readings, each within the hundred years from 1943 to 2042, and
- * chooses neither.
+ * Builds the error for a two-digit year. The message offers both the Buddhist and the Gregorian reading, each between
+ * 1943 and 2042.
  */
 function ambiguous(parts: DateParts): ReadDate {
   const buddhist = dayIn(withCentury(parts.year, true), parts)

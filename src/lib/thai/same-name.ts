@@ -1,4 +1,4 @@
-// The one comparison of people's names: whether two texts name the same person, and whom of many a text names.
+// Compares people's names: whether two texts name the same person, and which people a written name may refer to.
 
 import {cleanText} from './clean-text.ts'
 import {removeEnglishTitle, splitTitle} from './title.ts'
@@ -9,17 +9,19 @@ export function bareName(name: string): string {
   return [splitTitle(first)?.rest ?? first, ...others].filter(Boolean).join(' ')
 }
 
-/** A single word is not enough to name a person. */
+/** Whether two names match and at least one is a full name. A single word is not enough to identify a person. */
 export const isCalled = (name: string, other: string): boolean =>
   isSameName(name, other) && [name, other].some((each) => bareName(each).includes(' '))
 
-/** A name without what is not heard in it: spaces, punctuation, invisible characters and letter case. */
+/** Normalises a name for comparison: lower case, without spaces, punctuation or invisible characters. */
 export const nameLetters = (name: string): string =>
   cleanText(name)
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}]/gu, '')
 
-/** What people write before a name beside the titles of the register, and those titles when they are written loosely. */
+/**
+ * Titles that people write before a name but the register does not use, and loose spellings of the register's titles.
+ */
 const otherTitles = [
   /^นางสาว/,
   /^(?:นาย|นาง|คุณ|ว่าที่|น\.?ส\.?|(?:mrs?|ms|dr)\.|miss)/i,
@@ -29,7 +31,10 @@ const otherTitles = [
 
 const maxReadings = 12
 
-/** The letters of a name as written, then after each title. All count, since a first name may begin like a title. */
+/**
+ * Lists a name's comparison keys: as written, and with each leading title removed. All are kept, because a first name
+ * may begin like a title.
+ */
 function nameKeys(name: string): string[] {
   const rests = new Set([cleanText(name), removeEnglishTitle(name)].map((text) => text.replace(/[\s()]/g, '')))
   for (const rest of rests)
@@ -38,7 +43,7 @@ function nameKeys(name: string): string[] {
   return [...new Set([...rests].map(nameLetters))]
 }
 
-/** Titles, spaces and punctuation do not count. */
+/** Whether two names are equal, ignoring titles, spaces and punctuation. */
 export function isSameName(one: string, other: string): boolean {
   const keys = nameKeys(one)
   return nameKeys(other).some((key) => keys.includes(key))
@@ -46,7 +51,7 @@ export function isSameName(one: string, other: string): boolean {
 
 type Bearer = {title: string; firstName: string; surname: string; formerNames: string | null}
 
-/** Today's name first, then the former ones, without titles. */
+/** Lists a person's current name and then their former names, without titles. */
 export const namesBorne = ({firstName, surname, formerNames}: Bearer): string[] => [
   `${firstName} ${surname}`,
   ...(formerNames?.split(' · ') ?? []),
@@ -56,8 +61,9 @@ const isOtherSex = (...titles: string[]) =>
   titles.some((each) => /^(?:นาย|Mr)$/.test(each)) && titles.some((each) => /^นาง|หญิง$|^(?:Mrs|Miss|Ms)$/.test(each))
 
 /**
- * @returns a function that gives everybody whom a written name may mean, today or formerly. A title tells today's
- * namesakes apart; otherwise only its sex counts, since it changes with marriage and rank.
+ * Creates a function that finds everyone whose current or former name matches a written name. An exact title
+ * distinguishes current namesakes. Otherwise only the sex that the title implies counts, since titles change with
+ * marriage and rank.
  */
 export function nameMatcher<P extends Bearer>(people: readonly P[]): (written: string) => P[] {
   const borne = people.flatMap((person) =>

@@ -3,15 +3,18 @@ import {cleanText} from './clean-text.ts'
 import {arabicDigits, thaiDigits} from './digits.ts'
 import {inOldThaiGlyphs} from './private-use.ts'
 
-/** The parts as one searchable text. Store it beside the name, and bring what people search for into the same form. */
+/**
+ * Joins the parts into one normalised text for searching. Store it beside the name, and normalise search input with
+ * this function too.
+ */
 export const searchText = (...parts: string[]): string =>
   arabicDigits(cleanText(parts.join(' ')))
     .toLowerCase()
     .replace(/\s+/g, '')
 
 /**
- * The ways in which a text may stand in a column that has no search key: in either kind of digits, and with the slips
- * of typing and the glyphs of old PDFs that earlier versions stored.
+ * Lists the spellings to search for in a column without a search key: Thai and Arabic digits, and the typing errors and
+ * old PDF glyphs that earlier versions stored.
  */
 export function writingsOf(text: string): string[] {
   const clean = cleanText(text)

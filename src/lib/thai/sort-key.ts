@@ -1,25 +1,32 @@
-// A text key whose plain order is the Thai dictionary's, the same in every database and in every release of Node.
+// Builds sort keys whose byte order is Thai dictionary order, identical in every database and Node.js release.
 import {cleanText} from './clean-text.ts'
 
-/** What one character adds to a key: letters (with their number), a mark above or below one, or nothing. */
+/** The collation element of one character: the weights of `count` letters, a diacritic mark, or nothing. */
 type Element = {letters: string; count: number; isVariant: boolean; mark: string}
 
-/** A growing key: its three levels, and the number of letters since the last mark and the last variant. */
+/**
+ * A sort key under construction: its three comparison levels, and the number of letters since the last mark and the
+ * last variant.
+ */
 type Key = {letters: string; marks: string; variants: string; sinceMark: number; sinceVariant: number; muted: boolean}
 
-/** The end of a part is lower than every weight, so that a shorter name comes first. */
+/** The separator between name parts. It is lower than every weight, so that a shorter name sorts first. */
 const endOfPart = '!'
 const endOfLevel = '"'
 const longest = 255
 
 /**
- * Weights of letters are `%` to `}`. Symbols and digits come before them, other scripts after them, each by its number.
+ * The weight prefix for symbols. Symbols and digits sort before letters (weights `%` to `}`), and other scripts after
+ * them by code point.
  */
 const symbol = '#'
 const digit = '$'
 const firstLetter = 0x25
 const otherScript = '~'
-/** Runs of letters without a mark are written as `#` to `Z`, longer ones lower; marks are `[` and above. */
+/**
+ * The lowest weight of a mark, `[`. Runs of unmarked letters are encoded as `#` to `Z`, with lower codes for longer
+ * runs.
+ */
 const firstMark = 0x5b
 const longestRun = firstMark - 0x24
 const variantMark = '~'
@@ -90,7 +97,7 @@ function add(key: Key, element: Element): void {
   } else key.sinceVariant += element.count
 }
 
-/** A mark on an ignored character is ignored too. */
+/** Appends a diacritic mark to the key, unless it belongs to an ignored character. */
 function addMark(key: Key, mark: string): void {
   if (key.muted) return
   key.marks += run(key.sinceMark) + mark
@@ -98,14 +105,14 @@ function addMark(key: Key, mark: string): void {
   key.sinceVariant += 1
 }
 
-/** The number of letters before a mark. The more there are, the lower the weight, because the mark comes later. */
+/** Encodes the number of letters before a mark. A longer run gets a lower weight, because the mark comes later. */
 function run(length: number): string {
   if (length === 0) return ''
   if (length > longestRun) return String.fromCharCode(firstMark - longestRun) + run(length - longestRun)
   return String.fromCharCode(firstMark - length)
 }
 
-/** A character outside the tables, by its number in three digits of base 92. */
+/** Builds the collation element of a character outside the tables, from its code point as three base-92 digits. */
 function foreignElement(code: number): Element {
   const character = String.fromCodePoint(code)
   if (/[\p{P}\p{Z}\p{C}\p{M}]/u.test(character)) return ignored

@@ -26,7 +26,7 @@ const military: readonly Title[] = ranks.map(({title, abbreviation}) => ({
 const acting = 'ว่าที่'
 const female = 'หญิง'
 
-/** A rank in all its forms: as it is, of a woman, and acting. */
+/** Lists a rank's four forms: plain, female (หญิง), acting (ว่าที่), and acting female. */
 const inEveryForm = (rank: Title): Title[] =>
   [
     ['', ''],
@@ -67,14 +67,15 @@ const listed = {
 }
 
 /**
- * A title directly before a name, in full or abbreviated with its last dot, and then something a name can begin with.
+ * Matches a Thai title at the start of a name, in full or abbreviated with its final dot, if a letter that can begin a
+ * name follows.
  */
 const glued = new RegExp(
   `^(?:${acting} ?)?(?:${openings()})(?: ?${female}| ?\\(${female}\\))? ?(?=(?![\\u0e2f-\\u0e3a\\u0e45-\\u0e4e])\\p{L})`,
   'u',
 )
 
-/** An English title needs a space or a full stop after it, so that `Missy` stays a name. */
+/** Matches an English title at the start of a name. A space or full stop must follow, so that `Missy` stays a name. */
 const englishOpening = new RegExp(
   `^(?:${english.flatMap(({title, aliases}) => [title, ...aliases]).join('|')})(?:\\. ?| )(?=\\p{L})`,
   'u',

@@ -1,10 +1,10 @@
 // Finds the paragraphs, lists and tables in a text that was typed, or pasted from Word or Excel. It changes no word.
 import {pastedBullets} from './private-use.ts'
 
-/** `marker` is the bullet or number as it was typed, because other texts refer to items by it. */
+/** A list item. `marker` keeps the bullet or number as typed, because other texts refer to items by it. */
 type Item = {marker: string; text: string; depth: number}
 
-/** `column` is the heading above the cell. */
+/** A table cell. `column` is the heading above it, and `number` marks a numeric column. */
 type Cell = {text: string; number: boolean; column: string}
 
 export type ListBlock = {kind: 'list'; items: Item[]}
@@ -45,17 +45,23 @@ function* sectionsOf(typed: string): Generator<Record<'rows' | 'aligned' | 'plai
   }
 }
 
-/** Tabs are dropped, because a tab stop could put a figure under the wrong heading. */
+/** Joins cells with spaces. Tabs are dropped, because a tab stop could put a figure under the wrong heading. */
 const plainLine = (cells: readonly string[]): string => filled(cells).join(' ')
 
-/** A text without tabs stays whole, so that papers from before tables were kept look as they did. */
+/**
+ * Splits a text into paragraphs, lists and tables only if it contains tabs, so that documents from before table support
+ * look unchanged.
+ */
 export const pastedBlocks = (text: string): TypedBlock[] =>
   text.includes('\t') ? typedBlocks(text) : [{kind: 'text', text}]
 
-/** On the line of a table's first row, a label would become part of a cell. */
+/**
+ * Prefixes a text with a label. If the text has tabs, the label gets its own line, so that it does not become part of a
+ * table cell.
+ */
 export const afterLabel = (label: string, text: string): string => `${label}${text.includes('\t') ? '\n' : ' '}${text}`
 
-/** Excel puts a cell of several lines in quotes. */
+/** Matches a quoted cell. Excel quotes cells that contain line breaks. */
 const quotedCell = /(?<=\t)"(?:[^"\t]|"")*"(?=\t|$)|^"(?:[^"\t]|"")*"(?=\t)/gm
 const breakInCell = '\v'
 
@@ -71,12 +77,12 @@ const cellsByLine = (typed: string): string[][] =>
 const filled = (cells: readonly string[]): string[] => cells.filter(Boolean)
 
 const bullet = /^[•·●○◦▪■➢❖]/
-/** Typists often leave out the space after these: `1.ข้อความ`. */
+/** List markers that need no following space, which typists often omit: `1.ข้อความ`. */
 const closeMarker = /^(?:[-*◦]|[\d๐-๙]{1,3}[.)]|\([\d๐-๙]{1,3}\))(?=[ ก-ฮเ-ไ])/
 const symbolMarker = new RegExp(`^[${pastedBullets}\uf021-\uf0ff](?=[ ก-ฮเ-ไ])`)
-/** Without a space these begin an abbreviation or an amount: `ก.พ.`, `1.25`. */
+/** List markers that need a following space. Without one they begin an abbreviation or an amount: `ก.พ.`, `1.25`. */
 const spacedMarker = /^(?:[ก-ญa-h][.)]|\([ก-ฮa-z]\)|[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2}){1,2}[.)]?)(?= )/
-/** `1.5 ล้านบาท` and `10.30 น.` begin no list. */
+/** Matches markers that may be decimal numbers, as in `1.5 ล้านบาท` or `10.30 น.`, and so cannot start a list. */
 const decimal = /\.(?![1๑]$)[\d๐-๙]+$/
 
 const markerOf = (line: string): string | undefined =>
@@ -96,23 +102,25 @@ function addLine(blocks: TypedBlock[], line: string): void {
 }
 
 const deepest = 2
-/** Ticked and empty boxes are items of one list. */
+/** Reduces a list marker to its style, such as `1.` or `a)`. Ticked and empty boxes have the same style. */
 const styleOf = (marker: string): string =>
   marker
     .replace(/[✓✗☑☒◻❑❒⌧]/, '☐')
     .replace(/[\d๐-๙]+/g, '1')
     .replace(/\p{L}/u, 'a')
 
-/** A new style of marker begins a list within the list. */
+/** Returns the nesting depth of the next list item. A new marker style starts a nested list. */
 function depthAfter(items: readonly Item[], marker: string): number {
   const sibling = items.findLast((item) => styleOf(item.marker) === styleOf(marker))
   return sibling?.depth ?? Math.min(deepest, (items.at(-1)?.depth ?? -1) + 1)
 }
 
-/** More cannot be read on A4, so wider rows stay lines. */
+/** The maximum number of table columns that is readable on A4. Wider rows are printed as plain lines. */
 const mostColumns = 20
 
-/** A tab also indents a paragraph, and Word puts one after the marker of an item. */
+/**
+ * Whether a line's tabs separate table cells. A tab that indents a paragraph or follows a list marker does not count.
+ */
 function isRow(cells: readonly string[]): boolean {
   const [first, ...rest] = filled(cells)
   return cells.length <= mostColumns && rest.length > (markerOf(`${first} `) === first ? 1 : 0)
@@ -120,13 +128,16 @@ function isRow(cells: readonly string[]): boolean {
 
 function hasFigureAfterTab(cells: readonly string[]): boolean {
   const [first, ...rest] = filled(cells)
-  // The number of an indented item is no figure, and neither is the only text of an item.
+  // Neither the number of an indented list item nor an item's only text counts as a figure.
   if (rest.length > 0)
     return rest.some((text) => figure.test(text)) && (rest.length > 1 || markerOf(`${first} `) !== first)
   return cells[0] === '' && figure.test(first ?? '')
 }
 
-/** Under a row, any line with as many cells is a row too, and so is a figure without a label. */
+/**
+ * Collects the consecutive table rows from `start`. After the first row, a line with the same number of cells also
+ * counts, as does a figure without a label.
+ */
 function rowsFrom(lines: readonly string[][], start: number): string[][] {
   const first = lines[start] ?? []
   if (!isRow(first)) return []
@@ -142,7 +153,10 @@ function rowsFrom(lines: readonly string[][], start: number): string[][] {
 const figure = /^[-(฿]{0,2}[\d๐-๙][\d๐-๙,.]{0,20}[)%]?$/
 const year = /^(?:25|20|๒๕)[\d๐-๙]{2}$/
 
-/** Rows that were copied without their headings begin with a figure. */
+/**
+ * Whether a row is a heading row, meaning that it has no figures other than years. Tables are sometimes copied without
+ * their headings.
+ */
 const isHead = (cells: readonly string[]): boolean => !cells.some((text) => figure.test(text) && !year.test(text))
 
 const usedColumns = (rows: readonly string[][]): number[] =>

@@ -44,21 +44,21 @@ const planning = ['Auditable', 'RiskAssessment', 'PlanningBasis', 'LongTermAudit
 /** The roles that may read what the audit unit publishes: those of audited agencies and of their heads. */
 const audience = ['deputy-governor', 'head-of-office', 'front-office', 'unit-head', 'auditee-contact'] as const
 
-/** The papers that go up for a decision. The unit can follow them. */
+/** The document types that the audit unit submits for approval and whose progress it can follow. */
 const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan']
 
-/** The head of the unit sees who opened these, or their files. */
+/** The record types for which the chief audit executive can see who opened a record or its files. */
 const readingsRecorded = [
   ...['Auditor', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'TortCase', 'TortStep'],
   ...['AgencyAnswer', 'AgencyFollowUp', 'FollowUp'],
 ]
 
 /**
- * Auditors draft the plans of their unit together; its head proposes and publishes them and sets the planning basis.
- * The governor, to whom the unit reports, sees everything. The agencies see what was published, but no drafts or risk
- * scores, and no other role sees more than they do. Auditors see each other's records and keep their own training and
- * leave; the head keeps the records and confirms the unit's independence. 'correct' is for those who are shown where to
- * put a failed check right.
+ * Defines the permissions for audit planning. Auditors draft their unit's plans together; the unit's head submits and
+ * publishes them and sets the planning criteria. The governor, to whom the unit reports, sees everything. Agencies see
+ * published documents but no drafts or risk scores, and no other role sees more. Auditors see each other's records and
+ * maintain their own training and leave; the head maintains the records and confirms the unit's independence. `correct`
+ * marks the users who are shown where to fix a failed compliance check.
  */
 export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}) => {
   if (actor.kind !== 'account') return

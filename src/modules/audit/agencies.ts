@@ -5,8 +5,8 @@ import {unitDirectory} from '#modules/personnel'
 import type {Option} from '#web'
 
 /**
- * `plainName`: the name of a group without its office. `officeId`: the unit itself or, for a group, the nearest unit
- * above that is not a group.
+ * A unit that can be audited. `plainName` is a group's name without its office. `officeId` is the unit's own id or, for
+ * a group, the id of the nearest ancestor that is not a group.
  */
 export type Agency = {
   id: string
@@ -33,7 +33,7 @@ const known = cached(async (db): Promise<CachedAgencies> => {
   return {list, byId: new Map(list.map((agency) => [agency.id, agency])), auditUnitIds}
 })
 
-/** In the order of the office. The name of a group includes its office. */
+/** Lists all agencies in the order of the unit directory. A group's name includes its office. */
 export const agencies = async (db: Reader): Promise<Agency[]> => (await known(db)).list
 
 export const agenciesById = async (db: Reader): Promise<ReadonlyMap<string, Agency>> => (await known(db)).byId

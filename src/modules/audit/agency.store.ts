@@ -11,7 +11,9 @@ export const agencyColumns = [
   'above.name as aboveName',
 ] as const
 
-/** With the names of a day, so that an old record does not follow a renaming. */
+/**
+ * Selects the agency columns with the names valid on a date, so that renaming an agency does not change old records.
+ */
 export const agencyColumnsOn = (day: string | Expression<unknown>) =>
   [
     unitNameOn('agency', day).as('unitName'),
@@ -20,14 +22,17 @@ export const agencyColumnsOn = (day: string | Expression<unknown>) =>
     unitNameOn('above', day).$castTo<string | null>().as('aboveName'),
   ] as const
 
-/** An engagement follows a renaming while letters still go to its agency. */
+/**
+ * The agency columns for an engagement. The current name is used while letters still go to the agency, and is frozen
+ * once the report is decided or the engagement ends.
+ */
 export const engagementAgencyColumns = agencyColumnsOn(
   sql`coalesce(engagement.report_decided_on, engagement.closed_on, engagement.cancelled_on)`,
 )
 
 type Joined = {unitName: string; unitKind: string; aboveName: string | null}
 
-/** Adds the name of the agency. That of a group includes its office. */
+/** Replaces the joined unit columns with `agencyName`. A group's name includes its office. */
 export const withAgency = <R extends Joined>({unitName, unitKind, aboveName, ...row}: R) => ({
   ...row,
   agencyName: isGroup({kind: unitKind}) && aboveName ? `${unitName} ${aboveName}` : unitName,
@@ -46,7 +51,10 @@ export async function agencyNamesOn(db: Reader, ids: string[], day: Day): Promis
   return new Map(rows.map((row) => [row.id, withAgency(row).agencyName]))
 }
 
-/** Gives a record's agency the name that it bore on the day of a signed paper. Without a day the record stays as it is. */
+/**
+ * Sets a record's `agencyName` to the name valid on a date, such as that of a signed document. Returns the record
+ * unchanged if the date is null.
+ */
 export async function withAgencyNameOn<R extends {agencyId: string; agencyName: string}>(
   db: Reader,
   row: R,

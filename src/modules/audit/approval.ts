@@ -1,4 +1,4 @@
-// What all papers of the audit unit have in common: their states, and their way to the governor.
+// The approval routes and statuses shared by all documents of the audit unit.
 
 import type {Translate} from '#core'
 import type {Ended, RouteTemplate} from '#services/approvals'
@@ -6,14 +6,14 @@ import type {Approver} from './approver.ts'
 import type {ReportState} from './follow-up/finding/tables.ts'
 import type {ApprovalState} from './tables.ts'
 
-/** The audit unit reports to the governor, so its papers go straight to him. */
+/** The approval route that goes directly to the governor, to whom the audit unit reports. */
 export const toGovernor: RouteTemplate = {
   id: 'governor',
   label: 'audit.route.governor',
   steps: [{office: 'governor', kind: 'decision'}],
 }
 
-/** For offices that want the opinion of a deputy first. */
+/** The approval route for offices that want a deputy governor's opinion before the governor decides. */
 export const throughDeputy: RouteTemplate = {
   id: 'deputy-governor',
   label: 'audit.route.deputy',
@@ -23,10 +23,13 @@ export const throughDeputy: RouteTemplate = {
   ],
 }
 
-/** A decision signed on delegated authority counts as the governor's. */
+/** Classifies who approved a document. A decision signed on delegated authority counts as the governor's. */
 const approverOf = ({office}: Pick<Ended, 'office'>): Approver => (office === 'governor' ? 'governor' : 'other')
 
-/** The state of a paper after the decision. If it was sent back or recalled, it is a draft again. */
+/**
+ * Returns the columns to update on a document when its approval request ends. A returned or recalled document becomes a
+ * draft again.
+ */
 export function changesOf(ended: Ended): {
   state: ApprovalState
   approvedOn: string | null
@@ -39,10 +42,13 @@ export function changesOf(ended: Ended): {
   return {state: became, approvedOn: null, approvedBy: null, decisionId}
 }
 
-/** Columns that no event needs tell: the one of the decision says by whom and on which day. */
+/**
+ * The columns left out of a document's audit trail events, because the decision's own event records who decided and on
+ * which date.
+ */
 export const decided = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
 
-/** The menu of a draft. Whoever may propose it can also record that it was approved on paper. */
+/** Builds the action menu of a draft. A user who may submit the draft can also record that it was approved on paper. */
 export const draftMenu = (path: string, proposes: boolean, t: Translate) => [
   {label: t('audit.discard.title'), href: `${path}/removal`, icon: 'trash'},
   ...(proposes ? [{label: t('auditPaper.approval.title'), href: `${path}/from-paper`, icon: 'pencil'}] : []),

@@ -1,4 +1,4 @@
-/** The types of audits in long-term and annual plans. Words `audit.kind.<kind>`. */
+/** The types of audit in long-term and annual plans. Their labels have the message keys `audit.kind.<kind>`. */
 export const auditKinds = [
   'financial',
   'compliance',

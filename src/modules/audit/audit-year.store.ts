@@ -1,16 +1,17 @@
-// One row for each fiscal year of a unit's universe, so that pages and lists need not count.
+// Keeps one summary row for each fiscal year of a unit's audit universe, so that pages and lists need not count the
+// auditable areas.
 import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
 import {insertAssessment, lockedAssessment} from './planning/risk/risk-assessment.store.ts'
 import type {RiskAssessmentTable} from './tables.ts'
 
-/** All years that have data, the latest first. */
+/** Lists the summary rows of the unit's fiscal years that have data, latest first. */
 export const auditYears = (db: Reader, unitId: string): Promise<RiskAssessmentTable[]> =>
   db.selectFrom('riskAssessment').selectAll().where('unitId', '=', unitId).orderBy('fiscalYear', 'desc').execute()
 
 const untouched = {completedOn: null, completedByName: null, summary: null, frozenAt: null, correctingSince: null}
 
-/** A year without data. */
+/** Builds the summary row of a fiscal year that has no data yet. */
 export const emptyYear = (unitId: string, fiscalYear: number): RiskAssessmentTable => ({
   id: newId(),
   unitId,
@@ -25,7 +26,10 @@ export const emptyYear = (unitId: string, fiscalYear: number): RiskAssessmentTab
 export const auditYearOf = (all: readonly RiskAssessmentTable[], unitId: string, year: number): RiskAssessmentTable =>
   all.find(({fiscalYear}) => fiscalYear === year) ?? emptyYear(unitId, year)
 
-/** Recounts the items of a year. Call it after every change to them, in the same transaction. */
+/**
+ * Recounts a fiscal year's auditable areas and how many have a risk score. Call it after every change to the areas, in
+ * the same transaction.
+ */
 export async function countYear(db: Writer, unitId: string, year: number): Promise<void> {
   const known = await lockedAssessment(db, unitId, year)
   if (!known) await insertAssessment(db, emptyYear(unitId, year))

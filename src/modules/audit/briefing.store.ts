@@ -1,4 +1,5 @@
-// For the Monday page: findings that agencies are late with, and the serious ones that are still open.
+// The audit part of the governor's Monday briefing: overdue findings by agency, and serious findings that are still
+// open.
 
 import type {Module} from '#core'
 import {asText, lateByAgency, mostLines} from '#services/briefing'

@@ -1,4 +1,5 @@
-// What an audit unit owes every year.
+// The audit unit's yearly duties: the annual plan, the annual report, the charter review and the confirmation of
+// independence.
 
 import {actSubject, calendarDuty, oncePerPeriod, sinceLastTime} from '#modules/compliance'
 import {auditPath} from './audit-tabs.ts'
@@ -41,7 +42,8 @@ const plan = calendarDuty({
   facts: ({startsOn, row}) => ({
     fiscalYearStartsOn: startsOn,
     approvedOn: row?.approvedOn ?? null,
-    // of a plan from paper it is only known that it was submitted by the day of its approval
+    // A plan recorded from paper has no submission date, so its approval date serves as the latest possible submission
+    // date.
     submittedBy: [row?.proposedOn, row?.approvedOn].filter(Boolean).sort()[0] ?? null,
   }),
   href: ({fiscalYear}) => `${auditPath}?year=${fiscalYear}`,

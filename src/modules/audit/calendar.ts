@@ -1,4 +1,5 @@
-// An auditor's days on the schedule, and an agency's deadlines. No title that somebody typed stands in a calendar.
+// Calendar feed entries for an auditor's scheduled days and an agency's deadlines. The entries never contain titles
+// entered by users.
 import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
@@ -8,7 +9,10 @@ import {agencyFindingPath, agencyRequestPath} from './follow-up/auditee/notice.t
 import {ownSlots} from './planning/schedule/slot.store.ts'
 import {scheduleOf} from './planning/schedule/slot.ts'
 
-/** The most urgent; the agency's page has the others. */
+/**
+ * The maximum number of document requests, and of findings, in a calendar. The most urgent are included, and the
+ * agency's page lists the rest.
+ */
 const most = 200
 
 async function slots({db}: Deps, {ability, actor}: Caller, days: Days): Promise<CalendarEntry[]> {
@@ -16,7 +20,7 @@ async function slots({db}: Deps, {ability, actor}: Caller, days: Days): Promise<
   return (await ownSlots(db, ability, actor.officialId, days)).map((slot) => ({
     key: `slot-${slot.id}`,
     kind: 'audit',
-    // until the agency is told, nothing says where or what
+    // Until the agency is notified of the audit, the entry reveals neither the agency nor the type of audit.
     ...(slot.notifiedOn === null
       ? {label: {key: 'calendar.audit.nameless'}, href: scheduleOf(slot.fiscalYear)}
       : {

@@ -20,14 +20,18 @@ export const overview: NonNullable<Module['overview']> = async ({db}, reader) =>
   ])
 }
 
-/** Counts what the year's list shows: its engagements, and the items of the plan that have not been opened. */
+/**
+ * Builds the overview card of this year's engagements. Like the engagement list, it also counts plan items that have no
+ * engagement yet.
+ */
 async function engagementsCard(db: Reader, unitId: string, reader: PageReader): Promise<Card> {
   const {ability, today, t} = reader
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
   const [counts, unopened] = await Promise.all([countByState(db, ability, year), unopenedItems(db, unitId, year)])
   const carried = await carriedInto(db, ability, {year})
-  // as in the annual report, one that was reported in its own year after all is not this year's work
+  // As in the annual report, a carried-over engagement does not count as this year's work if it was reported in its
+  // original year after all.
   const continued = carried.filter(({reportSubmittedOn}) => fiscalYearOf(reportSubmittedOn ?? today) === year)
   const reportedBefore = carried.length - continued.length
   for (const {state} of continued) counts.push({state, count: 1})

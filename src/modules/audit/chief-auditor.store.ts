@@ -4,7 +4,10 @@ import {formerOfficialNames, isGoneOn, lastDays} from '#modules/personnel'
 import {grantsHeldOn} from '#services/accounts'
 import type {Day} from '#thai'
 
-/** Returns the officials who have gone by a day. An official who was never posted to the unit goes by leaving the province. */
+/**
+ * Returns the officials who have left the unit by `day`. An official who was never posted to the unit counts as having
+ * left only on leaving the province.
+ */
 async function goneBy(db: Reader, officialIds: string[], unitId: string, day: Day): Promise<string[]> {
   if (officialIds.length === 0) return []
   const lastDayOf = await lastDays(db, officialIds)

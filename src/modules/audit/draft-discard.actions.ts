@@ -1,5 +1,5 @@
-// Discarding a draft deletes it; the trail keeps the reason. Papers that are approved or waiting for a decision cannot
-// be discarded.
+// Discarding a draft deletes it, and the audit trail keeps the reason. Documents that are approved or awaiting a
+// decision cannot be discarded.
 
 import {assertUnchanged, type Tx, translator} from '#core'
 import {conflict} from '#lib'
@@ -17,8 +17,8 @@ import {itemsOf} from './planning/plan/plan-item.store.ts'
 export type DraftDiscard = {reason: string; version: number}
 
 /**
- * The history of a deleted record can no longer be reached, so the unit's history says that it existed and why it was
- * deleted.
+ * Builds the event that records a discarded draft, with the reason, in the audit unit's history. The deleted record's
+ * own history can no longer be opened.
  */
 const eventOfUnit = (unitId: string, name: string | undefined, reason: string) => ({
   type: 'audit.draft.discarded',
@@ -30,9 +30,9 @@ const eventOfUnit = (unitId: string, name: string | undefined, reason: string) =
 })
 
 /**
- * Deletes the draft edition and, if it is the only one, the plan of the year too.
+ * Deletes the draft version of an annual plan, and the plan itself if it has no other version.
  * @returns whether the plan was deleted
- * @throws Refusal not-found, forbidden; conflict: no draft, or changed since
+ * @throws Refusal not-found, forbidden; conflict: there is no draft, or it has changed since it was loaded
  */
 export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}: DraftDiscard): Promise<boolean> {
   const {plan, edition} = await draftOf(tx, planId)
@@ -51,7 +51,7 @@ export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}
   return gone
 }
 
-/** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
+/** @throws Refusal not-found, forbidden; conflict: the plan is not a draft, or has changed since it was loaded */
 export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
   const row = await longTermPlanFor(tx, id, 'draft', version)
   const items = await longTermItemsOf(tx.db, id)
@@ -62,7 +62,7 @@ export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}
   tx.record(eventOfUnit(row.unitId, name, reason))
 }
 
-/** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
+/** @throws Refusal not-found, forbidden; conflict: the charter is not a draft, or has changed since it was loaded */
 export async function discardCharterDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'draft', version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
@@ -72,7 +72,10 @@ export async function discardCharterDraft(tx: Tx, id: string, {reason, version}:
   tx.record(eventOfUnit(row.unitId, name, reason))
 }
 
-/** @throws Refusal not-found, forbidden; conflict: it has gone up, was noted once, or changed since */
+/**
+ * @throws Refusal not-found, forbidden; conflict: the report is submitted, has been noted by the governor before, or
+ * has changed since it was loaded
+ */
 export async function discardAnnualReportDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
   const row = await annualReports.lockForUpdate(tx, id, 'draft', version)
   if (!isFirstDraft(row)) throw conflict('audit.problem.notADraft')

@@ -24,9 +24,15 @@ type Draft = {name: string; state: string; version: number}
 type Kind = {
   list: string
   label: string
-  /** Undefined if the reader sees no such record. @throws Refusal forbidden */
+  /**
+   * Loads the draft. Returns undefined if the record does not exist or is hidden from the user.
+   * @throws Refusal forbidden
+   */
   find(db: Reader, ability: Ability, id: string, t: Translate): Promise<Draft | undefined>
-  /** @returns the address of the next page */
+  /**
+   * Discards the draft.
+   * @returns the path to redirect to
+   */
   discard(tx: Tx, id: string, input: DraftDiscard): Promise<string>
 }
 
@@ -84,7 +90,8 @@ export function draftDiscardRoutes(router: Routes, deps: Deps): void {
   for (const {list, label, find, discard} of kinds)
     form('discard', {
       path: `${list}/:id/removal`,
-      // A form that is sent twice finds the draft gone, which is no error. So only `page` and the action require it.
+      // A missing draft is no error here, because a form submitted twice finds it already deleted. Only `page` and the
+      // action require the draft.
       load: (ctx) => find(deps.db, ctx.state.caller.ability, String(ctx.params.id), translatorFor(ctx)),
       requireOpen(draft) {
         if (draft && draft.state !== 'draft') throw conflict('audit.problem.notADraft')

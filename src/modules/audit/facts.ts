@@ -26,7 +26,9 @@ const auditUnit: Subject = {
 
 const about = (events: readonly Recorded[]): string[] => [...new Set(events.map(({subjectId}) => subjectId))]
 
-/** Audit units. The tree of units says to whom they report. */
+/**
+ * Supplies the facts about audit units to the compliance rules. Whom a unit reports to is read from the unit hierarchy.
+ */
 export const auditUnitRuleSubject: RuleSubject = {
   subject: auditUnit,
   record: 'AuditUnit',

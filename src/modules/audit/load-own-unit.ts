@@ -3,7 +3,10 @@ import {forbidden} from '#lib'
 import type {Ctx} from '#web'
 import {ownAuditUnit} from './own-unit.ts'
 
-/** A `load` for a form that begins a record. It gives the id of the reader's audit unit. */
+/**
+ * Builds the `load` function of a form that creates a record. The function checks the permission and returns the ID of
+ * the user's audit unit.
+ */
 export const loadOwnUnit =
   <S extends Subject>({db}: Deps, action: Action<S>, subject: S) =>
   async (ctx: Ctx): Promise<string> => {

@@ -1,4 +1,5 @@
-// The print pages of what the audit unit lays before the governor. They are kept once he has decided.
+// The print templates of the memoranda that the audit unit submits to the governor. A memorandum is archived once the
+// governor has decided.
 
 import type {Caller, Deps, Reader} from '#core'
 import {
@@ -27,12 +28,18 @@ type Content = Pick<ApprovalRequest, 'unitId' | 'title' | 'document' | 'wording'
 type Memorandum = {
   matter: string
   subject: string
-  /** Not for a paper that can be recorded after its approval: whoever types it counts as its proposer. */
+  /**
+   * Whether the submitter is printed as the signer. Leave this off for a document that can be recorded after its
+   * approval, because the person who enters it counts as the submitter.
+   */
   namesProposer?: boolean
   back(id: string): string
-  /** As it would be proposed today. */
+  /** Builds the memorandum's content as it would be submitted today. */
   draw(db: Reader, id: string, today: Day, deps: Deps): Promise<Content | null>
-  /** Loads the record for somebody who may propose it. @throws Refusal not-found, forbidden */
+  /**
+   * Loads the record and checks that the caller may submit it.
+   * @throws Refusal not-found, forbidden
+   */
   requireProposer(db: Reader, caller: Caller, id: string, deps: Deps): Promise<{unitId: string; isDraft: boolean}>
 }
 
@@ -57,7 +64,7 @@ export const memorandum = ({
     const content: Content | null = proposed
       ? {...proposed, document: contentOf(proposed)}
       : await draw(db, id, today, deps)
-    // a paper that is drawn anew after its decision keeps its day
+    // A memorandum that is regenerated after the decision keeps its original date.
     const decided = approvalRequests.find(({state, title}) => isIssuedState(state) && title === content?.title)
     const day = (proposed ?? decided)?.proposedOn ?? today
     const signerName = namesProposer && proposed ? proposed.proposedByName : null
@@ -73,8 +80,8 @@ export const memorandum = ({
 })
 
 /**
- * Returns a report's body in the office's wording, for a record that stores its own copy of what is proposed.
- * @param requestId use the wording with which this request was proposed
+ * Returns a report's body in the office's own wording, for a record that stores a copy of the submitted document.
+ * @param requestId use the wording with which this approval request was submitted
  */
 export const inOfficeWording = async (
   db: Reader,
@@ -85,7 +92,7 @@ export const inOfficeWording = async (
 
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
 
-/** A memorandum of the audit unit, signed by its head. */
+/** Builds the print model of a memorandum to the governor, signed by default by the chief audit executive. */
 export async function memoToGovernor(
   deps: Deps,
   db: Reader,

@@ -20,7 +20,7 @@ import type {AnnualAuditPlanTable, AuditCharterTable, PlanEditionTable, RiskAsse
 
 type OverviewRead = {
   year: number
-  /** The last day for approving the plan. */
+  /** The deadline for approving the annual plan. */
   due: Day
   years: number[]
   things: number
@@ -35,7 +35,10 @@ type OverviewRead = {
 
 type Step = {label: string; note: string; href: string; done: boolean}
 
-/** The steps of the year's planning with their state, and the next step. */
+/**
+ * Builds the planning overview, which shows the status of each of the year's planning steps and highlights the next
+ * step.
+ */
 function overviewPage(read: OverviewRead, {ability, lang, today, t}: PageReader) {
   const {year, plan, due} = read
   const steps = stepsOf(read, lang, t)
@@ -132,7 +135,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'RiskAssessment')) {
-    // people in audited agencies find here what was published to them
+    // Users in audited agencies are redirected to the plans that were published to them.
     if (!canSome(ability, 'read', 'AnnualAuditPlan')) throw notFound()
     ctx.status = 303
     return ctx.redirect(plansPath)
@@ -160,7 +163,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     charter: charters.find(({state}) => state === 'approved') ?? charters[0],
   }
   const reader = readerOf(ctx, deps)
-  // from July on the page opens with the coming year
+  // The year is capped at the current fiscal year, because from July the page defaults to the next one.
   const earlier = await earlierAudits(db, unit.id, {year: Math.min(year, fiscalYearOf(reader.today))}, reader)
   show(ctx, deps, 'audit/overview', {...overviewPage(read, reader), earlier})
 }

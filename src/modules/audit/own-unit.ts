@@ -1,11 +1,11 @@
-// The audit unit somebody works for. A province has one.
+// Finds the audit unit that a user works for. A province has one audit unit.
 import {type Ability, type Action, cached, can, canSome, type Reader, type Subject} from '#core'
 import {forbidden, Refusal} from '#lib'
 import {type AuditUnit, auditUnits} from './planning/auditor/auditor.store.ts'
 
 const openUnits = cached(auditUnits)
 
-/** The open audit units for which the reader may do this. */
+/** Lists the open audit units in which the user may perform `action` on `subject`. */
 export async function ownAuditUnits<S extends Subject>(
   db: Reader,
   ability: Ability,
@@ -17,7 +17,10 @@ export async function ownAuditUnits<S extends Subject>(
   )
 }
 
-/** The first of them. @throws Refusal forbidden if there is none */
+/**
+ * Returns the first open audit unit in which the user may perform `action` on `subject`.
+ * @throws Refusal forbidden if there is no such unit
+ */
 export async function ownAuditUnit<S extends Subject>(
   db: Reader,
   ability: Ability,

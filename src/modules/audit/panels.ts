@@ -6,7 +6,7 @@ import {letterPanels} from './follow-up/finding/others/others.panel.ts'
 import {tortPanels} from './follow-up/tort/tort.page.ts'
 import {carryOverPanels} from './planning/plan/carry-over.panel.ts'
 
-/** What the module shows beside a record. */
+/** Collects the panels that the audit module adds to a record's page. */
 export const panels: NonNullable<Module['panels']> = async (...args) => [
   ...(await letterPanels(...args)),
   ...(await followUpPanels(...args)),

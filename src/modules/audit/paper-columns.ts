@@ -1,4 +1,4 @@
-// Columns that several tables share: who recorded a row, and how a paper was approved and published.
+// Columns that several tables share: who recorded a row, and how a document was approved and published.
 import type {Approver} from './approver.ts'
 
 export type Recorded = {recordedAt: string; recordedByName: string}

@@ -1,7 +1,10 @@
 import type {Reader} from '#core'
 import {entryPath, paperEntriesOf} from '#services/from-paper'
 
-/** Returns the form that corrects or withdraws an act, or null if the act was not recorded from paper. */
+/**
+ * Returns the path of the form that corrects or withdraws an act, such as an approval. Returns null if the act was not
+ * recorded from paper.
+ */
 export async function paperEntryForm(
   db: Reader,
   record: {subject: string; id: string},

@@ -1,4 +1,4 @@
-// The decisions on one record, for its page, and the form that sends it up.
+// Lists a record's approval requests for its page, and builds the form that submits the record for approval.
 
 import type {Reader, Translate} from '#core'
 import {type ApprovalKind, type DecisionTable, decisionPath, decisionsOf, proposalFor} from '#services/approvals'
@@ -23,7 +23,7 @@ export async function approvalRefs(db: Reader, subject: string, id: string): Pro
   }))
 }
 
-/** A notice that the latest paper of a draft was sent back, with a link to the reason. */
+/** Builds a notice, with a link to the reason, if a draft's latest approval request was returned. */
 export function returnedNotice([latest]: ApprovalRef[], isDraft: boolean, t: Translate) {
   if (!isDraft || latest?.state !== 'returned') return null
   return {
@@ -35,9 +35,10 @@ export function returnedNotice([latest]: ApprovalRef[], isDraft: boolean, t: Tra
 }
 
 /**
- * The part of a form that proposes one of the audit unit's documents. `nameOf` names it in the title.
- * @param documentName its name in the wording editor
- * @param hasDraft for a form that also opens while there is no draft to reword
+ * Builds the shared options of a form that submits one of the audit unit's documents for approval. `nameOf` supplies
+ * the document's name for the title.
+ * @param documentName the document's name in the wording editor
+ * @param hasDraft whether the record has a draft whose wording can be edited
  */
 export const auditProposal = <R extends {id: string}>(
   {routes, href, printed}: ApprovalKind,

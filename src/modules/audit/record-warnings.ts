@@ -1,4 +1,5 @@
-// The warnings that the pages of plans and engagements show beside the results of rules. Signers get them on paper.
+// The warnings that the pages of plans and engagements show in addition to compliance results. They are also printed
+// for the signer.
 import {type Ability, can, type Deps, type Module, translator} from '#core'
 import {knownDecision, openDecision} from '#services/approvals'
 import type {Lang} from '#thai'
@@ -10,7 +11,10 @@ import {itemsOf} from './planning/long-term-plan/long-term-item.store.ts'
 import {planById} from './planning/plan/annual-audit-plan.store.ts'
 import {planWarnings} from './planning/plan/read-plan.ts'
 
-/** `readsRequest`: the reader may read the record's open request, and so may print its routing slip. */
+/**
+ * The user for whom warnings are listed. `readsRequest` means that the user may read the record's pending approval
+ * request, and so may print its approval slip.
+ */
 type WarningReader = {ability: Ability; lang: Lang; readsRequest: boolean}
 
 const warningsBySubject: Record<string, (deps: Deps, id: string, reader: WarningReader) => Promise<string[]>> = {

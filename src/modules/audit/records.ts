@@ -1,4 +1,4 @@
-// Whoever may read the record of an auditor or audit unit may read its history.
+// Registers the audit module's record types. Anyone who may read an auditor or audit unit may also read its history.
 
 import {canSome, type RecordKind} from '#core'
 import {ledgers} from './analytics/ledger/ledger.store.ts'

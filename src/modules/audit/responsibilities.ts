@@ -107,7 +107,10 @@ const plannedAudit: ResponsibilityKind = {
   },
 }
 
-/** A reviewer from outside is named with his office and his days, on the team's page. */
+/**
+ * An external peer reviewer's assignments. They have no automatic handover, because a reviewer is appointed on the team
+ * page, with an office and a period.
+ */
 const peerReview: ResponsibilityKind = {
   label: 'auditHandover.peerReviews',
   columns: ['engagement_peer.account_id'],

@@ -49,7 +49,7 @@ import {hoursRoutes} from './planning/schedule/work-hours.routes.ts'
 import {universeRoutes} from './planning/universe/auditable.routes.ts'
 import {universeImportRoutes} from './planning/universe/universe-import.routes.ts'
 
-/** All pages of the module. The first address that matches is used. */
+/** Registers all routes of the audit module. The order matters, because the first matching route handles a request. */
 export const routes: DefinePages = (router, deps) => {
   overviewRoutes(router, deps)
   draftDiscardRoutes(router, deps)

@@ -1,4 +1,5 @@
-// What the search finds of audits. An agency finds what it was told, and is led to its own pages.
+// The audit module's search sources. Users of an audited agency find only what was issued to their agency, with links
+// to the agency's own pages.
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
 import {indexed, type Source, startOf} from '#services/search'
@@ -49,7 +50,10 @@ function bodiesNamedBy(words: readonly string[]) {
   })
 }
 
-/** Finds the findings of another audit body by that body's name, which is a message and so is not in the index. */
+/**
+ * Finds another audit body's findings by that body's name. The name is a translated message, so it is not in the search
+ * index.
+ */
 const findingsByBody: Source = {
   kind: 'findings',
   may: findings.may,
@@ -141,7 +145,10 @@ const papers = indexed({
   }),
 })
 
-/** Whoever sees where a case stands sees the numbers of its letters; never who may be liable. */
+/**
+ * Indexes the letter numbers of tort steps for everyone who may read the case. The names of people who may be liable
+ * are never indexed.
+ */
 const tortLetters = indexed({
   kind: 'letters',
   part: 12,
@@ -197,7 +204,8 @@ const sentLetters = indexed({
   rows: (db: Reader) =>
     db
       .selectFrom('distribution')
-      // its page opens for those who may inspect the findings of its audit
+      // Joins the engagement for the permission check: a distribution list is visible to users who may inspect the
+      // engagement's findings.
       .innerJoin(
         db.selectFrom('engagement').select(['id as engagementId', 'unitId']).as('audit'),
         'audit.engagementId',
@@ -234,7 +242,9 @@ const repliesToOthers = indexed({
   show: ({letter, findingId, title}) => ({href: findingPath(findingId), title: letter, under: title}),
 })
 
-/** An agency's response or progress report has a letter number only if the auditors recorded it from paper. */
+/**
+ * Indexes the letter numbers of agencies' responses and progress reports. Only those recorded from paper have a number.
+ */
 const agencyLetters = indexed({
   kind: 'letters',
   part: 20,

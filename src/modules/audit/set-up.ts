@@ -1,4 +1,5 @@
-// Refusals for what the office has not set up yet. A form gives them before anything is typed.
+// Errors for missing setup, such as an audit unit without auditors. Forms raise them on opening, before the user enters
+// anything.
 
 import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
@@ -10,10 +11,10 @@ import {universeOf} from './planning/universe/auditable.ts'
 
 const remedy = {label: 'auditStart.auditors.label', href: auditorsPath}
 
-/** For an account that has the role, but belongs to no official. */
+/** Builds the error for an account that has an auditor's role but is not linked to an official. */
 export const unlinkedAccount = (key: string) => new Refusal('forbidden', {key}, [], {remedy})
 
-/** A `requireOpen` for a form in which an auditor must be chosen. */
+/** Builds a form's `requireOpen` check, which fails if the audit unit has no auditors to choose from. */
 export const requireAuditors =
   ({db}: Deps) =>
   async (_: unknown, {state}: Ctx): Promise<void> => {
@@ -22,7 +23,7 @@ export const requireAuditors =
     if ((await visibleAuditors(db, ability)).length === 0) throw conflict('audit.problem.noAuditors', {remedy})
   }
 
-/** The `detail` of a refusal that is put right among a plan's items, by the path of its page. */
+/** Builds a refusal's `detail` with a link to the plan page at `href`, where the user can fix the plan's items. */
 export const toItems = (href: string) => ({remedy: {label: 'auditStart.toItems', href}})
 
 export const toUniverse = (year: number) => ({remedy: {label: 'auditStart.universe.label', href: universeOf(year)}})

@@ -14,7 +14,10 @@ export async function notesForSigner(
   return thai.map((forSigner, at) => ({text: shown[at] ?? forSigner, href: null, forSigner}))
 }
 
-/** Returns the warnings that all modules have about a record. A secret warning is only mentioned. */
+/**
+ * Collects all modules' warnings about a record as notes for its signer. The text of a confidential warning is replaced
+ * by a placeholder.
+ */
 export const recordNotes = (ctx: Ctx, deps: Deps, subject: string, id: string): Promise<Note[]> =>
   notesForSigner(ctx, async (t, lang) => {
     const {caller} = ctx.state

@@ -1,4 +1,5 @@
-// The standing of an auditor on a day, from the same records for pages and rules.
+// Summarises an auditor's other duties, training and ethics acknowledgement on a date. Pages and compliance rules use
+// the same summary.
 import {type Day, fiscalYearOf} from '#thai'
 import type {AuditorRecords} from './planning/auditor/auditor.store.ts'
 import {type DutyKind, hoursOf, isHeldOn} from './planning/auditor/auditor.ts'
@@ -6,12 +7,12 @@ import {type DutyKind, hoursOf, isHeldOn} from './planning/auditor/auditor.ts'
 export type Standing = {
   otherDuties: DutyKind[]
   committeeDuties: number
-  /** The hours that count for the fiscal year of the day. */
+  /** The training hours that count towards the fiscal year of the summary's date. */
   trainingHours: number
   ethicsAcknowledgedOn: Day | null
 }
 
-/** The standing of each auditor on `day`, by id. */
+/** Summarises each auditor's other duties, training and ethics acknowledgement on `day`, keyed by auditor ID. */
 export function standings(ids: readonly string[], records: AuditorRecords, day: Day): Map<string, Standing> {
   const year = fiscalYearOf(day)
   const duties = Map.groupBy(records.duties, ({officialId}) => officialId)

@@ -17,8 +17,10 @@ declare module '#core' {
   }
 }
 
-/** A duty of an auditor besides auditing, both days inclusive. `toDay` is null until further notice. */
-/** `agencyId`: the agency the duty belongs to. Null if it concerns everything that is audited. */
+/**
+ * A duty that an auditor has besides auditing. Both dates are inclusive, and `toDay` is null for an open-ended duty.
+ * `agencyId` is the agency that the duty concerns, or null if it concerns all audited agencies.
+ */
 export type AuditorDutyTable = Recorded & {
   id: string
   officialId: string
@@ -30,7 +32,10 @@ export type AuditorDutyTable = Recorded & {
   version: number
 }
 
-/** The fiscal year that an act counts for. It is null in rows from before the year could be stated. */
+/**
+ * The fiscal year towards which a training, acknowledgement, confirmation or review counts. Null in rows written before
+ * users could choose the year.
+ */
 type ForYear = {fiscalYear: number | null}
 
 export type AuditorTrainingTable = Recorded &
@@ -92,9 +97,10 @@ export type PlanningBasisTable = Recorded & {
 }
 
 /**
- * One item of a fiscal year's audit universe. Amounts are in satang, risk in hundredths. `lastAuditedOn` and
- * `openFindings` are what was typed; its track record adds the unit's own audits. `originId`: the first of a line of
- * copies. `carried...`: nobody scored it this year, and its risk is that of an earlier one.
+ * One auditable area in a fiscal year's audit universe. Amounts are in satang, and risk scores in hundredths.
+ * `lastAuditedOn` and `openFindings` are entered manually, and the track record adds the unit's own audits to them.
+ * `originId` is the original row of an area copied from year to year. `carriedFromYear` and `carriedReason` are set if
+ * the score was carried forward from an earlier year.
  */
 export type AuditableTable = Recorded & {
   id: string
@@ -122,7 +128,7 @@ export type AuditableTable = Recorded & {
   version: number
 }
 
-/** One auditor's assessment of one item. `scores` is JSON, by factor. */
+/** One auditor's risk scores for one auditable area. `scores` is JSON, keyed by risk factor. */
 export type RiskOpinionTable = {
   id: string
   auditableId: string
@@ -136,8 +142,9 @@ export type RiskOpinionTable = {
 }
 
 /**
- * A fiscal year of the universe. `completedOn`: the day its risk assessment was concluded; `frozenAt`: when its plan
- * was first proposed. It also has the numbers of items and of assessed items. `stamp` is not used.
+ * The risk assessment of a fiscal year. `completedOn` is the date on which it was finalised, and `frozenAt` the time at
+ * which the year's plan was first submitted. `things` counts the auditable areas, and `assessed` those with a score.
+ * `stamp` is unused.
  */
 export type RiskAssessmentTable = {
   id: string
@@ -147,7 +154,10 @@ export type RiskAssessmentTable = {
   completedByName: string | null
   summary: string | null
   frozenAt: string | null
-  /** Set while slips are put right under an approved plan. `completedOn` stays meanwhile. */
+  /**
+   * The start date of a correction in progress after the plan's approval, or null. `completedOn` is kept during the
+   * correction.
+   */
   correctingSince: string | null
   things: number
   assessed: number

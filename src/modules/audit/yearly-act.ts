@@ -1,4 +1,5 @@
-// The date of a yearly act and the fiscal year that it counts for, as people state and correct them.
+// Fields and validation for acts that are due every year, such as a training or the charter review: the act's date and
+// the fiscal year towards which it counts.
 import type {Deps, Tx} from '#core'
 import {invalid} from '#lib'
 import {type OwedYearly, oldestOverdueYear} from '#modules/compliance'
@@ -20,10 +21,13 @@ export const trainingYearField = field.integer(2500, 2700, {
 
 export const correctedYearField = field.integer(2500, 2700, {label: 'audit.yearlyAct.year', optional: true})
 
-/** `dateField` names the form field that holds `day`. */
+/** A yearly act as entered in a form. `dateField` names the form field that holds `day`. */
 type StatedAct = {dateField: string; day: Day; fiscalYear: number | null}
 
-/** @throws Refusal invalid if the date lies in the future, or before the year that the act is for */
+/**
+ * Validates the date and fiscal year of a yearly act.
+ * @throws Refusal invalid if the date is in the future, or before the year towards which the act counts
+ */
 export function validateYearlyAct({today}: Tx, {dateField, day, fiscalYear}: StatedAct): void {
   const problems = [
     ...(day > today ? [problemAt(dateField, 'audit.problem.notYet')] : []),
@@ -38,10 +42,13 @@ export async function resolveCountedYear(tx: Tx, deps: Deps, owed: OwedYearly, a
   return act.fiscalYear ?? (await oldestOverdueYear({...deps, db: tx.db}, owed, act.day)) ?? fiscalYearOf(act.day)
 }
 
-/** Links to a form for the act of one year. */
+/** Adds a fiscal year to a form's path, so that the form preselects it. */
 export const withCountedYear = (path: string, year: number): string => withQuery(path, {year: String(year)})
 
-/** The year that a new form shows: that of the link unless it has not begun, or else the oldest overdue year of `owed`. */
+/**
+ * Returns the fiscal year that a new form preselects: the year in the query string (at most the current year), or else
+ * the oldest overdue year of `owed`.
+ */
 export async function suggestCountedYear(deps: Deps, owed: OwedYearly | null, {year = ''}: Record<string, string>) {
   const today = deps.clock.today()
   const suggested = /^\d{4}$/.test(year)

@@ -17,19 +17,21 @@ declare module '#core' {
   }
 }
 
-/** Records of the work that a committee of good governance does. */
+/** The record types of a Good Governance Committee's project oversight. */
 const oversight = ['OversightProject', 'OversightVisit'] as const
 const subjects = ['Committee', 'Meeting', 'AgendaItem', 'Resolution', 'Minutes', ...oversight] as const
 
 /**
- * A secretary keeps the committees of his office. A member reads the meetings of his own committee once the notice is
- * sent. If he had to leave the room for an item, no other role shows it to him. The governor, the Chief of the
- * Provincial Office and the head of HR see which committees there are and who sits on them, but read meetings only as
- * members. An item that concerns the secretary himself is kept by another secretary or by the chair.
+ * Defines the committee module's permissions. A secretary manages the committees of their office. A member can read
+ * their committee's meetings once the notice is sent. A recusal hides an agenda item regardless of the user's other
+ * roles. The governor, the Chief of the Provincial Office and the head of HR can see the committees and their members,
+ * but read meetings only as members. An item that concerns the secretary is managed by another secretary or by the
+ * chair.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, tied}) => {
   if (actor.kind !== 'account') return
-  // whoever reads a record that was put before a committee sees on its page what the committee decided
+  // `hear` lets anyone who may read a record that was submitted to a committee see the committee's decision on that
+  // record's page.
   allow('hear', 'AgendaItem', {sourceId: {$ne: null}})
   const overseers = ['governor', 'head-of-office', 'hr-head'] as const
   if (has(...overseers)) allow('read', 'Committee', {unitId: {$in: units(...overseers)}})
@@ -40,7 +42,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('place', 'AgendaOffer', ownUnits)
     allow('propose', 'Committee', ownUnits)
     allow('read', 'Reading', {...ownUnits, subject: {$in: [...subjects]}})
-    // people and posts to which he may give a seat; he sees only their names
+    // `seat` lets the secretary choose officials and positions for a committee seat, and reveals only their names.
     for (const subject of ['Official', 'Position'] as const) allow('seat', subject, ownUnits)
     allow(['grant', 'revoke'], 'RoleGrant', {...ownUnits, role: 'committee-member', scopeKind: 'committee'})
   }
@@ -50,7 +52,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow(['read', 'propose'], 'Committee', {id: {$in: committees}})
     allow('read', 'MemberProposal', {...own, accountId: actor.accountId})
     allow(['read', 'answer'], 'Meeting', {...own, state: {$ne: 'draft'}})
-    // who was recused at a meeting from paper is not recorded, so no member reads its secret matters
+    // Recusals are not stored for a meeting recorded from paper, so no member may read its secret items.
     const notSecret = {$nin: tied(secretCopies)}
     allow('read', 'AgendaItem', {...own, id: notSecret, toldOn: {$ne: null}})
     allow('read', 'Resolution', {...own, itemId: notSecret})
@@ -71,7 +73,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (barred.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
-  // A follow-up reports the answers to the tasks of an earlier resolution, which itself stays readable.
+  // A recusal from a follow-up item also hides the task answers that it reports. The earlier resolution itself stays
+  // readable.
   forbid('follow', 'Resolution', {itemId: {$in: tied(barredOrigins)}})
   forbid('follow', 'OversightProject', {id: {$in: tied(barredProjects)}})
 }

@@ -1,4 +1,5 @@
-// How often a committee meets. Only the periods since the records begin can be counted.
+// The compliance duties on how often a committee must meet. Periods that start before the office's records begin are
+// not checked.
 import type {Reader} from '#core'
 import type {MendContext} from '#core/rules'
 import {calendarDuty, type PeriodRead} from '#modules/compliance'

@@ -5,10 +5,12 @@ import {openTasks} from './register/register.store.ts'
 import {tasksPath} from './register/register.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
 
-/** As many as the page of the tasks shows. */
+/** The same limit as on the page of resolution tasks. */
 const most = 200
 
-/** What follows from resolutions, for the secretary who follows it up; never with its subject. */
+/**
+ * Lists the due dates of resolution tasks for the secretary's calendar. The entries never reveal what a task is about.
+ */
 async function taskEntries({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'edit', resolutionSubject)) return []
   const label = {key: 'calendar.resolution'}

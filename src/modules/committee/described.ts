@@ -1,4 +1,4 @@
-// The list of meetings, as programs are told of it.
+// The API description of the list of meetings.
 import {
   arrangementQuery,
   badge,

@@ -161,7 +161,7 @@ export const committee: Module = {
       label: 'assignment.many',
       href: assignmentsPath,
       group: 'committees',
-      // before the meetings, so that it is the marked entry for whoever has both
+      // Sorted before the meetings entry, so that this entry is the one highlighted for a user who has both.
       order: 0,
       hidden: 'when-empty',
       shows: (ability, actor) =>

@@ -1,4 +1,5 @@
-// A seat by post follows its post by itself. What a member asked or proposed stays his, and waits for the secretary.
+// The committee seats and tasks that are handed over when an official leaves. An ex officio seat follows its position
+// automatically. A member's questions and proposals are not handed over, and still wait for the secretary.
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {conflict} from '#lib'
 import type {Passing, Responsibility, ResponsibilityKind} from '#services/handover'
@@ -27,7 +28,10 @@ const seatsWhere =
   async (db, holder, day, t) =>
     (await seatsToPass(db, holder, day)).filter(({capacity}) => matches(capacity)).map((row) => itemOf(row, t))
 
-/** A successor who has had the seat keeps those days, and is succeeded in turn. */
+/**
+ * Undoes the handover of a seat. A successor who has already served keeps that period, and the original member is then
+ * appointed as their successor.
+ */
 async function returnSeat(tx: Tx, {id, from, to, reason}: Passing, deps: Deps): Promise<unknown> {
   const {committeeId, endedOn} = await members.locked(tx, id, null)
   if (endedOn === null) return

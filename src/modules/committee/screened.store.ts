@@ -1,8 +1,8 @@
-// What other departments may know of the committees that deal with their matters.
+// Queries through which other modules look up the committees that deal with their matters.
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 
-/** Open committees of a kind that this reader may know of, by name. */
+/** Lists the open committees of a type that the user may read, sorted by name. */
 export const committeesOfKind = (db: Reader, ability: Ability, kind: string) =>
   db
     .selectFrom('committee')

@@ -1,4 +1,4 @@
-// What the search finds of committees: meetings, resolutions from their own shelves, and the numbers of their letters.
+// The global search sources of committees: meetings, resolutions (which have their own index), and letter numbers.
 
 import {canSome, type Reader, visible} from '#core'
 import {indexed, type Source, startOf} from '#services/search'

@@ -19,7 +19,10 @@ declare module '#core' {
 
 export type Recorded = {recordedAt: string; recordedByName: string}
 
-/** `unitId`: the office whose secretary keeps it. `kind`: an entry of `rules/parameters/committee-kinds.json`. */
+/**
+ * A committee. `unitId` is the office whose secretary manages it. `kind` is an entry of
+ * `rules/parameters/committee-kinds.json`.
+ */
 export type CommitteeTable = Recorded & {
   id: string
   unitId: string
@@ -33,11 +36,13 @@ export type CommitteeTable = Recorded & {
 }
 
 /**
- * A seat and who holds it. `positionId`: an ex officio seat, which belongs to whoever holds that post; `office` does
- * the same for the governor, the Chief and the inspector. `name` is then the name of the post. `toDay`: the end of the
- * term, after which the member stays until somebody succeeds him. `endedOn`: the first day on which he was no longer a
- * member. `fields`: a list as JSON. `otherCommittees`: for an expert, how many committees elsewhere he sits on.
- * `replacesId`: the seat of his predecessor.
+ * A seat on a committee, and its holder.
+ * `positionId` marks an ex officio seat, which belongs to the holder of that position. `office` does so for the
+ * governor, the Chief of the Provincial Office and the inspector. `name` is then the position's title.
+ * `toDay` is the end of the term, after which the member stays until a successor is appointed.
+ * `endedOn` is the first date on which the person was no longer a member.
+ * `fields` is a JSON list. `otherCommittees` counts an expert's seats on committees elsewhere. `replacesId` is the
+ * predecessor's seat.
  */
 export type CommitteeMemberTable = Recorded & {
   id: string
@@ -66,8 +71,8 @@ export type CommitteeMemberTable = Recorded & {
 export type MeetingState = 'draft' | 'called' | 'open' | 'ended' | 'failed' | 'cancelled'
 
 /**
- * `number` counts within the Buddhist calendar `year`. `startsAt`: `09:30`, or empty if a meeting from paper has no
- * hour. `electronicControls`: a list as JSON.
+ * A committee's meeting. `number` counts within the Buddhist calendar `year`. `startsAt` is a time such as `09:30`, or
+ * empty if a meeting recorded from paper has none. `electronicControls` is a JSON list.
  */
 export type MeetingTable = Recorded & {
   id: string
@@ -86,7 +91,7 @@ export type MeetingTable = Recorded & {
   noticeSentOn: string | null
   noticeLetter: string | null
   urgentReason: string | null
-  /** The day to which the members had been called before, and why it was given up; null unless postponed. */
+  /** The meeting's date before it was postponed. This column and `postponeReason` are null unless it was postponed. */
   postponedFrom: string | null
   postponeReason: string | null
   announcedBefore: number
@@ -95,12 +100,15 @@ export type MeetingTable = Recorded & {
   /** The member chosen to preside when neither the chair nor the vice-chair is there. */
   presiderId: string | null
   openedAt: string | null
-  /** Null if the room was recorded as it happened. `moved`: only the beginning and the end are the real hours. */
+  /**
+   * How reliable the timestamps are. Null if the meeting was recorded live, `typed-later` if it was entered on a later
+   * day, and `moved` if only its start and end are actual times.
+   */
   hours: 'typed-later' | 'moved' | null
   /** The number of members when the meeting began, and how many of them were present. */
   members: number | null
   present: number | null
-  /** 1 if its minutes on paper hold secret matters, else null. */
+  /** 1 if the meeting was recorded from paper minutes that include secret matters, otherwise null. */
   secret: 1 | null
   endedAt: string | null
   endedReason: string | null
@@ -110,7 +118,8 @@ export type MeetingTable = Recorded & {
 export type ItemState = 'waiting' | 'open' | 'noted' | 'decided' | 'deferred' | 'withdrawn'
 
 /**
- * `part`: 1 to 5 of the agenda; `place`: the position within it. `toldOn`: null while members do not know of the item.
+ * An item on a meeting's agenda. `part` is the agenda's part (1 to 5), and `place` the position within it. `toldOn` is
+ * the date on which the members were notified of the item, or null until then.
  */
 export type AgendaItemTable = Recorded & {
   id: string
@@ -154,8 +163,9 @@ export type AgendaItemTable = Recorded & {
 export type ItemPartyTable = {id: string; itemId: string; officialId: string | null; name: string}
 
 /**
- * `personId`: the official who held the seat at the time, else his account, else the seat itself, so that the recusal
- * also applies to his later seats. `kept`: he was challenged, but the others let him stay by secret ballot.
+ * A member's recusal from an agenda item. `personId` is the official who held the seat, or else the account, or else
+ * the seat itself, so that the recusal also applies to the person's later seats. `kept` is 1 if the member was
+ * challenged but allowed to stay by secret ballot.
  */
 export type RecusalTable = Recorded & {
   id: string
@@ -169,11 +179,11 @@ export type RecusalTable = Recorded & {
   keepVotesOf: number | null
   kept: number
   liftedAt: string | null
-  /** The member's account, if he typed the declaration himself. */
+  /** The member's account, if the member entered the declaration personally. */
   declaredBy: string | null
 }
 
-/** One stay in the room. Somebody who leaves and comes back has two. */
+/** One continuous period of a member's presence at a meeting. A member who leaves and returns has two rows. */
 export type AttendanceTable = {
   id: string
   meetingId: string
@@ -196,8 +206,9 @@ export type MeetingReplyTable = Recorded & {
 }
 
 /**
- * The counts at the time of the vote. `members`: all of them; `entitled`: without those recused; `present`: how many of
- * the entitled were there. The way `minutes`: it was copied from minutes on paper, and all its counts are 0.
+ * A resolution, with the counts at the time of the vote. `members` counts all members, `entitled` those not recused,
+ * and `present` the entitled members who were present. If `way` is `minutes`, the resolution was copied from paper
+ * minutes and all counts are 0.
  */
 export type ResolutionTable = Recorded & {
   id: string
@@ -214,19 +225,28 @@ export type ResolutionTable = Recorded & {
   abstained: number
   casting: 'for' | 'against' | null
   carried: number
-  /** Members present who had a ground to leave but were neither recused nor allowed to stay. */
+  /** The number of members present who had a ground for recusal, but were neither recused nor allowed to stay. */
   conflicted: number
-  /** Members challenged but allowed to stay. The next two columns hold the closest ballot that allowed it. */
+  /**
+   * The number of challenged members who were allowed to stay. The next two columns hold the narrowest ballot that
+   * allowed it.
+   */
   challengedPresent: number
   keepVotesFor: number | null
   unchallenged: number | null
-  /** The motion, which is the resolution if it was carried. `instead`: what was decided when it was lost. */
+  /**
+   * The text of the motion, which is the resolution if it was carried. If it was defeated, `instead` holds what was
+   * decided in its place.
+   */
   text: string
   instead: string | null
   resolvedOn: string
 }
 
-/** Until `doneOn`, `outcome` is the owner's report of progress. `answeredOn` is null if the secretary recorded it. */
+/**
+ * One owner's task under a resolution. Until `doneOn` is set, `outcome` is the owner's progress report. `answeredOn` is
+ * null if the secretary recorded the outcome.
+ */
 export type ResolutionTaskTable = Recorded & {
   id: string
   resolutionId: string
@@ -235,7 +255,10 @@ export type ResolutionTaskTable = Recorded & {
   itemId: string
   what: string
   who: string
-  /** Such as ทุกส่วนราชการ, while all whom that meant have this task. */
+  /**
+   * The group to which the task was assigned, such as ทุกส่วนราชการ (all agencies). It is cleared once any of the group
+   * no longer has this task.
+   */
   groupName: string | null
   ownerUnitId: string | null
   ownerOfficialId: string | null

@@ -28,9 +28,9 @@ const itemsNaming = cachedQuery((db: Reader, {officialId}: {officialId: string})
 )
 
 /**
- * Items from which this person is recused and to which he was not readmitted, in whichever seat he had at the time.
- * Earlier versions of an item that was carried over are included. A secretary is also barred from every item that names
- * him, even if he became secretary later.
+ * Lists the IDs of the items from which the user is still recused, in any seat they have held. A carried-over item
+ * includes its earlier versions. A secretary is also barred from every item that names them, even one from before they
+ * became secretary.
  */
 export async function itemsBarred(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
   const {accountId, officialId} = actor
@@ -44,7 +44,7 @@ export async function itemsBarred(db: Reader, actor: Actor, seats: readonly OwnS
   return withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
 }
 
-/** All items of his committee that a member may not read. He need not have an account. */
+/** Lists the IDs of all items that the holder of a seat may not read. The member need not have an account. */
 export async function itemsBarredTo(
   db: Reader,
   seat: {id: string; committeeId: string; officialId: string | null; accountId: string | null},
@@ -60,8 +60,8 @@ export async function itemsBarredTo(
 }
 
 /**
- * The items of a meeting that may stand on nothing that everybody sees, such as the screen or the printed agenda: they
- * are secret, or somebody is barred from them.
+ * Returns the IDs of a meeting's items that are secret or from which someone is barred. These must not appear where
+ * everyone can see them, as on the projector or the printed agenda.
  */
 export async function restrictedItems(db: Reader, meeting: {id: string; committeeId: string}): Promise<Set<string>> {
   const items = db.selectFrom('agendaItem').select('id').where('committeeId', '=', meeting.committeeId)
@@ -73,7 +73,10 @@ export async function restrictedItems(db: Reader, meeting: {id: string; committe
   return new Set(idsOf(own.filter(({id, secrecy}) => secrecy !== 'open' || barred.includes(id))))
 }
 
-/** For the owner of a task, who need not be on the committee: the items that name him or from which he is recused. */
+/**
+ * Lists the IDs of the items hidden from a task's owner, who need not be a member: items that name the owner, or from
+ * which the owner is recused.
+ */
 export async function itemsClosedTo(db: Reader, actor: Actor): Promise<string[]> {
   const seats = hasRole(actor, 'committee-member') ? await seatsOfActor(db, actor) : []
   const naming = actor.officialId === null ? [] : await itemsNaming(db, {officialId: actor.officialId})
@@ -84,7 +87,7 @@ const followUpsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('agendaItem').select('id').where('sourceId', 'in', ids),
 )
 
-/** Adds the items that follow these up on later agendas, because they repeat what was resolved. */
+/** Returns the given item IDs plus those of their follow-up items on later agendas, which repeat what was resolved. */
 export async function withFollowUps(db: Reader, ids: readonly string[]): Promise<string[]> {
   const all = new Set(ids)
   for (let earlier = [...all]; earlier.length > 0; ) {
@@ -98,7 +101,7 @@ const followedUpBy = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =
   db.selectFrom('agendaItem').select('sourceId').where('id', 'in', ids).where('sourceSubject', '=', 'AgendaItem'),
 )
 
-/** The decided items whose tasks these items follow up. */
+/** Returns the IDs of the decided items whose tasks the given items follow up. */
 export const itemsFollowedUpBy = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
   ids.length === 0 ? [] : (await followedUpBy(db, {ids})).flatMap(({sourceId}) => sourceId ?? [])
 
@@ -118,7 +121,10 @@ const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('agendaItem').select('carriedFrom').where('id', 'in', ids),
 )
 
-/** Adds the items that these were carried over from, because their papers deal with the same matter. */
+/**
+ * Returns the given item IDs plus those of the items they were carried over from, whose documents deal with the same
+ * matter.
+ */
 async function withEarlier(db: Reader, items: Set<string>): Promise<string[]> {
   for (let later = [...items]; later.length > 0; ) {
     const rows = await originsOf(db, {ids: later})
@@ -156,7 +162,10 @@ const itemsAboutSecretary = cachedQuery((db: Reader, {chaired}: {chaired: readon
     ),
 )
 
-/** Items that a chair keeps because they concern the secretary, until the minutes of their meeting are confirmed. */
+/**
+ * Lists the items that a chair manages because they concern the secretary, until the minutes of their meeting are
+ * confirmed.
+ */
 export async function itemsEntrusted(
   db: Reader,
   seats: readonly OwnSeat[],
@@ -165,7 +174,10 @@ export async function itemsEntrusted(
   return chaired.length === 0 ? [] : itemsAboutSecretary(db, {chaired})
 }
 
-/** The secret items that were copied from these committees' minutes on paper, and follow-ups of removed ones. */
+/**
+ * Lists the secret items that were copied from these committees' paper minutes, and secret follow-up items whose
+ * original was removed.
+ */
 export const secretCopiesOf = cachedQuery((db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
   db
     .selectFrom('meeting')

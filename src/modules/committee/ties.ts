@@ -1,5 +1,5 @@
-// Items that somebody may not see because he had to leave the room, and items that a chair keeps in place of the
-// secretary.
+// The ID lists that committee permissions use: the items hidden from a recused user, and the items that a chair manages
+// in place of the secretary.
 
 import {hasRole, type Ties, type TiesOf} from '#core'
 import {idsOf} from '#lib'
@@ -31,7 +31,10 @@ export const entrustedItems = 'committee.entrusted-items'
 export const entrustedMeetings = 'committee.entrusted-meetings'
 export const secretCopies = 'committee.secret-copies'
 
-/** Barred items stay hidden whatever other roles the person has. */
+/**
+ * Loads the lists of barred and entrusted records for a member or secretary. Barred items stay hidden whatever other
+ * roles the user has.
+ */
 export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const seats = await seatsOfActor(db, actor)

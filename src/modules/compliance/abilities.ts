@@ -8,7 +8,7 @@ declare module '#core' {
   }
 }
 
-/** The roles that are the `keeper` of some subject. */
+/** The roles that are responsible for some type of checked record, as the `keeper` of its rule subject. */
 export const keepers = [
   'hr-head',
   'chief-auditor',
@@ -19,12 +19,13 @@ export const keepers = [
 ] as const
 const overseers = ['governor', 'deputy-governor', 'head-of-office', 'auditor'] as const
 
-/** The kind of job that writes a long list of results. */
+/** The type of background job that exports a long list of compliance results. */
 export const exportResultsJob = 'compliance.export-results'
 
 /**
- * Whoever may read a record may read its results; see `visible-results.store.ts`. The office's own numbers are set by
- * whoever keeps the subject for the whole province. Everybody may know them, as everybody may know the law.
+ * The permissions of the compliance module. A user who may read a record may read its results (see
+ * `visible-results.store.ts`). Office-defined values are set by the role responsible for the subject in the whole
+ * province. Everyone may read those values, just as everyone may read the law.
  */
 export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}) => {
   if (actor.kind !== 'account') return

@@ -15,30 +15,30 @@ import {
 import {closuresOf, type Period, readFacts, type Standing} from '#core/rules/engine'
 import {addDays, bangkokDay, type Calendar, type Day, isDay} from '#thai'
 
-/** For a result that must be worked out anew every day. */
+/** The sentinel recheck date of a result that must be recalculated every day. */
 export const everyDay: Day = '0001-01-01'
 
 /**
- * The parts of a version that depend on the calendar: `days` with which the day of the check is compared; `always` when
- * that cannot be told.
+ * How a rule version depends on the calendar. `days` holds the dates with which the check date is compared. `always` is
+ * true if those dates cannot be determined.
  */
 type Watched = {days: readonly Operand[]; always: boolean}
 
 const asOfName = 'asOf'
 const watched = new WeakMap<Version, Watched>()
 
-/** A record on a day: `given` are its facts as recorded, `facts` as they stood on that day. */
+/** A record's facts on a date. `given` holds the facts as recorded, and `facts` holds them as of that date. */
 export type Recorded = Standing & {given: Facts}
 
-/** The facts of a record as they stood on a day; null when they are impossible. */
+/** Returns a record's facts as of a date, or null if the facts are invalid. */
 export function standingOf(subject: Subject, input: Facts, asOf: Day, calendar: Calendar): Recorded | null {
   const read = readFacts(subject, input, asOf)
   return read.ok ? {asOf, calendar, given: input, facts: read.facts} : null
 }
 
 /**
- * The first day after the check on which an event recorded ahead will have happened, which changes the facts. Null when
- * there is none.
+ * Returns the earliest event date in the facts that lies after the check date, or null if there is none. The facts
+ * change on that date.
  */
 export function nextEvent(subject: Subject, {given: input, asOf}: Recorded): Day | null {
   let first: Day | null = null
@@ -51,8 +51,8 @@ export function nextEvent(subject: Subject, {given: input, asOf}: Recorded): Day
 }
 
 /**
- * The first day on which time alone may change the result, with the same facts, numbers and holidays. Null when it
- * never can, `everyDay` when that cannot be told. Between two such days every comparison keeps its answer.
+ * Returns the first date on which the result could change with the passing of time alone, given the same facts,
+ * parameters and holidays. Returns null if it never can, and `recheckDaily` if the date cannot be determined.
  */
 export function againOn(periods: readonly Period[], standing: Recorded, event: Day | null): Day | null {
   let first = event
@@ -102,7 +102,7 @@ function watch(version: Version): Watched {
 
 const isDayOfCheck = (operand: Operand): boolean => isReference(operand) && operand.fact === asOfName
 
-/** Whether it is the day of the check, or a term computed from it. */
+/** Whether an operand is the check date, or a term calculated from the check date. */
 const looksAtDay = (operand: Operand): boolean =>
   isReference(operand) && (operand.fact === asOfName || Object.values(operand.params ?? {}).some(argumentLooksAtDay))
 

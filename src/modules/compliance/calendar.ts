@@ -1,4 +1,5 @@
-// Days of the law for whoever keeps the records: one entry for a rule and a day, without the records or their number.
+// Legal deadlines in the calendar of the role responsible for the records. There is one entry for each rule and date,
+// which neither names nor counts the records.
 
 import {type Caller, type Deps, hasRole} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'

@@ -1,4 +1,4 @@
-// What the cards of an overview draw: the breaches of past days.
+// Queries for the breach counts of past dates, which the overview cards chart.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Reader, withoutIndex} from '#core'
 import type {Day} from '#thai'
@@ -9,7 +9,9 @@ import {ResultIds} from './visible-results.store.ts'
 const count = sql<number | string>`count(*)`.as('count')
 const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${notMissed}`
 
-/** Breaches that stand or ended after a day, counted by the days on which they were found and ended. */
+/**
+ * Counts the breaches that are current or ended after a date, grouped by the dates on which they were found and ended.
+ */
 export async function breachSpans(db: Reader, visible: Expression<SqlBool>, after: Day, current = visible) {
   const isUrgent = sql<SqlBool>`urgency in (${sql.join(urgenciesOf('breached'))})`
   const [standing, ended] = await Promise.all([
@@ -33,7 +35,10 @@ export async function breachSpans(db: Reader, visible: Expression<SqlBool>, afte
   return [...standing.map((row) => ({...row, endedOn: null})), ...ended]
 }
 
-/** The breaches of each day that was checked separately within a period. A day without any has no row. */
+/**
+ * Counts the breaches on each date in a range for which a separate as-of check was run. A date without breaches has no
+ * row.
+ */
 export const breachesOfDays = (db: Reader, visible: Expression<SqlBool>, from: Day, before: Day) =>
   db
     .selectFrom('ruleResultOfDay as ruleResult')

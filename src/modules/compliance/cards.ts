@@ -65,7 +65,10 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
   ]
 }
 
-/** A day of each week since results are kept, and before that the days that were checked separately. None is guessed. */
+/**
+ * Returns the breach counts for the trend chart: one date a week since results were first stored, and before that only
+ * the dates that were checked separately. No count is estimated.
+ */
 const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
   const from = addDays(asOf, -7 * weeksBack)
   const checked = (await checkedDays(db)).filter(({day}) => from <= day && day < firstOn)

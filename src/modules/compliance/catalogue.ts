@@ -37,7 +37,10 @@ export function catalogueOf(deps: LawDeps): OfficeCatalogue {
   return changes.length === 0 ? shipped : changed(changes, today, () => applyChanges(shipped, changes, today))
 }
 
-/** What a rule cited on an earlier day. A change that came later does not count, even if it or its signature is dated back. */
+/**
+ * Returns a rule's citation as it was on a past date. Changes made after that date are ignored, even if the change or
+ * its signature is backdated.
+ */
 export function citationOn(deps: LawDeps, ruleId: string, day: Day): Rule['citation'] | undefined {
   const wasThere = ({kind, approvedOn, recordedAt}: Applied) =>
     kind === 'add' || ((approvedOn ?? '') <= day && (!recordedAt || bangkokDay(recordedAt) <= day))
@@ -46,7 +49,7 @@ export function citationOn(deps: LawDeps, ruleId: string, day: Day): Rule['citat
   return (changes.length === 0 ? shipped : applyChanges(shipped, changes, day)).rules.get(ruleId)?.citation
 }
 
-/** Today's rules, each as certain as it was on a past day. */
+/** Returns the current rules, each with the citation and certainty that it had on the given date. */
 export function catalogueOn(deps: LawDeps, day: Day): OfficeCatalogue {
   const now = catalogueOf(deps)
   if (day >= deps.officeLaw.today || deps.officeLaw.changes.length === 0) return now
@@ -55,7 +58,10 @@ export function catalogueOn(deps: LawDeps, day: Day): OfficeCatalogue {
   return {...now, rules}
 }
 
-/** For reading a change's impact: the rules after it or, if it removes its rule, before. */
+/**
+ * Returns `deps` with the rules needed to read a change's impact: the rules after the change, or the current rules if
+ * the change removes its rule.
+ */
 export function lawWithRuleOf(deps: Deps, change: Applied): Deps {
   const trial = withChange(deps, change)
   return catalogueOf(trial).rules.has(change.ruleId) ? trial : deps
@@ -63,7 +69,7 @@ export function lawWithRuleOf(deps: Deps, change: Applied): Deps {
 
 const cachedRules = cacheFor<Catalogue, readonly Rule[]>(1000)
 
-/** The rules that judge a subject. */
+/** Lists the rules against which a subject's records are checked. */
 export const rulesOf = (catalogue: Catalogue, {subject, borrows, leaves}: RuleSubject): readonly Rule[] =>
   cachedRules(catalogue, subject.name, () =>
     [...catalogue.rules.values()].filter(

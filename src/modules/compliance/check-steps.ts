@@ -9,24 +9,28 @@ import type {Stretch} from './result.store.ts'
 import type {Found} from './result.ts'
 
 export type CheckOptions = {
-  /** The legal day of the check; by default today. Results of any other day are kept apart from the current ones. */
+  /**
+   * The date as of which the rules are checked, by default today. Results for any other date are stored separately from
+   * the current results.
+   */
   asOf?: Day
-  /** Only this rule. */
+  /** The ID of a single rule to check instead of all rules. */
   rule?: string
   /** Check everything, not only what may have changed since the last check. */
   full?: boolean
-  /** Who asked; by default the system. */
+  /** The user who requested the check. The default is the system. */
   caller?: Caller
-  /** Stops after the present step. What was found stays, and the next check continues from there. */
+  /** Stops the check after the current step. The results so far are kept, and the next check resumes from there. */
   signal?: AbortSignal
-  /** How many records have been examined, of about how many. */
+  /** Reports how many records have been checked, and the estimated total. */
   onProgress?(done: number, of: number): void
 }
 
 /**
- * `subjects` and `evaluations` count what there is after the check, so `outcomes` add up to `evaluations`. Of these,
- * `judged` were worked out anew; `changed` results were added, removed or altered. `standing`: whether these are the
- * current results, or those of a day kept apart. `missed`: how many of the `breached` ones break no law.
+ * The summary of a compliance check. `subjects` and `evaluations` count all records and results after the check, and
+ * `outcomes` add up to `evaluations`. `judged` counts the recalculated results, and `changed` those added, removed or
+ * altered. `standing` is true for the current results, and false for a separate as-of check. `missed` counts the
+ * `breached` results that only depart from good practice.
  */
 export type CheckReport = {
   asOf: Day
@@ -44,25 +48,25 @@ export type Check = Law & {
   deps: Deps
   caller: Caller
   options: CheckOptions
-  /** The day, if it is another than that of the current results; null for these. */
+  /** The date of a separate as-of check, or null if the check updates the current results. */
   on: Day | null
-  /** Those of the modules that the office uses. */
+  /** The rule subjects of the modules that the office uses. */
   subjects: RuleSubject[]
-  /** Fingerprints of the present law, by rule. */
+  /** The fingerprint of each rule as it now applies, keyed by rule ID. */
   law: Record<string, string>
   before: CheckState
-  /** How far an interrupted check came. */
+  /** The positions from which an interrupted check resumes. */
   cursors: readonly Database['checkCursor'][]
   done: {records: number; judged: number; changed: number}
 }
 
-/** Which results a step is about. */
+/** The subject, rules and range of records that one step of a check covers. */
 export type ResultScope = {subject: string; rules: readonly string[]; stretch: Stretch}
 
-/** Writes what was found and returns how many results changed. */
+/** Stores the results of one step, and returns how many of them changed. */
 export type SaveResults = (tx: Tx, of: ResultScope, found: Found[]) => Promise<number>
 
-/** What one step did. */
+/** The counts from one step of a check. */
 type Stepped = {changed: number; records: number; judged: number}
 
 /** How many results are written in one transaction: few enough that nobody waits long for it. */
@@ -74,11 +78,14 @@ export const stopped = ({options}: Check): boolean => options.signal?.aborted ??
 export const requestedRules = ({catalogue, options}: Check, ruleSubject: RuleSubject): Rule[] =>
   rulesOf(catalogue, ruleSubject).filter(({id}) => !options.rule || id === options.rule)
 
-/** What is done about secret records is counted apart, and so is in no report and no progress. */
+/**
+ * Returns the check context in which a subject's work is counted. A secret subject gets separate counters, so that it
+ * appears in neither the report nor the progress.
+ */
 export const countedFor = (check: Check, {secret}: RuleSubject): Check =>
   secret ? {...check, done: {...check.done}, options: {}} : check
 
-/** Goes through all records of a subject, or those after `resumeAfter`, in order of id, part by part. */
+/** Checks all records of a subject, or those after `resumeAfter`, in batches ordered by ID. */
 export async function walk(
   check: Check,
   ruleSubject: RuleSubject,
@@ -102,7 +109,7 @@ export async function walk(
   }
 }
 
-/** Goes through some records of a subject. */
+/** Checks the given records of a subject, in batches. */
 export async function walkAmong(
   check: Check,
   ruleSubject: RuleSubject,
@@ -122,7 +129,7 @@ export async function walkAmong(
   }
 }
 
-/** The facts as of the day of the check. Pages get a turn before the records are judged. */
+/** Loads records' facts as of the check date, then yields to the event loop so that page requests can run. */
 export async function factsFor(
   {deps, asOf, on}: Pick<Check, 'deps' | 'asOf' | 'on'>,
   {db}: Pick<Deps, 'db'>,
@@ -134,7 +141,7 @@ export async function factsFor(
   return records
 }
 
-/** Pages get another turn before the results are written. */
+/** Evaluates the rules, then yields to the event loop so that page requests can run before the results are written. */
 async function evaluateAndYield(check: Check, ...of: [RuleSubject, readonly Rule[], readonly RuleRecord[]]) {
   const found = await judge(check, ...of)
   await setImmediate()
@@ -150,7 +157,8 @@ const resultScopeOf = ({subject}: RuleSubject, rules: readonly Rule[], stretch: 
 const stretchFor = (rules: Rule[]): number => Math.max(20, Math.floor(resultsInOne / rules.length))
 
 /**
- * Runs one short transaction, between which others can write. Facts are read within it, while nobody else is checking.
+ * Runs one step of a check in a short transaction, so that others can write between steps. The step holds the check
+ * lock while it reads its facts.
  */
 export async function step<T extends Stepped>(check: Check, act: (tx: Tx) => Promise<T>): Promise<T> {
   const {deps, caller, done} = check
@@ -164,7 +172,7 @@ export async function step<T extends Stepped>(check: Check, act: (tx: Tx) => Pro
   return stepped
 }
 
-/** Reports that so many more records are done, and gives pages a turn. */
+/** Adds `records` to the check's progress, reports the progress, and yields to the event loop. */
 export async function advance({done, before, options}: Check, records: number): Promise<void> {
   done.records += records
   options.onProgress?.(done.records, Math.max(done.records, before.subjects))

@@ -7,8 +7,8 @@ import type {OfRecords} from './result-list.store.ts'
 const everything = 'all'
 
 /**
- * The law by which everything was judged last, and when; null while nothing has been judged. `firstOn`: the first day
- * that was ever judged, from which on past results are known.
+ * The state of the last complete check: the rule fingerprints that it used, and when it ran. The dates are null before
+ * the first check. `firstOn` is the first date ever checked, from which past results are known.
  */
 export type CheckState = {
   law: Record<string, string>
@@ -47,7 +47,7 @@ export async function saveCheckState(db: Writer, {law, ...state}: Partial<CheckS
     .execute()
 }
 
-/** Makes checks write one after another, so that none overwrites a later result with facts read before it. */
+/** Locks the state row to serialise checks, so that none overwrites a newer result using facts that it read earlier. */
 export const takeTurn = (db: Writer) =>
   db
     .updateTable('checkState')
@@ -55,7 +55,7 @@ export const takeTurn = (db: Writer) =>
     .where('name', '=', everything)
     .execute()
 
-/** Creates the row by which checks take turns. */
+/** Creates the state row that checks lock, unless it exists. */
 export async function openCheckState(db: Writer): Promise<void> {
   const {law, ...state} = never
   await upsert(db, 'checkState', {name: everything, ...state, law: JSON.stringify(law), turn: 0}, ['name'], {
@@ -63,7 +63,7 @@ export async function openCheckState(db: Writer): Promise<void> {
   }).execute()
 }
 
-/** Marks records as changed; an id of null means all of the subject. */
+/** Marks records as needing a recheck. A null `subjectId` marks all records of the subject. */
 export async function markPending({db, now, actor}: Tx, marks: {subject: string; subjectId: string | null}[]) {
   const rows = marks.map((mark) => ({id: newId(), ...mark, markedAt: now, markedBy: actor.accountId}))
   await insertMany(db, 'checkPending', rows)
@@ -96,7 +96,7 @@ export async function awaitsCheck(db: Reader, records: readonly OfRecords[]): Pr
   return false
 }
 
-/** Removes marks that have been dealt with; those made meanwhile stay. */
+/** Deletes the recheck marks that were processed. Marks that were added meanwhile remain. */
 export const forgetPending = (db: Writer, ids: readonly string[]) =>
   inBatches([...ids], (batch) => db.deleteFrom('checkPending').where('id', 'in', batch).execute())
 

@@ -28,8 +28,8 @@ import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 import {checkStanding, checkSubject} from './standing-check.ts'
 
 /**
- * Judges everything as of one day by what is recorded now, and keeps the results beside the current ones. These, their
- * history and the marks of changed records stay as they are.
+ * Checks all records as of one date, using what is recorded now, and stores the results separately. The current
+ * results, their history and the recheck marks are unaffected.
  */
 async function checkDay(check: Check, day: Day): Promise<CheckReport> {
   const {deps, options} = check
@@ -49,7 +49,9 @@ const saveResultsOfDay =
     return writeDay(db, day, difference)
   }
 
-/** A run for one rule leaves the others as they are. The day counts as checked only when all rules were. */
+/**
+ * Finishes an as-of check and records it in the audit trail. The date is marked as checked only if all rules were run.
+ */
 async function conclude(check: Check, day: Day): Promise<void> {
   const {deps, caller, catalogue, options} = check
   await transact(deps, caller, async (tx) => {
@@ -64,22 +66,25 @@ async function conclude(check: Check, day: Day): Promise<void> {
 }
 
 /**
- * Judges all records by all rules and stores the results; without `full`, only what may have changed since the last
- * check (changed records, days reached, changed rules, numbers or holidays). For another day than today it judges
- * everything as of that day and keeps the results apart from the current ones.
+ * Checks all records against all rules and stores the results. Without `full`, it checks only what may have changed
+ * since the last check: changed records, dates reached, and changed rules, parameters or holidays. For a date other
+ * than today, it checks everything as of that date and stores the results separately.
  * @throws Refusal not-found for an unknown rule
  */
 export async function checkAll(deps: Deps, options: CheckOptions = {}): Promise<CheckReport> {
   const began = performance.now()
   const check = await openCheck(deps, options)
   const report = check.on === null ? await checkStanding(check) : await checkDay(check, check.on)
-  // as the system, since whoever asked for the check has removed nothing
+  // The alerts are raised as the system, because the user who requested the check did not remove the breaches.
   if ((await awaitingAlert(deps.db)).length > 0)
     await transact(deps, await systemCaller(deps), (tx) => alertRemovals(tx, check))
   return {...report, ms: Math.round(performance.now() - began)}
 }
 
-/** Judges the secret records that have changed. Neither the trail nor the time of the last check tells of it. */
+/**
+ * Checks the secret records that have changed, without writing to the audit trail or updating the time of the last
+ * check.
+ */
 export async function checkSecrets(deps: Deps, options: CheckOptions): Promise<void> {
   const check = await openCheck(deps, options)
   for (const ruleSubject of check.subjects) if (ruleSubject.secret) await checkSubject(check, ruleSubject)
@@ -93,12 +98,15 @@ export async function openCheck(deps: Deps, options: CheckOptions): Promise<Chec
   return readCheck(deps, caller, options)
 }
 
-/** It only reads, so `deps.db` may be that of a transaction. */
+/**
+ * Loads the rules, parameters, holidays and state that a check needs. It writes nothing, so `deps.db` may belong to a
+ * transaction.
+ */
 export async function readCheck(deps: Deps, caller: Caller, options: CheckOptions = {}): Promise<Check> {
   const before = await checkState(deps.db)
   const today = deps.clock.today()
   const asOf = options.asOf ?? today
-  // current results may be as of another day than the calendar's: those of the demo are
+  // The current results can be as of a date other than today, as in the demo.
   const on = asOf === today || asOf === before.asOf ? null : asOf
   const catalogue = on ? catalogueOn(deps, on) : catalogueOf(deps)
   const numbers = await officeParameters(deps.db)
@@ -127,7 +135,7 @@ export async function readCheck(deps: Deps, caller: Caller, options: CheckOption
   }
 }
 
-/** Checks run as the system. */
+/** Returns the system caller, under which compliance checks run. */
 export async function systemCaller(deps: Deps): Promise<Caller> {
   return {actor: system, ability: await deps.abilityOf(system, deps.db), address: null, requestId: null}
 }

@@ -18,7 +18,10 @@ function readDay(typed: string, range: DayRange) {
   }
 }
 
-/** The day in a page's address, and the form that chooses another. A wrong day is null, and the form says why. */
+/**
+ * Reads a date from the query string, and builds the form for choosing another. An invalid date is returned as null,
+ * and the form shows the error.
+ */
 export function dayChoice(ctx: Ctx, range: DayRange) {
   const {name, label} = range
   const typed = queryOf(ctx)[name] ?? ''

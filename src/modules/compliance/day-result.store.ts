@@ -74,9 +74,9 @@ export async function countsOfDay(db: Reader, day: Day, rule: string | null, wit
   }
 }
 
-/** Notes that the whole day has been checked. */
+/** Records that all rules have been checked as of this date. */
 export const saveCheckedDay = (db: Writer, day: Day, checkedAt: string) =>
   upsert(db, 'checkedDay', {day, checkedAt}, ['day'], {checkedAt}).execute()
 
-/** Days that were checked separately, in order. */
+/** Lists the dates for which a separate as-of check was run, earliest first. */
 export const checkedDays = (db: Reader) => db.selectFrom('checkedDay').selectAll().orderBy('day').execute()

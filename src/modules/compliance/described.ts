@@ -1,4 +1,4 @@
-// The list of results, as programs are told of it.
+// The API description of the list of compliance results.
 import {z} from 'zod'
 import {authorities, outcomes, severities} from '#core/rules'
 import {

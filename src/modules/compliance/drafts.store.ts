@@ -1,4 +1,5 @@
-// Drafts are judged so that their authors are warned. Such a warning is no breach by the office, but a missed deadline is.
+// Identifies results about draft records. Drafts are checked only to warn their authors, so such a result is not a
+// breach by the office, unless it is a missed deadline.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {compiledCondition, type Deps, type Reader, type SqlCondition, type Subject} from '#core'
 import {idsOf} from '#lib'
@@ -8,7 +9,10 @@ import {readGrounds} from './grounds.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 import type {RuleResultTable} from './tables.ts'
 
-/** SQL about a record that is called `judged`. Without `isAct`, the record is an act as soon as `actedOn` has a value. */
+/**
+ * The SQL fragments that tell whether a record, aliased as `judged`, is final and no longer a draft. Without `isAct`,
+ * the record is final as soon as `actedOn` has a value.
+ */
 type Draftable = {from: string; actedOn: string; isAct?: string}
 
 const draftableRecords: Partial<Record<Subject, Draftable>> = {
@@ -47,7 +51,7 @@ const draftableSubjects = ({modules}: LawDeps) =>
   })
 
 type Options = {
-  /** Records that became acts only after this day are drafts too. */
+  /** If set, a record that became final only after this date also counts as a draft. */
   on?: Day | Expression<unknown>
   /** Whether a deleted record is taken to have been a draft. */
   includesDeleted?: boolean
@@ -71,17 +75,20 @@ export function draftWarnings(db: Reader, deps: LawDeps, {on, includesDeleted}: 
   return compiledCondition(db, sql<SqlBool>`(${sql.join([sql`1 = 0`, ...parts], sql` or `)})`)
 }
 
-/** The condition for the removals that earlier releases kept of warnings on drafts. */
+/** The SQL condition for removed breaches that were only warnings on drafts, which earlier releases stored. */
 export const draftRemovals = (db: Reader, deps: LawDeps): SqlCondition =>
   draftWarnings(db, deps, {on: sql`rule_result.removed_on`})
 
-/** Whether a stored breach is a warning on a draft. The approval itself may end a warning, so the grounds are read too. */
+/**
+ * Whether a stored breach is only a warning on a draft. The record may just have been approved, so the breach's stored
+ * grounds are examined too.
+ */
 export async function isDraftWarning(db: Reader, deps: Deps, breach: RuleResultTable): Promise<boolean> {
   const {id, subject, dueOn, countsOn, grounds, asOf} = breach
   if (dueOn !== null || !draftableSubjects(deps).some(({ruleSubject}) => ruleSubject.subject.name === subject))
     return false
   if (readGrounds(grounds, asOf).reasons.some(({fact, actual}) => fact === 'approvedOn' && actual === null)) return true
-  // A transaction would mistake the compilation of a raw condition for a write.
+  // This uses `deps.db`, because a transaction would mistake the compilation of a raw condition for a write.
   const isWarning = draftWarnings(deps.db, deps, {includesDeleted: countsOn === null})
   return (await db.selectFrom('ruleResult').select('id').where('id', '=', id).where(isWarning).execute()).length > 0
 }

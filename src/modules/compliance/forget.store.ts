@@ -15,7 +15,10 @@ const tables = [
   'statementSecretResult',
 ] as const
 
-/** Deletes all that rules ever found of records that are destroyed. `subject`: their name in the rules. */
+/**
+ * Deletes all results, forecasts and follow-ups of destroyed records. `subject` is the name of the records' rule
+ * subject.
+ */
 export async function forgetResults(tx: Tx, subject: string, ids: string[]): Promise<void> {
   const {db} = tx
   await takeTurn(db)

@@ -19,10 +19,13 @@ export type Grounds = Pick<Evaluation, 'parameters' | 'reasons' | 'missing'>
 type Comparison = [fact: string, operator: string, expected: Known, actual: Known, holds: boolean | null]
 type Stored = {reasons?: Comparison[]; parameters?: Parameters; missing?: Missing}
 
-/** The day of the check is stored as this word, so that a new day alone does not change the result. */
+/** The placeholder that is stored instead of the check date, so that a new day alone does not change a result. */
 const dayOfCheck = 'asOf'
 
-/** The grounds as stored text, equal for equal grounds. Confidential values have been removed already. */
+/**
+ * Serialises a result's grounds, always to the same text for equal grounds. Confidential values have already been
+ * removed.
+ */
 export function writeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
   const comparedWithDay = comparisonsWithDay(rule)
   const stored: Stored = {
@@ -39,7 +42,9 @@ export function writeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluat
   return JSON.stringify(stored)
 }
 
-/** The grounds as they were on the day they were found. */
+/**
+ * Parses stored grounds, and replaces the check date placeholder with `asOf`, the date on which the result was found.
+ */
 export function readGrounds(text: string, asOf: Day): Grounds {
   const {parameters = {}, reasons = [], missing = nothingMissing} = readJson<Stored>(text)
   const dated = (value: Known) => (value === dayOfCheck ? asOf : value)
@@ -54,7 +59,7 @@ export function readGrounds(text: string, asOf: Day): Grounds {
 
 const known = new WeakMap<Rule, Set<string>>()
 
-/** Comparisons of a fact with the day of the check, by fact and operator. */
+/** Returns a rule's comparisons of a fact with the check date, each as the key `<fact> <operator>`. */
 export function comparisonsWithDay(rule: Rule): Set<string> {
   const made = known.get(rule)
   if (made) return made

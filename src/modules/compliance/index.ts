@@ -66,7 +66,11 @@ export {deadlines, lawNumbers, numberSources} from './number-in-force.ts'
 export {provinceUnit} from './office-parameter.store.ts'
 export {recordsBeginOf} from './records-begin.ts'
 
-/** For a last day that is counted from a recorded day and without holidays. @throws Error when its rule gave none */
+/**
+ * Asserts that a due date is not null. Use it for a deadline that counts from a recorded date and needs no holiday
+ * table.
+ * @throws Error when the rule gave no due date
+ */
 export function certain(dueOn: Day | null): Day {
   if (dueOn === null) throw new Error('the rule gives no last day')
   return dueOn
@@ -81,7 +85,7 @@ export const compliance: Module = {
   },
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
   abilities,
-  // an official without a role finds his own results in his file
+  // Officials without a role get no menu entry, because their own results appear in their personnel file.
   nav: [
     {
       label: 'compliance.title',
@@ -124,7 +128,7 @@ export const compliance: Module = {
   recordWarnings,
   visibleWarnings,
   async start(deps) {
-    // a new release may contain changed rules
+    // Run a check at start-up, because a new release may contain changed rules.
     await planJob(deps.db, {kind: checkJob, slot: checkJob})
     await planJob(deps.db, {kind: forecastJob, slot: forecastJob})
     await watchOfficeLaw(deps)

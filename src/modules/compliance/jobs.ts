@@ -12,7 +12,10 @@ const optionsOf = ({caller, signal, progress}: JobRun): CheckOptions => ({
   caller: {...caller, submission: null},
 })
 
-/** Checks what has changed since the last check, or everything. If stopped early, it runs again and continues. */
+/**
+ * Creates the job that checks everything (`full`) or only what changed since the last check. An interrupted job runs
+ * again and resumes.
+ */
 const check =
   (full: boolean): JobRunner =>
   async (deps, run) => {
@@ -30,7 +33,8 @@ export const checkEverything = check(true)
 
 export const checkPastDay: JobRunner = async (deps, run) => {
   const day = String(run.payload.day)
-  // while the current results are still that day's, a check of it would replace them
+  // Bring the current results up to today first. If they were still as of the requested date, checking that date would
+  // replace them.
   await checkAll(deps, {signal: run.signal})
   await checkAll(deps, {asOf: day, ...optionsOf(run)})
   return run.signal.aborted ? null : {location: withQuery(paths.lookBack, {day})}

@@ -18,20 +18,20 @@ import {type JudgedRecord, splitByOccurrence} from './occurrences.ts'
 import {asUnrecorded} from './records-begin.ts'
 import {type Found, foundOf, undecidable} from './result.ts'
 
-/** Everything that records are judged by on a day. */
+/** Everything needed to evaluate records on a date: the rules, holidays and office-defined values. */
 export type Law = {
   asOf: Day
   catalogue: Catalogue
   calendar: Calendar
   numbers: readonly OfficeParameter[]
   periods: ReadonlyMap<string, readonly Period[]>
-  /** The day on which the records of a subject begin, by its name, where the office has named one. */
+  /** The date on which each subject's records begin, keyed by subject name, if the office has set one. */
   recordsBegin: ReadonlyMap<string, Day>
 }
 
 type Judging = Law & {deps: Pick<Deps, 'log'>}
 
-/** Judges records by some rules of their subject. Each occurrence of a duty gets its own result. */
+/** Evaluates records against the given rules of their subject. Each occurrence of a duty gets its own result. */
 export async function judge(
   check: Judging,
   ruleSubject: RuleSubject,
@@ -49,7 +49,10 @@ export async function judge(
   return found.flat()
 }
 
-/** A rule that fails on a record leaves only that result undecided. */
+/**
+ * Evaluates a batch, and retries each rule and record separately after an error, so that only the failing result
+ * becomes undecided.
+ */
 async function judgeSafely(
   check: Judging,
   ruleSubject: RuleSubject,
@@ -74,7 +77,10 @@ async function judgeSafely(
   return found
 }
 
-/** For picking out the few results that are worth judging in full. One on which the rule fails is left to `judge`. */
+/**
+ * Returns only a rule's outcome, as a fast filter for the results worth a full `evaluateRecords`. Returns `undecided`
+ * if the rule throws.
+ */
 export function quickOutcome({periods}: Law, rule: Rule, standing: Standing): Outcome {
   try {
     return outcomeByClosures(rule, periods.get(rule.id) ?? [], standing)
@@ -137,7 +143,7 @@ function findingsOf(
   })
 }
 
-/** Whether a breach would be none by the shipped numbers, so that only a number that the office set is missed. */
+/** Whether a breach is caused only by an office-defined value, and would not be a breach under the shipped values. */
 function missesOwnNumber(rule: Rule, {outcome, fingerprint}: SubjectEvaluation, standing: Standing | null): boolean {
   if (outcome !== 'breached' || standing === null) return false
   if (rule.versions.some((version) => version.fingerprint === fingerprint)) return false

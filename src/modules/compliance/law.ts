@@ -2,16 +2,20 @@ import type {Rule} from '#core/rules'
 import {fingerprintOf, type OfficeParameter, type Period, periodsOf} from '#core/rules/engine'
 import {addDays, type Calendar, type Day} from '#thai'
 
-/** The periods of each rule with the office's numbers, by rule id. */
+/** Returns each rule's periods of validity with the office-defined values applied, keyed by rule ID. */
 export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficeParameter[]): Map<string, Period[]> =>
   new Map(rules.map((rule) => [rule.id, periodsOf(rule, numbers)]))
 
-/** Raised when results store more than before, so that the first check after an upgrade fills them all. */
+/**
+ * The version of the stored result format. Increase it when results gain a field, so that the first check after an
+ * upgrade recalculates them all.
+ */
 const resultFormat = 3
 
 /**
- * A fingerprint for each rule of everything its results depend on besides the facts: its periods, the holidays, what
- * tells a missed result from a breach, and `office`: the settings that decide what is judged.
+ * Returns, for each rule, a fingerprint of everything besides the facts that its results depend on: its periods, the
+ * holidays, whatever distinguishes a missed practice from a breach, and the settings in `office` that decide what is
+ * checked.
  */
 export function lawOf(
   rules: readonly Rule[],
@@ -43,7 +47,7 @@ export function lawOf(
 const firstYear = 1990
 const lastYear = 2100
 
-/** All holidays of all years with a table, and those years. */
+/** Lists every year that has a holiday table, each followed by its holidays, as input for a fingerprint. */
 function holidaysOf(calendar: Calendar): (number | Day)[] {
   const found: (number | Day)[] = []
   for (let year = firstYear; year <= lastYear; year++) {

@@ -5,25 +5,34 @@ import {planJob} from '#services/jobs'
 import {markPending} from './check.store.ts'
 import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 
-/** The job that checks what has changed. */
+/** The name of the job that rechecks the records that have changed. */
 export const checkJob = 'compliance.check'
 
-/** The same for secret records alone, of which it leaves no trace. */
+/** The name of the job that rechecks only changed secret records, and leaves no trace in the audit trail. */
 export const secretCheckJob = 'compliance.check-secret'
 
-/** The job that checks a past day by what is recorded now. */
+/** The name of the job that checks the rules as of a past date, using what is recorded now. */
 export const checkDayJob = 'compliance.check-day'
 
-/** From this many records on it is cheaper to go through all of them. */
+/**
+ * The maximum number of records that are marked individually for a recheck. Above it, rechecking the whole subject is
+ * cheaper.
+ */
 const mostNamed = 500
 
-/** An import can concern more records than a statement takes values; then the whole subject is checked. */
+/**
+ * The maximum number of events whose records are looked up in one SQL statement. If an import exceeds it, the whole
+ * subject is rechecked.
+ */
 const maxIds = 5000
 
-/** Events about these change the rules for everybody. */
+/** The record types whose events change the rules for all records. */
 const lawful = ['Holiday', 'OfficeParameter', 'RuleChange']
 
-/** So do the days on which records begin, and the modules in use. */
+/**
+ * Whether an event changes the rules for all records. That includes the settings for when records begin and which
+ * modules are in use.
+ */
 const changesLaw = ({subject, subjectId}: Recorded): boolean =>
   lawful.includes(subject) || (subject === 'Setting' && /^(records|modules)\./.test(subjectId))
 

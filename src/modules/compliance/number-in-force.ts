@@ -31,7 +31,10 @@ function numbersWith(deps: LawDeps, own: readonly OfficeParameter[]) {
   }
 }
 
-/** Where a number comes from: how certain its rule is, whether the office may set it, and the page that says so. */
+/**
+ * Returns a function that describes a rule parameter's source: its certainty, whether the office may set it, and the
+ * page that explains it.
+ */
 export async function numberSources(deps: LawDeps) {
   return ({rule: id, name}: NumberOf) => {
     const rule = ruleOf(catalogueOf(deps), id)
@@ -41,7 +44,7 @@ export async function numberSources(deps: LawDeps) {
     return {
       certainty: isOwn ? 'practice' : rule.citation.certainty,
       isSetting,
-      /** False for a value that no version of the rule has, which only the office can have set. */
+      /** Whether some version of the rule has this value. If not, the office must have set it. */
       isOfRule: (value: number) => rule.file.versions.some(({parameters}) => parameters[name] === value),
       href: isSetting ? paths.parameter(id, name) : paths.rule(id),
     }
@@ -49,15 +52,21 @@ export async function numberSources(deps: LawDeps) {
 }
 
 export type Deadlines<Deadline extends string, Name extends string = never> = {
-  /** Null when there is nothing to count from, or when a fact or a year's holidays are not recorded. */
+  /**
+   * Returns a deadline's due date. It is null if there is no date to count from, or if a fact or a year's holidays are
+   * not recorded.
+   */
   dueOn(deadline: Deadline, facts: Facts): Day | null
-  /** The office's own where it set one. @throws Error when the rule has no such number */
+  /**
+   * Returns a parameter's value on a date, which is the office-defined value if there is one.
+   * @throws Error when the rule has no such parameter
+   */
   number(name: Name, day: Day): number
 }
 
 /**
- * Last days as the rules' own `dueOn` gives them, under names of the module's own. Whether a rule applies is not asked.
- * `numbers` names the parameters that the caller needs beside them, or alone.
+ * Loads a calculator for the due dates that rules define. `ids` maps the caller's own deadline names to rule IDs, and
+ * `numbers` names any rule parameters that the caller needs. It does not check whether a rule applies.
  */
 export async function deadlines<Deadline extends string, Name extends string = never>(
   deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'>,
@@ -81,27 +90,35 @@ async function dueOnBy({clock}: Pick<Deps, 'clock'>, db: Reader, rules: Rule[], 
     const days = inForce(periods.get(id) ?? [], {asOf, calendar, facts}).map(({period: {version}, around}) =>
       dayOf(version.dueOn, version, closuresOf(version), around),
     )
-    // several periods may apply while the day that decides between them is not recorded
+    // Several periods may apply if the date that selects one is not recorded. The due date is then known only if they
+    // agree.
     return new Set(days).size === 1 ? (days[0] ?? null) : null
   }
 }
 
-/** The office's own numbers cost a query, and count only where a rule allows them. */
+/** Whether a rule allows office-defined values. If not, the query for those values can be skipped. */
 const hasSettings = ({versions}: Rule): boolean =>
   versions.some(({settings, fixedFrom}) => settings.length > 0 || fixedFrom)
 
-/** The holidays cost a query, and few deadlines depend on them. */
+/** Whether a rule's deadline depends on working days. Few do, so the query for holidays can usually be skipped. */
 const needsHolidays = ({versions}: Rule): boolean =>
   versions.some(({dueOn}) => /"(workingDays|firstWorkingDay)"/.test(JSON.stringify(dueOn)))
 
-/** As for numbers, a day outside all periods takes the one before it, or the first: old records need a last day too. */
+/**
+ * Extends a rule's periods to cover all dates, because old records need a due date too. A date in a gap uses the
+ * preceding period, or else the first.
+ */
 const withoutGaps = (periods: readonly Period[]): Period[] =>
   periods.map((period, place) => {
     const next = periods[place + 1]
     return {...period, from: place === 0 ? '0001-01-01' : period.from, to: next ? addDays(next.from, -1) : null}
   })
 
-/** All numbers of a rule over time, for a module that knows no rules. @throws Error when there is no such rule */
+/**
+ * Loads a rule's parameters over time with functions to evaluate it, for modules that do not use the rule engine
+ * directly.
+ * @throws Error when there is no such rule
+ */
 export async function lawNumbers(
   deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader},
   id: string,

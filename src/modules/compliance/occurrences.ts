@@ -1,4 +1,4 @@
-// Turns a record into the matters that a rule judges: the record itself, or each occurrence of its duty.
+// Splits a record into the units that a rule evaluates: the record itself, or each occurrence of its duty.
 import type {Occurrence, Rule, RuleRecord} from '#core/rules'
 
 /** A record with the facts and the label of one occurrence. */
@@ -6,7 +6,10 @@ export type JudgedRecord = RuleRecord & {occurrence?: Occurrence}
 
 export const maxLabelLength = 255
 
-/** A record without any occurrence is judged once, with no date to count from. */
+/**
+ * Returns one copy of a record for each of its occurrences under a rule. A record with no occurrence is evaluated once,
+ * with no date to count from.
+ */
 export function splitByOccurrence(rule: Rule, record: JudgedRecord): JudgedRecord[] {
   const occurrences = record.occurrences?.[rule.id]
   if (record.onlyOccurrences && !occurrences?.length) return []

@@ -13,7 +13,10 @@ const texts = (name: string) => ({
   help: `compliance.parameterPage.${name}Help`,
 })
 
-/** A number, or (`shipped`) the law's default again. `version` is that of the latest row the person saw. */
+/**
+ * The form that sets an office-defined value, or restores the default if `shipped` is ticked. `version` is that of the
+ * latest row that the user saw.
+ */
 export const parameterFields = {
   value: field.custom({kind: 'number', help: 'compliance.parameterPage.valueHelp'}, optionalWholeNumber(1, greatest)),
   shipped: field.checkbox({label: 'compliance.parameterPage.useShipped', optional: true}),
@@ -25,20 +28,24 @@ export const parameterFields = {
 
 type ParameterChange = Input<typeof parameterFields>
 
-/** Such a number says whether something counts: 1 or 0. */
+/** Whether a parameter is a yes/no switch (1 or 0) that says whether something counts. */
 export const isSwitch = (name: string): boolean => name.endsWith('Counts')
 
 export const switchValue = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
 
-/** A mistyped number cannot be taken back for the days on which it counted. */
+/**
+ * Asks for confirmation if a value is over twice or under half the default, because a mistyped value cannot be undone
+ * for the days on which it applied.
+ */
 export function farQuestions(name: string, value: number, shipped: number) {
   const isFar = shipped !== 0 && !isSwitch(name) && (value > shipped * 2 || value < shipped / 2)
   return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
 }
 
 /**
- * Sets a number of the office's own from a day on (today by default), or restores the shipped one. What was judged by
- * the earlier number keeps it. @throws Refusal forbidden; invalid; conflict when it was changed meanwhile
+ * Sets an office-defined value from a date (today by default), or restores the shipped value. Earlier dates keep the
+ * earlier value.
+ * @throws Refusal forbidden; invalid; conflict when the value was changed meanwhile
  */
 export async function setParameter(tx: Tx, ruleSubject: RuleSubject, setting: Setting, change: ParameterChange) {
   const {rule, name} = setting
@@ -88,7 +95,7 @@ export async function setParameter(tx: Tx, ruleSubject: RuleSubject, setting: Se
     before: {value: old},
     after: {rule: rule.id, name, value: own ?? setting.shipped, own: own !== null, from, to: change.to},
     reason: change.reason,
-    // in either direction, because a higher number loosens one rule and tightens another
+    // Every change raises an alert, up or down, because a higher value loosens some rules and tightens others.
     alert: {key: 'compliance.alert.parameter', values},
   })
 }

@@ -73,7 +73,8 @@ type Shown = {
 }
 
 /**
- * A number that the office may set: its present value, how certain the shipped one is, earlier changes, and the form.
+ * Builds the page of a parameter that the office may set: its current value, the certainty of the default, earlier
+ * changes, and the form.
  */
 function parameterPage(reading: Reading, {setting, rows, today, maySet, shown}: Shown) {
   const {lang, t} = reading
@@ -102,7 +103,7 @@ function parameterPage(reading: Reading, {setting, rows, today, maySet, shown}: 
     why: own?.why ?? null,
     citation: citationOf(rule, reading),
     unconfirmed: unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name),
-    // this address still takes a number, and a refused one comes back in its fields
+    // This URL still accepts a posted value, and a rejected value is shown again in the form.
     wasSent: shown.state.values !== null,
     can: {set: maySet},
     form: maySet ? shown.form : null,

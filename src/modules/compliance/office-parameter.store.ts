@@ -13,15 +13,18 @@ const inOrder = cachedQuery((db: Reader, {rule}: {rule: string | undefined}) =>
     .orderBy('version'),
 )
 
-/** All numbers the office ever set, for one rule or for all, in the order in which they were set. */
+/** Lists all values that the office has ever set, for one rule or for all, in the order in which they were set. */
 export const parameterRows = (db: Reader, rule: string | null = null): Promise<OfficeParameterTable[]> =>
   inOrder(db, {rule: rule ?? undefined})
 
-/** The office's own numbers that are in force. */
+/** Loads the office-defined values, each with the period in which it is in force. */
 export const officeParameters = async (db: Reader, rule: string | null = null): Promise<OfficeParameter[]> =>
   numbersInForce(await parameterRows(db, rule))
 
-/** @throws a duplicate error when somebody else changed it meanwhile, because versions are consecutive */
+/**
+ * Inserts the next version of an office-defined value.
+ * @throws a duplicate key error if someone else has inserted that version meanwhile
+ */
 export const addParameter = (db: Writer, row: OfficeParameterTable) =>
   db.insertInto('officeParameter').values(row).execute()
 

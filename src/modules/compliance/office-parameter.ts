@@ -3,10 +3,13 @@ import type {OfficeParameter} from '#core/rules/engine'
 import {addDays, type Day, endOfTime} from '#thai'
 import type {OfficeParameterTable} from './tables.ts'
 
-/** A number of a rule that the office may set, with the value shipped in today's version. */
+/** A rule parameter that the office may set, with its shipped default value. */
 export type Setting = {rule: Rule; name: string; shipped: number}
 
-/** The setting with this name in the version of a day, or the latest; null when only the law may change the number. */
+/**
+ * Finds a settable parameter by name, in the rule's version on a date or else its latest version. Returns null if only
+ * the law may change the parameter.
+ */
 export function settingOf(rule: Rule, name: string, day: Day = endOfTime): Setting | null {
   const {versions} = rule.file
   const version = versions.findLast(({from, settings}) => from <= day && settings.includes(name)) ?? versions.at(-1)
@@ -20,7 +23,10 @@ export function isFixedOn({rule, name}: Setting, day: Day): boolean {
   return fixedFrom !== undefined && fixedFrom <= day
 }
 
-/** The numbers in force, each for a period that no other covers. `rows` are in the order in which they were set. */
+/**
+ * Resolves the history of office-defined values into periods that do not overlap. `rows` must be in the order in which
+ * they were set.
+ */
 export function numbersInForce(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
   const payload = Map.groupBy(rows, ({ruleId, name}) => `${ruleId} ${name}`)
   return [...payload.values()].flatMap(stretchesOf)
@@ -38,13 +44,13 @@ function stretchesOf(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
   })
 }
 
-/** The office's own number, if one counts on that day. */
+/** Returns the office-defined value that applies on a date, if there is one. */
 export const ownOn = (numbers: readonly OfficeParameter[], setting: Setting, day: Day): OfficeParameter | undefined =>
   isFixedOn(setting, day)
     ? undefined
     : numbers.find((each) => each.rule === setting.rule.id && each.name === setting.name && isWithin(each, day))
 
-/** The number in force on a day: the office's own, or else the rule's. */
+/** Returns a parameter's value on a date: the office-defined value, or else the shipped default. */
 export const numberOn = (numbers: readonly OfficeParameter[], setting: Setting, day: Day): number =>
   ownOn(numbers, setting, day)?.value ?? setting.shipped
 

@@ -1,10 +1,11 @@
-// Most results are about officials, who are read by unit. So they are counted once for all readers, by the official's unit.
+// Fast counts of the results about officials, which are most results. Access to officials is granted by unit, so the
+// results are counted once for each unit and the counts are shared by all users.
 import {type Ability, branchesOf, cached, canOn, type Reader} from '#core'
 import {catalogueOf, type LawDeps, shippedCatalogue} from './catalogue.ts'
 import type {ResultCount} from './result.ts'
 import {fieldsToSee} from './visible-results.store.ts'
 
-/** Of all officials, or of one. */
+/** Counts the results of all officials, or of the official with `id`, grouped by the official's unit. */
 const countsByUnit = cached(async (db, urgencies: number[] | undefined, id?: string) => {
   const columns = ['subject', 'ruleId', 'ruleResult.unitId', 'outcome', 'missed'] as const
   const rows = await db
@@ -24,7 +25,7 @@ const countsByUnit = cached(async (db, urgencies: number[] | undefined, id?: str
 
 export const officialSubject = 'official'
 
-/** Whether a rule's results may be known by somebody who sees these fields. */
+/** Returns a function that says whether a user who can see certain fields may see a rule's results. */
 function knowsRuleOf(deps: LawDeps) {
   const {rules} = catalogueOf(deps)
   const {needsAll, factsOf} = fieldsToSee(shippedCatalogue(deps))
@@ -34,7 +35,10 @@ function knowsRuleOf(deps: LawDeps) {
   }
 }
 
-/** Null for a reader whose officials are not given by their units and ids. */
+/**
+ * Counts the results about officials that the user may see. Returns null if the user's access is not defined only by
+ * unit IDs and official IDs.
+ */
 export async function officialCounts(db: Reader, deps: LawDeps, ability: Ability, urgencies?: number[]) {
   const branches = branchesOf(ability.possibleRulesFor('read', 'Official'))
   if (!branches || branches.some(({field}) => field !== 'unitId' && field !== 'id')) return null
@@ -47,7 +51,7 @@ export async function officialCounts(db: Reader, deps: LawDeps, ability: Ability
     const inUnit = unitIds.has(unitId) && sees(unitId)
     if (inUnit) known.push(...counts.filter(({ruleId}) => knows(ruleId, inUnit)))
   }
-  // of his own file he may know more than of its unit's
+  // Users may see more fields in their own file than in the other files of their unit.
   for (const id of valuesOf('id'))
     for (const {unitId, counts} of await countsByUnit(db, urgencies, id))
       known.push(...counts.filter(({ruleId}) => knows(ruleId, sees(unitId, id)) && !knows(ruleId, sees(unitId))))

@@ -35,7 +35,7 @@ const tones: Record<Outcome | 'missed', string> = {
   'not-applicable': 'neutral',
 }
 
-/** How well the office complies with the rules, as far as this reader may know. */
+/** Builds the compliance overview page from the results that the user may see. */
 export function overviewPage(reading: Reading, {state, counts, open, units, breaches, coming, year}: OverviewPageData) {
   const {t} = reading
   const totals = outcomeCounts(counts, reading, [])
@@ -88,7 +88,7 @@ export function overviewPage(reading: Reading, {state, counts, open, units, brea
   }
 }
 
-/** A tile for each outcome that concerns anybody. */
+/** Builds a count tile for each outcome, except `not-applicable`, and except `missed` when its count is zero. */
 export const tilesOf = (totals: ReturnType<typeof outcomeCounts>) =>
   totals
     .flatMap(({columns}) => columns)
@@ -107,7 +107,7 @@ function sentenceOf({asOf, checkedAt}: CheckState, counts: readonly ResultCount[
   return t('compliance.overview.sentence', {count, asOf, checkedAt})
 }
 
-/** Only severities with results, the most serious first. */
+/** Builds a row of counts for each severity that has results, most serious first. */
 function severitiesOf(reading: Reading, counts: readonly ResultCount[]) {
   const counted = grouped(reading, counts, ({severity}) => severity)
   return severities
@@ -118,7 +118,7 @@ function severitiesOf(reading: Reading, counts: readonly ResultCount[]) {
     })
 }
 
-/** Only authorities with results, in the order of the catalogue. */
+/** Builds a row of counts for each issuing authority that has results, in catalogue order. */
 const authoritiesOf = (reading: Reading, counts: readonly ResultCount[]) =>
   [...grouped(reading, counts, authorityOf)].map(([authority, of]) =>
     tally(reading, reading.t(`compliance.authority.${authority}`), of, ['authority', authority]),
@@ -166,7 +166,7 @@ function rulesOf(reading: Reading, counts: readonly ResultCount[], filter: OpenC
     }))
 }
 
-/** Units where something has to be done. */
+/** Builds a row of counts for each unit with results that need action. */
 function unitsOf(reading: Reading, {counts, filter}: OpenCounts, units: ReadonlyMap<string, string>) {
   const rows = [...Map.groupBy(counts, ({unitId}) => unitId)].flatMap(([id, of]) => {
     const name = id === null ? undefined : units.get(id)
@@ -175,7 +175,10 @@ function unitsOf(reading: Reading, {counts, filter}: OpenCounts, units: Readonly
   return mostPressed(rows)
 }
 
-/** Only rows where something has to be done, with these counts alone: most breaches first, then missed, undecided, due. */
+/**
+ * Keeps only the rows and counts that need action. Rows are sorted by their number of breaches, then of missed,
+ * undecided and due results.
+ */
 function mostPressed<Row extends {counts: ReturnType<typeof outcomeCounts>}>(rows: readonly Row[]): Row[] {
   const weight = ({counts}: Row) =>
     counts.flatMap(({columns}) => columns).reduce((sum, {count}) => sum * 10_000 + count, 0)

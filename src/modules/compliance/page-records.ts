@@ -21,7 +21,8 @@ export async function recordsOnPage(deps: Deps, ability: Ability, of: {subject: 
       subjects,
       visible: visibleResults(db, deps, ability, subjects),
     }))
-  // subjects of the same kind of record find their records in the same way
+  // Rule subjects of the same record type find their records in the same way, so the first one's `within` serves for
+  // all.
   const within = [...Map.groupBy(ruleSubjects, ({record}) => record).values()].flatMap((alike) => {
     const ids = alike[0]?.within?.(db, of)
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []

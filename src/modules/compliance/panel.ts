@@ -9,12 +9,15 @@ import {needsAction, pressing} from './result.ts'
 import {mostOfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
-/** For up to this many other records, results that are in order are shown singly; for more, only their number. */
+/**
+ * The maximum number of met results of related records that are listed individually. Above it, only their count is
+ * shown.
+ */
 const fewOthers = 6
 
 /**
- * The results of a record, for its own page: first those that need action; those that do not concern it are left out.
- * Results of other records on the page, such as the people in an order, appear with their names.
+ * Builds the compliance panel of a record's page. Results that need action come first, and non-applicable results are
+ * omitted. Results of related records, such as the people in an order, appear with their names.
  */
 export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
   const {ability} = caller
@@ -37,7 +40,7 @@ export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
       exceptedUntil: marks(row).exceptedUntil,
     }
   })
-  // on another record's page, only results that need action
+  // A related record that has its own page shows only its results that need action.
   const pageless = ruleSubjects.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
   const concerned = items.filter(({outcome, of: whom, record}) =>
     whom === null || own.length === 0 || pageless.includes(record.subject)
@@ -48,7 +51,7 @@ export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
   const listed = inOrder.length > fewOthers ? concerned.filter((row) => !inOrder.includes(row)) : concerned
   const more = rows.length === mostOfRecords
   const model = {
-    // a matter's page has a second panel, for its consumer's dispute
+    // The anchor includes the record type, because a case's page has a second panel for its consumer dispute.
     anchor: `law-${of.subject}`,
     lines: listed,
     folded: listed.filter(({isMet}) => isMet).length,

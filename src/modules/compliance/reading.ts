@@ -11,7 +11,7 @@ import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
-/** Who reads results and in which language, with what is needed to put them into words. */
+/** The context for displaying results: the user's permissions and language, the rules, and the record types. */
 export type Reading = {
   ability: Ability
   lang: Lang
@@ -21,7 +21,10 @@ export type Reading = {
   records: ReadonlyMap<string, RecordKind>
 }
 
-/** With `day`, the rules are as certain as they were then. */
+/**
+ * Builds the context for displaying results. With `day`, each rule has the citation and certainty that it had on that
+ * date.
+ */
 export function readingOf(deps: LawDeps, ability: Ability, lang: Lang, day?: Day): Reading {
   return {
     ability,
@@ -41,13 +44,16 @@ export const breachTitleOf = ({breachTitle, title}: Rule, {lang, t}: Pick<Readin
 export const resultHeading = (rule: Rule, outcome: string | null, reading: Pick<Reading, 'lang' | 't'>): string =>
   outcome === 'breached' || outcome === 'missed' ? breachTitleOf(rule, reading) : rule.title[reading.lang]
 
-/** An uncertainty that must be shown with the result; null where the law itself was read. */
+/**
+ * Returns the caveat to show with a result if its rule's source is uncertain, or null if the rule was confirmed from
+ * the legal text.
+ */
 export const doubtOf = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Translate): string | null =>
   isUnsure(certainty) ? t(`rules.certainty.${certainty}`) : null
 
 /**
- * Whether this reader may see every value the rule looks at. If not, he learns the outcome and the rule, but no
- * sentence, day or reason.
+ * Whether the user may see every value that the rule tests. If not, they see the outcome and the rule, but no
+ * explanation, date or grounds.
  */
 export function seesValues(
   {ability, judged, records}: Reading,
@@ -72,7 +78,10 @@ export function recordHref({judged, records}: Reading, row: Pick<ResultRow, 'sub
   return records.get(subject?.record ?? '')?.href?.(row.subjectId) ?? null
 }
 
-/** Until the first check after an upgrade, a stored result may lack the facts that the rule's sentence now names. */
+/**
+ * Returns the sentence that explains a result. Until the first check after an upgrade, a stored result may lack facts
+ * that the sentence needs, and a "check pending" message is returned instead.
+ */
 function describeResult(rule: Rule, row: ResultRow, {lang, t}: Reading): string {
   const evaluation = evaluationOf(row)
   const version = rule.versions.find(({from}) => from === evaluation.version)
@@ -127,7 +136,7 @@ export function byRecord<Item extends ReturnType<typeof resultItem>>(items: read
   })
 }
 
-/** The evaluation a stored result was made from. */
+/** Rebuilds the evaluation from which a stored result was made. */
 export function evaluationOf(
   row: Pick<ResultRow, 'ruleId' | 'versionFrom' | 'fingerprint' | 'outcome' | 'dueOn' | 'nextOn' | 'grounds' | 'asOf'>,
 ) {

@@ -1,4 +1,5 @@
-// Before the office's records begin, what is not in them may well have been done on paper. That is no breach.
+// Handles duties from before the office's records begin. An act missing from that period may have been done on paper,
+// so its result is undecided and not a breach.
 import type {Module, Reader} from '#core'
 import {factsOf, type Reason, type Rule, type Version} from '#core/rules'
 import {evaluateByClosures, type Period, type Standing, type SubjectEvaluation} from '#core/rules/engine'
@@ -6,7 +7,10 @@ import {readSettings, type SettingKey, settingKeys} from '#services/settings'
 import {addDays, type Day, isDay} from '#thai'
 import {comparisonsWithDay} from './grounds.ts'
 
-/** The days that take the place of the office's, by the name of a rule subject or else of its module. */
+/**
+ * The settings that override the office-wide start date of records, keyed by the name of a rule subject or of its
+ * module.
+ */
 const ownDays: Record<string, SettingKey & `records.${string}`> = {
   personnel: 'records.personnel',
   audit: 'records.audit',
@@ -31,8 +35,8 @@ export async function recordsBeginOf(db: Reader, modules: readonly Module[], tod
 }
 
 /**
- * The undecided result that replaces a breach from before the records begin, or null where the breach stands.
- * `endsOn`: the day from which the records themselves will show a breach.
+ * Returns the undecided result that replaces a breach from before the records begin, or null if the breach stands.
+ * `endsOn` is the date from which the records themselves will show a breach.
  */
 export function asUnrecorded(
   rule: Rule,
@@ -57,7 +61,10 @@ export function asUnrecorded(
   return isBefore ? {evaluation: undecided, endsOn: null} : null
 }
 
-/** A duty that comes back may last have been done on the eve of the records, so it is breached only a period later. */
+/**
+ * Returns the facts as if a recurring duty was last done on the day before the records begin, so that it is breached
+ * only one period later.
+ */
 function doneJustBefore({nextOn, terms}: Version, standing: Standing, beginsOn: Day): Standing {
   const eve = [addDays(beginsOn, -1), standing.asOf].sort()[0]
   const facts = {...standing.facts}
@@ -68,13 +75,18 @@ function doneJustBefore({nextOn, terms}: Version, standing: Standing, beginsOn: 
   return {...standing, facts}
 }
 
-/** Two recorded days that are in the wrong order show lateness, however long ago. */
+/**
+ * Whether a comparison is between two recorded dates. If it fails, it proves lateness however long ago the dates are.
+ */
 export const isShownByDays = (rule: Rule, {fact, operator, expected, actual}: Reason): boolean =>
   fact !== 'asOf' &&
   !comparisonsWithDay(rule).has(`${fact} ${operator}`) &&
   [expected, actual].every((value) => typeof value === 'string' && isDay(value))
 
-/** For a rule without any day of its own: a step has no day, and none of the others was taken since the records begin. */
+/**
+ * Whether a required step has no date, and all dated steps are from before the records begin. This is used for rules
+ * that have no date of their own.
+ */
 function lacksEarlierStep({subject}: Rule, reasons: readonly Reason[], beginsOn: Day): boolean {
   const steps = reasons.filter(({fact}) => subject.facts[fact]?.type === 'date')
   return (

@@ -4,7 +4,7 @@ import {ruleChanges} from './change/change.store.ts'
 import {statementEditions} from './statement/edition.store.ts'
 import {parameterLabel} from './text.ts'
 
-/** The records of this module in the trail: runs of the check, exported lists, and the office's own numbers. */
+/** This module's record types in the audit trail, including check runs, exports and office-defined values. */
 export const records: Record<string, RecordKind> = {
   ...ruleChanges.record,
   ...statementEditions.record,

@@ -9,7 +9,10 @@ import {partOf} from './result.page.ts'
 import {isPastBreach, needsAction, pressing, recordUnitOf} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 
-/** `mend` is the link for a reader who may send the form. `ask` says who may, or why there is no form. */
+/**
+ * How a result can be resolved. `mend` is the link to the form, for a user who may submit it. Otherwise `ask` says who
+ * may, or why there is no form.
+ */
 export type Resolution = {mend: {label: string; href: string} | null; ask: string | null}
 
 export async function findResolution(
@@ -52,15 +55,18 @@ export async function findResolution(
   }
 }
 
-/** Nothing is wrong with the record when only a table of holidays is missing. */
+/**
+ * Returns the remedy for a result that is undecided only because a year's holidays are missing: a link to enter them,
+ * or whom to ask.
+ */
 const holidayRemedy = ({ability, t}: Reading, year: number) =>
   can(ability, 'change', 'Holiday', {})
     ? {mend: {label: t('setting.holiday.tile', {year: String(year)}), href: newHolidayYearPath(year)}, ask: null}
     : {mend: null, ask: t('compliance.result.askHolidays')}
 
 /**
- * The first fact that is missing or does not meet what is demanded; when only time does not, the first fact it runs
- * from.
+ * Returns the first fact that is missing or fails its requirement. If only the time limit has passed, returns the first
+ * required fact.
  */
 function firstOpen(rule: Rule, evaluation: Evaluation): string | null {
   const {reasons, missing} = evaluation

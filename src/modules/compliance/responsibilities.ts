@@ -10,8 +10,9 @@ import {isSecretResult} from './follow-up/record.store.ts'
 import {resultHeading} from './reading.ts'
 
 /**
- * Only a query can tell who may know of a result. So a row names the rule and not the record, and secret results are
- * left to the Today of their keepers. `id` is the follow-up's.
+ * The compliance results assigned to a person, for a handover. Only a query can tell who may see a result, so each row
+ * names the rule and not the record. Secret results are left to the Today page of the responsible role. A row's `id` is
+ * the follow-up's ID.
  */
 const assignedResult: ResponsibilityKind = {
   label: 'resultFollowUp.assignedMany',

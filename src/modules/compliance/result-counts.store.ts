@@ -6,7 +6,10 @@ import {byUrgency, isFinishedSql, type ResultCount, urgenciesOf} from './result.
 import type {ResultListQuery} from './result-list.store.ts'
 import {ResultIds, visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
-/** Such results of all readers. Few rules have any, and a reader's condition is costly to build for each rule. */
+/**
+ * Counts each rule's results with the given urgencies, without a permission check. Callers use it to build the costly
+ * visibility condition only for the rules that have any.
+ */
 const countsByRule = cached(async (db, urgencies: number[], without: string) => {
   const rows = await db
     .selectFrom('ruleResult')
@@ -18,7 +21,10 @@ const countsByRule = cached(async (db, urgencies: number[], without: string) => 
   return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
 })
 
-/** Counts of all results a reader may know of, or of those with some outcomes. A rule, unit and outcome may come twice. */
+/**
+ * Counts the results that the user may see, optionally only those with certain outcomes. The same rule, unit and
+ * outcome can appear in more than one row.
+ */
 export async function knownCounts(db: Reader, deps: LawDeps, ability: Ability, among?: readonly Outcome[]) {
   const urgencies = among?.flatMap(urgenciesOf)
   const few = urgencies ? null : await visibleCurrentResults(db, deps, ability)
@@ -35,7 +41,7 @@ export const visibleBreaches = async (db: Reader, deps: LawDeps, ability: Abilit
 
 export const resultCounts = cached(
   async (db, visible: SqlCondition, urgencies?: number[]): Promise<readonly ResultCount[]> => {
-    // an index has the urgent results together, and most are not urgent
+    // The urgency index skips the majority of results, which are not urgent.
     const source = urgencies
       ? `rule_result${byIndex(db, 'rule_result_by_urgency')} where urgency in (${urgencies}) and`
       : 'rule_result where'
@@ -54,7 +60,7 @@ const finishedByRule = cached(async (db) => {
 /** The counts of results that need action, with the filter under which the list shows the same results. */
 export type OpenCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
 
-/** Subtracts the duties that were done late or have lapsed from a reader's `knownCounts`. */
+/** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */
 export async function openCounts(
   db: Reader,
   deps: LawDeps,
@@ -76,7 +82,7 @@ export async function openCounts(
   }
 }
 
-/** How many of these a filter lets through; counts do not cover a search or `progress`. */
+/** Sums the counts that match a filter. Text search and `progress` are not supported. */
 export const countOf = (
   counts: readonly ResultCount[],
   {outcome, missed, rules: among, unit, subject}: Omit<ResultListQuery, 'text' | 'progress'>,

@@ -20,11 +20,11 @@ import {
 } from './result-list.ts'
 
 type ResultListPageData = {
-  /** One row more than a page shows, when there are more. */
+  /** The page's rows, plus one extra row if there is a next page. */
   rows: ResultRow[]
   marks: Marks
   filter: Filter
-  /** The number of rows; of a search at most one more than `mostCounted`. */
+  /** The total number of rows. For a search, counting stops at `maxCountedResults` plus one. */
   counted: number
   onFirst: boolean
   unitName: string | null
@@ -63,7 +63,10 @@ export function resultsPage(reading: Reading, {rows, marks, filter, counted, onF
   }
 }
 
-/** The filter `breached` alone lets through breaches and what is missed, so it is called by both names. */
+/**
+ * Returns the label of the outcome filter. `breached` without a `missed` filter matches both breaches and missed
+ * practices, so its label names both.
+ */
 function outcomeText({outcome, missed}: Filter, t: Reading['t']): string | null {
   if (outcome === 'breached' && missed === undefined) return t('compliance.result.list.breachedOrMissed')
   return outcome ? t(`outcome.${outcomeName(outcome, missed === 'yes')}`) : null
@@ -113,7 +116,7 @@ function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   }))
 }
 
-/** The form of filters. Search and unit stay in the address beside it. */
+/** Builds the filter form. The search text and the unit are carried along as hidden fields. */
 function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
   const rules = [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]}))
   const authorities = [...new Set([...catalogue.rules.values()].map(authorityOf))]

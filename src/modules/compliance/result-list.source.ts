@@ -7,7 +7,10 @@ import {listResults, type ResultListQuery, type ResultRow} from './result-list.s
 
 const outcomeNames: readonly string[] = [...outcomes, 'missed']
 
-/** `visible` is the condition for the results that the reader may know of. */
+/**
+ * Defines the sortable columns and the rows of the result list. `visible` is the SQL condition for the results that the
+ * user may see.
+ */
 export function resultsSource(
   db: Reader,
   reading: Reading,

@@ -18,10 +18,13 @@ import {isFinishedSql, pressing, urgenciesOf} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 import {ResultIds} from './visible-results.store.ts'
 
-/** Which results are wanted. Empty: all the reader may know of. With an empty list of rules: none. */
+/**
+ * The filters of a result query. With none, it matches all results that the user may see. An empty `rules` list matches
+ * nothing.
+ */
 export type ResultListQuery = {
   outcome?: Outcome
-  /** `yes`: only results that are missed without breaking a law. `no`: all others. */
+  /** `yes` matches only departures from good practice, which break no law. `no` matches all other results. */
   missed?: 'yes' | 'no'
   /** `open`: without the duties that were done late or have lapsed. `late`: only the duties that were done late. */
   progress?: 'open' | 'late'
@@ -32,7 +35,7 @@ export type ResultListQuery = {
   text?: string
 }
 
-/** A place in the order of urgency. */
+/** A paging cursor in the list of results, which is sorted by urgency. */
 export type Place = Pick<RuleResultTable, 'urgency' | 'since' | 'id'>
 
 export type ResultRow = RuleResultTable & {unitName: string | null}
@@ -45,8 +48,8 @@ const joined = (db: Reader) =>
     .select('unit.name as unitName')
 
 /**
- * Reads results along one index, unless their ids are known. Without statistics the database would start with every
- * record that the reader may read.
+ * Queries results with an index hint, unless their IDs are already known. Without statistics, the query planner would
+ * start from every record that the user may read.
  */
 function walk(
   db: Reader,
@@ -98,7 +101,7 @@ export const comingResults = (db: Reader, visible: Expression<SqlBool>, until: D
     limit,
   )
 
-/** The rules and days of such results, each once. */
+/** Lists the distinct rules and dates of the duties that fall due or must be renewed by a date. */
 export async function comingDays(db: Reader, visible: Expression<SqlBool>, until: Day) {
   const query = sql<{ruleId: string; day: Day | null}>`select distinct rule_result.rule_id,
       case when rule_result.outcome = 'due' then rule_result.due_on else rule_result.next_on end as day
@@ -111,7 +114,10 @@ const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResu
   or (${sql.ref('ruleResult.urgency')} = ${urgency} and (${sql.ref('ruleResult.since')} < ${since}
   or (${sql.ref('ruleResult.since')} = ${since} and ${sql.ref('ruleResult.id')} > ${id}))))`
 
-/** One index holds the outcome itself, the other its urgency. */
+/**
+ * Builds the SQL conditions of a result query. `by` chooses whether the outcome is matched on the `outcome` or the
+ * `urgency` column, to suit the index in use.
+ */
 const filtered = (
   {outcome, missed, progress, rules, unit, subject, text}: ResultListQuery,
   by: 'outcome' | 'urgency',
@@ -140,7 +146,7 @@ const equal = (column: string, value: string | number | undefined) =>
 const amongRules = (rules: readonly string[]) =>
   rules.length === 0 ? sql<SqlBool>`1 = 0` : sql<SqlBool>`${sql.ref('ruleResult.ruleId')} in (${sql.join([...rules])})`
 
-/** The number of results, counted up to `most`. */
+/** Counts the matching results, and stops counting at `maxCount`. */
 export async function countResults(db: Reader, visible: Expression<SqlBool>, wanted: ResultListQuery, most: number) {
   const query = sql<{count: number | string}>`select count(*) as count
     from (select 1 from rule_result${sql.raw(byIndex(db, 'rule_result_counted'))}
@@ -152,17 +158,20 @@ export async function countResults(db: Reader, visible: Expression<SqlBool>, wan
 export const subjectOfResult = (db: Reader, id: string) =>
   db.selectFrom('ruleResult').select('subject').where('id', '=', id).executeTakeFirst()
 
-/** One result the reader may know of. */
+/** Finds a result by its ID, if the user may see it. */
 export const resultById = (db: Reader, visible: Expression<SqlBool>, id: string): Promise<ResultRow | undefined> =>
   joined(db).where(visible).where('ruleResult.id', '=', id).executeTakeFirst()
 
-/** Results of some subjects, as far as a reader may know of them. */
+/** Some rule subjects, with the SQL condition for their results that the user may see. */
 export type Knowable = {subjects: readonly string[]; visible: SqlCondition}
 
-/** Records of some subjects: one, or those of a subquery. */
+/** The records whose results are wanted: a single ID, or a subquery of IDs, within the given subjects. */
 export type OfRecords = {known: Knowable; ids: string | Expression<unknown>}
 
-/** An order may have an annex of thousands: the most urgent results come first. */
+/**
+ * The maximum number of results on a record's page, where the most urgent come first. An order's annex can list
+ * thousands of people.
+ */
 export const mostOfRecords = 60
 
 const mostUrgent = (db: Reader, {subjects, visible}: Knowable) =>
@@ -199,7 +208,10 @@ export const unitNames = cached(async (db, ids: readonly string[]): Promise<Read
   return new Map(rows.map(({id, name}) => [id, name]))
 })
 
-/** Earlier results of an occurrence, and of its record before that had occurrences, latest first. */
+/**
+ * Lists the earlier results of an occurrence, latest first. They include the record's results from before it had
+ * occurrences.
+ */
 export const pastResults = (db: Reader, {subject, subjectId, ruleId, occurrence}: RuleResultTable, limit: number) =>
   db
     .selectFrom('ruleResultPast')

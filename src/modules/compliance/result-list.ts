@@ -25,7 +25,7 @@ export type Query = Record<string, string | string[] | undefined>
 const single = (value: string | string[] | undefined): string =>
   ((Array.isArray(value) ? value[0] : value) ?? '').trim().slice(0, 255)
 
-/** Reads the filter from an address and leaves out impossible values. */
+/** Parses the list's filter from the query string, and ignores invalid values. */
 export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
   const outcome = outcomes.find((name) => name === single(query.outcome))
   const missed = missedAnswers.find((name) => name === single(query.missed))
@@ -76,14 +76,14 @@ const namesInPath: Record<keyof Filter, string> = {
   excepted: 'excepted',
 }
 
-/** The filter as fields of an address, without one of them. */
+/** Converts a filter to query parameters, optionally leaving one out. */
 export const fieldsOf = (filter: Filter, without?: keyof Filter): [string, string][] =>
   (Object.keys(namesInPath) as (keyof Filter)[]).flatMap((key): [string, string][] => {
     const value = filter[key]
     return value === undefined || key === without ? [] : [[namesInPath[key], value]]
   })
 
-/** The fields of an address that lists the results shown under this name. */
+/** Returns the query parameters that filter the result list to one displayed outcome. */
 export function filterOf(name: Outcome | 'missed'): [string, string][] {
   if (name !== 'breached' && name !== 'missed') return [['outcome', name]]
   return [
@@ -92,7 +92,7 @@ export function filterOf(name: Outcome | 'missed'): [string, string][] {
   ]
 }
 
-/** A place in the list, as written in an address. */
+/** Encodes a paging cursor for use in a URL. */
 export const cursorOf = ({urgency, since, id}: Place): string =>
   Buffer.from(`${urgency} ${since} ${id}`).toString('base64url')
 

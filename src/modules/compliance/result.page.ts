@@ -53,7 +53,7 @@ export function resultPage(deps: LawDeps, reading: Reading, row: ResultRow, past
   }
 }
 
-/** Null where the rule cites the same today. */
+/** Returns what the rule cited on an earlier date, or null if its citation is the same today. */
 function formerCitation(deps: LawDeps, {id, citation}: Rule, day: Day): string | null {
   const {instrument, clause} = citationOn(deps, id, day) ?? citation
   return instrument === citation.instrument && clause === citation.clause
@@ -61,7 +61,7 @@ function formerCitation(deps: LawDeps, {id, citation}: Rule, day: Day): string |
     : `${instrument} ${clause ?? ''}`.trim()
 }
 
-/** Each comparison under the part of the rule it belongs to. */
+/** Lists a result's comparisons, with a heading wherever a new part of the rule begins. */
 function reasonsOf(rule: Rule, evaluation: Evaluation, reading: Reading) {
   let before: Part | null = null
   return evaluation.reasons.map((reason, place) => {
@@ -76,7 +76,8 @@ function reasonsOf(rule: Rule, evaluation: Evaluation, reading: Reading) {
 type Part = 'applies' | 'requires' | 'deadline'
 
 /**
- * Finds the part by the order of the comparisons: whom the rule concerns, what it demands, how its deadline is found.
+ * Returns the part of the rule to which the comparison at index `place` belongs. Comparisons are ordered: whom the rule
+ * applies to, what it requires, then its deadline.
  */
 export function partOf(rule: Rule, {version: from}: Evaluation, place: number): Part {
   const version = rule.versions.find((each) => each.from === from)
@@ -124,7 +125,9 @@ export const citationOf = ({citation}: Rule, {t}: Pick<Reading, 't'>) => ({
   reviewBy: citation.reviewBy,
 })
 
-/** The version that was applied, with the numbers of that time; the office's own are marked. */
+/**
+ * Describes the rule version that was applied, with its parameter values at the time. Office-defined values are marked.
+ */
 function lawOf(rule: Rule, {version: from, parameters}: Pick<Evaluation, 'version' | 'parameters'>, reading: Reading) {
   const version = rule.versions.find((each) => each.from === from)
   if (!version) return null

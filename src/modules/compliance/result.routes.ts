@@ -71,7 +71,8 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const marks = await marksOf(deps.db, rows, today)
   const page = resultsPage(reading, {rows, marks, filter, counted, onFirst: from === null, unitName})
   if (!list.rows) return list.complete(page)
-  // Grouping by record would undo the order. A finding is made from the filters alone, which do not hold a selection.
+  // A custom-sorted list is not grouped by record, which would undo the order. Raising a finding uses only the filters,
+  // so it is not offered while a column selection is active.
   const records = page.items.flatMap((item) => byRecord([item]))
   const hasSelection = list.parameters.some(([name]) => name.startsWith('is.'))
   return list.complete({...page, records, makeFinding: hasSelection ? null : page.makeFinding})

@@ -17,7 +17,10 @@ import type {Day} from '#thai'
 import {type Difference, type Found, isSameResult} from './result.ts'
 import type {RuleResultPastTable, RuleResultTable} from './tables.ts'
 
-/** Records of one subject: some by id, or a part in order of id, after `after` and up to `through` (null: the end). */
+/**
+ * A set of one subject's records: either explicit IDs, or the ID range after `after` up to and including `through`.
+ * Null leaves that end open.
+ */
 export type Stretch = {ids: readonly string[]} | {after: string | null; through: string | null}
 
 /** The stored results of these records by these rules. */
@@ -30,7 +33,7 @@ export const storedResults = (db: Reader, subject: string, stretch: Stretch, rul
     .where((where) => where.and(within(stretch)))
     .execute()
 
-/** Limits rows to the records of this part. */
+/** Builds the SQL conditions that limit rows to a range of records. */
 export function within(stretch: Stretch): Expression<SqlBool>[] {
   const subjectId = sql.ref('subjectId')
   if ('ids' in stretch) return [sql`${subjectId} in (${sql.join([...stretch.ids])})`]
@@ -75,7 +78,7 @@ type Standing = Pick<RuleResultTable, 'since' | 'asOf' | 'judgedAt'>
 
 const standing = ({asOf, now}: At, since: Day): Standing => ({since, asOf, judgedAt: now})
 
-/** A row whose columns are always in the same order. */
+/** Builds a result's row, with its columns always in the same order. */
 const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): RuleResultTable => ({
   id,
   subject: found.subject,
@@ -109,7 +112,10 @@ export function resultsById(db: Reader, ids: string[], outcome?: Outcome): Promi
   })
 }
 
-/** A result that is no longer current. `became` is the outcome after it, null when the record is no longer judged. */
+/**
+ * Builds the history row of a result that is no longer current. `became` is the next outcome, or null if the record is
+ * no longer checked.
+ */
 function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): RuleResultPastTable {
   const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
   const {dueOn, nextOn, countsOn, urgency, grounds, occurrence, late, asOf: foundOn} = row
@@ -118,7 +124,7 @@ function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): 
   return {id: newId(), ...copied, became, endedOn: asOf, recordedAt: now}
 }
 
-/** Records with a result that time may have changed by this day. */
+/** Lists the IDs of the records whose recheck date has come, so that their results may have changed with time alone. */
 export async function recordsToLookAt(db: Reader, subject: string, asOf: Day, rules: readonly string[]) {
   if (rules.length === 0) return []
   const query = `select distinct subject_id as subjectId from rule_result${byIndex(db, 'rule_result_again')}
@@ -132,7 +138,10 @@ export const evaluatedPairs = cached((db) =>
   db.selectFrom('ruleResult').select(['subject', 'ruleId']).distinct().execute(),
 )
 
-/** Ids of at most `limit` results of a rule that no longer judges this subject. */
+/**
+ * Lists up to `limit` result IDs of one subject and rule, in order to remove them after the rule stopped applying to
+ * that subject.
+ */
 export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: string; ruleId: string}, limit: number) {
   const rows = await db
     .selectFrom('ruleResult')

@@ -45,7 +45,7 @@ export const resultTasks: ReadTasks = async (deps, caller) => {
     ['undecided', countOf(counts, {outcome: 'undecided'}), 'neutral'],
   ] as const
   const counted = shown.map(async ([name, count, tone]): Promise<Task[]> => {
-    // it is worth saying that nothing is breached, but not that nothing is missed or undecided
+    // A count of zero is shown for breaches, but not for missed or undecided results.
     if (name !== 'breached' && count === 0) return []
     const href = withQuery('/compliance/results', [...filterOf(name), ...(name === 'undecided' ? [] : filter)])
     const task = {label: {key: `compliance.tile.${name}`}, count, href, tone}
@@ -58,8 +58,8 @@ export const resultTasks: ReadTasks = async (deps, caller) => {
 }
 
 /**
- * An assignment waits until it is done. It rests while an exception holds, and comes back when that ends. When its
- * assignee has left, it waits for those who keep the record.
+ * Lists the results assigned to the user that are not resolved yet. An assignment is hidden while an exception is in
+ * force. If the assignee has left, those responsible for the record get a task to reassign it.
  */
 export const assignedTasks: ReadTasks = async (deps, caller) => {
   const {actor, ability} = caller

@@ -7,7 +7,6 @@ import {type JudgedRecord, maxLabelLength, occurrenceKey} from './occurrences.ts
 import {demandedFacts} from './rule-facts.ts'
 import type {RuleResultTable} from './tables.ts'
 
-// Where a result stands in time: the day that gives it a fiscal year, and whether a breach can still be put right.
 
 const daysAmong = (values: unknown[]) =>
   values.filter((value): value is Day => typeof value === 'string' && isDay(value))
@@ -20,8 +19,9 @@ function isEvent({subject}: Rule, name: string): boolean {
 }
 
 /**
- * What is met counts on the day it was done, anything else on the day it was due. An act without a deadline counts on
- * its own day. Null for a state that has no day, such as a valid national id.
+ * Returns the date that places a result in a fiscal year. A met result counts on the date the act was done, and any
+ * other on its due date. An act without a deadline counts on its own date. Returns null for an undated condition, such
+ * as a valid national ID.
  */
 function countsOn(rule: Rule, evaluation: Evaluation, facts: Facts): Day | null {
   const {outcome, dueOn, nextOn, reasons} = evaluation
@@ -37,10 +37,13 @@ function countsOn(rule: Rule, evaluation: Evaluation, facts: Facts): Day | null 
   return inTime.sort().at(-1) ?? ownDay ?? dueOn
 }
 
-/** Outcomes in the order in which they concern people. */
+/** The outcomes, from most to least urgent. */
 export const byUrgency: readonly Outcome[] = ['breached', 'undecided', 'due', 'met', 'not-applicable']
 
-/** The urgency of a breach that can still be put right. Every other result has its outcome's place in `byUrgency`. */
+/**
+ * The urgency of a breach that can still be remedied. Any other result's urgency is its outcome's index in
+ * `outcomesByUrgency`.
+ */
 export const openBreach = -1
 
 export const urgenciesOf = (outcome: Outcome): number[] => [
@@ -59,20 +62,20 @@ export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: num
 export const needsAction = (result: {outcome: Outcome; urgency: number | null; dueOn: Day | null}): boolean =>
   pressing.includes(result.outcome) && !(isPastBreach(result) && result.dueOn !== null)
 
-/** The condition for the breaches that fail `needsAction`. */
+/** The SQL condition for the breaches that need no more action, for which `resultNeedsAction` is false. */
 export const isFinishedSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
 
-/** The unit by which permissions on a result's record go. */
+/** Returns the unit against which permissions on a result's record are checked. */
 export const recordUnitOf = (row: {unitId: string | null; recordUnitId?: string | null}) =>
   row.recordUnitId ?? row.unitId
 
 /** Outcomes that ask somebody to do something. */
 export const pressing: readonly Outcome[] = ['breached', 'undecided', 'due']
 
-/** What is stored of an evaluation, apart from when it was made. */
+/** A freshly evaluated result: its stored columns, without the ID and the dates of the check. */
 export type Found = Omit<RuleResultTable, 'id' | 'since' | 'asOf' | 'judgedAt'>
 
-/** Turns the evaluation of a record into what is stored; for `againOn` see `again-on.ts`. */
+/** Converts a record's evaluation to a result for storing. For `againOn`, see `nextRecheckDate`. */
 export function foundOf(
   rule: Rule,
   record: JudgedRecord,
@@ -100,7 +103,8 @@ export function foundOf(
     countsOn: beganOn ?? (standing && countsOn(rule, evaluation, standing.facts)),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
-    // A forbidden state had to end on its first day. With that deadline, an ended state leaves the to-do lists.
+    // A forbidden situation that has ended gets its first day as its due date. Having a due date takes it off the to-do
+    // lists.
     dueOn: evaluation.dueOn ?? (beganOn && !isOpen ? beganOn : null),
     nextOn: evaluation.nextOn,
     grounds: writeGrounds(rule, evaluation),
@@ -129,7 +133,9 @@ const digestOf = ({
     'base64url',
   )
 
-/** A record with impossible facts is undecided by every rule, because of those facts. */
+/**
+ * Returns an undecided evaluation under every rule for a record with invalid facts, and lists those facts as missing.
+ */
 export const undecidable = (id: string, rules: readonly Rule[], facts: readonly string[]): SubjectEvaluation[] =>
   rules.map((rule) => ({
     id,
@@ -149,7 +155,10 @@ export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' |
   dueOn?: Day | null
 }
 
-/** The difference between new and stored results: results that are new, rows that differ, rows without a result. */
+/**
+ * The difference between new and stored results: `added` results, `differing` results keyed by row ID, and the IDs of
+ * rows that are `gone`.
+ */
 export type Difference = {
   added: Found[]
   differing: Map<string, Found>
@@ -158,7 +167,7 @@ export type Difference = {
   rekeyed?: {result: Found; formerKey: string}[]
 }
 
-/** Compares new results with the stored ones of the same records and rules; rows by their ids. */
+/** Compares new results with the stored results of the same records and rules. */
 export function differenceOf(stored: readonly StoredResult[], found: readonly Found[]): Difference {
   const before = new Map(stored.map((row) => [keyOf(row), row]))
   const difference: Difference = {added: [], differing: new Map(), gone: []}

@@ -9,7 +9,7 @@ import {ruleRoutes} from './rule.routes.ts'
 import {statementRoutes} from './statement/statement.routes.ts'
 import {yearRoutes} from './year.routes.ts'
 
-/** All pages of this part, in the order in which addresses are matched. */
+/** All routes of the compliance module, in matching order. */
 export const routes: DefinePages = (router, deps) => {
   resultRoutes(router, deps)
   followUpRoutes(router, deps)

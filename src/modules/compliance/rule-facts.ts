@@ -13,7 +13,7 @@ type RuleFacts = {demanded: readonly string[]; looked: readonly string[]; used: 
 
 const known = new WeakMap<Rule, RuleFacts>()
 
-/** The facts of which a rule demands something. Whoever may see none of them learns nothing of its results. */
+/** Returns the facts that a rule's requirements test. A user who may see none of them cannot see the rule's results. */
 export const demandedFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).demanded
 
 /** All facts whose values may appear in a result of the rule, including its days; never confidential ones. */

@@ -1,15 +1,15 @@
 import type {Ability, Module, Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
 
-/** All subjects the rules judge, in the order of the modules. */
+/** Lists the rule subjects (types of checked record) of all modules, in module order. */
 export const ruleSubjectsOf = (modules: readonly Module[]): RuleSubject[] =>
   modules.flatMap(({ruleSubjects}) => ruleSubjects ?? [])
 
-/** The names of those that no report of a check counts. */
+/** Lists the names of the secret rule subjects, which no report of a check counts. */
 export const secretSubjects = (modules: readonly Module[]): string[] =>
   ruleSubjectsOf(modules).flatMap(({subject, secret}) => (secret ? subject.name : []))
 
-/** Whether there may be results this reader may know of: for navigation, never for data. */
+/** Whether the user could see any compliance results. Use it only for navigation, never to authorise access to data. */
 export const mayKnowResults = (modules: readonly Module[], ability: Ability): boolean =>
   ruleSubjectsOf(modules).some(({record, subject}) =>
     Object.keys(subject.facts).some((fact) => ability.can('read', record, fact)),
@@ -22,7 +22,10 @@ export const dutiesOf = (modules: readonly Module[], ability: Ability) =>
     return work && ability.can(work.action, each.record) ? {...each, work} : []
   })
 
-/** Returns a function whose answer is the same for two fields that the reader may see on the same records. */
+/**
+ * Returns a function that gives each field a grouping key. Two fields get the same key if the user may see them on the
+ * same records.
+ */
 export function reachOfFields(ability: Ability, record: Subject): (field: string) => string {
   const rules = ability.possibleRulesFor('read', record)
   if (!rules.some(({fields}) => fields)) return () => 'all'

@@ -22,8 +22,8 @@ import {authorityOf, filterOf} from './result-list.ts'
 import {caseFacts, describeCondition, describeReference, ruleSentence} from './text.ts'
 
 /**
- * The results a reader may know of, counted by outcome, each with a link to its list; `fields` is null when there is no
- * list. Pages show `columns`, in which what is missed stands apart from breaches.
+ * Sums result counts by outcome, each with a link to the filtered list. `fields` holds further query parameters, or
+ * null for no links. Pages show `columns`, which separates missed practices from breaches.
  */
 export function outcomeCounts(
   counts: readonly Pick<ResultCount, 'outcome' | 'missed' | 'count'>[],
@@ -58,7 +58,7 @@ const columnsOf = (outcome: Outcome, t: Reading['t']) =>
     label: t(`outcome.${name}`),
   }))
 
-/** The heads of a table of counts. */
+/** Builds the column headings for a table of counts by outcome. */
 export const outcomeHeads = (some: readonly Outcome[], {t}: Reading) =>
   some.map((outcome) => ({outcome, label: t(`outcome.${outcome}`), columns: columnsOf(outcome, t)}))
 
@@ -99,7 +99,7 @@ type Shown = {
   today: Day
 }
 
-/** One rule: its versions in words, its source, its numbers, and its cases with their present outcomes. */
+/** Builds the page of one rule: its versions, source, parameters, and test cases with their current outcomes. */
 export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}: Shown) {
   const {lang, t} = reading
   const failed = new Map(cases.failed.map((each) => [each.case, each]))
@@ -148,7 +148,9 @@ export function isMissedCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
   return standing !== null && isMissed(rule, evaluateByClosures(rule, periodsOf(rule, []), standing))
 }
 
-/** An outcome in words; a deadline that was found instead is shown as it is. */
+/**
+ * Formats a failed test case's actual result. An outcome is translated, and a differing deadline is shown unchanged.
+ */
 const actualOf = (actual: string | null, {t}: Reading): string => {
   const outcome = [...outcomes, 'missed'].find((each) => each === actual)
   return outcome ? t(`outcome.${outcome}`) : (actual ?? t('compliance.rule.couldNotRun'))

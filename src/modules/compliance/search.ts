@@ -1,4 +1,4 @@
-// The rules of law for the search. They are open to everybody who is signed in.
+// The search source for compliance rules, which every signed-in user may read.
 
 import {citationIn} from '#core'
 import type {Catalogue} from '#core/rules/engine'

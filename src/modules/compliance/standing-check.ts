@@ -46,14 +46,20 @@ export async function checkStanding(check: Check): Promise<CheckReport> {
   return report
 }
 
-/** An interrupted check leaves results of both laws. So a rule must count as changed even if its change is taken back. */
+/**
+ * Deletes the stored fingerprints of the rules that have changed. An interrupted check leaves a mix of old and new
+ * results, so such a rule must be rechecked even if its change is reverted.
+ */
 async function forgetChangedLaw({deps, caller, before, law}: Check): Promise<void> {
   const same = Object.entries(before.law).filter(([id, fingerprint]) => law[id] === fingerprint)
   if (same.length < Object.keys(before.law).length)
     await transact(deps, caller, ({db}) => saveCheckState(db, {law: Object.fromEntries(same)}))
 }
 
-/** @returns whether it went through all records */
+/**
+ * Updates the current results and the forecast of one rule subject.
+ * @returns whether all of its records were checked
+ */
 export async function checkSubject(check: Check, ruleSubject: RuleSubject): Promise<boolean> {
   const {deps, asOf, before, law, options} = check
   const subject = ruleSubject.subject.name
@@ -62,7 +68,7 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
   const pending = await pendingOf(deps.db, subject)
   const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
   const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
-  // a new day may bring a new period
+  // A calendar duty is checked in full on each new day, because a new period may have begun.
   const isNewDay = ruleSubject.duty !== undefined && asOf !== before.asOf
   const all = options.full || isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
   const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
@@ -75,7 +81,10 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
   return anew.length > 0
 }
 
-/** Goes on where a check of the same day, law and marks was interrupted. @returns whether there was one */
+/**
+ * Checks all records of a subject. It resumes an interrupted check that had the same date, rules and recheck marks.
+ * @returns whether a check was resumed
+ */
 async function walkOrResume(check: Check, ruleSubject: RuleSubject, rules: Rule[], marks: string[]): Promise<boolean> {
   const subject = ruleSubject.subject.name
   const fingerprint = fingerprintOf({
@@ -87,7 +96,7 @@ async function walkOrResume(check: Check, ruleSubject: RuleSubject, rules: Rule[
   const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : null
   const save: SaveResults = async (tx, of, found) => {
     const lastId = 'through' in of.stretch && of.stretch.through
-    // a check of secrets has no conclusion that would remove its cursor
+    // A secret subject gets no cursor, because the check of secret records has no final step that would delete it.
     if (lastId && !ruleSubject.secret) await saveCursor(tx.db, subject, fingerprint, lastId)
     return saveCurrentResults(check)(tx, of, found)
   }
@@ -95,7 +104,7 @@ async function walkOrResume(check: Check, ruleSubject: RuleSubject, rules: Rule[
   return resumeAfter !== null
 }
 
-/** Judges records that have changed, or whose results time may have changed. */
+/** Checks the records that are marked as changed, or whose recheck date has come. */
 async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], marked: string[]) {
   const ruleIds = idsOf(rules)
   const days = await recordsToLookAt(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
@@ -117,7 +126,7 @@ async function saveDifference(tx: Tx, check: Check, difference: Difference): Pro
   return writeDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
 }
 
-/** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
+/** Removes the results of rules that are no longer in the catalogue, and of subjects that are no longer checked. */
 async function forgetRules(check: Check): Promise<void> {
   const {deps, catalogue} = check
   const rulesBySubject = new Map(check.subjects.map((each) => [each.subject.name, rulesOf(catalogue, each)]))
@@ -137,7 +146,10 @@ async function forgetRules(check: Check): Promise<void> {
   }
 }
 
-/** Stores the law by which everything was judged, and records the run in the trail unless it found nothing to do. */
+/**
+ * Saves the check's state with the rule fingerprints that it used. A full check, or one that changed results, is
+ * recorded in the audit trail.
+ */
 async function conclude(check: Check, report: CheckReport, walked: string[]): Promise<void> {
   const {deps, caller, asOf, law, before, options} = check
   const {rule} = options

@@ -6,7 +6,10 @@ declare module '#core' {
     ruleResultPast: RuleResultPastTable
     ruleResultOfDay: RuleResultOfDayTable
     ruleForecast: RuleForecastTable
-    /** The last record that an unfinished check has judged. `fingerprint` says which check may go on from there. */
+    /**
+     * The last record that an unfinished check has evaluated. Only a check with the same `fingerprint` may resume from
+     * there.
+     */
     checkCursor: {subject: string; fingerprint: string; lastId: string}
     checkedDay: CheckedDayTable
     checkPending: {id: string; subject: string; subjectId: string | null; markedAt: string; markedBy: string | null}
@@ -16,11 +19,12 @@ declare module '#core' {
 }
 
 /**
- * A result and the law it was judged by; `grounds` is JSON, see `grounds.ts`. `missed` is 1 when the outcome is
- * `breached` but no law is broken, and otherwise null. `late` is 1 when a breached duty was done after its deadline.
+ * The columns of a result and of the rule version that produced it. `grounds` is JSON (see `grounds.ts`). `missed` is 1
+ * if the outcome is `breached` but no law is broken, and otherwise null. `late` is 1 if a breached duty was done after
+ * its deadline.
  */
 type Judged = {
-  /** The key of the occurrence. It is empty where a record owes the rule only once. */
+  /** The key of the duty's occurrence. It is empty if the rule applies to the record only once. */
   occurrence: string
   late: number | null
   outcome: Outcome
@@ -30,7 +34,7 @@ type Judged = {
   fingerprint: string | null
   dueOn: string | null
   nextOn: string | null
-  /** The day that gives it a fiscal year; see `result-time.ts`. */
+  /** The date that places the result in a fiscal year. See `findCountingDate` in `result.ts`. */
   countsOn: string | null
   grounds: string
 }
@@ -45,7 +49,9 @@ export type RuleResultTable = Judged & {
   subject: string
   subjectId: string
   ruleId: string
-  /** The unit that owes the act. Where the record belongs to another, permissions go by `recordUnitId`. */
+  /**
+   * The unit that has the duty. If the record belongs to another unit, permissions are checked against `recordUnitId`.
+   */
   unitId: string | null
   recordUnitId: string | null
   label: string
@@ -57,9 +63,9 @@ export type RuleResultTable = Judged & {
 }
 
 /**
- * A result that was current from `as_of` until the day before `ended_on`, when it changed: never two of the same record
- * and rule on one day. It keeps the law and the numbers of its time. `became` is the outcome after it, null when the
- * record is no longer judged.
+ * A former result, which was current from `asOf` until the day before `endedOn`. The periods of one record and rule
+ * never overlap. It keeps the rule version and parameters of its time. `became` is the next outcome, or null if the
+ * record is no longer checked.
  */
 export type RuleResultPastTable = Judged & {
   id: string
@@ -75,7 +81,7 @@ export type RuleResultPastTable = Judged & {
   recordedAt: string
 }
 
-/** What a separate check of another day than today found, from what was recorded when it ran. */
+/** A result of a separate check as of a date other than today, based on what was recorded when the check ran. */
 export type RuleResultOfDayTable = {
   id: string
   day: string
@@ -93,18 +99,18 @@ export type RuleResultOfDayTable = {
   digest: string
 }
 
-/** The record and the rule that a row is about. The reader's condition on results needs these columns. */
+/** The columns that identify a row's record and rule. The SQL condition for visible results needs them. */
 export type OfResult = Pick<RuleResultTable, 'id' | 'subject' | 'subjectId' | 'ruleId' | 'unitId' | 'label'>
 
 /** The first day on which a record will breach a rule, if nothing is done. */
 export type RuleForecastTable = OfResult & {occurrence: string; missed: number | null; breachedOn: string}
 
-/** A day that was checked separately, and when that was last done. */
+/** A date for which a separate as-of check was run, and when it last ran. */
 export type CheckedDayTable = {day: string; checkedAt: string}
 
 /**
- * A single row, `all`: the law by which everything was judged (rule id to fingerprint, as JSON), when, and on which day
- * for the first time. `turn` counts writes.
+ * The state of the compliance check, in a single row named `all`. `law` is a JSON map from rule ID to the fingerprint
+ * last used. `firstOn` is the first date ever checked. `turn` is incremented to lock the row.
  */
 type CheckStateTable = {
   name: string
@@ -120,8 +126,8 @@ type CheckStateTable = {
 }
 
 /**
- * A number the office set for a period. `value` is a plain decimal, null for the shipped one again. A row is never
- * changed: of those that cover a day, the one with the highest version counts.
+ * An office-defined value of a rule parameter for a period. `value` is a plain decimal, or null to restore the shipped
+ * value. Rows are never updated, and the highest version that covers a date applies.
  */
 export type OfficeParameterTable = {
   id: string

@@ -19,10 +19,10 @@ import {
 } from '#core/rules'
 import type {Lang} from '#thai'
 
-/** What is needed to put conditions into words; the numbers are those in force where they are shown. */
+/** The context for describing a rule's conditions: the rule, the parameter values to show, and the language. */
 export type Wording = {rule: Rule; parameters: Parameters; lang: Lang}
 
-/** A condition for a template: a sentence, or an introduction (all of, any of) to several others. */
+/** The view model of a condition: either a sentence, or a lead-in ("all of", "any of") with nested conditions. */
 export type ConditionText = {text: string | null; lead: string | null; of: ConditionText[]}
 
 export function describeCondition(condition: Condition, wording: Wording): ConditionText {
@@ -48,23 +48,23 @@ function inOneLine(condition: Condition, wording: Wording, isInner = false): str
   return isInner && parts.length > 1 ? `(${text})` : text
 }
 
-/** Whom a version concerns and what it demands, as one sentence. */
+/** Describes in one sentence whom a rule version applies to and what it requires. */
 export const describeVersion = ({applies, requires}: Version, wording: Wording): string =>
   translator(wording.lang)(`compliance.condition.${applies ? 'where' : 'always'}`, {
     applies: applies ? inOneLine(applies, wording) : '',
     requires: inOneLine(requires, wording),
   })
 
-/** The rule's written sentence with these numbers. */
+/** Returns the rule's summary with the parameter values filled in, or a generated description if it has no summary. */
 export const ruleSentence = (version: Version, wording: Wording): string =>
   wording.rule.summary?.[wording.lang].replace(hole, (_, name) => describeParameter(name, wording)) ??
   describeVersion(version, wording)
 
-/** What a comparison demanded of a fact. */
+/** Describes what a comparison required of a fact: its operator and expected value. */
 export const reasonDemand = ({operator, expected}: Reason, fact: Fact | undefined, lang: Lang): string =>
   describeDemand(operator, inText(expected, lang, fact), expected, translator(lang))
 
-/** Operators that say everything by themselves when they are to be true. */
+/** The operators whose label needs no value after it when the expected value is true. */
 const plain = new Set(['known', 'validNationalId'])
 
 function describeDemand(operator: string, expected: string, value: Operand | Known, t: Translate): string {
@@ -122,7 +122,7 @@ function describeArgument(argument: Argument, wording: Wording): string {
 
 const describeParameter = (name: string, {parameters, lang}: Wording): string => inText(parameters[name] ?? null, lang)
 
-/** The name of a number of the law. */
+/** Returns the translated label of a rule parameter. */
 export const parameterLabel = (name: string, t: Translate): string => t(`compliance.parameter.${name}`)
 
 export const caseFacts = ({subject}: Rule, {facts}: RuleCase, lang: Lang): string =>

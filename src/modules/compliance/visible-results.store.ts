@@ -20,20 +20,26 @@ import {catalogueOf, type LawDeps, rulesOf, shippedCatalogue} from './catalogue.
 import {demandedFacts, usedFacts} from './rule-facts.ts'
 import {reachOfFields, ruleSubjectsOf} from './rule-subject.ts'
 
-/** For so many results, looking up each one's record is quicker than listing all records that the reader may read. */
+/**
+ * Up to this many results, looking up each result's record is faster than listing all records that the user may read.
+ */
 const mostOneByOne = 500
 
 const maxListedUnits = 20
 
-/** Then most results are the reader's, and listing his officials costs more than looking each result's up. */
+/**
+ * Whether the user may read the officials of many units. Listing all those officials then costs more than looking up
+ * each result's official.
+ */
 const readsManyOfficials = (ability: Ability, field: string): boolean =>
   branches(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ?? false
 
 /**
- * The rows of `rule_result` this reader may know of: those of records he may read, by rules that demand something of a
- * field he may see there. To know that a rule about absence is breached is to know of the absence. `among`: limits the
- * condition to these subjects, when the results of a few records are asked for. `counts`: limits it to these rules,
- * each with the number of its results that are asked for.
+ * Builds the SQL condition for the `rule_result` rows that the user may see. The user must be able to read the record
+ * and a field that the rule tests, because a result reveals that field: a breached rule about absence reveals the
+ * absence.
+ * @param among limits the condition to these subjects, when the results of a few records are wanted
+ * @param counts limits the condition to these rules, each with the number of its results that are wanted
  */
 export function visibleResults(
   db: Reader,
@@ -54,11 +60,17 @@ export class ResultIds extends SqlCondition {}
 
 const maxIds = 500
 
-/** As `visibleResults`, for current results only. It spares a reader of few the way through everybody else's. */
+/**
+ * Like `visibleResults`, but only for current results. If the user may see few, the condition lists their IDs, which
+ * avoids scanning all other results.
+ */
 export const visibleCurrentResults = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
   (await fewResults(db, keptParts(db, deps, ability))) ?? visibleResults(db, deps, ability)
 
-/** A server would go through all results if the parts were joined by `or`. */
+/**
+ * Returns a condition that lists the IDs of the user's results, or null if there are too many. It uses `union all`,
+ * because with `or` a database server would scan all results.
+ */
 const fewResults = cached(async (db, parts: SqlCondition[]) => {
   if (parts.length === 0) return null
   const selects = parts.map(({text}) => `select rule_result.id from rule_result where ${text}`)
@@ -69,7 +81,10 @@ const fewResults = cached(async (db, parts: SqlCondition[]) => {
 
 const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.map(({values}) => values))
 
-/** They have up to 20,000 characters, and one page uses them in several queries. */
+/**
+ * Caches a user's visibility conditions, which can be 20,000 characters long and are used in several queries of one
+ * page.
+ */
 const cachedParts = cacheFor<Ability, SqlCondition[]>(4)
 
 const keptParts = (db: Reader, deps: LawDeps, ability: Ability, counts?: ReadonlyMap<string, number>) =>
@@ -77,7 +92,9 @@ const keptParts = (db: Reader, deps: LawDeps, ability: Ability, counts?: Readonl
     partsOf(db, deps, ability, undefined, counts),
   )
 
-/** No result meets two of them. */
+/**
+ * Builds the SQL conditions that together select the user's visible results. No result matches more than one of them.
+ */
 function partsOf(
   db: Reader,
   deps: LawDeps,
@@ -99,14 +116,21 @@ function partsOf(
   return parts.map((part) => compiledCondition(db, part))
 }
 
-/** To know of a rule's results one must see one of its facts, or all of them. */
+/**
+ * Says which facts a user must be able to see in order to see a rule's results: any one required fact of a shipped
+ * rule, or all facts of a rule that the office added.
+ */
 export function fieldsToSee(shipped: Catalogue) {
-  // an added rule could demand an open field only to give a closed one away, so its reader must see them all
+  // An added rule requires access to all its facts, because it could test a public field only in order to leak a
+  // restricted one.
   const needsAll = ({id}: Rule) => !shipped.rules.has(id)
   return {needsAll, factsOf: (rule: Rule) => (needsAll(rule) ? usedFacts(rule) : demandedFacts(rule))}
 }
 
-/** One condition for all rules whose fields this reader may see on the same records; usually one covers them all. */
+/**
+ * Builds the visibility conditions of one subject. Rules whose fields the user may see on the same records share a
+ * condition, so there is usually only one.
+ */
 function ofSubject(
   db: Reader,
   ability: Ability,
@@ -128,7 +152,7 @@ function ofSubject(
   const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {
     const first = group[0] as Rule
-    // one field of those that are under the same permissions
+    // One field stands for all the fields that have the same permissions.
     const fields = [...new Map(factsOf(first).map((field) => [reachOf(field), field])).values()]
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
     if (readable.length === 0 || (needsAll(first) && readable.length < fields.length)) return []

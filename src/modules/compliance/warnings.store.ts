@@ -10,10 +10,10 @@ export async function recordIds(db: Reader, {ids}: OfRecords): Promise<string[]>
   return idsOf((await query.execute(db as Kysely<Database>)).rows)
 }
 
-/** A database limits the number of terms in a union. */
+/** The maximum number of terms in one SQL union, which the database limits. */
 const maxTerms = 200
 
-/** Filters results that are not stored by the condition that decides which stored results a reader may know of. */
+/** Filters in-memory results with the SQL condition that decides which stored results the user may see. */
 export async function visibleAmong<Result extends Pick<Found, 'subject' | 'subjectId' | 'ruleId'>>(
   db: Reader,
   visible: SqlCondition,

@@ -73,7 +73,10 @@ export const visibleWarnings: NonNullable<Module['visibleWarnings']> = async (de
   })
 }
 
-/** A printout cannot wait for the background check, so the records are judged here if the stored results may be outdated. */
+/**
+ * Returns up-to-date results for the records. If the stored results may be outdated, the records are evaluated
+ * immediately, because a printout cannot wait for the background check.
+ */
 async function currentResults(check: Check, queries: OfRecords[]): Promise<ResultRow[]> {
   const {deps, asOf, before, law} = check
   const isSameLaw = Object.entries(law).every(([ruleId, fingerprint]) => before.law[ruleId] === fingerprint)

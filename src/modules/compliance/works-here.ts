@@ -1,11 +1,17 @@
 import type {Actor, Role} from '#core'
 import {isOfOneRecord} from '#services/accounts'
 
-/** Somebody with access to a single record can read its results there; correcting them is not his task. */
+/**
+ * Whether the user has any role beyond access to a single record. A user without one can read that record's results,
+ * but gets no tasks to correct them.
+ */
 export const worksHere = ({grants}: Actor): boolean => grants.some(({role}) => !isOfOneRecord(role))
 
 const watchingRoles: Role[] = ['governor', 'deputy-governor', 'head-of-office', 'front-office']
 
-/** Those who lead the province see all results, but others keep the records and mend them. */
+/**
+ * Whether the user only observes compliance. The province's leaders see all results, but other roles maintain and
+ * correct the records.
+ */
 export const onlyWatches = ({grants}: Actor): boolean =>
   grants.every(({role}) => watchingRoles.includes(role) || isOfOneRecord(role))

@@ -23,13 +23,13 @@ export type YearRead = {
   spans: readonly Span[]
 }
 
-/** So many breaches stood from `asOf` until the day before `endedOn`. */
+/** The count of the breaches that were open from `asOf` until the day before `endedOn`. */
 type Span = {asOf: Day; endedOn: Day | null; count: number | string}
 
 /** The number of lines in each list. */
 export const changesShown = 10
 
-/** How well the office complied with the rules in a fiscal year, as far as it is known and this reader may know. */
+/** Builds the compliance page of a fiscal year, from the results that the user may see. */
 export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, breaches, begun, mended, spans}: YearRead) {
   const {t} = reading
   const {year, asOf, source} = of
@@ -84,7 +84,10 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
 
 const sum = (counts: readonly YearCount[]): number => counts.reduce((all, {count}) => all + count, 0)
 
-/** The breaches of a day in each week. It begins with the first check, since earlier weeks are not known to have none. */
+/**
+ * Builds the chart of weekly breach counts. It starts at the first check, because the counts of earlier weeks are
+ * unknown.
+ */
 function trendOf({t, lang}: Reading, {year, asOf}: Year, {firstOn}: Reach, spans: readonly Span[]) {
   if (firstOn === null) return null
   const start = fiscalYearStart(year)
@@ -159,7 +162,7 @@ function changesOf(reading: Reading, begun: Changes, mended: Changes) {
   ]
 }
 
-/** The list of results shows only current ones, so breaches of a past day are listed here. */
+/** Builds the list of the breaches on a past date, which the main result list cannot show. */
 function breachesOf(reading: Reading, day: Day, counts: readonly YearCount[], rows: readonly YearRow[]) {
   const {t} = reading
   const of = {counts: counts.filter(({outcome, missed}) => outcomeName(outcome, missed) === 'breached'), rows}
@@ -172,7 +175,7 @@ function breachesOf(reading: Reading, day: Day, counts: readonly YearCount[], ro
 
 type YearLabels = {title: string; none: string; when(row: YearRow): string | null}
 
-/** A card with lines: those shown, their total, and the text when there are none. */
+/** Builds a card that lists breaches: the rows shown, the total count, and the text for an empty list. */
 function changeList(
   reading: Reading,
   id: 'begun' | 'mended' | 'breaches',

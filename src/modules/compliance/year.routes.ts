@@ -16,7 +16,10 @@ import {changesShown, type YearRead, yearPage} from './year.page.ts'
 import {begun, breachesOn, countsOn, mended} from './year.store.ts'
 import {readYear, type Year, yearFrom} from './year.ts'
 
-/** Open to everybody who is signed in; it covers what each reader may know of. */
+/**
+ * Registers the compliance page of a fiscal year. Every signed-in user may open it, and sees only their visible
+ * results.
+ */
 export function yearRoutes(router: Routes, deps: Deps): void {
   router.get('/compliance/years/:year', (ctx) => showYear(ctx, deps))
 }
@@ -40,7 +43,10 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-/** The page shows `summary` and `ruleTables`. The sums by authority are released fields for programs. */
+/**
+ * Builds the view model of the user's figures for the year. The page shows `summary` and `ruleTables`, and the sums by
+ * authority remain for API clients.
+ */
 function ownFiguresModel(figures: Figures, {lang, t}: Reading) {
   const {total, olderOpen, olderPast} = totalsOf(figures, t)
   const byAuthority = linesByRules(figures, ({authority}) => t(`compliance.authority.${authority}`))

@@ -21,12 +21,15 @@ export type YearRow = {
   resultId: string | null
 }
 
-/** One source of results: the table, aliased as the reader's condition expects, and the condition. */
+/** A source of results for a query: a table, aliased as `rule_result` for the visibility condition, and its filters. */
 export type Arm = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
 
 export const standing: Arm = {from: sql`rule_result`, where: []}
 
-/** Breaches come first in order of urgency, so only they are read. */
+/**
+ * The source of current breaches. It uses the urgency index, where breaches come first, so that no other results are
+ * read.
+ */
 const breachesStanding = (db: Reader): Arm => ({
   from: sql`rule_result${sql.raw(byIndex(db, 'rule_result_by_urgency'))}`,
   where: [sql`rule_result.urgency <= 0`],
@@ -41,7 +44,7 @@ export const replacedSince = (db: Reader, day: Day): Arm => ({
   where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`],
 })
 
-/** Results that were current on a day, since results are kept. */
+/** The sources of the results that were current on a date. The date must not be before the first check. */
 const currentOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
   replacedSince(db, day),
@@ -52,10 +55,13 @@ export const foundOn = (day: Day): Arm => ({
   where: [sql`rule_result.day = ${day}`],
 })
 
-/** What is only missed is no breach. */
+/** The SQL condition for a breach of law, which excludes departures from good practice. */
 const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${notMissed}`
 
-/** Breaches that began within a period: found in the row they started with, unless it lasted for no day. */
+/**
+ * The sources of the breaches that began within a period. Each is matched by its first row, unless that row was
+ * replaced on the same day.
+ */
 const begunWithin = (db: Reader, from: Day, to: Day): Arm[] => {
   const now = breachesStanding(db)
   const begun = [
@@ -87,7 +93,7 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
       breached,
       sql`rule_result.ended_on > rule_result.since`,
       sql`rule_result.became in ('met', 'due', 'not-applicable')`,
-      // to change the law puts nothing right
+      // A breach that ended because the rules changed does not count as resolved.
       sql`not exists (select 1 from removed_breach as removed where removed.subject_id = rule_result.subject_id
         and removed.rule_id = rule_result.rule_id and removed.removed_on = rule_result.ended_on
         and removed.occurrence = rule_result.occurrence and removed.cause in (${sql.join([...lawCauses])}))`,
@@ -110,7 +116,10 @@ async function count(db: Reader, visible: Expression<SqlBool>, arms: Arm[]) {
   return counts
 }
 
-/** Reads the first rows of each source by day, latest first with `latest`, and keeps the first of all these. */
+/**
+ * Reads up to `limit` rows from each source, merges them by date (newest first if `latest`), and returns the first
+ * `limit`.
+ */
 async function list(db: Reader, visible: Expression<SqlBool>, arms: Arm[], {on, became, latest}: Shown, limit: number) {
   const found: YearRow[] = []
   for (const {from, where} of arms) {
@@ -131,7 +140,10 @@ type Shown = {on: RawBuilder<unknown>; became: RawBuilder<unknown>; latest: bool
 
 const none = sql`null`
 
-/** The results on a day: `kept` since checks began, or from a separate check of that day. */
+/**
+ * Counts the results on a past date, from the stored history (`kept`) or from a separate check of that date
+ * (`checked`).
+ */
 export const countsOn = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
   count(db, visible, source === 'kept' ? currentOn(db, day) : [foundOn(day)])
 
@@ -149,14 +161,14 @@ export function breachesOn(
   return list(db, visible, which, {on, became: none, latest: false}, limit)
 }
 
-/** What became breached within a period, and the latest of it. */
+/** Counts the breaches that began within a period, and lists the latest ones. */
 export async function begun(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
   const arms = begunWithin(db, from, to)
   const shown = {on: sql`rule_result.since`, became: none, latest: true}
   return {counts: await count(db, visible, arms), rows: await list(db, visible, arms, shown, limit)}
 }
 
-/** What was put right within a period, and the latest of it. */
+/** Counts the breaches that were resolved within a period, and lists the latest ones. */
 export async function mended(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
   const arms = mendedWithin(db, from, to)
   const shown = {on: sql`rule_result.ended_on`, became: sql`rule_result.became`, latest: true}

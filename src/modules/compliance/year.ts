@@ -3,21 +3,21 @@ import type {CheckState} from './check.store.ts'
 import type {CheckedDayTable} from './tables.ts'
 
 /**
- * What a fiscal year's page is based on: the current results (this year), those kept since checks began, a separate
- * check of the year's last day, or nothing.
+ * The source of a fiscal year's results: the current results (`standing`), the stored history (`kept`), a separate
+ * check of the year's last day (`checked`), or `none`.
  */
 type Source = 'standing' | 'kept' | 'checked' | 'none'
 
 /** What is known of the past: since when results are kept, and which days were checked separately. */
 export type Reach = {firstOn: CheckState['firstOn']; days: readonly CheckedDayTable[]; today: Day}
 
-/** A fiscal year by its Buddhist year, with the last day it covers and how its results are known. */
+/** A fiscal year in the Buddhist Era, with the last date that its results cover and their source. */
 export type Year = {year: number; asOf: Day; source: Source; checkedAt: string | null}
 
 /** The first year that can be asked for. */
 const firstYear = 2500
 
-/** The year in an address; null when it is not a year, or has not begun. */
+/** Parses a fiscal year from a URL. Returns null if the text is not a year, or the year has not begun. */
 export function readYear(text: string, today: Day): number | null {
   const year = /^\d{4}$/.test(text) ? Number(text) : 0
   return year >= firstYear && year <= fiscalYearOf(today) ? year : null
@@ -45,7 +45,8 @@ export function yearsKnown({firstOn, days, today}: Reach): number[] {
 }
 
 /**
- * The years before and after a year: back to one before the first with something to show, and on to the present one.
+ * Returns the previous and next years for navigation. They range from one year before the first with results up to the
+ * current year.
  */
 export function neighboursOf(year: number, reach: Reach): {previous: number | null; next: number | null} {
   const first = yearsKnown(reach).at(-1) ?? year

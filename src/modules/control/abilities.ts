@@ -18,9 +18,9 @@ export const standsForHead = ({kind, office}: Mandate): boolean =>
   kind !== 'delegated' && heads.some((head) => head === office)
 
 /**
- * An agency writes and sees only its own assessment, and its head sends it. The secretary keeps the province's report
- * and plan, and types what an agency sent by letter (`transcribe`). Only auditors write the review, and whatever other
- * role they hold, they write nothing that they review.
+ * The permissions of internal control. An agency writes and sees only its own assessment, and its head submits it. The
+ * secretary maintains the province's report and risk plan, and enters what an agency sent by letter (`transcribe`).
+ * Only auditors write the review, and they may not edit anything that they review, whatever other roles they have.
  */
 export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces, mandates}) => {
   const overseers = ['control-secretary', 'governor', 'deputy-governor', 'head-of-office', ...auditors] as const

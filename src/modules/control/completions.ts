@@ -20,7 +20,8 @@ export const completions: Record<string, Completion> = {
     const risks = risksIn(content).filter(({kind}) => kind === 'corruption')
     if (risks.length === 0 || !approvedOn) return null
     if (signedOn === approvedOn) return approvedOn
-    // such a risk may have come with a revision
+    // A corruption risk may have been added only in a revision, and then counts from the date on which the revision was
+    // signed.
     return earlier ?? (risks.some(({recordedAt}) => bangkokDay(recordedAt) <= approvedOn) ? approvedOn : signedOn)
   }),
   'risk-report': ofPlan(({reportedOn}, earlier) => reportedOn && (earlier ?? reportedOn)),

@@ -1,4 +1,5 @@
-// What the report, the agencies' assessments and the risk plan share.
+// The paths, record types and constants shared by the internal control report, the agencies' assessments and the risk
+// plan.
 import type {RouteTemplate} from '#services/approvals'
 import type {Components} from './tables.ts'
 
@@ -22,7 +23,7 @@ export const eachComponent = <T>(of: (name: keyof Components) => T) =>
 
 export const progresses = ['done', 'under-way', 'not-begun'] as const
 
-/** Rows of one agency's ปค.5, and risks of one plan. */
+/** The maximum number of rows in an agency's assessment (ปค.5), and of risks in a plan. */
 export const mostRows = 100
 
 export const routesTo = (kind: 'signature' | 'decision'): [RouteTemplate, ...RouteTemplate[]] => [

@@ -8,7 +8,10 @@ import {controlPath, routesTo} from './control.ts'
 
 export const firstCrumb = (t: Translate): Crumb => ({label: t('control.nav'), href: controlPath})
 
-/** @param crumbOf the record that a form belongs to; left out for the forms that begin one */
+/**
+ * Creates a form group for the internal control module.
+ * @param crumbOf builds the breadcrumb of the form's record, and is omitted for forms that create a record
+ */
 export const controlForms = <Base>(router: Routes, deps: Deps, crumbOf?: (record: Base, t: Translate) => Crumb) =>
   formGroup<Base>(router, deps, {
     messages: 'control',
@@ -24,7 +27,7 @@ export const editableProvince =
     return unitId
   }
 
-/** The part of a form that sends a record up for approval. The longer route is chosen at first. */
+/** The form options for submitting a record for approval. The route through the chain of command is preselected. */
 export const proposal = {
   ...proposalFor(routesTo('decision'), 'control.field', {rows: 3}),
   values: () => ({route: 'line'}),

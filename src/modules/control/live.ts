@@ -1,4 +1,4 @@
-// The live pages of control and risk.
+// The public disclosure pages about internal control and risk, which are generated from the current records.
 import type {LivePage} from '#services/live-pages'
 import {assessmentsOf} from './assessment/assessment.store.ts'
 import {risksPage} from './plan/plan.paper.ts'
@@ -7,7 +7,10 @@ import {firstSentOn, mergedOf} from './report/report.ts'
 import {longDay, thai} from './sheet.ts'
 import {ofYear} from './year.store.ts'
 
-/** Days and counts: what an agency says of its own weaknesses is not for everybody. */
+/**
+ * The public page of the control report. It shows only dates and counts, because agencies' statements about their own
+ * weaknesses are not public.
+ */
 const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
   const report = await ofYear(db, 'controlReport', provinceId, fiscalYear)
   if (!report) return null

@@ -1,4 +1,5 @@
-// The one view of these pages (`control/page`): what comes next, sections, and the history beside them.
+// The view model of `control/page`, the template shared by this module's record pages: next steps, sections, and the
+// history beside them.
 
 import type {Deps, Translate} from '#core'
 import {decisionPath, decisionsOf, lastRemarks, stateBadge} from '#services/approvals'
@@ -12,7 +13,7 @@ export type Link = {label: string; href: string}
 type Fact = {label: string; value: string}
 type Maybe<T> = T | false | null | undefined
 
-/** One of several things in a section. */
+/** One list item in a section of the page. `ways` holds its action links. */
 export type Entry = {name: string; href?: string; badge?: Maybe<Badge>; facts?: Fact[]; ways?: Maybe<Link>[]}
 export type Section = {
   id: string
@@ -49,7 +50,7 @@ const tones: Record<State, string> = {
 
 export const badgeOf = (state: State, t: Translate): Badge => ({tone: tones[state], label: t(`control.state.${state}`)})
 
-/** Those that have a value, under the names of their fields. */
+/** Converts field values to labelled facts, and omits empty values. */
 export const factsOf = (values: Record<string, Maybe<string>>, t: Translate): Fact[] =>
   Object.entries(values).flatMap(([name, value]) => (value ? [{label: t(`control.field.${name}`), value}] : []))
 
@@ -70,7 +71,7 @@ export type View = {
   prints: Maybe<Link>[]
 }
 
-/** The papers that went up, and why the last one came back. */
+/** Loads a record's approval requests, with the reason if the latest one was returned or rejected. */
 async function approvalRequestsOf({db}: Deps, subject: string, id: string, t: Translate) {
   const all = await decisionsOf(db, subject, id)
   const [last] = all

@@ -19,8 +19,10 @@ import {plans} from './plan/plan.store.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {reports} from './report/report.store.ts'
 
-// The reports, plans and own assessments of all years; and those of one year on the page of its duty.
-
+/**
+ * Builds the sections that list control reports, risk plans and the user's own assessments, for all years or for one
+ * year.
+ */
 async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: number): Promise<Section[]> {
   const [own, reported, planned] = await Promise.all([
     ownAssessments(db, ability),

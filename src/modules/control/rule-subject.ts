@@ -1,4 +1,4 @@
-// The report and the plan as facts for the rules.
+// Supplies the compliance rules with facts about the internal control report and the risk plan.
 
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'

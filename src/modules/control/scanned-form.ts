@@ -1,4 +1,5 @@
-// A form that was signed on paper is its scan. What was typed of it is incomplete, and is never shown above a signature.
+// Shows the scan in place of a form that was signed on paper. The data entered from such a form is incomplete, so it is
+// never shown above a signature.
 import type {Deps} from '#core'
 import {text} from '#services/approvals'
 import {

@@ -1,4 +1,5 @@
-// The forms of the Ministry of Finance as leaves of a paper. Their words are Thai, as on every official paper.
+// Builds the Ministry of Finance's internal control forms for printing. Like all official documents, they are always in
+// Thai.
 
 import {type Reader, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, heading, lines, nameLine, shownBlocks} from '#services/approvals'
@@ -13,12 +14,15 @@ export const sheetView = 'control/print'
 /** The whole text of a form that exists only on paper. Archived forms are recognised by it, so it must not change. */
 export const seeScan = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
 
-/** `form` stands in the upper right corner. `wide`: the page lies on its side. */
+/**
+ * One form in a printed document. `form` is the form's code in the upper right corner, and `wide` selects landscape.
+ */
 export type Leaf = {form: string | null; head: string[]; to?: string; blocks: DocumentBlock[]; wide?: true}
 
 /**
- * Without a day it is a draft, unless it `isUp` and may be signed with a pen as it stands. `signature` is JSON; `post`
- * stands under the line while nobody has signed.
+ * The signature block of a form. Without the date `on`, the form is marked as a draft, unless `isUp` says that it was
+ * submitted and may be signed by hand. `signature` holds JSON lines, and `post` is printed under the line until someone
+ * signs.
  */
 type Signing = {name?: string | null; signature: string | null; on: Day | null; post: string; isUp?: boolean}
 
@@ -79,7 +83,7 @@ export const formFour = (name: string, input: Components & {fiscalYear: number})
   ],
 })
 
-/** In the province's form a row names its agency. */
+/** A row of the printed form ปค.5. `agency` is set in the province's merged form. */
 export type SheetRow = Omit<RowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
 
 export function formFive(name: string, fiscalYear: number, rows: readonly SheetRow[]): Leaf {

@@ -12,13 +12,16 @@ declare module '#core' {
   }
 }
 
-/** `unitId` is the agency of an assessment and its rows, and the province of all else. */
+/**
+ * The columns that all these tables share. `unitId` is the agency for an assessment and its rows, and the province for
+ * everything else.
+ */
 type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
 /** JSON: the lines under the signature. */
 type Signed = {signature: string | null}
 
-/** ปค.4: the five components, and what follows from them. */
+/** The texts of form ปค.4: the five components of internal control, and the conclusion. */
 export type Components = Record<
   'environment' | 'riskAssessment' | 'activities' | 'information' | 'monitoring' | 'conclusion',
   string | null
@@ -27,7 +30,10 @@ export type Components = Record<
 /** What became of an improvement or a measure. */
 type Progress = {progress: 'done' | 'under-way' | 'not-begun' | null; progressWords: string | null}
 
-/** The province's report of a year. `dueOn` is the agencies' last day; `content` is JSON of `Merged`. */
+/**
+ * The province's internal control report for a year. `dueOn` is the agencies' deadline, and `content` is a
+ * `MergedReport` as JSON.
+ */
 export type ReportTable = Recorded &
   Components &
   Signed & {
@@ -43,7 +49,7 @@ export type ReportTable = Recorded &
     formsSent: Json<string[]> | null
   }
 
-/** One agency's ปค.4 and ปค.5. */
+/** One agency's internal control assessment (forms ปค.4 and ปค.5). */
 export type AssessmentTable = Recorded &
   Components &
   Signed & {
@@ -55,7 +61,10 @@ export type AssessmentTable = Recorded &
     returnedWords: string | null
   }
 
-/** A row of ปค.5. One that was copied has no `evaluation` yet; `earlierImprovement` is what it promised last year. */
+/**
+ * A risk and its control in an agency's assessment (ปค.5). A row copied from last year has no `evaluation` yet, and
+ * `earlierImprovement` is the improvement that was promised then.
+ */
 export type RowTable = Recorded &
   Progress & {
     assessmentId: string
@@ -72,7 +81,9 @@ export type RowTable = Recorded &
     earlierImprovement: string | null
   }
 
-/** ปค.6. `void`: the report was changed after it was signed. */
+/**
+ * The auditors' review of a report (ปค.6). The status `void` means that the report changed after the review was signed.
+ */
 export type ReviewTable = Recorded &
   Signed & {
     reportId: string
@@ -84,8 +95,9 @@ export type ReviewTable = Recorded &
   }
 
 /**
- * `reporting`: a report on it is with the governor. `approvedOn` is its first approval, `signedOn` the day of the last
- * signature. `content` and `figures` are JSON: its risks as they were last approved, and as they were last reported.
+ * A year's risk plan. The status `reporting` means that a report on its results awaits the governor. `approvedOn` is
+ * the date of its first approval, and `signedOn` of its latest signature. `content` and `figures` are JSON snapshots of
+ * its risks as last approved and as last reported.
  */
 export type PlanTable = Recorded &
   Signed & {

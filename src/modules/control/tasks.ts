@@ -1,4 +1,4 @@
-// What waits for an agency, the secretary and the auditors.
+// The internal control tasks on the Today page, for agencies, the secretary and the auditors.
 
 import {type Caller, can, canSome, type Deps} from '#core'
 import {deadlines} from '#modules/compliance'
@@ -11,7 +11,7 @@ import {hasBegun} from './plan/plan.ts'
 import {reportsIn} from './report/report.store.ts'
 import {firstSentOn} from './report/report.ts'
 
-/** The last day on which the report of a year is sent in time, while it is not sent. */
+/** Returns a function that gives the legal deadline for sending a fiscal year's control report. */
 export async function lastDays(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
   const {dueOn} = await deadlines(deps, deps.db, {report: 'comptroller-general/internal-control-report-in-90-days'})
   return (year) => dueOn('report', {fiscalYearEndsOn: fiscalYearEnd(year), filedOn: null})

@@ -1,4 +1,4 @@
-// The report and the plan by their year, and for the rules.
+// Queries that find control reports and risk plans by year or unit, and in batches for the compliance rules.
 import {type Batch, type Reader, readBatch} from '#core'
 import {matters, planSubject} from './control.ts'
 import type {PlanTable, ReportTable} from './tables.ts'

@@ -1,4 +1,4 @@
-// The list of matters, as programs are told of it.
+// The API description of the list of matters.
 import {z} from 'zod'
 import {
   arrangementQuery,

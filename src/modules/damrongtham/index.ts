@@ -128,7 +128,7 @@ export const damrongtham: Module = {
     define.allow('read', 'Reading', {subject: {$in: subjects}})
     define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
   },
-  // the day of a count may be that of a secret matter
+  // Count tasks are left out of the calendar, because their due date could come from a confidential matter.
   calendar: {deadline: (task) => (task.count === undefined ? plainDeadline(task) : null)},
   discreet: true,
   healthChecks: {matters: mattersCheck},

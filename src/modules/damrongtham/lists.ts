@@ -1,4 +1,4 @@
-// The office's own lists, which are settings.
+// The centre's configurable lists of channels, topics, importance levels and places, which are stored as settings.
 import type {Reader} from '#core'
 import {readSettings} from '#services/settings'
 import type {Day} from '#thai'
@@ -13,7 +13,7 @@ export async function listsOn(db: Reader, day: Day) {
     channels: setting('centre.channels'),
     topics: setting('centre.topics'),
     importances: setting('centre.importances'),
-    /** Each line is a district, then its subdistricts. */
+    /** Each line of the setting names a district, followed by its subdistricts. */
     places: setting('centre.places').map((line) => {
       const [district = '', ...subdistricts] = line.split(/[\s:,]+/).flatMap((name) => name.slice(0, 60) || [])
       return {district, subdistricts}

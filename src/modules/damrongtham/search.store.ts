@@ -1,4 +1,5 @@
-// What the search finds of the centre: matters by number and text, and the numbers of their letters. Never a petitioner.
+// The centre's search sources: matters by number and text, and referrals by letter number. Petitioners are never
+// indexed.
 import {canSome, type Reader, visible} from '#core'
 import {indexed} from '#services/search'
 import {linkPath, linkSubject} from './link/index.ts'

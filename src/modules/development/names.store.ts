@@ -3,7 +3,7 @@ import {fullName} from '#thai'
 
 export const nameColumns = ['official.title', 'official.firstName', 'official.surname'] as const
 
-/** For records that are known by the official they are about. */
+/** Builds a name lookup for records that are labelled with the name of the official they are about. */
 export const namedAfterOfficial =
   (table: 'courseParticipant' | 'individualPlan') =>
   async (db: Reader, ids: string[]): Promise<Map<string, string>> => {

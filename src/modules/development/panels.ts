@@ -1,4 +1,4 @@
-// The way to development from the page of its duty, and from an appraisal that is told.
+// The panels that link to personnel development from the yearly duty's page and from a released appraisal.
 
 import {can, translator} from '#core'
 import {dutyById, dutySubject} from '#modules/duties'

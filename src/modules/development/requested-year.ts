@@ -1,4 +1,4 @@
-// What the forms and pages of development share.
+// Year selection and date ranges, shared by the forms and pages of personnel development.
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
@@ -12,7 +12,11 @@ type Period = {startsOn: Day; endsOn: Day}
 export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
   startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
 
-/** The province with the year of the address, or the present one. @throws Refusal not-found */
+/**
+ * Returns the province and the fiscal year in the URL, defaulting to the current year, and checks the permission for
+ * `action`.
+ * @throws Refusal not-found
+ */
 export async function requestedYear(ctx: Ctx, {db, clock}: Deps, action: Action<'DevelopmentYear'> = 'read') {
   const unitId = await provinceUnit(db)
   const {year = String(fiscalYearOf(clock.today()))} = queryOf(ctx)

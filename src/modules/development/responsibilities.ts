@@ -4,7 +4,10 @@ import {fullName} from '#thai'
 import {openPlansUnder} from './plan/plan.store.ts'
 import {planPath, planSubject} from './plan/plan.ts'
 
-/** Nobody names its superior: `followSuperiors` gives it to whoever heads or assesses the unit. */
+/**
+ * A superior's responsibility for individual plans. No successor is chosen by hand: `syncPlanSuperiors` assigns each
+ * plan to the unit's head or appraiser.
+ */
 const individualPlan: ResponsibilityKind = {
   label: 'individualPlan.handover',
   columns: ['individual_plan.superior_id', 'individual_plan.upper_id'],

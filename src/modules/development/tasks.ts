@@ -1,4 +1,4 @@
-// What waits for somebody: a plan for his word or his follow-up, a course for its results.
+// The development tasks: individual plans that await agreement or follow-up, and courses that await results.
 import {type Caller, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {fullName} from '#thai'

@@ -38,13 +38,16 @@ declare module '#core' {
 }
 
 const outsiders: Role[] = ['administrator', 'external-assessor', 'peer-reviewer', 'committee-member']
-/** All who work in the province read how its duties stand. */
+/** The roles of people who work in the province, all of whom may read the status of its duties. */
 export const insiders = roles.filter((role) => !outsiders.includes(role))
 
 export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYear'>, t = translator('th')): string =>
   t('duty.name', {kind: t(`duty.kind.${kind}`), year: fiscalYear})
 
-/** `keep`: open and close a year, hand out its items. `answer`: work on an item, which its owner may too. */
+/**
+ * The duty year entity. `edit` allows opening and closing a year and assigning its items. `answer` allows working on an
+ * item, which the item's owner may also do.
+ */
 export const duties = entity('duty', {
   subject: dutySubject,
   event: 'duties.duty',
@@ -92,7 +95,8 @@ export const evidence = withEvents('dutyEvidence', {
 export const dutyRecords: Record<string, RecordKind> = {
   ...duties.record,
   ...items.record,
-  // a wrong file is withdrawn so that the others no longer open it
+  // Withdrawn evidence is readable only by users who work on the item, so that withdrawing a wrong file hides it from
+  // everyone else.
   [evidenceSubject]: {
     label: 'dutyItem.field.evidence',
     readable: (db, ability) =>
@@ -119,7 +123,7 @@ export const dutyOfYear = cached((db: Reader, unitId: string, kind: DutyKind, fi
     .executeTakeFirst(),
 )
 
-/** The latest earlier year whose list the office has changed. */
+/** Finds the latest earlier year of a duty whose checklist the office has edited. */
 export const lastEdited = (db: Reader, unitId: string, kind: DutyKind, before: number) =>
   db
     .selectFrom('duty')
@@ -142,7 +146,7 @@ export async function dutyById(db: Reader, id: string): Promise<DutyTable> {
 export const itemsOf = (db: Reader, dutyId: string) =>
   db.selectFrom('dutyItem').selectAll().where('dutyId', '=', dutyId).orderBy('position').execute()
 
-/** The items of open years that one of these records finishes. */
+/** Lists the items of open years that are completed automatically by one of the named `Completion`s. */
 export const itemsDoneBy = (db: Reader, names: readonly string[]) =>
   db
     .selectFrom('dutyItem')
@@ -155,13 +159,13 @@ export const itemsDoneBy = (db: Reader, names: readonly string[]) =>
     .orderBy('dutyItem.id')
     .execute()
 
-/** Also what was withdrawn. */
+/** Lists the evidence of an item or of a duty year, including withdrawn evidence. */
 export const evidenceOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('dutyEvidence').selectAll().where(by, '=', id).orderBy('id').execute()
 
 export const evidenceById = (db: Reader, id: string) => rowById(db, 'dutyEvidence', id)
 
-/** The province whose duties this ability reads. */
+/** Finds the ID of the province whose duties the user may read. */
 export async function provinceFor(db: Reader, ability: Ability): Promise<string | undefined> {
   const provinces = await cachedRows(db, db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId'))
   return provinces.map(({provinceId}) => provinceId).find((unitId) => can(ability, 'read', dutySubject, {unitId}))

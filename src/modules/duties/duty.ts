@@ -1,4 +1,4 @@
-// A standing duty in one fiscal year: a list of items, each with its owner, its day and its evidence.
+// A recurring duty in one fiscal year: a checklist of items, each with an owner, a due date and evidence.
 import type {Role} from '#core'
 import type {Certainty} from '#core/rules'
 import type {Json} from '#lib'
@@ -9,7 +9,7 @@ export type DutyKind = (typeof dutyKinds)[number]
 
 const hr: Role[] = ['hr-head', 'hr-officer']
 
-/** Who opens and closes a year of each kind, and hands out its items. */
+/** The roles that open and close the years of each type of duty, and assign its items. */
 export const keepersOf: Record<DutyKind, Role[]> = {
   ethics: hr,
   openness: hr,
@@ -19,7 +19,10 @@ export const keepersOf: Record<DutyKind, Role[]> = {
   privacy: ['privacy-officer'],
 }
 
-/** `waived`: not done, for a reason that is told. `dropped`: the year's list no longer has it. */
+/**
+ * The state of a duty item. `waived` means not done, for a stated reason. `dropped` means removed from the year's
+ * checklist.
+ */
 type ItemState = 'open' | 'done' | 'waived' | 'dropped'
 
 const evidenceForms = ['file', 'link', 'page'] as const
@@ -35,24 +38,26 @@ declare module '#core' {
 type Recorded = {id: string; recordedAt: string; recordedByName: string; version: number}
 
 export type DutyTable = Recorded & {
-  /** The province. */
+  /** The ID of the province. */
   unitId: string
   kind: DutyKind
   fiscalYear: number
-  /** The list as the year took it over: later files change nothing by themselves. */
+  /**
+   * The version of the checklist that this year adopted. Later checklist files do not change the year automatically.
+   */
   listYear: number
   listHash: string
   listSource: string
   listCertainty: Certainty
-  /** When the office last changed the list itself. Such a list is handed on to later years. */
+  /** The date on which the office last edited the checklist. An edited checklist is carried over to later years. */
   listEditedOn: Day | null
-  /** When and by whom the list was confirmed on the pages. Earlier releases recorded this only in the history. */
+  /** When and by whom the checklist was confirmed in Mukda. Earlier releases recorded this only in the history. */
   listConfirmedOn: Day | null
   listConfirmedByName: string | null
-  /** JSON: what the list says beside its items, such as a formula. Only the kind reads it. */
+  /** Extra checklist data as JSON, such as a scoring formula. Only the code for this type of duty interprets it. */
   more: string
   closedOn: Day | null
-  /** From then on it is closed and empty. */
+  /** The date on which the year's content was destroyed. The year then stays closed and empty. */
   destroyedOn: Day | null
 }
 
@@ -62,26 +67,31 @@ export type ItemTable = Recorded & {
   kind: DutyKind
   code: string
   position: number
-  /** 0 for one that the office added beside the list, without a code. */
+  /** 1 if the item is on the checklist, or 0 if the office added it as an extra item without a code. */
   listed: number
   title: string
-  /** JSON: what it demands, as sentences. */
+  /** The item's requirements, as a JSON list of sentences. */
   demands: Json<string[]>
-  /** The live page that the list offers for it, of the year so many years back. */
+  /**
+   * The live page that the checklist suggests as evidence. The page covers the fiscal year `yearsBack` years earlier.
+   */
   page: string | null
   yearsBack: number
-  /** JSON: what the list says beside. Only the kind reads it. */
+  /** Extra checklist data for this item, as JSON. Only the code for this type of duty interprets it. */
   more: string
   ownerId: string | null
   dueOn: Day
   state: ItemState
   answer: string | null
-  /** JSON: the demands that its owner found met. */
+  /** The requirements that the item's owner has marked as met, as a JSON list. */
   met: Json<string[]>
   doneOn: Day | null
-  /** The name of the `Completion` that finishes it. */
+  /** The name of the `Completion` that marks this item as done automatically. */
   doneBy: string | null
-  /** The day of that record. While it is set, only the record changes the item's state. */
+  /**
+   * The date of the record that completed the item automatically. While it is set, only that record can change the
+   * item's state.
+   */
   recordOn: Day | null
   /** When the office decided not to do a `waived` item. Earlier releases stored no date. */
   waivedOn?: Day | null

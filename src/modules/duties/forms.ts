@@ -1,4 +1,4 @@
-// What the forms of this module share.
+// Fields and options shared by the forms of the duties module.
 
 import type {Deps, Translate} from '#core'
 import {type Problem, readJson} from '#lib'
@@ -8,7 +8,10 @@ import {choices, problemAt} from '#web/fields'
 import {type ItemTable, itemPath} from './duty.ts'
 import {type OpenedItem, openedItem} from './year/opened.ts'
 
-/** The forms below a year or an item. @param messages where the labels of their fields are */
+/**
+ * Creates a form group for the forms of a duty year or a duty item.
+ * @param messages the message prefix of the field labels
+ */
 export const dutyForms = (router: Routes, deps: Deps, messages: 'duty' | 'dutyItem') =>
   formGroup<{above: Crumb[]}>(router, deps, {messages, flashOf: () => 'dutyItem.said', above: ({above}) => above})
 
@@ -16,7 +19,7 @@ export const reasonFields = (extras?: {help: string; values?: {title: string}}) 
   reason: field.textarea(2000, extras),
 })
 
-/** The part of a form that puts it at the address of an item. */
+/** Returns the common options of a form on a duty item: its path, loader, version and heading. */
 export const ofItem = (deps: Deps, name: string, action: 'answer' | 'edit') => ({
   path: `${itemPath(':id')}/${name}`,
   load: (ctx: Ctx) => openedItem(ctx, deps, action),
@@ -30,7 +33,10 @@ export const ofItem = (deps: Deps, name: string, action: 'answer' | 'edit') => (
 
 export const demandsOf = ({demands}: ItemTable): string[] => readJson(demands)
 
-/** The demands of an item, ticked by their places. Its value lists those that are met. */
+/**
+ * Builds a checkbox for each of an item's requirements. The form submits indexes, which are parsed into the texts of
+ * the requirements met.
+ */
 export function metField(demands: readonly string[]) {
   const options = demands.map((label, at) => ({value: String(at), label}))
   return field.custom(
@@ -41,13 +47,13 @@ export function metField(demands: readonly string[]) {
   )
 }
 
-/** The places of the demands that are met. */
+/** Returns the indexes of the item's requirements that are marked as met. */
 export function ticksOf(item: ItemTable): number[] {
   const met = readJson(item.met)
   return demandsOf(item).flatMap((demand, at) => (met.includes(demand) ? [at] : []))
 }
 
-/** Refuses each of these days that lies ahead. */
+/** Returns a validation problem for each of these dates that is in the future. */
 export const daysAhead = (days: Record<string, Day | null | undefined>, {clock}: Deps): Problem[] =>
   Object.entries(days).flatMap(([name, day]) => (day && day > clock.today() ? problemAt(name, 'ethics.dayAhead') : []))
 

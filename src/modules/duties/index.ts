@@ -1,4 +1,5 @@
-// The office's yearly duties: one shared list of items for each year, with ethics, openness and PMQA built on it.
+// The office's yearly duties. Each duty has a checklist of items per year, and ethics, openness and PMQA build on that
+// shared mechanism.
 
 import {canSome, type Module} from '#core'
 import {plainDeadline} from '#services/calendar'

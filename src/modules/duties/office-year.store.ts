@@ -24,7 +24,10 @@ export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}
   }
 }
 
-/** A year that nobody has opened owes its whole list. */
+/**
+ * Loads the rule facts on a year's public disclosures. If the duty year has not been opened, every checklist item
+ * counts as unpublished.
+ */
 export async function disclosureFacts({fiscalYear, row, day}: Year, deps: Deps) {
   if (row?.destroyedOn) return null
   if (row) {
@@ -45,7 +48,7 @@ export async function disclosureFacts({fiscalYear, row, day}: Year, deps: Deps) 
         .at(-1)
     return {disclosureClosesOn: closesOn, disclosureItemsUnpublished: items.length}
   } catch (error) {
-    // the year has no list that can be read, which its page says
+    // The year has no valid checklist file. Its page reports that, so no facts are returned here.
     if (error instanceof Refusal) return null
     throw error
   }
@@ -58,7 +61,10 @@ export const submissionOf = (db: Reader, dutyId: string) =>
     .where('dutyId', '=', dutyId)
     .executeTakeFirst()
 
-/** The first submission answers the deadline, whatever was amended afterwards. */
+/**
+ * Loads the rule facts on a year's PMQA submission. The first submission counts for the deadline, even if the
+ * assessment was amended later.
+ */
 export async function submissionFacts({endsOn, row}: Year, {db}: Deps) {
   if (row?.destroyedOn) return null
   const assessment = row && (await submissionOf(db, row.id))

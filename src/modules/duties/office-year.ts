@@ -1,4 +1,5 @@
-// The office in a fiscal year as the rules see it: the year of ethics and that of openness each tell their part.
+// The compliance rule subjects for the office's fiscal year. Their facts come from the ethics, openness and PMQA
+// duties.
 
 import type {Reader} from '#core'
 import type {Subject} from '#core/rules'

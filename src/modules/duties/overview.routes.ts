@@ -1,4 +1,4 @@
-// All duties of a year at a glance and month by month, and who is late.
+// The pages that cover all duties: the year's overview, the monthly calendar and the list of late items.
 import {cachedRows, can, canSome, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
@@ -85,7 +85,10 @@ async function loadLate(ctx: Ctx, deps: Deps) {
   return listPage(place, 'dutyItem.field.title', rows, columns, t)
 }
 
-/** More items of one duty on one day stand as one line, for who may open their year. */
+/**
+ * The maximum number of one duty's items that the calendar lists separately on one date. More are collapsed into one
+ * line, if the user may open the duty year.
+ */
 const mostApart = 3
 
 async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {

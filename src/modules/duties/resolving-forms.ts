@@ -1,4 +1,4 @@
-// Finds the form that resolves the result of a yearly duty.
+// Finds the form in which a user can resolve a compliance result of a yearly duty.
 import {can, type Reader, rowById} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {giftPolicyPath} from '#modules/integrity'
@@ -18,7 +18,7 @@ type Year = {fiscalYear: number}
 
 const reopeningForm = ({id, destroyedOn}: DutyTable) => (destroyedOn ? null : `${dutyPath(id)}/reopening`)
 
-/** A year must be opened, or reopened, before any of its forms can be sent. */
+/** Wraps a form finder, so that it returns the form for opening or reopening the duty year if that year is not open. */
 const inOpenYear =
   (kind: DutyKind, findForm: (db: Reader, duty: DutyTable, context: MendContext) => Promise<ResolvingForm>) =>
   async ({fiscalYear}: Year, _fact: string, context: MendContext): Promise<ResolvingForm> => {
@@ -36,7 +36,10 @@ export const ethicsReportForm = inOpenYear(
 const publicationForm = ({id, state, page}: ItemTable) =>
   state === 'waived' ? `${itemPath(id)}/reopening` : disclosurePath(id, page === null ? 'link' : 'pages')
 
-/** What Mukda published late may have appeared elsewhere in time. That is recorded as a link with its date. */
+/**
+ * Returns the form for correcting a publication date. Content that Mukda published late may have appeared elsewhere on
+ * time, which is recorded as a dated link.
+ */
 const publicationDateForm = ({id, itemId, url}: Edition) => disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
 
 export const disclosureForm = inOpenYear('openness', async (db, duty) => {
@@ -62,7 +65,7 @@ export async function giftPolicyForm(year: Year, fact: string, context: MendCont
   }
 }
 
-/** A reviewed assessment waits for the governor's signature. */
+/** The form to open at each PMQA stage. `reviewed` has none, because the assessment awaits the governor's signature. */
 const submissionSteps: Record<Stage, string | null> = {
   profile: 'profile',
   drafting: 'review',
@@ -78,7 +81,10 @@ export const pmqaSubmissionForm = inOpenYear('pmqa', async (db, {id}, context) =
   return step ? pmqaYearPath(id, step) : findSignatureForm(dutySubject, id, context)
 })
 
-/** Reviewed answers change only by an amendment. After the assessor's visit, only the assessor's score can be corrected. */
+/**
+ * Finds the form that resolves a compliance result of a PMQA assessment. Reviewed answers change only by an amendment,
+ * and after the assessor's result only the assessor's score can be corrected.
+ */
 export async function pmqaAssessmentForm(id: string, fact: string, {deps: {db}}: MendContext): Promise<ResolvingForm> {
   const duty = await rowById(db, 'duty', id)
   if (duty?.closedOn) return reopeningForm(duty)

@@ -1,4 +1,4 @@
-// The ways between the pages that look at all duties.
+// The tabs and year links of the pages that cover all duties.
 import {type Ability, canSome, type Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, queryOf} from '#web'

@@ -1,4 +1,5 @@
-// Items wait for their owners; those that are late or have none, for who keeps the year.
+// The tasks for duty items. Owners see their open items, and the year's editors see the items that are late or have no
+// owner.
 import {type Caller, canSome, type Deps} from '#core'
 import {asText, type BriefingNews} from '#services/briefing'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'

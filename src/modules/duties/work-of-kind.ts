@@ -1,11 +1,11 @@
-// What one kind of duty adds to the pattern that all share.
+// The hooks by which a type of duty extends the pages and workflow shared by all duties.
 import type {Caller, Deps, Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import type {DutyTable, ItemTable} from './duty.ts'
 
-/** `may` is false in all once the year is closed. */
+/** The context for rendering a duty page. Every flag in `may` is false once the year is closed. */
 export type Reading = {
   deps: Deps
   caller: Caller
@@ -15,27 +15,34 @@ export type Reading = {
   t: Translate
 }
 
-/** What the reader can do now. `next`: the record waits for it. */
+/** A link to an action that the user can take. `next` marks the expected next step. */
 export type ActionLink = {name: string; label: string; href: string; next: boolean}
 
-/** `leads`: what comes next is one of its own ways, and none of the pattern's. */
+/**
+ * The panels and action links (`ways`) that a type of duty adds to a page. If `leads` is set, none of the standard
+ * links is marked as the next step.
+ */
 export type Section = {main?: Panel[]; aside?: Panel[]; ways?: ActionLink[]; leads?: boolean}
 
-/** `wordDemand` returns the text that the item's page shows for a demand of the list. */
+/** A section of a duty item's page. `wordDemand` adjusts the displayed text of a checklist requirement. */
 export type ItemSection = Section & {wordDemand?(text: string): string}
 
 export type DutyKindHooks = {
-  /** On the page of the year, above its items. */
+  /** Builds the section shown above the items on a duty year's page. */
   year?(reading: Reading): Promise<Section>
-  /** On the page of an item, above its evidence. */
+  /** Builds the section shown above the evidence on an item's page. */
   item?(reading: Reading, item: ItemTable): Promise<ItemSection>
-  /** Whether listed items are now answered in a form of the kind's own, which marks them done with `finishItem`. */
+  /**
+   * Whether checklist items are currently answered in this duty's own form, which completes them with `finishDutyItem`.
+   */
   ownAnswer?(db: Reader, duty: DutyTable): Promise<boolean>
-  /** Why the year cannot be closed yet, beside items that are open. */
+  /** Lists the reasons, other than open items, why the year cannot be closed yet. */
   hindrances?(db: Reader, duty: DutyTable): Promise<Message[]>
-  /** Keeps its own papers as the year closes. */
+  /** Archives this duty's own documents when the year is closed. */
   closing?(tx: Tx, deps: Deps, duty: DutyTable): Promise<void>
-  /** Takes over what last year's items and the year itself had; `pairs` are the items with the same code. */
+  /**
+   * Copies this duty's data from the previous year to a new year. `pairs` links each old item to its new counterpart.
+   */
   copy?(
     tx: Tx,
     years: {from: DutyTable; to: DutyTable},

@@ -1,4 +1,5 @@
-// The kinds whose work lies in this module. Higher modules add to the page of a year through their `panels`.
+// The hooks of the duties implemented in this module. Modules that depend on it extend a duty year's page through their
+// `panels` instead.
 import type {DutyKind} from './duty.ts'
 import {ethicsHooks} from './ethics/ethics.work.ts'
 import {opennessHooks} from './openness/openness.work.ts'

@@ -9,13 +9,19 @@ import {barredDecisionsTie, dutiesHeld, lapsedDuties, ownDecisionsTie} from './t
 declare module '#core' {
   interface Permissions {
     /**
-     * `count`: the public figures. `tally`: exact figures of the dockets that he reads. `review`: to read a docket
-     * that has an alert.
+     * The actions on a docket. `count` allows the public statistics, and `tally` the exact statistics of the dockets
+     * that the user can read. `review` allows reading a docket that has an alert.
      */
     Docket: 'read' | 'review' | 'enter' | 'count' | 'tally' | 'reinstate' | 'inquire' | 'edit' | 'assign'
-    /** No duty gives `assign`, but every action on a docket is also asked of its duties. */
+    /**
+     * The actions that an assignment to a docket can grant. None grants `assign`, which is listed only because every
+     * docket action is also checked against assignments.
+     */
     DocketDuty: 'read' | 'inquire' | 'edit' | 'assign'
-    /** The rules of law judge the accused, but access follows their docket. */
+    /**
+     * The accused are subjects of compliance rules, but have no permissions of their own: access depends on their
+     * docket.
+     */
     Accused: never
     DocketBar: 'heed'
     Gift: 'read' | 'report' | 'settle' | 'record' | 'decide'
@@ -25,13 +31,16 @@ declare module '#core' {
   }
 }
 
-/** `inquire`: the steps of a committee. `edit`: all others. `assign`: who works on it, and who may not know of it. */
+/**
+ * The actions that each type of assignment grants. `inquire` covers an inquiry committee's steps, and `edit` all other
+ * steps. None grants `assign`, which manages assignments and access bars.
+ */
 const ofDuty = {officer: ['read', 'inquire', 'edit'], investigator: ['read', 'inquire'], reader: ['read']} as const
 
 /**
- * A docket is open to the office at whose desk it lies, to those who have a duty in it and, once it is submitted, to
- * whoever has the governor's power over discipline. A bar closes it to any of them. Duties and bars are rows, which
- * `docket/access.store.ts` asks for; never ask `can` or `visible` alone about a docket.
+ * Defines access to dockets. A docket is open to its case manager (`desk`), to the people assigned to it and, once
+ * submitted, to whoever holds the governor's disciplinary power. An access bar overrides all of these. Assignments and
+ * bars are database rows, so always check access through `docket/access.store.ts`, never with `can` or `visible` alone.
  */
 export const abilities: DefineAbilities = (define) => {
   const {actor, allow, provinces, tied} = define
@@ -44,13 +53,15 @@ export const abilities: DefineAbilities = (define) => {
   for (const desk of desks)
     allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
-  // the chief auditor sees only the day of an alert, and nothing if the docket concerns her
+  // Only the governor may read a docket because of an alert. The chief auditor sees just the alert's date, and nothing
+  // if the docket concerns them.
   allow('review', docketSubject, {unitId: {$in: provinces('governor')}})
-  // a keeper withdraws a docket alone, so others must be able to look into it and bring it back
+  // A case manager can withdraw a docket without approval, so others must be able to inspect and reinstate it.
   const reviewing = [...commanded(define), ...provinces(secondReader)]
   allow(['read', 'reinstate'], docketSubject, {unitId: {$in: reviewing}, state: 'withdrawn'})
   const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(lapsedDuties)}}
-  // whoever enters a docket is its officer already in the answer to that request
+  // Users who can enter dockets get the officer's rule in advance, because they become the officer within the same
+  // request.
   for (const duty of new Set([...tied(dutiesHeld), ...(entering.length > 0 ? ['officer'] : [])]))
     allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
@@ -61,13 +72,16 @@ export const abilities: DefineAbilities = (define) => {
   giftAbilities(define)
   interestAbilities(define)
   if (!actor.token) return
-  // no program learns of a docket, also not on the pages of other departments
+  // API tokens get no access to dockets, not even through the pages of other modules.
   for (const subject of [docketSubject, 'DocketDuty'] as const) define.forbid('manage', subject)
   for (const subject of ['Decision', 'DecisionStep'] as const)
     define.forbid('manage', subject, {matter: disciplineMatter})
 }
 
-/** The provinces in which he has an office's power over discipline. A delegation of all matters does not give it. */
+/**
+ * Lists the provinces in which the user holds an office's disciplinary power. A general delegation of all document
+ * types does not confer it.
+ */
 const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): string[] => [
   ...provinces(of),
   ...mandates().flatMap(({mandate: {office, kind, matters}, provinces}) =>
@@ -75,7 +89,10 @@ const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): s
   ),
 ]
 
-/** Papers of a docket pass no front office: its keepers record what was signed with a pen. */
+/**
+ * Defines the permissions on dockets' approval requests. They bypass the governor's front office, so the docket's own
+ * staff record signatures made on paper.
+ */
 function approvalAbilities(define: Abilities): void {
   const {allow, forbid, has, tied} = define
   const matter = disciplineMatter
@@ -83,10 +100,10 @@ function approvalAbilities(define: Abilities): void {
   const barred = tied(barredDecisionsTie)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
   allow('recall', 'Decision', {id: {$in: ownDecisions}})
-  // these are among the barred ones once the docket is no longer his
+  // A submitter who loses access to the docket loses these requests too, because they are then in `barred` below.
   allow(proposerActions, 'Decision', {matter, proposedBy: define.actor.accountId})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
-  // unlike other papers, they are not left to whoever once signed them
+  // Unlike other approval requests, these do not stay accessible to a past signer who no longer holds the office.
   const notHis = {matter, office: {$nin: offices.filter((office) => commanded(define, office).length > 0)}}
   forbid('decide', 'DecisionStep', notHis)
   forbid(['read', 'follow'], 'DecisionStep', {...notHis, decisionId: {$nin: ownDecisions}})

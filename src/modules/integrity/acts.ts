@@ -1,5 +1,8 @@
-// The laws that papers cite, by their full names.
+// The full names of the laws that disciplinary documents cite.
 export const act = 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
 export const corruptionAct = 'พระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561'
-/** No text of it is at hand, so it is cited without a clause. */
+/**
+ * The Civil Service Commission's regulation on disciplinary procedure. Its text was not available, so documents cite it
+ * without a clause.
+ */
 export const regulation = 'กฎ ก.พ. ว่าด้วยการดำเนินการทางวินัย พ.ศ. 2556'

@@ -94,7 +94,8 @@ export const integrity: Module = {
       under: [interestsPath, '/integrity/gift-policies', '/integrity/post-changes'],
       shows: (ability) => canSome(ability, 'report', giftSubject),
     },
-    // hidden for every official, so that the menu says nothing to whoever looks at his screen
+    // This entry is hidden for every official, so that the menu does not reveal an accusation to someone who sees the
+    // screen.
     {
       label: 'dockets.own.nav',
       href: ownPath,
@@ -104,7 +105,8 @@ export const integrity: Module = {
       shows: (_, actor) => actor.officialId !== null,
     },
   ],
-  // a docket's deadlines stay out of the calendar, even without a name
+  // Docket deadlines are left out of the calendar feed, even in anonymous form. Only the deadlines of position changes
+  // appear.
   calendar: {
     deadline: ({label}) => (label.key.startsWith('postChange.') ? {label, href: '/'} : null),
   },
@@ -125,7 +127,8 @@ export const integrity: Module = {
   ],
   healthChecks: {cases: casesCheck},
   async start({db}) {
-    // an earlier release had no second reader to give these to, or to close them to
+    // Dockets from an earlier release predate the second reader. The guard job assigns them to that reader, or excludes
+    // that reader from them.
     if (await anyForSecondReader(db)) await planJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
   },
   jobs: {

@@ -25,12 +25,12 @@ import {handOverReceived, sentOn} from './screening/sent-on.ts'
 import type {StepKind} from './step/step.ts'
 
 export const kinds: readonly StepKind[] = [
-  // taking in
+  // Intake of the complaint.
   takenOver,
   told,
   added,
 
-  // screening
+  // Screening of the complaint.
   postStated,
   findingReceived,
   screened,
@@ -39,10 +39,10 @@ export const kinds: readonly StepKind[] = [
   handOverReceived,
   groundsDecided,
 
-  // fact-finding and inquiry
+  // Preliminary investigation and disciplinary inquiry.
   ...inquiryKinds,
 
-  // branches
+  // Special cases that depart from the usual procedure.
   manifest,
   reviewAsked,
   reviewAnswered,
@@ -50,12 +50,12 @@ export const kinds: readonly StepKind[] = [
   accusedLeft,
   accusedDied,
 
-  // resolution
+  // Resolution by the sub-commission.
   sentToCommittee,
   committeeAnswered,
   resolved,
 
-  // penalty and appeal
+  // Penalty and appeal.
   penaltyOrdered,
   discharged,
   penaltyServed,

@@ -1,4 +1,5 @@
-// The numbers of the law on discipline, by plain names. Each stands in a rule, where the office may have set its own.
+// Gives short names to the time limits and other parameters of disciplinary law. Each parameter is defined in a rule,
+// where the office may override it.
 
 import type {Deps, Reader} from '#core'
 import {type Deadlines, deadlines} from '#modules/compliance'
@@ -17,7 +18,10 @@ export const lawNumbers = {
   minorDecisionDays: civil('minor-case-time', 'decisionDays'),
 
   leastMembers: civil('inquiry-committee-composition', 'leastMembers'),
-  /** Every meeting needs this share of the members; those on the charge and the opinion `leastPresent` as well. */
+  /**
+   * The percentage of members that every meeting requires. Meetings on the charge and on the opinion also require
+   * `leastPresent` members.
+   */
   presentPercent: civil('inquiry-committee', 'presentPercent'),
   leastPresent: civil('inquiry-committee', 'leastPresent'),
   objectDays: civil('objection-decided', 'objectDays'),
@@ -61,7 +65,10 @@ export const lawNumbers = {
 
 export type LawNumber = keyof typeof lawNumbers
 
-/** The clocks whose last day is the `dueOn` of a rule. For the others a rule holds only the number. */
+/**
+ * Maps each deadline whose due date a rule calculates (`dueOn`) to that rule. For other deadlines, the rule supplies
+ * only the length of the period.
+ */
 const clockRules = {
   tellComplainant: lawNumbers.tellComplainantDays.rule,
   findFacts: lawNumbers.factFindingDays.rule,
@@ -87,10 +94,15 @@ type RuleClock = keyof typeof clockRules
 
 export const hasRule = (clock: string): clock is RuleClock => clock in clockRules
 
-/** A number as it is in force on a day; `dueOn` gives the last day of a clock. */
+/**
+ * Returns the value of a legal parameter in force on a date. Its `dueOn` method calculates the due date of a deadline.
+ */
 export type Law = ((name: LawNumber, day: Day) => number) & Pick<Deadlines<RuleClock>, 'dueOn'>
 
-/** One query, however many numbers and days are asked for afterwards. */
+/**
+ * Loads the parameters of disciplinary law in one query. Later lookups, for any parameter and date, need no further
+ * queries.
+ */
 export async function lawOf({
   deps,
   db,

@@ -1,4 +1,5 @@
-// The small changes of a gift, an interest or a change of post: who may make each, and when.
+// Shared code for the actions on a gift, a private interest or a position change: the permission that each needs, and
+// when it is available.
 
 import {type Ability, type Action, can, type Subject, type Translate} from '#core'
 import {conflict, type Problem} from '#lib'
@@ -8,7 +9,10 @@ import {problemAt} from '#web/fields'
 
 export type Change<R, S extends Subject> = {action: Action<S>; isOpen(row: R): boolean}
 
-/** The words of a change are `<words>.form.<name>`, and its form is at `<address>/<name>`. */
+/**
+ * The changes available for one record type. A change's message keys are under `<words>.form.<name>`, and its form is
+ * at `<address>/<name>`.
+ */
 type Changes<R, S extends Subject> = {
   subject: S
   words: string
@@ -16,7 +20,7 @@ type Changes<R, S extends Subject> = {
   all: Record<string, Change<R, S>>
 }
 
-/** The forms that this reader can use now. */
+/** Lists links to the forms of the changes that the user can make to this record now. */
 export const linksOf = <R extends {id: string}, S extends Subject>(
   {subject, words, address, all}: Changes<R, S>,
   row: R,
@@ -27,19 +31,22 @@ export const linksOf = <R extends {id: string}, S extends Subject>(
     .filter(([, {action, isOpen}]) => isOpen(row) && can(ability, action, subject, row))
     .map(([name]) => ({name, label: t(`${words}.form.${name}.title`), href: `${address(row.id)}/${name}`}))
 
-/** @returns the row @throws Refusal conflict */
+/**
+ * Returns the row if the change is still available for it.
+ * @throws Refusal conflict otherwise.
+ */
 export function requireOpen<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
   if (!isOpen(row)) throw conflict('gift.problem.movedOn')
   return row
 }
 
-/** What is wrong with the day on which something was done. */
+/** Validates that the date of an action is neither in the future nor before `earliest`. */
 export function dayProblems(field: string, day: Day | null | undefined, today: Day, earliest?: Day | null): Problem[] {
   if (!day) return []
   if (day > today) return [problemAt(field, 'gift.problem.notYet')]
   return earliest && day < earliest ? [problemAt(field, 'gift.problem.tooEarly', {day: earliest})] : []
 }
 
-/** For the partial `facts`; what has no value is left out. */
+/** Builds the labelled rows of the `facts` partial, omitting empty values. */
 export const factsOf = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
   Object.entries(values).flatMap(([name, value]) => (value ? [fact(t(`${keyPrefix}.field.${name}`), value)] : []))

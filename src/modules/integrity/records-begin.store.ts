@@ -5,7 +5,10 @@ import {bangkokDay, type Day, fiscalYearStart} from '#thai'
 import {giftSubject} from './gift/gift.ts'
 import {notClosed} from './statistics/statistics.store.ts'
 
-/** A docket that is closed to a reader of the statistics does not count, or its month would tell him of it. */
+/**
+ * Determines when the complaint records begin. Dockets from which any reader of the statistics is excluded are ignored,
+ * because the starting month could reveal them.
+ */
 export const complaintRecords: RecordSource = {
   setting: 'records.complaints',
   async firstDays(db, today) {

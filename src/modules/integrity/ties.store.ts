@@ -28,9 +28,10 @@ const tieRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}:
     .where(isKeeper)
     .where('docket.id', 'not in', bars)
     .select([tie('kept'), 'decision.id'])
-  // whoever recorded a signature, or came second, is shown how the paper ended
+  // Include recently ended requests, so that a user who recorded a signature, or acted just after someone else, can see
+  // the outcome.
   const justEnded = ownDecisions.orderBy('decision.closedAt', 'desc').limit(sql.lit(latestEnded))
-  // by the papers themselves: one that is being proposed is not yet known to its step
+  // Join on the request's subject, because a step does not yet store the ID of a request that is still being submitted.
   const approvalRequests = steps
     .innerJoin('decision', (on) =>
       on.on('decision.subject', '=', 'DocketStep').onRef('decision.subjectId', '=', 'docketStep.id'),
@@ -49,7 +50,10 @@ const tieRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}:
     .union(his.where(isOver(db, day)).select([tie('lapsed'), 'id']))
 })
 
-/** Most people have nothing to do with any docket, which is ten times quicker to tell than their ties. */
+/**
+ * Checks whether a user has any connection to a docket. Most users have none, and this query is ten times faster than
+ * loading their access lists.
+ */
 const anyPart = cachedQuery((db: Reader, {accountId, officialId}: Pick<Actor, 'accountId' | 'officialId'>) =>
   db
     .selectFrom('docketDuty')

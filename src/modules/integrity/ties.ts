@@ -1,4 +1,5 @@
-// What abilities need to know of somebody's dockets. Whatever changes one of these lists renews the abilities.
+// The per-user lists of docket assignments and approval requests from which permissions are built. Code that changes
+// one of these lists must refresh the permissions.
 
 import type {Ties, TiesOf} from '#core'
 import {tiesOf} from './ties.store.ts'
@@ -12,13 +13,14 @@ declare module '#core' {
   }
 }
 
-/** The kinds of duty that he has in any docket. */
+/** The key of the list of assignment types that the user holds in any docket. */
 export const dutiesHeld = 'integrity.duties'
-/** His duties that are over, until the nightly job ends them. */
+/** The key of the list of the user's expired assignments that the nightly job has not yet ended. */
 export const lapsedDuties = 'integrity.lapsed-duties'
 /**
- * Papers for decision: those under way or just ended in dockets that he keeps; all of the dockets that are closed to him, with those
- * that he proposed in a docket that is no longer his.
+ * The keys of two lists of approval requests. The first holds the pending and recently ended requests in dockets that
+ * the user manages. The second holds the denied requests: all those in dockets from which the user is excluded, and
+ * those that the user submitted in a docket no longer assigned to them.
  */
 export const ownDecisionsTie = 'integrity.kept-papers'
 export const barredDecisionsTie = 'integrity.barred-papers'

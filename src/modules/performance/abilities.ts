@@ -28,14 +28,15 @@ declare module '#core' {
   }
 }
 
-/** Agreements of offices, which more people may see than those of single persons. */
+/** The permission condition for the agreements of offices, which more people may see than individual agreements. */
 const ofOffices = {level: {$in: ['province', 'agency', 'group']}}
 
 /**
- * HR keeps the agreements of the offices it is responsible for. The head of an office gives its agreement and receives
- * those of its people. An agency's clerk reports its progress, and officials report on the indicators they answer for.
- * The governor and deputy governors follow the agreements of offices but not those of persons. Everybody has access to
- * their own. Drafts of results are for those who may report them, and nobody verifies a report of their own.
+ * Defines the permissions on performance agreements. HR manages the agreements of the offices in its scope. The head of
+ * an office makes its agreement and receives those of its staff. An agency's clerk reports its progress, and officials
+ * report on the indicators they are responsible for. The governor and deputy governors can read the agreements of
+ * offices but not of individuals. Everyone has access to their own agreement. Draft results are visible only to those
+ * who may report them, and no one verifies their own report.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, tied, units}) => {
   if (actor.kind !== 'account') return
@@ -44,9 +45,9 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, tied, uni
     const inOwnUnits = {unitId: {$in: units(...keepers)}}
     allow(['read', 'draft', 'propose', 'report', 'reopen', 'verify'], 'Agreement', inOwnUnits)
     allow(proposerActions, 'Decision', {...inOwnUnits, matter: roundMatter})
-    // a committee may look at an office's agreement, never at one person's
+    // An office's agreement may be put before a committee, but an individual's agreement may not.
     allow('offer', 'Agreement', {...inOwnUnits, ...ofOffices})
-    // HR records what heads of agencies signed on paper; the governor's front office does so for the governor
+    // HR records what agency heads signed on paper. The governor's front office records the governor's signatures.
     const ofHeads = {office: {$in: ['unit-head', 'head-of-office']}, matter: agreementMatter}
     allow(['follow', 'record'], 'DecisionStep', {...ofHeads, ...inOwnUnits})
   }

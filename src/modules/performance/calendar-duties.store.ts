@@ -23,7 +23,8 @@ export const calendarDuties = [
         .where('unitId', '=', unitId)
         .where('staffKind', '=', 'ข้าราชการ')
         .execute(),
-    // a round that was under way when the office moved in is finished on paper
+    // A round already under way when the office started using Mukda is finished on paper, so it is checked only if it
+    // was entered.
     facts: ({startsOn, endsOn, beginsOn, row}) =>
       row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
     href: ({fiscalYear}) => `${appraisalsPath}?year=${fiscalYear}`,

@@ -5,7 +5,10 @@ import {formatDecimal, readDecimal} from './decimal.ts'
 
 type Limits = {places: number; min?: number; max?: number}
 
-/** The number in units of its last decimal place, as are `min` and `max`; null when nothing was typed. */
+/**
+ * A schema that parses a decimal into an integer count of its last decimal place (1.25 with two places is 125), or null
+ * if the field is empty. `min` and `max` use the same unit.
+ */
 export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limits) =>
   z.preprocess(
     (value) => (typeof value === 'number' ? String(value) : value),
@@ -22,7 +25,7 @@ export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limit
     }),
   )
 
-/** The same for a field that must not be empty. */
+/** A schema for a required decimal, parsed into an integer count of its last decimal place. */
 export const decimal = (limits: Limits) =>
   optionalDecimal(limits).transform((units, context) => {
     if (units !== null) return units

@@ -8,12 +8,15 @@ export const valuePlaces = 4
 
 /** A weight of 100 %. */
 export const wholeWeight = 10_000
-/** One point of a scale, as a score. */
+/** The stored score that represents one point on a scale. */
 export const onePoint = 100_000
-/** The number 1, as a value of an indicator. */
+/** The stored integer that represents an indicator value of 1. */
 export const oneUnit = 10_000
 
-/** A number with more digits would not be exact once it is kept with four decimals. */
+/**
+ * The maximum number of digits before the decimal point. A longer number would lose precision when stored with four
+ * decimals.
+ */
 const mostDigits = 11
 
 /** Whether a calculated value is no larger than one that could be typed. */
@@ -21,7 +24,7 @@ export const isStorable = (value: number): boolean => Math.abs(value) < 10 ** (m
 
 export type ReadDecimal = {ok: true; units: number | null} | {ok: false; problem: Message}
 
-/** Reads `1,234.5`, `๙๙.๙๙`, `-2.5`, `80 %`; null when nothing was typed. */
+/** Parses text such as `1,234.5`, `๙๙.๙๙`, `-2.5` or `80 %` into a scaled integer. `units` is null for empty text. */
 export function readDecimal(text: string, places: number): ReadDecimal {
   const clean = arabicDigits(cleanText(text)).replace(/ ?%$/, '')
   if (clean === '') return {ok: true, units: null}
@@ -36,7 +39,10 @@ export function readDecimal(text: string, places: number): ReadDecimal {
   return {ok: true, units: sign && units > 0 ? -units : units}
 }
 
-/** Writes `1,234.5`, without trailing zeros beyond `least` decimals. */
+/**
+ * Formats a scaled integer as, for example, `1,234.5`. Trailing zeros are dropped, but at least `least` decimals are
+ * kept.
+ */
 export function formatDecimal(units: number, places: number, {least = 0}: {least?: number} = {}): string {
   const one = 10 ** places
   const size = Math.abs(units)

@@ -1,10 +1,10 @@
-// What the forms of this module share.
+// Field builders and text lookups shared by the forms of the performance module.
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {field} from '#web'
 import {answer, choices} from '#web/fields'
 
-/** A question that must be answered. `yes` and `no` are the message keys of the two choices. */
+/** Builds a required yes-or-no radio field. `yes` and `no` are the message keys of the two choices. */
 export function yesOrNo(yes: string, no: string) {
   const options = (t: Translate) => [
     {value: 'yes', label: t(yes)},
@@ -13,7 +13,7 @@ export function yesOrNo(yes: string, no: string) {
   return field.custom({kind: 'radios', options}, answer().pipe(z.boolean('form.choiceRequired')))
 }
 
-/** At least one of the values. */
+/** A schema for a multiple choice that requires at least one of the values. */
 export const someOf = (values: readonly string[]) =>
   choices(values).pipe(z.array(z.string()).min(1, 'form.choiceRequired'))
 
@@ -23,7 +23,10 @@ export const rowKeys = (count: number): string[] => Array.from({length: count}, 
 export const optionsByName = (rows: readonly {id: string; name: string}[]) =>
   rows.map(({id, name}) => ({value: id, label: name}))
 
-/** For a form whose messages depend on the record or on the reader. `values` are those of its lead. */
+/**
+ * Returns a form's title, introduction and button label from the messages under `prefix`, for a form whose texts depend
+ * on the record or the user. `values` fill the introduction.
+ */
 export const textsOf = (prefix: string, t: Translate, values?: Parameters<Translate>[1]) => ({
   title: t(`${prefix}.title`),
   lead: t(`${prefix}.lead`, values),

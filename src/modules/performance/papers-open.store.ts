@@ -1,10 +1,10 @@
 import type {Ability, Reader} from '#core'
 import {type DecisionTable, decisionsOf, knownDecision} from '#services/approvals'
 
-/** `opens`: whether the reader may open the page of the paper. Its title may be shown in any case. */
+/** An approval request whose title may be shown to the user. `opens` is true if the user may also open its page. */
 export type KnownApprovalRequest = DecisionTable & {opens: boolean}
 
-/** The papers by which a record was sent up for decision, the latest first. */
+/** Lists a record's approval requests, latest first, each with whether the user may open it. */
 export async function approvalRequestsOf(
   db: Reader,
   ability: Ability,

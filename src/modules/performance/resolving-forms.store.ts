@@ -1,4 +1,4 @@
-// Finds the forms that resolve the results of the rules on agreements and appraisal rounds.
+// Finds the forms that resolve compliance results about agreements and appraisal rounds.
 
 import {can, type Reader, rowById} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
@@ -62,7 +62,10 @@ export async function agreementForm(id: string, fact: string, context: MendConte
   return agreement ? nextStep(context, agreement, fact) : null
 }
 
-/** Leads to the year's agreement that was signed first, or else to the agreement that is closest to being signed. */
+/**
+ * Finds the resolving form for the fiscal year's first signed agreement, or else for the agreement closest to being
+ * signed.
+ */
 export async function firstAgreementForm(fiscalYear: number, context: MendContext): Promise<ResolvingForm> {
   const all = await agreementsWithProgress(context.deps.db)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
@@ -78,7 +81,10 @@ export async function firstAgreementForm(fiscalYear: number, context: MendContex
   return first ? nextStep(context, first, 'signedOn') : `${agreementsPath}/new?year=${fiscalYear}`
 }
 
-/** Returns the next step towards the results of a half-year. A round that was not opened in time was held on paper. */
+/**
+ * Finds the form for the next step towards releasing a half-year's appraisal results. A round that was not opened
+ * before its end is assumed to have been held on paper.
+ */
 export async function appraisalRoundForm(endsOn: Day, context: MendContext): Promise<ResolvingForm> {
   const {deps, unitId} = context
   const round = await deps.db
@@ -100,7 +106,10 @@ export async function appraisalRoundForm(endsOn: Day, context: MendContext): Pro
   return toldOn ? releaseDatePath(id) : `${roundPath(id)}#page-actions`
 }
 
-/** A level changes when the appraisal is scored again. The period and the weights are fixed by the announced round. */
+/**
+ * Finds the form that lets an appraisal be scored again, which corrects its score or rating. Other facts have no form,
+ * because the announced round fixes the period and weights.
+ */
 export async function appraisalForm(id: string, fact: string, {deps, caller}: MendContext): Promise<ResolvingForm> {
   const appraisal = await rowById(deps.db, 'appraisal', id)
   if (!appraisal || !['score', 'grade', 'gradeFromBands'].includes(fact)) return null

@@ -7,7 +7,10 @@ import {houseAsOf, unitsUnder} from './appraisal/house.store.ts'
 import {superiorsOn} from './appraisal/superiors.ts'
 import {openRounds} from './round/round.store.ts'
 
-/** With those that went up the line because his post is vacant: a handover that comes late still finds them. */
+/**
+ * Lists the unscored appraisal segments of an appraiser. It includes those that passed to a higher superior because the
+ * appraiser's position is vacant, so that a late handover still finds them.
+ */
 export async function sharesToScore(db: Reader, officialId: string, today: Day) {
   const open = appraisalsWithNames(db)
     .innerJoin('appraisalShare as share', 'share.appraisalId', 'appraisal.id')
@@ -55,7 +58,10 @@ export const unitsAssessedBy = (db: Reader, officialId: string, day: Day) =>
     .orderBy('unitAssessor.id')
     .execute()
 
-/** Agreements that are unsigned or owe a report; with `before`, one on a period that ended before that day. */
+/**
+ * Builds the query for agreements that are unsigned or have an unsubmitted report. With `before`, only reports on
+ * periods that ended before that date count.
+ */
 function openAgreements(db: Reader, before?: Day) {
   const unsent = db.selectFrom('agreementReport').select('agreementId').where('sentOn', 'is', null)
   return db
@@ -77,7 +83,9 @@ function openAgreements(db: Reader, before?: Day) {
 export const openAgreementsOf = (db: Reader, officialId: string, day: Day) =>
   openAgreements(db, day).where('agreement.officialId', '=', officialId).execute()
 
-/** Also those that only an edition under way gives him. */
+/**
+ * Lists the indicators that an official owns in unfinished agreements, including those assigned only in an open change.
+ */
 export async function openIndicatorsOf(db: Reader, officialId: string) {
   const stored = await db
     .selectFrom('indicator')

@@ -60,7 +60,10 @@ const appraisal: ResponsibilityKind = {
   },
 }
 
-/** Nobody chooses who checks an assessor: that follows the line of command. */
+/**
+ * An official's pending appraisal reviews. They cannot be handed over, because the chain of command determines the
+ * reviewer.
+ */
 const appraisalReview: ResponsibilityKind = {
   label: 'appraisal.handover.reviews',
   columns: ['appraisal.reviewer_id', 'appraisal.upper_id'],
@@ -87,7 +90,10 @@ const indicator: ResponsibilityKind = {
   },
 }
 
-/** It is his own promise: he reports on it or cancels it, and his successor gives another. */
+/**
+ * An official's own unfinished agreements. They cannot be handed over: the official reports on or cancels them, and the
+ * successor makes a new agreement.
+ */
 const agreement: ResponsibilityKind = {
   label: 'agreement.handover.own',
   columns: ['agreement.official_id'],

@@ -25,9 +25,11 @@ import {renewalRoutes} from './renewal/renewal.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {roundRoutes} from './round/round.routes.ts'
 
-/** Every page of this module. The first route that fits an address answers it. */
+/**
+ * Registers all routes of the performance module. Order matters, because the first matching route handles a request.
+ */
 export const routes: DefinePages = (router, deps) => {
-  // these come before the agreements, whose `:id` would take their addresses
+  // These routes must precede the agreement routes, whose `:id` pattern would match their URLs.
   dashboardRoutes(router, deps)
   coverageRoutes(router, deps)
   closingRoutes(router, deps)

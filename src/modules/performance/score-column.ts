@@ -2,7 +2,10 @@ import type {Message} from '#lib'
 import type {Column} from '#lib/tables'
 import {exportedAs} from '#services/imports'
 
-/** Only the total is read, since offices write the two parts now out of 100 and now out of their weight. */
+/**
+ * The import column for an appraisal's total score. The two part scores are not imported, because offices write them
+ * either out of 100 or out of their weight.
+ */
 export const scoreColumn: Column = {
   field: 'score',
   heading: 'คะแนนรวม',
@@ -21,7 +24,7 @@ export const gradeColumn: Column = {
   kind: 'term',
 }
 
-/** In hundredths. Up to here a score is more likely out of 1, 5 or 10 than out of 100. */
+/** A score up to this value, in hundredths, is more likely to be out of 1, 5 or 10 than out of 100. */
 const otherScale = 1000
 
 export const scaleRemarks = (...scores: (number | null)[]): Message[] =>

@@ -11,20 +11,26 @@ declare module '#core' {
     agreementReport: AgreementReportTable
     agreementChange: AgreementChangeTable
     agreementImport: AgreementImportTable
-    /** The weight with which an indicator of a higher agreement was cascaded. The asked targets are that indicator's. */
+    /**
+     * The weight requested when an indicator was cascaded to a lower agreement. The requested targets are those of the
+     * parent indicator.
+     */
     askedIndicator: {agreementId: string; parentId: string; weight: number}
   }
 }
 
 type Recorded = {recordedAt: string; recordedByName: string}
 
-/** `half-signed`: the other side does not use this program, and has not signed yet. */
+/**
+ * An agreement's status. `half-signed` means that only the signature of an external party, which does not use Mukda, is
+ * missing.
+ */
 export type AgreementState = 'draft' | 'proposed' | 'half-signed' | 'signed' | 'cancelled'
 
 /**
- * `officialId` is the person who gives the agreement; where it is null, the head of the unit does. `scale` and
- * `periods` (months, as JSON) belong to the agreement and stay when the framework changes. `edition` goes up with every
- * change that both sides have signed.
+ * A performance agreement. `officialId` is the official who makes it, or null if a unit's head makes it for the unit.
+ * `scale` and `periods` (months, as JSON) are kept even if the framework changes. `edition` increases with every change
+ * that both parties sign.
  */
 export type AgreementTable = Recorded & {
   id: string
@@ -51,15 +57,15 @@ export type AgreementTable = Recorded & {
 export type Direction = 'rising' | 'falling' | 'yes-no'
 
 /**
- * `parentId`: the indicator of a higher agreement that this one carries. `targets`: a JSON list with one target for
- * each level of the scale, the lowest level first. `periodTargets` and `fraction` are JSON too: see `measurement.ts`.
- * `rollUp`: the agreed way of combining what the lower agreements report.
+ * An indicator of an agreement. `parentId` is the higher agreement's indicator from which it was cascaded. `targets` is
+ * a JSON list with one target per level of the scale, lowest first. `periodTargets` and `fraction` are JSON too (see
+ * `measurement.ts`). `rollUp` is the agreed method of combining the lower agreements' results.
  */
 export type IndicatorTable = Recorded & {
   id: string
   agreementId: string
   parentId: string | null
-  /** Last year's indicator, from which it was copied. */
+  /** The ID of last year's indicator from which this indicator was copied. */
   previousId: string | null
   number: number
   name: string
@@ -124,7 +130,7 @@ export type AgreementReportTable = Recorded & {
   version: number
 }
 
-/** A change in mid-period: the new terms and the old ones, each an `Edition` as JSON. */
+/** A mid-period change to an agreement, with the new and the old terms, each an `AgreementEdition` as JSON. */
 export type AgreementChangeTable = Recorded & {
   id: string
   agreementId: string
@@ -140,8 +146,8 @@ export type AgreementChangeTable = Recorded & {
 }
 
 /**
- * A workbook that was read, kept until it is applied or given up. `what`: 'indicators', or the months of a period.
- * `content`: its rows as JSON.
+ * A parsed workbook awaiting import, or already applied. `what` is 'indicators', or the length in months of the period
+ * whose results it holds. `content` is its rows as JSON.
  */
 export type AgreementImportTable = Recorded & {
   id: string

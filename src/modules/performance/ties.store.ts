@@ -1,5 +1,5 @@
-// Superiors and owners of indicators have no role that ends, and finished records keep their names. So their access
-// ends by what the register says of them.
+// Ends the access of appraisers, reviewers and indicator owners when the personnel register shows that they have left
+// or moved. They have no role assignment that could expire, and finished records still name them.
 import {type Abilities, cachedQuery, type Reader, sqlBangkokDay, type Ties, type TiesOf} from '#core'
 import {idsOf} from '#lib'
 import {isOutOn, movingDay, movingDays, readTimeline} from '#modules/personnel'
@@ -15,11 +15,14 @@ declare module '#core' {
 const outOfService = 'performance.out-of-service'
 const leftBehind = 'performance.left-behind'
 
-/** The actor's file, unless he has left. */
+/** Returns the user's official ID, or null if the user has none or has left the service. */
 export const servingOfficial = ({actor, tied}: Pick<Abilities, 'actor' | 'tied'>): string | null =>
   tied(outOfService).length > 0 ? null : actor.officialId
 
-/** A condition that leaves out the scored forms and shares, and the indicators, of units from which he has moved. */
+/**
+ * Builds a permission condition that excludes the scored appraisals, segments and indicators of units from which the
+ * user has moved.
+ */
 export const notLeftBehind = (tied: Abilities['tied']): Record<string, {$nin: string[]}> =>
   tied(leftBehind).length > 0 ? {id: {$nin: [...tied(leftBehind)]}} : {}
 

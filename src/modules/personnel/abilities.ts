@@ -19,9 +19,9 @@ declare module '#core' {
 }
 
 /**
- * The fields of an official in groups; each role may read whole groups. Whoever may read an official sees `basic`.
- * `career` includes most kinds of entries (`entry/entry-kind.ts`). His family is a subject of its own, for the head
- * of HR and the official himself.
+ * The fields of an official, in the groups to which roles get read access. Anyone who may read an official sees
+ * `basic`. `career` includes most types of entry (`entry/entry-kind.ts`). Family data is a separate permission subject,
+ * for the head of HR and the official concerned.
  */
 const fieldGroups = {
   basic: [
@@ -63,7 +63,7 @@ const fieldGroups = {
   documents: ['documents'],
 } as const satisfies Record<string, string[]>
 
-/** The documents in a file, which may show anything in it. */
+/** The permission field for a personnel file's attached documents, which can reveal any data in the file. */
 export const documentsField = 'documents'
 
 /** The kind of job that writes a long export. */
@@ -74,10 +74,10 @@ type FieldGroup = keyof typeof fieldGroups
 
 const fieldsOf = (...groups: FieldGroup[]): string[] => groups.flatMap((group) => fieldGroups[group])
 
-/** The roles that keep the register, each within its units. */
+/** The roles that maintain the personnel register, each within its own units. */
 export const registrars = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
 
-/** Records whose events stand under the id of an official, who sees who looked at them. */
+/** The subjects whose events are stored under an official's ID, so that the official can see who accessed them. */
 const ownRecords = ['Official', 'OfficialFile', 'OfficialDocument']
 const registerRecords = [...ownRecords, 'OfficialEntry', 'OfficialFamily', 'CorrectionRequest']
 const registerExports = [
@@ -89,9 +89,9 @@ const registerExports = [
 ]
 
 /**
- * Those who keep the register read whole files. Superiors see what they need for that, auditors see who holds which
- * post, and the administrator sees nothing about officials. Everybody may read his own file completely, but change
- * nothing in it.
+ * Defines the permissions on units and personnel files. Registrars read whole files, superiors see what they need to
+ * supervise, auditors see who holds which position, and the administrator sees nothing about officials. Officials may
+ * read their own file in full, but cannot change it.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   if (actor.kind === 'nobody') return
@@ -108,7 +108,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (has('administrator')) {
     allow('read', 'SentTable', {...sent, kind: 'units'})
     allow('import', 'Unit')
-    // he types its name when he sets up the office, before there is anybody else to correct it
+    // The administrator enters the province's name during setup, before there is anyone else who could correct it.
     allow('rename', 'Unit', {kind: 'province'})
     allow(['read', 'edit'], 'TableAnswer', {area: 'personnel'})
   }
@@ -129,7 +129,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('read', 'Reading', {type: {$in: registerExports}})
   }
   if (has('hr-head')) allow(['read', 'edit'], 'OfficialFamily', within('hr-head'))
-  // a penalty, or a whole file by merging or voiding it
+  // `erase` covers removing a penalty, and removing a whole file by merging or voiding it.
   if (has('hr-head')) allow('erase', 'Official', within('hr-head'))
   if (has('governor'))
     allow(
@@ -151,7 +151,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (has('chief-auditor', 'auditor')) allow('read', 'Official', fieldsOf('basic'), within('chief-auditor', 'auditor'))
   allow('handOver', 'Official', within(...registrars, 'governor', 'deputy-governor', 'head-of-office', 'unit-head'))
   if (actor.officialId === null) {
-    // HR's account is older than the register, and may never be tied to its file
+    // An HR account may predate the register and never be linked to its owner's file, so the user's own file is
+    // recognised by name.
     const [firstName = '', ...surname] = bareName(actor.name).split(' ')
     const ownName = {firstName, surname: surname.join(' ')}
     if (has(...registrars)) forbid('correct', 'Official', ownName)

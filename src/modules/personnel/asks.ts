@@ -1,10 +1,14 @@
-// Lets a form of HR answer an official's request: the form is filled in with his values, and saving it answers him.
+// Lets an HR form answer an official's correction request. The form is prefilled with the requested values, and saving
+// it answers the request.
 import type {FormPlace} from '#web'
 
-/** `said` is his request in words, with an introduction. */
+/**
+ * The correction request that a form answers, with its requested values. `said` describes the request for the form's
+ * introduction.
+ */
 export type Asks = {requestId: string; values: Record<string, string>; said: string}
 
-/** The address of a form, with the request that it answers when it is saved. */
+/** Appends to a form's URL the ID of the correction request that saving the form will answer. */
 export const answering = (path: string, requestId: string): string => `${path}?request=${requestId}`
 
 export const asFor = <P extends Pick<FormPlace, 'lead' | 'action'>>(asks: Asks | null, place: P): P =>

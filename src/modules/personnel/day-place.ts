@@ -1,4 +1,4 @@
-// The place at which the next page of a list begins, if the list is in order of day, then of name.
+// The pagination cursor for lists that are sorted by date and then by name.
 import type {Day} from '#thai'
 
 export type DayPlace = {day: Day; sortKey: string; id: string}
@@ -6,7 +6,7 @@ export type DayPlace = {day: Day; sortKey: string; id: string}
 export const writePlace = ({day, sortKey, id}: DayPlace): string =>
   Buffer.from(`${day}${id}${sortKey}`).toString('base64url')
 
-/** Reads a place from an address; null for anything else. */
+/** Decodes a cursor from a URL parameter. Returns null if it is too short to be a cursor. */
 export function readPlace(cursor: string): DayPlace | null {
   const text = Buffer.from(cursor.slice(0, 512), 'base64url').toString('latin1')
   return text.length < 36 ? null : {day: text.slice(0, 10), id: text.slice(10, 36), sortKey: text.slice(36)}

@@ -1,4 +1,4 @@
-// The lists of officials, posts and orders, as programs are told of them.
+// The API descriptions of the lists of officials, positions and orders.
 import {z} from 'zod'
 import {
   arrangementQuery,

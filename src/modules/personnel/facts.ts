@@ -60,10 +60,13 @@ const everybody = (db: Reader) =>
 
 type RowOfToday = Awaited<ReturnType<ReturnType<typeof everybody>['execute']>>[number]
 
-/** For a past day, some values may not be known. */
+/** An official's data for compliance checks. For a past date, some probation and absence values may be unknown. */
 type Row = Omit<RowOfToday, keyof CircumstancesThen> & CircumstancesThen
 
-/** Officials who have left the service are read only if they may have had a probation or an absence. */
+/**
+ * Builds the query for the officials to check today. Those who have left the service are included only if they may have
+ * had a probation or an absence.
+ */
 const judgedToday = (db: Reader) =>
   everybody(db).where((where) =>
     where.or([
@@ -79,7 +82,10 @@ async function rowsOf(db: Reader, which: Batch, from: typeof everybody): Promise
   return readInBatches(which.ids, (ids) => from(db).where('id', 'in', ids))
 }
 
-/** The birth date and the retirement day are the same on every day, so a correction applies to past days as well. */
+/**
+ * Returns officials' data as of a given date. Birth and retirement dates have no history, so a correction of them
+ * applies to past dates too.
+ */
 async function rowsOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
   const standing = await standingOn(db, rows, day)
   const past = await pastCircumstances(db, idsOf(standing))
@@ -89,7 +95,10 @@ async function rowsOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> 
   })
 }
 
-/** An official who has left the service stays in the checks only with a breach about probation or absence. */
+/**
+ * Builds the records that compliance rules check. An official who has left the service is included only if there was a
+ * breach concerning probation or absence.
+ */
 async function recordsOf(deps: Deps, stored: RowOfToday[], on: Day | null): Promise<RuleRecord[]> {
   const {db, keys, clock} = deps
   const day = on ?? clock.today()
@@ -117,9 +126,9 @@ async function recordsOf(deps: Deps, stored: RowOfToday[], on: Day | null): Prom
 }
 
 /**
- * A null day means that it has not happened, and a null type or level that there is none (rules.md 2, null). Other
- * facts are left out if they are not known: whether an absence is excused, a national id whose key is lost, and the
- * number of evaluations on a past day.
+ * Builds an official's rule facts. A null date means that the event has not happened, and a null position type or level
+ * that there is none (rules.md 2, null). Unknown facts are omitted: whether an absence is excused, a national ID whose
+ * key is lost, and the number of evaluations on a past date.
  */
 const factsOf = (row: Row, keys: Deps['keys']): RuleRecord => ({
   id: row.id,

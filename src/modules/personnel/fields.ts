@@ -1,4 +1,4 @@
-// What the fields of this module's forms share.
+// Field options and adapters shared by the forms of the personnel module.
 import type {Translate} from '#core'
 import type {Fields} from '#web'
 
@@ -10,5 +10,5 @@ export const mannerOptions = (messages: string) => (t: Translate) =>
     help: t(`${messages}.mannerHelp.${value}`),
   }))
 
-/** For `adapt`: leaves all these fields out, so that their values are null. */
+/** Returns a value for a form's `adapt` that omits all these fields, so that their values are null. */
 export const leftOut = (fields: Fields): object => Object.fromEntries(Object.keys(fields).map((name) => [name, null]))

@@ -2,14 +2,14 @@ import {sql} from 'kysely'
 import {cachedQuery, type Reader} from '#core'
 
 const anyRow = {
-  // the province alone does not count, because the start page adds it
+  // The province's own unit does not count, because initial setup creates it.
   unit: cachedQuery((db: Reader) =>
     db.selectFrom('unit').select(sql.lit(1).as('found')).where('parentId', 'is not', null).limit(sql.lit(1)),
   ),
   official: cachedQuery((db: Reader) => db.selectFrom('official').select(sql.lit(1).as('found')).limit(sql.lit(1))),
 }
 
-/** Whether this register is empty, whoever asks. */
+/** Returns true if the register of units or of officials is empty, regardless of the user's permissions. */
 export const isEmpty = async (db: Reader, register: 'unit' | 'official'): Promise<boolean> =>
   (await anyRow[register](db, {})).length === 0
 

@@ -240,7 +240,7 @@ export const personnel: Module = {
   tasks: taskSources,
   listeners: [
     {listen: writeBuckets},
-    // before the roles end, by which it knows an overseer
+    // Must run before the listener that ends roles, because it recognises oversight officers by their roles.
     {hears: ['Official', 'Position'], listen: alertOverseerChanges},
     {hears: ['Official', 'Order'], listen: restoreRoles},
     {hears: ['Official'], listen: endDutiesOfChanged},

@@ -1,4 +1,5 @@
-// What units and posts share when their latest change was a mistake: it gets its true day, or is taken back.
+// Form parts shared by units and positions for correcting their latest change, by either changing its date or
+// withdrawing it.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {type Consequence, correctionReason, field, type Input} from '#web'

@@ -13,7 +13,7 @@ export const nameColumn = <Row extends Named>(t: Translate): ListColumn<Row> => 
   sortOnly: true,
 })
 
-/** A row counts under the agency to which its unit belongs. */
+/** A list column that groups each row under the agency to which its unit belongs. */
 export const agencyColumn = <Row>(
   directory: Directory,
   unitOf: (row: Row) => string,

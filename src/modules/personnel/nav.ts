@@ -59,7 +59,8 @@ export const nav: NavEntry[] = [
     order: 7,
     shows: (ability) => sectionsFor(ability).length > 0,
   },
-  // these settings are here and not with the registers, because the numbers belong to orders and certificates
+  // This module declares the menu entry for document number registers, because the numbers belong to orders and
+  // certificates.
   {
     label: 'register.nav',
     href: registersPath,

@@ -1,4 +1,5 @@
-// Who holds an office by the register, or acts for it by an order, whether or not he has an account.
+// Finds who holds an office according to the personnel register, or acts in it under an order, including people without
+// an account.
 import {sql} from 'kysely'
 import type {Office, Reader} from '#core'
 import type {HoldersSought, OfficeHolder} from '#services/approvals'
@@ -19,12 +20,15 @@ const titles: Record<Office, RegExp> = {
   'unit-head': /^(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|หน่วย)/,
 }
 
-/** Above 0 if the post is that of the office. Where several in a unit are, the highest holds it. */
+/**
+ * Scores how well a position matches an office; 0 means no match. If several positions in a unit match, the highest
+ * score holds the office.
+ */
 export function rankOf(office: Office, unit: Pick<DirectoryUnit, 'kind' | 'name'>, post: Titled): number {
   const title = officeIn(post.title)
   if (office === 'unit-head' && !isGroup(unit)) return headRank(unit.name, post)
   if (titles[office].test(title)) return 10
-  // the Chief may stand in the register as a director, and nothing more
+  // The register may list the Chief of the Provincial Office simply as a director.
   const directs = office === 'head-of-office' && unit.kind === 'provincial-office' && title === 'ผู้อำนวยการ'
   return directs ? headRank(unit.name, post) : 0
 }
@@ -51,7 +55,10 @@ export async function officeHolders(db: Reader, sought: HoldersSought): Promise<
   return [...found, ...(await byOrder(db, sought, unit.provinceId))]
 }
 
-/** The post is that of the register of posts, or else the position in the official's own file. */
+/**
+ * Finds the holders of an office on a date by position title, taken from the position register or from the official's
+ * own file.
+ */
 async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day) {
   const postings = await db
     .selectFrom('officialPosting as posting')
@@ -70,9 +77,9 @@ async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day)
   const ever = postings.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
   const there = (await servingOn(db, ever, day)).filter((row) => row.unitId === unit.id && rank(row) > 0)
   const highest = Math.max(...there.map(rank))
-  // the first posting of a file has no first day, so only `positionSince` tells that he came later
+  // A file's first posting has no start date, so only `positionSince` shows that the official arrived after `day`.
   const holding = there.filter((row) => rank(row) === highest && (row.positionSince ?? day) <= day)
-  // a province has one governor, even while the leaving of his predecessor is not entered
+  // A province has only one governor, even if the predecessor's departure has not been recorded yet.
   const isSucceeded = ({positionSince: since}: (typeof there)[number]) =>
     office === 'governor' && holding.some((other) => since && (other.positionSince ?? '') > since)
   return holding.filter((row) => !isSucceeded(row)).map((row) => ({officialId: row.id, name: fullName(row)}))
@@ -95,7 +102,10 @@ async function servingOn(db: Reader, ids: string[], day: Day) {
   )
 }
 
-/** An acting order gives a mandate only to an account, so for everybody else the order itself is read. */
+/**
+ * Finds the people who act in an office under an order but have no mandate record, which is created only for people
+ * with an account.
+ */
 async function byOrder(db: Reader, {office, from, to}: HoldersSought, provinceId: string): Promise<OfficeHolder[]> {
   const undone = db
     .selectFrom('personnelOrder')
@@ -116,7 +126,7 @@ async function byOrder(db: Reader, {office, from, to}: HoldersSought, provinceId
     .where('line.id', 'not in', db.selectFrom('mandate').select('id'))
     .execute()
   const found: OfficeHolder[] = []
-  // asked to sort them, the embedded database would go through the lines of all orders
+  // Sorted here, because sorting in SQL makes the embedded database scan the entries of all orders.
   for (const line of lines.sort((one, other) => (one.id < other.id ? -1 : 1))) {
     const {id, officialId, toUnitId, effectiveOn} = line
     const kind = actsAs(line.action)

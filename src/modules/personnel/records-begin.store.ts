@@ -1,6 +1,9 @@
 import {firstDaysIn, type RecordSource} from '#services/settings'
 
-/** Orders that were copied from paper reach back as far as one person's file, and no further. */
+/**
+ * Determines when the personnel records begin, from the province's own orders. Orders copied from paper are ignored,
+ * because they extend only one person's history.
+ */
 export const personnelRecords: RecordSource = {
   setting: 'records.personnel',
   firstDays: (db) => firstDaysIn(db.selectFrom('personnelOrder').where('origin', '=', 'own'), 'orderedOn'),

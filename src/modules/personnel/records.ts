@@ -1,5 +1,5 @@
-// The records of the register in the trail.
-// Whoever may read an official may read his events, but only the fields that he may see on the official's page.
+// Defines how the personnel register's records appear in the audit trail. A user who may read an official may read that
+// official's events, but only the fields visible on the official's page.
 
 import {can, canSome, type RecordKind} from '#core'
 import {documentsField} from './abilities.ts'
@@ -13,7 +13,7 @@ import {unitsPath} from './unit/unit.ts'
 import {unitLetterheads} from './unit/unit-directory.ts'
 import {formerUnitNames} from './unit/unit-name.store.ts'
 
-/** Whoever may read a unit may read its events. */
+/** The audit trail's record type for units. Anyone who may read a unit may read its events. */
 export const unitRecord: RecordKind = {
   label: 'personnel.unit.record',
   table: 'unit',

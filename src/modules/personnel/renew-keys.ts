@@ -6,7 +6,7 @@ import {linkHolders, numbersWithCommas} from './position/position.store.ts'
 import {derivedOf as keysOfPosition} from './position/position.ts'
 import type {OfficialTable} from './tables.ts'
 
-/** The day of retirement stays, as HR may have corrected it. */
+/** Recalculates an official's sort and search keys. The retirement date is kept, because HR may have corrected it. */
 const keysOfOfficial = (row: OfficialTable) => ({
   ...derivedOf(row as OfficialRow, row.formerNames),
   retiresOn: row.retiresOn,
@@ -16,7 +16,7 @@ export const renewPersonnelKeys: JobRunner = async (deps, run) => {
   const officials = await renewKeys(deps, run, 'official', keysOfOfficial, overwriteRows)
   const positions = await renewKeys(deps, run, 'position', keysOfPosition)
   const numbers = await numbersWithCommas(deps.db)
-  // earlier versions took 9,001 for another number than 9001, and left its holder without his post
+  // Earlier releases treated position number 9,001 as different from 9001, which left its holder unlinked.
   if (numbers.length > 0 && !run.signal.aborted)
     await transact(deps, run.caller, async (tx) => {
       await linkHolders(tx.db, numbers)

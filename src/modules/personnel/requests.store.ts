@@ -47,7 +47,7 @@ export const waitingCorrections = (db: Reader, ability: Ability) =>
 export const waitingCertificates = (db: Reader, ability: Ability) =>
   certificates(db, answerableBy(ability, 'certificate'))
 
-/** The event by which an official has seen all answers given until then. */
+/** Builds the audit event that marks all answers to an official's requests so far as read. */
 export const answersRead = (officialId: string) => ({
   type: 'personnel.official.answers-read',
   subject: fileSubject,
@@ -84,7 +84,7 @@ const hasAnswers = whoHas((db, since) =>
 
 /** The number of recent answers that an official has not seen. */
 export async function countUnread(db: Reader, officialId: string, now: string): Promise<number> {
-  // instants use the real time, even when the legal day is fixed
+  // Count back from the real time, because timestamps ignore an overridden 'today'.
   const since = addDays(now.slice(0, 10), -newsDays)
   if (!(await hasAnswers(db, {officialId}, since))) return 0
   const counts = await Promise.all(unread.map((count) => count(db, {officialId, since})))

@@ -1,4 +1,5 @@
-// What the search finds of personnel: units, people, posts, orders, and the numbers of certificates and letters.
+// The personnel sources of the global search: units, people, positions, orders, and the numbers of certificates and
+// letters.
 
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, canSome, type Reader, translator, visible, withoutIndex} from '#core'
@@ -15,9 +16,8 @@ import {positionPath} from './position/position.ts'
 import {similarlyNamed} from './similar-names.store.ts'
 import {unitSource} from './unit/unit-search.ts'
 
-// Officials for the search of the whole program, from their own shelves.
 
-/** The people of so few units are looked at directly. */
+/** Up to this many units, officials are searched directly instead of through the search buckets. */
 const fewUnits = 3
 
 /** Forms of address, which no record stores. */
@@ -30,7 +30,7 @@ const withoutAddress = (word: string): string => {
   return rest.length > 1 ? rest : word
 }
 
-/** Titles are stored apart from the names. */
+/** Removes personal titles and forms of address from search terms, because titles are stored separately from names. */
 function withoutTitles(words: string[]): string[] {
   const names = words
     .filter((word) => !readTitle(word).ok && word.replace(polite, '') !== '')
@@ -61,7 +61,8 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
   const knowsFormer = visible(ability, 'read', 'Official', 'official', 'formerNames')
   const has = (word: string) =>
     sql<SqlBool>`instr(official.search_text, ${word}) > 0 and (${isFoundNow(word)} or ${knowsFormer})`
-  // 'คุณกนก' is somebody whose first name begins with กนก, but 'คุณภาพ' is not every text with ภาพ
+  // After a form of address, match only the start of a first name: 'คุณกนก' finds กนก, but 'คุณภาพ' (quality) must not
+  // find every text containing ภาพ.
   const hasOrIsCalled = (word: string) => {
     const name = withoutAddress(word)
     if (name === word) return has(word)

@@ -1,7 +1,7 @@
 // Finds officials whose name differs by one letter from what was typed, for a search that found nobody.
 import {type Ability, cached, type Reader, readInBatches, visible} from '#core'
 
-/** A shorter word is one letter away from too many names. */
+/** The minimum length of a term for fuzzy matching. Shorter terms are one letter away from too many names. */
 const minLength = 4
 
 /** Whether one letter was changed, added or left out, or two neighbouring letters were swapped. */

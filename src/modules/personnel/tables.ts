@@ -63,11 +63,11 @@ export type OfficialTable = {
   surname: string
   sortKey: string
   searchText: string
-  /** The shelf for the search; see `official/search/shelf.ts`. */
+  /** The official's bucket in the search index; see `official/search/bucket.ts`. */
   shelf: number
   /** Former names, in the form used by the search. */
   formerNames: string | null
-  /** As somebody has stated it; read it with `sexOf`. */
+  /** The sex, if explicitly recorded. Read it with `resolveOfficialSex`, which falls back to the title. */
   sex: Sex | null
   birthDate: string
   enteredOn: string
@@ -84,7 +84,7 @@ export type OfficialTable = {
   phone: string | null
   email: string | null
   status: string
-  /** See `servesElsewhere`. */
+  /** 1 if an official stored as having left is in fact serving outside the province. See `servesElsewhere`. */
   isElsewhere?: number | null
   retiresOn: string | null
   onProbationSince: string | null
@@ -134,15 +134,21 @@ export type Dated = {
   id: string
   officialId: string
   validFrom: string | null
-  /** Compare it with 1 only: for `= 0` the embedded database would read nearly all rows by this column's index. */
+  /**
+   * 1 while the row awaits its start date. In SQL, compare only with 1: `= 0` makes the embedded database read nearly
+   * all rows through this column's index.
+   */
   pending: number
   recordedAt: string
   supersededAt: string | null
-  /** For a posting or salary: the line of an order that came late, and put right what held from this day. */
+  /** For a posting or salary, the backdated order entry that caused this row to be rewritten. */
   lineId?: string | null
 }
 
-/** `positionId` is the numbered post, if the register of posts has it. The unit is the one where the official works. */
+/**
+ * An official's position and place of work. `positionId` links to the position register, if the position is registered.
+ * `unitId` is the unit where the official works.
+ */
 export type PostingColumns = {
   positionId: string | null
   positionNumber: string | null
@@ -163,7 +169,7 @@ export type EntryTable = {
   officialId: string
   kind: string
   validFrom: string | null
-  /** The last day on which it is true. */
+  /** The last date on which the entry applies. */
   validTo: string | null
   details: string
   deed: string

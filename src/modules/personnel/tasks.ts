@@ -33,7 +33,7 @@ export const retiring: ReadTasks = async ({db, clock}, {ability}) => {
 export const exitsToRecord: ReadTasks = async ({db, clock}, {ability}) => {
   const rows = await pastRetirement(db, ability, clock.today())
   const timelineOf = await timelines(db, idsOf(rows), 'expected')
-  // The file offers both ways to finish the task: the leaving and the extension.
+  // Link to the personnel file, where the user can record either the departure or an extension of service.
   const items = rows.flatMap((row) => {
     const dueOn = retiredSince(timelineOf(row.id), clock.today())
     return dueOn ? [{about: asText(fullName(row)), form: officialPath(row.id), dueOn}] : []

@@ -1,4 +1,5 @@
-// Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
+// The personal data module: the record of processing activities, retention periods, data subject requests and data
+// breaches.
 
 import {canSome, type Module} from '#core'
 import {plainDeadline} from '#services/calendar'

@@ -1,4 +1,4 @@
-// The deadlines and numbers of the law on personal data, and the province whose office answers for them.
+// The deadlines and parameters of the personal data law, and the province that is responsible for complying with it.
 
 import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
@@ -13,7 +13,7 @@ const numbers = {
 
 export const lawOf = async (deps: Deps, db: Reader) => (await deadlines(deps, db, {}, numbers)).number
 
-/** The last day for answering a request. */
+/** Returns a function that calculates the due date for answering a data subject request. */
 export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day, kind?: string) => Day> {
   const {dueOn} = await deadlines(deps, db, {
     answer: 'data-protection/access-in-30-days',
@@ -22,7 +22,10 @@ export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedO
   return (receivedOn, kind = 'correct') => certain(dueOn(asksToStop(kind) ? 'stop' : 'answer', {receivedOn}))
 }
 
-/** @throws Refusal not-found: the installation has no units yet */
+/**
+ * Returns the unit ID of this installation's province.
+ * @throws Refusal not-found: the installation has no units yet
+ */
 export async function ownProvince(db: Reader): Promise<string> {
   const id = await provinceUnit(db)
   if (id === null) throw notFound()

@@ -1,4 +1,5 @@
-// The record of processing, and a year of requests and breaches in numbers.
+// Pages generated from live data: the record of processing activities, and the annual statistics of data subject
+// requests and breaches.
 import type {LivePage} from '#services/live-pages'
 import {bangkokDay, bangkokInstant, fiscalYearStart} from '#thai'
 import {activityRows} from './activity/activity.store.ts'

@@ -1,4 +1,4 @@
-// The papers on personal data share one template. Official papers are in Thai for every reader.
+// The shared template of the personal data module's documents. Official documents are in Thai for every reader.
 import type {Deps, Reader} from '#core'
 import {letterSignature, officeNames} from '#services/approvals'
 import {
@@ -16,7 +16,7 @@ export const documentView = 'privacy/paper'
 
 type Sheet = {title: string; on: Day; back: string; blocks: Block[]}
 
-/** Draws a document that is not a letter, and that nobody signs. */
+/** Builds the view model of a plain document, which has no addressee and no signature. */
 export async function documentOf(deps: Deps, db: Reader, unitId: string, {on, blocks, ...sheet}: Sheet) {
   const {unit: province} = await officeNames(deps, db, unitId)
   const head = {province, date: formatDay(on, 'th', 'long'), to: null, letter: null, signerName: null}
@@ -36,7 +36,9 @@ function blocksOf({opening, blocks, closing}: DocumentBody): Block[] {
   return closing ? [...converted, {text: closing}] : converted
 }
 
-/** `name` is that of the letter's template; `refers` is the number and date of an earlier letter. */
+/**
+ * The details of a letter. `name` is the name of its template; `refers` is the number and date of an earlier letter.
+ */
 type Letter = Omit<Sheet, 'blocks'> & {
   name: string
   subjectId: string
@@ -45,7 +47,7 @@ type Letter = Omit<Sheet, 'blocks'> & {
   refers?: string | null
 }
 
-/** Draws a letter of the province in the office's wording. */
+/** Builds the view model of a letter from the province, using the office's own wording. */
 export async function drawLetter(
   deps: Deps,
   db: Reader,

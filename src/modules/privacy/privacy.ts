@@ -1,4 +1,4 @@
-// What the parts of the work on personal data share: their address, and their place on its first page.
+// The path, breadcrumb and overview card types shared by all parts of the personal data module.
 
 import type {Caller, Deps, Translate} from '#core'
 import type {Lang} from '#thai'
@@ -8,7 +8,7 @@ export const privacyPath = '/duties/privacy'
 
 export const privacyCrumb = (t: Translate): Crumb => ({label: t('privacy.title'), href: privacyPath})
 
-/** A card of the first page. `items`: what waits there, or further pages. */
+/** A card on the personal data overview page. `items` are pending tasks or links to further pages. */
 type Card = {
   title: string
   lead: string
@@ -16,7 +16,7 @@ type Card = {
   items: {label: string; note: string | null; href: string; tone: string}[]
 }
 
-/** Null for a reader who may see nothing of it. */
+/** Builds a card for the overview page. Returns null if the caller may not see the card's records. */
 export type CardFor = (deps: Deps, caller: Caller, lang: Lang) => Promise<Card | null>
 
 export type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}

@@ -1,4 +1,4 @@
-// The forms that resolve the results of a data subject's request and of a data breach.
+// Links from the compliance results of a data subject request or a data breach to the forms that resolve them.
 import {can, hasRole} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {breachById} from './breach/breach.store.ts'
@@ -14,7 +14,10 @@ import {
 import {requestById} from './request/request.store.ts'
 import {requestPath, requestSubject} from './request/request.ts'
 
-/** The date of an answer is corrected by withdrawing the answer and entering it again. */
+/**
+ * Returns the form that resolves a request's compliance result. For an answered request this is the withdrawal form,
+ * because an answer's date is corrected by withdrawing the answer and entering it again.
+ */
 export const requestResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
   const request = await requestById(deps.db, id)
   if (!request || request.destroyedOn || request.state === 'withdrawn') return null

@@ -1,4 +1,4 @@
-// Requests and breaches as facts for the rules.
+// Supplies the facts about data subject requests and data breaches that the compliance rules check.
 
 import {anyTable, type Batch, can, type Reader, type RowOf, readBatch} from '#core'
 import type {RuleSubject, Subject, Term} from '#core/rules'
@@ -12,7 +12,7 @@ function rowsOf<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, wh
   const all = anyTable(db)
     .selectFrom(table as 'any')
     .selectAll()
-    // without its reasons for a delay, a breach that is destroyed would be judged wrongly
+    // Destroyed breaches are skipped, because the rules would misjudge them without the erased reason for a delay.
     .$if(table === 'dataBreach', (rows) => rows.where('destroyedOn', 'is', null))
     .$if(table === 'dataRequest', (rows) => rows.where('state', '!=', 'withdrawn'))
   return readBatch(all, 'id', which) as unknown as Promise<RowOf<T>[]>

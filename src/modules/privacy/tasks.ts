@@ -1,4 +1,4 @@
-// What waits for somebody of requests and breaches.
+// A user's pending tasks for data subject requests and data breaches.
 import {type Caller, can, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {bangkokDay} from '#thai'

@@ -23,9 +23,10 @@ declare module '#core' {
 }
 
 /**
- * The people of the audit unit assess it together; its head concludes, proposes and follows up, and the governor sees
- * everything. An external assessor reads and scores only the assessment he was chosen for; where assessors work on
- * paper, the head of the unit enters what they wrote. Nobody else learns that these records exist.
+ * Defines the permissions for quality assessments. The audit unit's staff assess the unit together; its head concludes,
+ * submits and follows up, and the governor sees everything. An external assessor reads and scores only the assigned
+ * assessment. If assessors work on paper, the unit's head enters their results. The records are hidden from everyone
+ * else.
  */
 export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return
@@ -34,7 +35,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (has(...readers))
     for (const subject of ['QualityAssessment', 'ImprovementAction', 'StandardEvidence'] as const)
       allow('read', subject, reached)
-  // the office sees what an assessor from outside opens
+  // The audit unit and the governor can see which records an external assessor has opened.
   if (has(...readers)) allow('read', 'Reading', {subject: 'AssessorView'})
   const unit = {unitId: {$in: units('chief-auditor', 'auditor')}}
   if (has('chief-auditor', 'auditor')) {

@@ -50,7 +50,7 @@ export function cycleCard({from, dueOn}: Cycle, rows: readonly QualityAssessment
 
 const mostGroups = 4
 
-/** The readiness, and the groups of standards that are least ready. */
+/** Builds the card that shows overall readiness for assessment, and the groups of standards that are least ready. */
 export function readinessCard({tiles: [all], groups}: ReturnType<typeof readinessPage>, t: Translate): Card {
   const title = t('readiness.tile.all')
   const weakest = groups.toSorted((one, other) => (one.percent ?? 100) - (other.percent ?? 100)).slice(0, mostGroups)

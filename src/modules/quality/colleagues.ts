@@ -7,7 +7,7 @@ import {requireStaying} from '#modules/personnel'
 import type {Day} from '#thai'
 import {fullName} from '#thai'
 
-/** Far more than a province's audit unit has. */
+/** The maximum number of auditors to load, which is far more than a province's audit unit has. */
 const most = 500
 
 type Colleague = {id: string; name: string}
@@ -18,7 +18,10 @@ export async function colleaguesOf(db: Reader, unitId: string): Promise<Colleagu
   return rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)}))
 }
 
-/** `dueOn` is null for what is done. @throws Refusal invalid at `ownerId`: not of the unit, or gone when it is due */
+/**
+ * Validates that an official can own a task, and returns the official's name. `dueOn` is null for a completed task.
+ * @throws Refusal invalid at `ownerId`: the official is not in the unit, or leaves before the due date
+ */
 export async function ownerNameOf(tx: Tx, unitId: string, officialId: string, dueOn: Day | null): Promise<string> {
   const owner = (await colleaguesOf(tx.db, unitId)).find(({id}) => id === officialId)
   if (!owner) throw invalidField('ownerId', 'schedule.problem.notInService')
@@ -29,7 +32,10 @@ export async function ownerNameOf(tx: Tx, unitId: string, officialId: string, du
 export const colleagueOptions = async (db: Reader, unitId: string) =>
   (await colleaguesOf(db, unitId)).map(({id, name}) => ({value: id, label: name}))
 
-/** Whether an official may not verify a task because it is his own. He may if no other auditor can sign in to do it. */
+/**
+ * Whether an official is barred from verifying a task because they own it. Owners may verify their own task only if no
+ * other auditor can sign in.
+ */
 export const isHisOwn = async (
   db: Reader,
   {ownerId, unitId}: {ownerId: string | null; unitId: string},

@@ -68,13 +68,13 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
   ]
 }
 
-/** Begins a year before the assessment is due. */
+/** Returns a task that warns of the next external assessment, starting a year before the due date. */
 async function warningOf(deps: Deps, actor: Actor, unitId: string, today: string): Promise<Task[]> {
   const {dueOn, warnOn} = await unitCycle(deps, unitId)
   if (dueOn === null || warnOn === null || today < warnOn) return []
   const over = dueOn < today
   const label = {key: `quality.tile.${over ? 'over' : 'due'}`}
-  // his calendar has the coming days of the law
+  // The chief audit executive's calendar already shows upcoming legal deadlines.
   const hasCalendarEntry = !over && hasRole(actor, 'chief-auditor')
   return [{label, href: assessmentsPath, tone: over ? 'breached' : 'due', dueOn, hasCalendarEntry}]
 }

@@ -1,4 +1,5 @@
-// The forms that resolve the results of quality assessments. A plain path belongs to the head of the audit unit.
+// Finds the forms that resolve the compliance results of quality assessments. A form returned as a plain path is meant
+// for the head of the audit unit.
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {findActFor} from '#modules/compliance'
@@ -30,7 +31,10 @@ const readProgress = ({deps, unitId}: MendContext) => assessmentProgress(deps.db
 
 const datesPath = (id: string) => `${assessmentPath(id)}/dates`
 
-/** No form changes a report while the governor has it, or a result that the assessors signed in Mukda. */
+/**
+ * Finds the form that corrects a completed assessment's report. There is none while the report awaits the governor, or
+ * if the assessors signed the result in Mukda.
+ */
 function reportCorrectionForm(row: AssessmentProgress): ResolvingForm {
   if (takesReport(row)) return receivedReportPath(row.id)
   return mayAmend(row) && (isFromReport(row) || row.onPaper === 1) ? `${assessmentPath(row.id)}/revision` : null
@@ -82,7 +86,9 @@ export async function qualityReportForm(year: number, context: MendContext): Pro
   return concluded ? `${assessmentPath(concluded.id)}/proposal` : selfAssessmentStep(rows, year, context)
 }
 
-/** The key of a cycle's occurrence is the date from which the cycle counts. */
+/**
+ * Finds the form that resolves a five-year cycle's compliance result. `context.occurrence` is the cycle's start date.
+ */
 export async function externalCycleForm(context: MendContext): Promise<ResolvingForm> {
   const rows = (await readProgress(context)).filter((row) => !isSelf(row))
   const late = context.isPast && rows.find(({completedOn}) => completedOn !== null && completedOn > context.occurrence)
@@ -102,7 +108,10 @@ export async function externalAssessmentForm(id: string, fact: string, context: 
   return row.unplannedId && !context.isPast ? `${improvementPath(row.unplannedId)}/plan` : datesPath(id)
 }
 
-/** Finds the form for the first unfit assessor. If nobody is unfit, the team lacks a member or a holder of the CIA. */
+/**
+ * Finds the form that deals with the first ineligible assessor. If all are eligible, the team lacks a member or a
+ * Certified Internal Auditor (CIA), so the form adds an assessor.
+ */
 async function teamForm(row: AssessmentProgress, {deps: {db, clock}}: MendContext): Promise<ResolvingForm> {
   const path = teamPath(row.id)
   const team = (await readTeam(db, row, clock.today())).filter(({part}) => isAuthor(part, row.completedOn))

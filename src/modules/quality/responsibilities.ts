@@ -37,7 +37,10 @@ const cycleStep: ResponsibilityKind = {
   pass: (tx, {id, to}) => passStep(tx, id, to?.officialId ?? null),
 }
 
-/** Another assessor needs his qualifications and his declaration, so he is chosen on the assessment's page. */
+/**
+ * An external assessor's open assessments. They cannot be handed over directly: a replacement needs qualifications and
+ * a declaration of independence, and so is selected on the assessment's page.
+ */
 const qualityAssessor: ResponsibilityKind = {
   label: 'quality.handover.assessor',
   columns: ['assessment_assessor.account_id'],

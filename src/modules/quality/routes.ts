@@ -14,7 +14,7 @@ import {readinessRoutes} from './readiness/readiness.routes.ts'
 import {sampleRoutes} from './sample/engagement-sample.routes.ts'
 import {standardRoutes} from './standard/standard.routes.ts'
 
-/** All pages of this part, in the order in which addresses are matched. */
+/** Registers all pages of the quality module, in the order in which URLs are matched. */
 export const routes: DefinePages = (router, deps) => {
   assessmentRoutes(router, deps)
   assessmentCourseRoutes(router, deps)

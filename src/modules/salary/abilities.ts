@@ -9,9 +9,10 @@ declare module '#core' {
 }
 
 /**
- * A round holds the pay of the whole province, so only HR of the whole province keeps it. The governor reads it, and
- * the screening committee does while it is open. Everybody reads his own result once it is ordered, and nobody works
- * on his own. Heads see scores in the appraisal, and nothing here.
+ * Defines the permissions for salary increases. A round covers the whole province's pay, so only province-wide HR roles
+ * edit it. The governor can read a round, and so can the screening committee while the round is open. Officials read
+ * their own result once it is ordered, and can never edit it. Unit heads see scores in the appraisal module, but no
+ * salary data.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   if (actor.kind !== 'account') return

@@ -5,7 +5,10 @@ import {addDays, type Day} from '#thai'
 import {employees, officials, type RoundKey, roundPath, roundsPath} from './round/round.ts'
 import {orderingForm} from './rule-subject/resolving-forms.store.ts'
 
-/** An increase belongs to the period that it rewards, and takes effect on the day after it. */
+/**
+ * Builds the shared part of the duty to order salary increases for a staff category. A round counts for the period that
+ * it rewards, which ends the day before the increase takes effect.
+ */
 const roundsOf = (staffKind: RoundKey['staffKind']) =>
   ({
     owedBy: 'province',
@@ -37,7 +40,8 @@ export const calendarDuties = [
     ...roundsOf(employees),
     rule: 'civil-service/employee-rise-ordered',
     subject: actSubject('employee-rise-year', {th: 'การออกคำสั่งเลื่อนค่าตอบแทน', en: 'order of wage increases'}),
-    // only a begun round shows that the province raises government employees itself
+    // The duty applies only once a round has begun, because nothing else shows that the province itself orders
+    // government employees' increases.
     facts: ({row}) => (row ? {countsFrom: row.effectiveOn, doneOn: row.orderedOn} : null),
     task: 'calendarDuty.task.wages',
   }),

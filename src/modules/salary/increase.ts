@@ -9,7 +9,10 @@ export const noIncrease: Increase = {percent: 0, calculated: 0, raised: 0, speci
 
 export type Pay = {salary: number; base: number; ceiling: number}
 
-/** `step`: the satang up to which an increase is rounded. */
+/**
+ * Calculates a salary increase, rounded up to a multiple of `step` satang and capped at the ceiling. The part above the
+ * ceiling becomes special pay.
+ */
 export function increaseOf({salary, base, ceiling}: Pay, percent: number, step: number): Increase {
   const calculated = Math.round((base * percent) / wholePercent)
   const room = Math.max(0, ceiling - salary)
@@ -21,7 +24,10 @@ export function increaseOf({salary, base, ceiling}: Pay, percent: number, step: 
   }
 }
 
-/** Rounded down, so that a budget is never more than its percentage. */
+/**
+ * Returns `percent` (in hundredths) of an amount. The result is rounded down, so that a budget never exceeds its
+ * percentage.
+ */
 export const shareOf = (amount: number, percent: number): number => Math.floor((amount * percent) / wholePercent)
 
 export const hundredthsText = (hundredths: number): string => (hundredths / 100).toFixed(2)

@@ -1,4 +1,4 @@
-// What the rules say about a round: its numbers, and who may be raised.
+// Reads a salary round's legal parameters and eligibility conditions from the rules.
 import type {Deps, Reader} from '#core'
 import type {Evaluation, Facts, LawNumbers} from '#core/rules'
 import {deadlines, lawNumbers} from '#modules/compliance'
@@ -24,7 +24,10 @@ const ofEmployees = {
 
 export const lawNumbersOf = (round: RoundKey) => (isOfEmployees(round) ? ofEmployees : ofOfficials)
 
-/** Percentages in hundredths, `step` in satang. */
+/**
+ * The legal parameters of a salary round. `budget` and `most` (the maximum increase) are in hundredths of a percent;
+ * the rounding `step` is in satang.
+ */
 export type Law = {budget: number; most: number; step: number; hasSpecialPay: boolean; specialPayCounts: boolean}
 
 export async function lawOf(deps: With, db: Reader, round: RoundKey): Promise<Law> {
@@ -45,7 +48,7 @@ export async function conditionsOf(deps: With, db: Reader, round: RoundKey) {
   const rules: LawNumbers[] = []
   for (const name of isOfEmployees(round) ? ['employee-rise'] : conditions)
     rules.push(await lawNumbers({...deps, db}, `civil-service/${name}`))
-  // many people have the same score and no leave
+  // Evaluations are cached, because many officials have the same score and no leave.
   const cache = new Map<string, Evaluation[]>()
   return (facts: Facts) =>
     cache.getOrInsertComputed(Object.entries(facts).join(), () =>

@@ -5,7 +5,10 @@ import {resultsOf} from './line/line.store.ts'
 import {roundOfOrder} from './round/round.store.ts'
 import {linePath, roundName, roundPath} from './round/round.ts'
 
-/** In a file, its official's results; on an order, the round that made it. */
+/**
+ * Adds a panel to a personnel file with the official's salary results, and to an order with the salary round that
+ * created it.
+ */
 export const salaryPanels: PanelsFor = async ({db}, {ability, actor}, {subject, id}, lang) => {
   const t = translator(lang)
   const readsRounds = canSome(ability, 'read', 'SalaryRound')

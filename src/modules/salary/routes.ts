@@ -6,7 +6,7 @@ import {poolRoutes} from './pool/pool.routes.ts'
 import {roundListRoutes, roundRoutes} from './round/round.routes.ts'
 import {salaryTableRoutes} from './table/salary-table.routes.ts'
 
-/** The first route that matches an address is used. */
+/** Registers the salary pages. The order matters, because the first route that matches a URL is used. */
 export const routes: DefinePages = (router, deps) => {
   amendmentRoutes(router, deps)
   roundListRoutes(router, deps)

@@ -31,19 +31,19 @@ export type SalaryRoundTable = Recorded & {
   staffKind: string
   effectiveOn: Day
   state: RoundState
-  /** The levels of result as JSON, `{grade, from}[]` from the highest. */
+  /** The rating bands as JSON, `{grade, from}[]`, highest first. */
   grades: string
   limitsWrittenOn: Day | null
   leaveTimesLimit: number | null
   lateTimesLimit: number | null
-  /** 1: HR states that posts whose administration is not recorded are the province's. */
+  /** 1 if HR has declared that positions with no recorded administration belong to the provincial administration. */
   postsDeclared: number
-  /** 1: HR states that there is no penalty or sentence but those recorded. */
+  /** 1 if HR has declared that there are no penalties or criminal sentences other than those recorded. */
   conductDeclared: number
   committeeId: string | null
   screenedOn: Day | null
   screening: string | null
-  /** Tells whether the figures are still those that the committee saw. */
+  /** A hash of the figures that the screening committee saw, used to detect later changes. */
   screenedFigures: string | null
   orderedOn: Day | null
   publishedOn: Day | null
@@ -62,14 +62,22 @@ export type SalaryPoolTable = {
   version: number
 }
 
-/** 'unanswered': something is not recorded. 'elsewhere': not the governor's to order. 'left': gone before the day. */
+/**
+ * The eligibility verdicts of a line. 'unanswered': a required fact is missing. 'elsewhere': the governor has no
+ * authority to order the increase. 'left': the official left before the effective date.
+ */
 export const verdicts = ['eligible', 'not-eligible', 'unanswered', 'elsewhere', 'left'] as const
 export type Verdict = (typeof verdicts)[number]
 
-/** 'replaced' by an amendment that was issued; 'dropped': an amendment whose order was given up. */
+/**
+ * The status of a salary line. 'replaced': superseded by an issued amendment. 'dropped': an amendment whose order was
+ * abandoned.
+ */
 export type LineState = 'open' | 'drafted' | 'ordered' | 'replaced' | 'dropped'
 
-/** One person in a round; an amendment is his next `edition`. Amounts are in satang a month. */
+/**
+ * One official's result in a round. An amendment is a new row with the next `edition`. Amounts are in satang per month.
+ */
 export type SalaryLineTable = {
   id: string
   roundId: string
@@ -78,10 +86,13 @@ export type SalaryLineTable = {
   unitId: string
   edition: number
   state: LineState
-  /** JSON: what the records said when they were last taken over, and what HR answered where they were silent. */
+  /**
+   * Both are JSON. `recorded` is the latest snapshot of the official's records, and `answers` holds HR's answers for
+   * missing facts.
+   */
   recorded: string
   answers: string
-  /** From here to `retires` all follows from these two. */
+  /** The columns from `verdict` to `retires` are derived from `recorded` and `answers`. */
   verdict: Verdict
   reasons: Json<string[]>
   payroll: number

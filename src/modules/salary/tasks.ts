@@ -7,8 +7,8 @@ import {amendmentsPath, isOfEmployees, roundPath} from './round/round.ts'
 import type {SalaryRoundTable} from './tables.ts'
 
 /**
- * The form of a round's next step, if the step follows from the round and its orders alone. An open round has none,
- * because its next step depends on every line. The form of one order takes the other orders of the round along.
+ * Finds the form for a round's next step, if the round and its orders alone determine the step. An open round has none,
+ * because its next step depends on every line. The form of one order also handles the round's other orders.
  */
 async function nextForm(db: Reader, ability: Ability, {id, state}: SalaryRoundTable): Promise<Pick<Task, 'form'>> {
   if (state === 'open') return {}
@@ -18,7 +18,10 @@ async function nextForm(db: Reader, ability: Ability, {id, state}: SalaryRoundTa
   return {form: `${orderPath(order.id)}/${order.state === 'draft' ? 'proposal' : 'issue'}`}
 }
 
-/** A round waits for HR until its percentages are published and the payer has his list. */
+/**
+ * Lists HR's salary tasks. A round remains a task until its orders are issued, its percentages are published and its
+ * list is sent to the paying office.
+ */
 export async function salaryTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', 'SalaryRound')) return []
   const underWay = await rounds

@@ -15,10 +15,11 @@ declare module '#core' {
 const heads = ['unit-head', 'head-of-office'] as const
 
 /**
- * The administrator manages accounts, grants and settings, and no department's records. Nobody grants a role to
- * himself, or ties his own account to an official, because that would show him the official's record. What needs a
- * second person is confirmed neither by whoever granted it nor by whoever receives it. An overseer confirms every role. A
- * peer, who holds the same role, confirms it only for the units that the peer's own grants of that role include.
+ * Permissions for accounts and role assignments. The administrator manages accounts, roles and settings, but no
+ * department's records. Users cannot grant themselves a role, or link their own account to an official, which would
+ * show them that official's file. A second person's confirmation must come from neither the granter nor the recipient.
+ * An oversight officer can confirm any role. A peer, who holds the same role, can confirm it only within the units of
+ * their own assignment.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   const me = actor.accountId
@@ -34,7 +35,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(['read', 'change'], 'Setting')
   }
   if (has(...orderKeepers)) allow('make', 'Invitation', {unitId: {$in: units(...orderKeepers)}, isPlain: true})
-  // a head sees which duties in his office nobody has taken over
+  // A head can see which vacated roles in their office have no successor.
   if (has(...heads)) allow('replace', 'RoleGrant', {scopeId: {$in: units(...heads)}})
   if (!me) return
   forbid(['tie', 'close', 'link'], 'Account', {id: me})
@@ -63,7 +64,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('recover', 'RoleGrant', grants)
   }
   if (isOverseer) allow('recover', 'RoleGrant')
-  // An HR officer also confirms the link of the only overseer, whose role the officer does not hold.
+  // An HR officer can also confirm a password link for the only oversight officer, despite not holding that role.
   else if (has('hr-officer')) allow('recover', 'RoleGrant', scopeOf('hr-officer'))
   const links = {createdBy: {$ne: me}, accountId: {$ne: me}, ...(isOverseer ? {} : {confirmRole: {$in: peerRoles}})}
   allow('read', 'AccountLink', {awaitsSecond: true, ...links})

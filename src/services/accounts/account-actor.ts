@@ -1,4 +1,5 @@
-// An account as an actor, also outside a browser's request: a job that runs later acts with the grants of that later day.
+// Builds the actor for an account, also outside a request. A job that runs later acts with the roles in force on that
+// later date.
 
 import type {Actor, Caller, Deps, Reader, Tx} from '#core'
 import {accountById, accountIdOf} from './account.store.ts'
@@ -6,7 +7,7 @@ import {mandatesInForce} from './mandate.store.ts'
 import {grantsInForce, grantsOfAccount} from './role-grant.store.ts'
 import {isHeldOn, wasOpenOn} from './role-grant.ts'
 
-/** The account with its grants in force on the day; null when it is closed or unknown. */
+/** Loads an account as an actor with its roles on a date. Returns null if the account is closed or unknown. */
 export async function actorOfAccount(db: Reader, accountId: string, day: string): Promise<Actor | null> {
   const account = await db
     .selectFrom('account')
@@ -17,7 +18,10 @@ export async function actorOfAccount(db: Reader, accountId: string, day: string)
   return actorOn(db, account, day)
 }
 
-/** Who he was on any day, to tell whether he could sign then. Nobody may act as this actor. */
+/**
+ * Loads an account's roles and mandates as of any date, to check whether its owner could sign then. Never use the
+ * result to perform actions.
+ */
 export async function actorAsOf(db: Reader, accountId: string, day: string): Promise<Actor | null> {
   const account = await accountById(db, accountId)
   if (!account || !wasOpenOn(account, day)) return null
@@ -28,7 +32,7 @@ export async function actorAsOf(db: Reader, accountId: string, day: string): Pro
   return {kind: 'account', accountId, name, officialId, grants, mandates: await mandatesInForce(db, accountId, day)}
 }
 
-/** An account with its grants and mandates in force on the day. */
+/** Builds the actor for a loaded account, with its roles and mandates in force on a date. */
 export async function actorOn(
   db: Reader,
   {id, name, officialId}: {id: string; name: string; officialId: string | null},
@@ -38,7 +42,10 @@ export async function actorOn(
   return {kind: 'account', accountId: id, name, officialId, grants, mandates}
 }
 
-/** The account of this name as an actor of today. @throws Error when no such account is open */
+/**
+ * Loads the account with this username as an actor, with today's roles.
+ * @throws Error if there is no such open account
+ */
 export async function actorNamed({db, clock}: Pick<Deps, 'db' | 'clock'>, accountName: string): Promise<Actor> {
   const id = await accountIdOf(db, accountName)
   const actor = id ? await actorOfAccount(db, id, clock.today()) : null
@@ -46,7 +53,6 @@ export async function actorNamed({db, clock}: Pick<Deps, 'db' | 'clock'>, accoun
   return actor
 }
 
-// Keeps the actor and the ability of those who are at work, because building them takes longer than most pages.
 
 type Account = {id: string; name: string; officialId: string | null; accessVersion: number}
 type Cached = Pick<Caller, 'actor' | 'ability'>
@@ -55,7 +61,11 @@ export const mostCachedCallers = 2500
 
 const caches = new WeakMap<Deps, Map<string, {stamp: string; caller: Cached}>>()
 
-/** Whatever changes somebody's access raises `accessVersion`. Grants also begin and end by day. */
+/**
+ * Returns an account's actor and ability from a cache, because building them takes longer than most pages. An entry
+ * expires when `accessVersion` rises, as it does on every change of access, or when the date changes, since roles begin
+ * and end by date.
+ */
 export async function cachedCaller(deps: Deps, account: Account, today: string): Promise<Cached> {
   const cache = caches.getOrInsertComputed(deps, () => new Map())
   const stamp = `${account.accessVersion} ${today}`
@@ -71,8 +81,8 @@ export async function cachedCaller(deps: Deps, account: Account, today: string):
 }
 
 /**
- * Makes every running program build all abilities anew at the next request. Call it in the transaction that changes
- * what scopes reach, such as the trees of units.
+ * Invalidates the cached abilities of all accounts in every process. Call it in any transaction that changes what
+ * scopes cover, such as the unit trees.
  */
 export async function renewAbilities({db}: Pick<Tx, 'db'>): Promise<void> {
   await db

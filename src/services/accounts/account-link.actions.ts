@@ -10,13 +10,16 @@ import {standingRoles} from './second-person.store.ts'
 import {checkConfirmer, gainAlert, hasSecond, type Override, requirePerson, waitOrWaive} from './second-person.ts'
 import type {AccountLinkTable} from './tables.ts'
 
-/** The token is shown once and never stored. `waits`: a second person must confirm the link before it can be used. */
+/**
+ * A new password setup link. The token is shown once and never stored. If `waits` is true, a second person must confirm
+ * the link before it can be used.
+ */
 export type MadeLink = {token: string; expiresAt: string; waits: boolean}
 
 /**
- * Makes a one-time link for an account, to set its first password or another one. All its older links end. The link of
- * an account with a powerful role or a mandate waits for a second person.
- * @throws Refusal forbidden for one's own account: the password page asks for the old password instead
+ * Creates a one-time link for setting an account's password, and ends its older links. If the account has a privileged
+ * role or a mandate, a second person must confirm the link.
+ * @throws Refusal forbidden for the user's own account, whose password is changed by entering the old one
  */
 export async function linkFor(tx: Tx, accountId: string, override: Override = {}): Promise<MadeLink> {
   const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
@@ -26,14 +29,17 @@ export async function linkFor(tx: Tx, accountId: string, override: Override = {}
   return writeLink(tx, accountId, linkEnd(tx.now), {...override, alerts: true})
 }
 
-/** For a way into an account that no second person confirms; none if the account opens nothing. */
+/**
+ * Builds the oversight alert for access to an account that no second person has confirmed. Returns undefined if the
+ * account has no roles and no linked official.
+ */
 export async function accessAlert(tx: Tx, accountId: string, key: string) {
   const opens =
     (await accountById(tx.db, accountId))?.officialId || (await standingRoles(tx.db, accountId, tx.today)).length > 0
   return opens ? gainAlert(tx, accountId, key) : undefined
 }
 
-/** Writes a link with its event. Permission must have been checked before. */
+/** Stores a new password setup link with its audit event. The caller must check the permission. */
 export async function writeLink(
   tx: Tx,
   accountId: string,
@@ -64,13 +70,16 @@ const newLink = (tx: Tx, accountId: string, token: string) => ({
   version: 1,
 })
 
-/** Whether taking over this account needs a second person, and who may be that. */
+/**
+ * Determines whether recovering access to this account needs a second person's confirmation, and which role may give
+ * it.
+ */
 export async function secondPerson(
   tx: Tx,
   accountId: string,
   override: Override,
 ): Promise<Pick<AccountLinkTable, 'awaitsSecond' | 'confirmRole' | 'waived'>> {
-  // roles that have not begun or are not confirmed count too: whoever sets the password today will hold them
+  // Future and unconfirmed roles count too, because whoever sets the password today will later hold them.
   const roles = await standingRoles(tx.db, accountId, tx.today)
   const {needed, confirmRole} = secondFor(roles)
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
@@ -78,7 +87,7 @@ export async function secondPerson(
     hasPeer(tx, role, await standingPowers(tx.db, [accountId], tx.today), accountId)
   const hasUsual =
     (await hasSecond(tx, overseers, accountId)) || (confirmRole !== null && (await hasPeerWith(confirmRole)))
-  // an officer of HR lets the only overseer back in
+  // If no usual confirmer exists, as for the only oversight officer, an HR officer may confirm.
   const byOfficer = !hasUsual && roles.some((role) => keyRoles.includes(role)) && (await hasPeerWith('hr-officer'))
   return {
     ...(await waitOrWaive(tx, hasUsual || byOfficer, override)),
@@ -93,7 +102,7 @@ const load = async (tx: Tx, id: string) => {
   return link
 }
 
-/** The second person agrees: the link can be used, and its time starts anew. */
+/** Confirms a password setup link as the second person. The link becomes usable, and its validity period restarts. */
 export async function confirmLink(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
   requirePerson(tx)
   const {accountId} = await load(tx, id)
@@ -103,7 +112,7 @@ export async function confirmLink(tx: Tx, id: string, {version}: {version: numbe
   tx.record({type: 'identity.account.link-confirmed', subject: 'Account', subjectId: accountId, alert})
 }
 
-/** The second person refuses: the link can never be used. */
+/** Rejects a password setup link as the second person, so that it can never be used. */
 export async function refuseLink(tx: Tx, id: string, {version, reason}: {version: number; reason: string}) {
   const {accountId} = await load(tx, id)
   if (!(await changeLink(tx.db, {id, version}, {endedAt: tx.now}))) throw conflict('refusal.changed')

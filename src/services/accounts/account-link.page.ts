@@ -8,7 +8,7 @@ import {personById} from './person.store.ts'
 import {grantRows} from './role-grant.page.ts'
 import {visibleGrantsOf} from './role-grant.store.ts'
 
-/** The page that shows a new link, once. The address is the one under which people reach this installation. */
+/** Builds the page that shows a new password setup link, once. The link uses the installation's public URL. */
 export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string; made: MadeLink}) {
   const t = translatorFor(ctx)
   const {ability} = ctx.state.caller

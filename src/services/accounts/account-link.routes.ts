@@ -29,7 +29,10 @@ export function accountLinkRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The form is in its owner's language; a program that sends it is answered in its own. */
+/**
+ * Loads the password setup link for the token in the URL, and switches to its owner's language. An explicit `lang` and
+ * API submissions keep their own language.
+ */
 async function linkOf(ctx: Ctx, deps: Deps) {
   const {token = ''} = ctx.params
   if (!tokenPattern.test(token)) throw linkGone()

@@ -4,7 +4,7 @@ import {type Clock, hashToken} from '#lib'
 import {recoveriesInScope, requireRecoveryInScope} from './peer-scope.store.ts'
 import type {AccountLinkTable} from './tables.ts'
 
-/** The link of a token, if its account is open. */
+/** Finds the password setup link for a token, if its account is open. */
 export const linkOfToken = (db: Reader, token: string) =>
   db
     .selectFrom('accountLink')
@@ -27,7 +27,10 @@ export const openLinksOf = (db: Reader, accountId: string, now: string) =>
     .orderBy('id', 'desc')
     .execute()
 
-/** Reads a link for its confirmer. @throws Refusal as `requireRecoveryInScope` does */
+/**
+ * Loads a password setup link for the user who is to confirm it.
+ * @throws Refusal as `requireRecoveryInScope` does
+ */
 export async function loadLink(db: Reader, ability: Ability, id: string, today: string) {
   const link = await db
     .selectFrom('accountLink')
@@ -57,7 +60,7 @@ const hasUnconfirmed = whoHas((db, day) =>
     .where('expiresAt', '>', day),
 )
 
-/** Links that wait for this ability's confirmation, oldest first. */
+/** Lists the password setup links that await this user's confirmation, oldest first. */
 export async function linksToConfirm(db: Reader, ability: Ability, clock: Clock) {
   const now = clock.now()
   if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
@@ -67,7 +70,9 @@ export async function linksToConfirm(db: Reader, ability: Ability, clock: Clock)
 
 export const insertLink = (db: Writer, link: AccountLinkTable) => db.insertInto('accountLink').values(link).execute()
 
-/** Confirms or ends a link seen at `version`; false when somebody else changed it first. */
+/**
+ * Confirms or ends a password setup link. Returns false if it has changed since `version`, or is already used or ended.
+ */
 export async function changeLink(
   db: Writer,
   {id, version}: {id: string; version: number},
@@ -84,7 +89,7 @@ export async function changeLink(
   return numUpdatedRows > 0n
 }
 
-/** Uses up a link; false when it was used or ended meanwhile. */
+/** Marks a password setup link as used. Returns false if it was already used or ended. */
 export async function useLink(db: Writer, id: string, now: string): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('accountLink')

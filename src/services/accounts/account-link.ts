@@ -9,7 +9,7 @@ const linkDays = 3
 
 export const linkEnd = (from: string, days = linkDays): string => addMs(from, days * dayMs)
 
-/** 32 random bytes, base64url. */
+/** Matches a link's token: 32 random bytes in base64url. */
 export const tokenPattern = /^[\w-]{43}$/
 
 export type LinkState = 'waiting' | 'open' | 'used' | 'ended' | 'expired'
@@ -19,14 +19,15 @@ type Dated = Pick<AccountLinkTable, 'awaitsSecond' | 'confirmedAt' | 'usedAt' | 
 export function linkState(link: Dated, now: string): LinkState {
   if (link.usedAt !== null) return 'used'
   if (link.endedAt !== null) return 'ended'
-  // one that was made under a clock that was ahead would last until then
+  // A link dated in the future also counts as expired. It was created while the clock was ahead, and would otherwise
+  // last too long.
   if (link.expiresAt <= now || (link.confirmedAt ?? link.createdAt) > addMs(now, clockDriftMs)) return 'expired'
   return link.awaitsSecond === 1 && link.confirmedAt === null ? 'waiting' : 'open'
 }
 
 /**
- * Who may confirm a new password besides the overseers: holders of the account's
- * own powerful role, if it has exactly one. Without a powerful role nobody needs to.
+ * Determines whether a password reset needs a second person, which it does if the account has a privileged role. If it
+ * has exactly one, holders of that role (`confirmRole`) may confirm, besides the oversight officers.
  */
 export function secondFor(heldRoles: Role[]): {needed: boolean; confirmRole: Role | null} {
   const powerful = [...new Set(heldRoles.filter(isPowerful))]

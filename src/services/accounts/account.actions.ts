@@ -12,8 +12,8 @@ import {endSessions} from './session.store.ts'
 type Made = {accountName: string; name: string; officialId: string | null; lang: Lang}
 
 /**
- * Creates an account that nobody can sign in to yet; `linkFor` gives its owner a way in. Returns its id.
- * @throws Refusal invalid when the name is taken, or when the official is unknown or already has an account; forbidden
+ * Creates an account without a password and returns its ID. `createPasswordLink` lets its owner set one.
+ * @throws Refusal invalid if the username is taken, or the official is unknown or already has an account; forbidden
  */
 export async function makeAccount(tx: Tx, made: Made, id: string = newId()): Promise<string> {
   tx.require('create', 'Account', {id, ...made})
@@ -25,7 +25,7 @@ export async function makeAccount(tx: Tx, made: Made, id: string = newId()): Pro
 const nameInFile = async (db: Reader, officialId: string | null) =>
   officialId === null ? undefined : (await personById(db, officialId))?.name
 
-/** Writes an account with its event. Permission must have been checked before. */
+/** Stores a new account with its audit event. The caller must check the permission. */
 export async function writeAccount(tx: Tx, made: Made, id: string = newId(), {alerts = false} = {}): Promise<string> {
   const account = {id, ...made, accessVersion: 1, createdAt: tx.now, version: 1}
   await insertNamed(tx, {...account, passwordHash: null, lastSignInAt: null, closedAt: null})
@@ -40,7 +40,10 @@ export async function writeAccount(tx: Tx, made: Made, id: string = newId(), {al
   return id
 }
 
-/** A tie opens the official's file. Without one, the account is no longer kept from what concerns its owner. */
+/**
+ * Builds the oversight alert for linking an account to an official, or unlinking it. Linking gives access to the
+ * official's file, and unlinking lifts the restrictions on matters that concern the owner.
+ */
 export async function tieAlert(tx: Tx, id: string, officialId: string | null): Promise<Alert> {
   const person = officialId === null ? null : await personById(tx.db, officialId)
   if (!person) return gainAlert(tx, id, 'identity.alert.untied')
@@ -88,13 +91,13 @@ export async function renameAccount(tx: Tx, id: string, {name, version}: {name: 
   tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id, ...was, alert})
 }
 
-/** Ties the account to an official, whose name it takes, or to nobody. */
+/** Links an account to an official, whose name it takes, or unlinks it if `officialId` is null. */
 export async function tieAccount(tx: Tx, id: string, {officialId}: {officialId: string | null}): Promise<void> {
   const account = await load(tx, id)
   tx.require('tie', 'Account', account)
   if (account.officialId === officialId) return
   await refusePerson(tx, officialId)
-  // The alert is made first, so that it names the account as the overseers have known it.
+  // Build the alert first, so that it uses the account's previous name, which the oversight officers know.
   const alert = await tieAlert(tx, id, officialId)
   const name = (await nameInFile(tx.db, officialId)) ?? account.name
   if (!(await changeAccount(tx.db, account, {officialId, name}))) throw conflict('refusal.changed')

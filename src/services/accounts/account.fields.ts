@@ -34,14 +34,17 @@ export const removalFields = {
   orderNumber: field.text(200, {label: 'identity.removal.order', help: 'identity.removal.follows', optional: true}),
 }
 
-/** The order is asked for only where an overseer is removed. */
+/**
+ * Shows the order number field only if a protected role, such as an oversight officer's, is being removed, or if that
+ * field has an error.
+ */
 export function removalWidgets(roles: readonly Role[], {problems}: FormState) {
   const isNeeded =
     roles.some((role) => protectedRoles.includes(role)) || problems.some((it) => it.field === 'orderNumber')
   return {orderNumber: isNeeded ? {optional: false} : null}
 }
 
-/** The two fields that set a password: the first one of an account, or another. */
+/** The password field and its confirmation, labelled for either an account's first password or a new one. */
 export function passwordFields(which: 'first' | 'another') {
   const widget = {kind: 'password', autocomplete: 'new-password'} as const
   const label = which === 'first' ? 'identity.password.one' : 'identity.password.new'

@@ -24,7 +24,7 @@ export const stateOf = ({closedAt, lastSignInAt}: Pick<Account, 'closedAt' | 'la
   return {label: t('identity.account.state.open'), tone: 'good'}
 }
 
-/** `GET /accounts/:id`: its owner, roles, open links and history. */
+/** `GET /accounts/:id`: an account's owner, roles, open password links and history. */
 export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
   const t = translatorFor(ctx)
   const {db, clock} = deps

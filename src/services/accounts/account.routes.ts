@@ -101,12 +101,15 @@ function changeRoutes(router: Routes, deps: Deps): void {
 
 const mayAdminister = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'create', 'Account', {})
 
-/** These pages are the administrator's; one's own account is at `/account`. */
+/**
+ * Requires permission to administer accounts. Other users see their own account at `/account`.
+ * @throws Refusal forbidden
+ */
 export function administers(ctx: Ctx): void {
   if (!mayAdminister(ctx)) throw forbidden()
 }
 
-/** Links in the trail lead people to their own accounts, which they may open although they administer none. */
+/** Whether a non-administrator is requesting their own account, as links in the audit trail lead them to do. */
 const isOwn = (ctx: Ctx): boolean => !mayAdminister(ctx) && ctx.params.id === ctx.state.account?.id
 
 export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
@@ -116,7 +119,9 @@ export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> 
   return account
 }
 
-/** The only page that ever shows a link. Submitted again, the form leads to the account. */
+/**
+ * Shows a new password setup link, which is displayed only this once. Resubmitting the form redirects to the account.
+ */
 export async function showLink(
   ctx: Ctx,
   deps: Deps,
@@ -126,7 +131,7 @@ export async function showLink(
   show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, link), status)
 }
 
-/** `GET /accounts/:id/person?q=`: officials found by name, to tie the account to one of them. */
+/** `GET /accounts/:id/person?q=`: searches officials by name, for linking the account to one of them. */
 async function personPage(ctx: Ctx, deps: Deps, account: Account, formState: FormState) {
   const t = translatorFor(ctx)
   const q = typeof ctx.query.q === 'string' ? cleanText(ctx.query.q).slice(0, 100) : ''

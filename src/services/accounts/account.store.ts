@@ -36,7 +36,7 @@ export async function visibleAccount(db: Reader, ability: Ability, id: string): 
   return row ? plain(row) : null
 }
 
-/** An account for signing in, when nobody's ability is known yet. */
+/** Loads an account without checking permissions, as during sign-in when no ability is known yet. */
 export async function accountById(db: Reader, id: string): Promise<Account | null> {
   const row = await rowById(db, 'account', id)
   return row ? plain(row) : null
@@ -49,7 +49,7 @@ export const accountToSignIn = (db: Reader, accountName: string) =>
 export const passwordHashOf = async (db: Reader, id: string): Promise<string | null> =>
   (await db.selectFrom('account').select('passwordHash').where('id', '=', id).executeTakeFirst())?.passwordHash ?? null
 
-/** Whether there is any account. Until then the installation waits for its first run. */
+/** Whether any account exists. If not, the installation still needs its initial setup. */
 export const anyAccount = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('account').select('id').limit(sql.lit(1)).executeTakeFirst()) !== undefined
 
@@ -81,7 +81,10 @@ function searched(db: Reader, ability: Ability, {q, state, role}: AccountSearch,
   return query
 }
 
-/** Whether an open account other than these holds one of the roles today; `used`: one that has ever signed in. */
+/**
+ * Whether an open account that is not in `others` holds one of the roles on `day`. With `used`, only accounts that have
+ * signed in count.
+ */
 export async function otherHolder(
   db: Reader,
   roles: readonly Role[],
@@ -110,7 +113,7 @@ export async function accountNames(db: Reader, ids: readonly (string | null)[]):
   return new Map(rows.map(({id, name}) => [id, name]))
 }
 
-/** Which of these officials have an account tied to them. */
+/** Returns the IDs of those officials who have a linked account. */
 export async function officialsWithAccount(db: Reader, officialIds: string[]): Promise<string[]> {
   if (officialIds.length === 0) return []
   const rows = await db.selectFrom('account').select('officialId').where('officialId', 'in', officialIds).execute()
@@ -119,7 +122,7 @@ export async function officialsWithAccount(db: Reader, officialIds: string[]): P
 
 export const insertAccount = (db: Writer, account: AccountTable) => db.insertInto('account').values(account).execute()
 
-/** Changes an account seen at `version`; false when somebody else changed it first. */
+/** Updates an account. Returns false if it has changed since `version`. */
 export async function changeAccount(
   db: Writer,
   {id, version}: {id: string; version: number},
@@ -134,14 +137,14 @@ export async function changeAccount(
   return numUpdatedRows > 0n
 }
 
-/** Changes what only the owner changes, so it needs no version. */
+/** Updates the fields that only the account's owner changes, so no version check is needed. */
 export const changeOwn = (
   db: Writer,
   id: string,
   changes: Partial<Pick<AccountTable, 'lang' | 'passwordHash' | 'lastSignInAt'>>,
 ) => db.updateTable('account').set(changes).where('id', '=', id).execute()
 
-/** Makes every running program build the account's ability anew. */
+/** Invalidates an account's cached ability in every process. */
 export const invalidateAbility = (db: Writer, id: string) =>
   db
     .updateTable('account')
@@ -156,7 +159,7 @@ export const visibleAccountIds = (db: Reader, ability: Ability) =>
     .select('account.id')
     .where(visible(ability, 'read', 'Account', 'account'))
 
-/** The id of the open account of a name; null when there is none. */
+/** Finds the ID of the open account with this username, or null. */
 export const accountIdOf = async (db: Reader, accountName: string): Promise<string | null> =>
   (
     await db

@@ -1,12 +1,12 @@
-// An account: who may sign in, under which name, and whose it is.
+// The format of usernames, and the filters of the account list.
 import {z} from 'zod'
 import {type Role, roles} from '#core'
 import {optionalChoice, optionalText} from '#web/fields'
 
-/** What people type to sign in: Latin letters, digits and . _ - which every keyboard has. */
+/** Matches a valid username: Latin letters, digits and . _ -, which every keyboard has. */
 export const accountNamePattern = /^[a-z0-9][a-z0-9._-]{1,39}$/
 
-/** Account names ignore case. */
+/** Normalises a username, which is case-insensitive. */
 export const plainAccountName = (typed: string): string => typed.trim().toLowerCase()
 
 export const accountStates = ['open', 'closed'] as const

@@ -12,20 +12,22 @@ export type Called = {
   positionTitle: string | null
 }
 
-/** The number of a post in brackets tells officials of the same name apart. */
+/** Splits a name from a trailing position number in brackets, which distinguishes officials with the same name. */
 export function nameAndPost(written: string): {name: string; positionNumber: string | null} {
   const found = /(?<=.)\(([^()]+)\)$/.exec(written)
   return {name: written.slice(0, found?.index).trim(), positionNumber: found?.[1] ?? null}
 }
 
-/** For more names it is cheaper to read everybody's. */
+/** The maximum number of names looked up through the search index. For more, it is cheaper to read all officials. */
 const maxSought = 20
 const maxBuckets = 5000
 
 /** The search index of the register. The personnel module writes it. */
 export const officialIndex = bucketsIn('officialTrigram')
 
-/** The buckets in which one of these parts may occur; null if everybody has to be read. */
+/**
+ * Finds the search index buckets that may contain any of these substrings. Returns null if all officials must be read.
+ */
 async function bucketsWith(db: Reader, parts: string[]): Promise<number[] | null> {
   if (parts.length > maxSought || parts.includes('') || officialIndex.hasUnwritten(db)) return null
   const buckets = new Set<number>()
@@ -34,8 +36,8 @@ async function bucketsWith(db: Reader, parts: string[]): Promise<number[] | null
 }
 
 /**
- * Everybody whom each of these texts may mean (see `nameMatcher`), in one province or in all. The caller must check
- * what the reader may know, and never picks one of several.
+ * Finds all officials that each text may refer to (see `nameMatcher`), in one province or in all. The caller must check
+ * permissions, and must never pick one of several matches automatically.
  */
 export async function officialsCalled(
   db: Reader,
@@ -43,7 +45,7 @@ export async function officialsCalled(
   texts: readonly string[],
 ): Promise<Map<string, Called[]>> {
   if (texts.length === 0) return new Map()
-  // titles and spaces vary, but a name ends as it does in the register
+  // Search by the last letters: titles and spaces vary, but a name ends as it does in the register.
   const endings = texts.map(
     (text) => /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]{0,9}$)/u.exec(searchText(nameAndPost(text).name))?.[0] ?? '',
   )

@@ -18,8 +18,8 @@ import type {AccountLinkTable} from './tables.ts'
 const waiting = '/accounts/confirmations'
 
 /**
- * Everything that waits for a second person. Roles have pages of their own; new passwords of powerful accounts have
- * theirs here.
+ * Registers the list of everything that awaits a second person's confirmation, and the pages for confirming or
+ * rejecting a privileged account's password setup link. Role grants are decided in `roleGrantRoutes`.
  */
 export function confirmationRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -53,7 +53,8 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     view: 'accounts/role-grant/reason',
     model(link, shown, ctx) {
-      // not in `load`: the permission ends with the decision, and a late POST must learn that it is late
+      // The permission is checked here and not in `load`, because it ends once the link is decided. A late POST must
+      // report that the link is already decided, not that it is forbidden.
       requireConfirm(ctx, link)
       const t = translatorFor(ctx)
       const back = `/accounts/links/${link.id}`
@@ -74,12 +75,18 @@ async function linkOf(ctx: Ctx, deps: Deps) {
   return loadLink(deps.db, ctx.state.caller.ability, idParam(ctx), deps.clock.today())
 }
 
-/** A link is shown only to those who may confirm it. Whoever made it has seen it already. */
+/**
+ * Throws `forbidden` unless the caller may confirm this password setup link. The link's creator does not need the page,
+ * having seen the link already.
+ */
 function requireConfirm(ctx: Ctx, link: AccountLinkTable): void {
   if (!can(ctx.state.caller.ability, 'confirm', 'AccountLink', link)) throw forbidden()
 }
 
-/** `GET /accounts/confirmations`: roles and new passwords that wait for this person's confirmation, oldest first. */
+/**
+ * Builds `GET /accounts/confirmations`: the role grants, password setup links and second-factor resets that await the
+ * caller's confirmation, oldest first.
+ */
 async function confirmationsPage(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
@@ -128,7 +135,7 @@ async function confirmationsPage(ctx: Ctx, deps: Deps) {
   }
 }
 
-/** `GET /accounts/links/:id`: whose password is to be set anew, and who made the link. */
+/** Builds `GET /accounts/links/:id`, which shows whose password the link resets and who created the link. */
 async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
   const t = translatorFor(ctx)
   const account = orNotFound(await accountById(deps.db, link.accountId))

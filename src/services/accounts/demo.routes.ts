@@ -9,7 +9,7 @@ import {localPath} from './sign-in.ts'
 
 type Person = {account: string; name: string; role: Role | 'official'; unit: string | null}
 
-/** In the demo people sign in as anybody with one click. Elsewhere these addresses do not exist. */
+/** Registers the routes that let a visitor sign in as any account with one click. They exist only in demo mode. */
 export function demoRoutes(router: Routes, deps: Deps): void {
   if (!deps.config.demo) return
   router.get('/demo/people', async (ctx) => {
@@ -32,7 +32,10 @@ async function signInAs(ctx: Ctx, deps: Deps, accountName: string): Promise<void
   giveSession(ctx, deps.config, signed)
 }
 
-/** Everybody in the demo, in the order of the roles. `official` has no role and sees only his own record. */
+/**
+ * Lists the demo's users, sorted by role. The pseudo-role `official` marks a user without a role, who sees only their
+ * own record.
+ */
 async function people(deps: Deps): Promise<Person[]> {
   const found = await demoAccounts(deps.db, deps.clock.today())
   const rank = (role: Person['role']) => (role === 'official' ? roles.length : roles.indexOf(role))
@@ -47,7 +50,7 @@ async function people(deps: Deps): Promise<Person[]> {
 const byRole = (some: Person[], t: Translate) =>
   [...Map.groupBy(some, ({role}) => role)].map(([role, members]) => ({role: t(`role.${role}`), people: members}))
 
-/** For the demo's start page: everybody by role, the tours, and the people who have none. */
+/** Builds the model of the demo's start page: all users by role, the guided tours, and the users who have no tour. */
 export async function demoChoices(deps: Deps, t: Translate) {
   const everybody = await people(deps)
   const tours = toursOf(deps).filter((tour) => everybody.some(({account}) => account === tour.account))
@@ -68,7 +71,10 @@ export async function demoChoices(deps: Deps, t: Translate) {
   }
 }
 
-/** The Thai example's accounts are set to Thai, so the browser's wish for English is kept as if the visitor had switched to it. */
+/**
+ * Switches to English if the browser prefers it and the visitor has chosen no language. The choice is stored in the
+ * language cookie, because the Thai demo's accounts would otherwise switch back to Thai.
+ */
 export function followBrowserLanguage(ctx: Ctx): void {
   if (chosenLang(ctx) || ctx.acceptsLanguages('th', 'en') !== 'en') return
   ctx.state.lang = 'en'

@@ -10,7 +10,7 @@ export type DemoAccount = {
   ownUnit: string | null
 }
 
-/** The open accounts of the example province with their roles and units: some twenty. */
+/** Lists the open accounts of the demo province (about twenty) with their roles and units. */
 export async function demoAccounts(db: Reader, day: string): Promise<DemoAccount[]> {
   const accounts = await db
     .selectFrom('account')

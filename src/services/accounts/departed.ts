@@ -1,10 +1,11 @@
-// A role is ended only after its holder has gone, so the role alone does not tell who still serves on a day.
+// Finds officials who have retired or left. Role grants cannot answer this, because a role is ended only after its
+// holder has gone.
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
 
 declare module '#core' {
   interface Module {
-    /** Those of these officials who have retired or left by a day. */
+    /** Returns the ids among `officialIds` of the officials who have retired or left by `day`. */
     departedOfficials?(db: Reader, officialIds: string[], day: Day): Promise<string[]>
   }
 }

@@ -22,7 +22,10 @@ const systems: [RegExp, string][] = [
 
 const named = (agent: string, among: [RegExp, string][]) => among.find(([pattern]) => pattern.test(agent))?.[1]
 
-/** `Chrome บน Windows`; anything that is not a known browser is called a program. */
+/**
+ * Describes a User-Agent header as a message such as 'Chrome on Windows'. A client that is not a known browser gets a
+ * generic label.
+ */
 export function deviceOf(agent: string | null): Message {
   const browser = named(agent ?? '', browsers)
   const system = named(agent ?? '', systems)

@@ -4,13 +4,16 @@ import {addMs, dayMs} from '#lib'
 import {removeEndedSessions, removeOldSubmissions} from './session.store.ts'
 import {removeOldFailures} from './sign-in-failure.store.ts'
 
-/** Days for which a submitted form is recognised. */
+/** The number of days for which a form's submission id is stored to detect duplicate submissions. */
 const submissionDays = 30
 
-/** Removes them and returns how many of each. These tables need no events. */
+/**
+ * Deletes expired sessions, old submission ids and old sign-in failures, and returns the count of each. No audit events
+ * are needed for these tables.
+ */
 export async function forgetOld(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  // by itself, because every other commit waits for it
+  // This runs in a separate transaction, because it blocks every other commit.
   await transact(deps, caller, ({db}) => clearTableChanges(db))
   return transact(deps, caller, async ({db, now, today}) => {
     const before = addMs(now, -submissionDays * dayMs)

@@ -8,31 +8,36 @@ import {passwordProblems} from './new-password.ts'
 /** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
 export const inLanguage = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
 
-/** The text sent in a field. */
+/** Returns the text submitted in a form field, or an empty string. */
 export const sent = (ctx: Ctx, name: string): string => {
   const value = ctx.state.body[name]
   return typeof value === 'string' ? value : ''
 }
 
-/** Compares the passwords as they were sent, so that a difference is reported even if one of them is too short. */
+/**
+ * Validates the new password and its repetition. It reads the raw request body, so that a mismatch is reported even if
+ * one of the two is too short.
+ */
 export const newPasswordProblems = (ctx: Ctx, accountName: string): Problem[] =>
   passwordProblems({password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}, accountName)
 
-/** Why the form was refused, as a notice above it. */
+/**
+ * Builds the notice above a form that explains why its submission was rejected. Returns null if it was not rejected.
+ */
 export const refusedNotice = (
   {refused}: Pick<FormState, 'refused'>,
   t: Translate,
   more: {text: string; href: null}[] = [],
 ) => (refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: more} : null)
 
-/** What the templates of these forms share. */
+/** Builds the view model that all account forms share: page heading, form and rejection notice. */
 export const formView = (title: string, above: Crumb[], {form, state}: ShownForm, t: Translate) => ({
   ...pageHead(title, ...above),
   form,
   refused: refusedNotice(state, t),
 })
 
-/** The same for a signed-out visitor, whose form has no submission id. */
+/** Builds a form's view model for a signed-out visitor, without breadcrumbs or a submission id. */
 export function publicFormView(title: string, shown: ShownForm, t: Translate) {
   const view = formView(title, [], shown, t)
   return {...view, crumbs: [], form: {...view.form, submission: null}}

@@ -1,4 +1,5 @@
-// Events after which an account may have a new owner, so access given to the previous one must end.
+// Recognises the events after which an account may have a new owner, so that access granted to the previous owner can
+// be ended.
 import type {Recorded} from '#core'
 
 const ending = [
@@ -8,11 +9,17 @@ const ending = [
   'identity.factor.reset',
 ]
 
-/** The accounts that were closed, got their password by a link, or lost their second factor or link to a provider. */
+/**
+ * Returns the ids of the accounts that, in these events, were closed, had their password set through a link, had their
+ * second factor reset, or were unlinked from the identity provider.
+ */
 export const accountsWithResetAccess = (events: readonly Recorded[]): string[] =>
   events.filter(({type}) => ending.includes(type)).map(({subjectId}) => subjectId)
 
-/** Only the first app or passkey of an account comes together with recovery codes. */
+/**
+ * Returns the ids of the accounts that set up their first app or passkey in these events. A first factor is recognised
+ * by the recovery codes that are created with it.
+ */
 export const accountsWithFirstFactor = (events: readonly Recorded[]): string[] =>
   events.some(({type}) => /^identity\.factor\.\w+-added$/.test(type))
     ? events.filter(({type}) => type === 'identity.factor.codes-made').map(({subjectId}) => subjectId)

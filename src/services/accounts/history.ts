@@ -1,4 +1,4 @@
-// The history of accounts and roles in words, newest first.
+// Formats the audit events of accounts and role grants as a timeline, newest first.
 import {historyOf, type Reader, translator} from '#core'
 import {eventText} from '#services/history'
 import type {Lang} from '#thai'
@@ -12,7 +12,7 @@ const tones: Record<string, string> = {
   'link-refused': 'attention',
 }
 
-/** The events of several records together, for the timeline. */
+/** Loads the latest audit events of several records and merges them into one timeline, newest first. */
 export async function recordHistory(db: Reader, records: [subject: string, id: string][], lang: Lang) {
   const t = translator(lang)
   const lists = []

@@ -1,4 +1,4 @@
-// Who people are: accounts, signing in, sessions, and the roles they are given.
+// The accounts service: user accounts, sign-in, sessions and role grants.
 
 import {canSome, hasRole, type Module} from '#core'
 import {tasksFor, whoCan} from '#services/tasks'
@@ -118,7 +118,7 @@ export const accounts: Module = {
       href: invitationsPath,
       group: 'office',
       order: 5,
-      // the administrator finds it on the page of the accounts
+      // Administrators need no menu entry, because the accounts page links to the invitations.
       shows: (ability) => canSome(ability, 'make', 'Invitation') && !canSome(ability, 'create', 'Account'),
     },
     {
@@ -127,7 +127,7 @@ export const accounts: Module = {
       group: 'office',
       order: 6,
       hidden: 'when-empty',
-      // for whoever confirms grants and links without having the entry of the accounts
+      // This entry also covers the pages under `/accounts`, for confirmers who have no menu entry for accounts.
       under: ['/accounts'],
       shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
     },

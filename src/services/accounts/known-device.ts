@@ -1,12 +1,12 @@
-// Recognises a browser that has signed in before by a mark in its cookie, bound to the account and its password.
-// Nothing is stored, and a new password invalidates all marks.
+// Recognises a browser that has signed in before. Its cookie holds a mark: a device id with a signature over the
+// account and its password hash. Nothing is stored on the server, and a new password invalidates all marks.
 import {randomBytes} from 'node:crypto'
 import {blindIndex, type Keys} from '#lib'
 
 export const knownDeviceCookie = 'mukda_known'
 export const knownDeviceDays = 180
 
-/** Several people may share a browser. */
+/** The maximum number of accounts that one known-device cookie remembers. Several people may share a browser. */
 const mostMarks = 5
 
 type Owner = {id: string; passwordHash: string | null}
@@ -14,7 +14,10 @@ type Owner = {id: string; passwordHash: string | null}
 const signature = (keys: Pick<Keys, 'index'>, device: string, {id, passwordHash}: Owner) =>
   blindIndex(keys, 'identity.known-device', `${device} ${id} ${passwordHash}`).slice(0, 32)
 
-/** The device's id if one of the cookie's marks belongs to this account; null for an unknown browser. */
+/**
+ * Returns the device id if the known-device cookie has a valid signature for this account, or null for an unknown
+ * browser.
+ */
 export function knownDevice(keys: Pick<Keys, 'index'>, cookie: string | undefined, owner: Owner): string | null {
   for (const mark of (cookie ?? '').split('~').slice(0, mostMarks)) {
     const [device = '', signed = ''] = mark.split('.')
@@ -23,7 +26,7 @@ export function knownDevice(keys: Pick<Keys, 'index'>, cookie: string | undefine
   return null
 }
 
-/** The cookie with a mark of this account in front, replacing its older one. */
+/** Returns the known-device cookie's value with this account's signed device id added or moved to the front. */
 export function withMark(keys: Pick<Keys, 'index'>, cookie: string | undefined, owner: Owner): string {
   const device = knownDevice(keys, cookie, owner) ?? randomBytes(9).toString('hex')
   const mark = `${device}.${signature(keys, device, owner)}`

@@ -1,9 +1,9 @@
-// Who may act in another's place on a day. The mandates service writes these rows.
+// Queries on mandates, the orders that let one person act on another's behalf. The mandates service writes these rows.
 import {cachedQuery, type Mandate, type Office, type Reader} from '#core'
 import {readJson} from '#lib'
 import type {MandateTable} from './mandate.tables.ts'
 
-/** In force on a day: confirmed if it has to be, not ended, and within its days. */
+/** Builds a query for the mandates in force on a date: confirmed if required, not ended, and within their period. */
 const inForce = (db: Reader, day: string) =>
   db
     .selectFrom('mandate')
@@ -34,13 +34,15 @@ const mandatesOn = cachedQuery((db: Reader, {accountId, day}: {accountId: string
 export const mandatesInForce = async (db: Reader, accountId: string, day: string): Promise<Mandate[]> =>
   (await mandatesOn(db, {accountId, day})).map(mandateOf)
 
-/** Accounts that may stand in for an office on a day, for any kind of approval request. */
+/**
+ * Lists the ids of the accounts that have a mandate to act for an office on a date, whichever document types it covers.
+ */
 export async function standIns(db: Reader, office: Office, day: string): Promise<string[]> {
   const rows = await inForce(db, day).select('accountId').distinct().where('office', '=', office).execute()
   return rows.map(({accountId}) => accountId)
 }
 
-/** The days after `from`, up to `to`, on which a mandate over an office began. */
+/** Lists the start dates of an office's mandates that fall after `from` and no later than `to`. */
 export async function mandatesBegun(db: Reader, office: Office, from: string, to: string): Promise<string[]> {
   const rows = await db
     .selectFrom('mandate')

@@ -7,7 +7,10 @@ declare module '#core' {
   }
 }
 
-/** `matters` and `agencies` are lists as JSON. `unitId` is the unit whose office is meant. The limit is in satang. */
+/**
+ * A delegation or acting order. `matters` (document types) and `agencies` are JSON arrays, `unitId` is the unit that
+ * `office` belongs to, and `amountLimit` is in satang.
+ */
 export type MandateTable = {
   id: string
   kind: MandateKind
@@ -31,7 +34,7 @@ export type MandateTable = {
   confirmedBy: string | null
   confirmedByName: string | null
   confirmedAt: string | null
-  /** From this day on it is no longer in force; what was signed before remains valid. */
+  /** The first date on which the mandate is no longer in force. Documents signed before that date remain valid. */
   endedOn: string | null
   version: number
 }

@@ -1,4 +1,5 @@
-// An account that is tied to a personnel file bears the name in that file. A signature stores the name of its own day.
+// Keeps an account's name equal to the name in its linked personnel file. Existing signatures keep the name that was
+// stored when they were made.
 import {type Caller, type Deps, historyOf, type Recorded, type Tx, transact} from '#core'
 import {conflict} from '#lib'
 import {changeAccount} from './account.store.ts'
@@ -20,7 +21,10 @@ async function renameAsInFile(tx: Tx, account: OutdatedAccount): Promise<void> {
 
 const renamingEvents = /^personnel\.official\.(corrected|import|merged)/
 
-/** Whether an event may have changed the name. The trail must not ascribe a new name to a correction of other fields. */
+/**
+ * Whether an event may have changed the official's name. The audit trail must not attribute a new name to a correction
+ * of other fields.
+ */
 async function mayHaveRenamed({db}: Tx, {type, subjectId}: Recorded): Promise<boolean> {
   if (type !== 'personnel.official.corrected') return true
   const fields = (await historyOf(db, 'Official', subjectId, 10)).flatMap(({payload}) =>
@@ -40,7 +44,7 @@ export async function renameWithOfficials(tx: Tx, events: readonly Recorded[]): 
   await tx.flush()
 }
 
-/** Corrects the names that differed from the register under an earlier release. */
+/** Renames every account whose name differs from its personnel file, which earlier releases allowed. */
 export const renameOutdatedAccounts = (deps: Deps, {caller}: {caller: Caller}) =>
   transact(deps, caller, async (tx) => {
     const outdated = await accountsNamedOtherwise(tx.db)

@@ -1,4 +1,4 @@
-// The form that makes an account, with its person and its first role.
+// The form that creates an account, optionally linked to an official and with a first role.
 import type {Deps, Reader} from '#core'
 import {conflict, idsOf, type Problem} from '#lib'
 import {bareName, cleanText} from '#thai'
@@ -42,7 +42,10 @@ const fields = {
 
 type Typed = Partial<Input<typeof fields>>
 
-/** A whole name that only one official has means him. Otherwise `officialId` must choose among those found. */
+/**
+ * Searches for the official entered in the form. A full name that matches exactly one official selects that official;
+ * otherwise `officialId` must select one of the results.
+ */
 async function search(db: Reader, {person: text, officialId}: Typed) {
   if (!text) return {found: [], person: officialId ? await personById(db, officialId) : null}
   const called = await peopleByIds(db, idsOf((await officialsCalled(db, null, [text])).get(text) ?? []))
@@ -134,7 +137,8 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
         lang: input.lang,
         officialId: person?.id ?? null,
       })
-      // before the role, as on the separate forms: the second person confirms the role, and not the first link too
+      // The link is created before the role, as on the separate forms, so that the second person has to confirm only
+      // the role and not the link too.
       const made = await writeLink(tx, id, linkEnd(tx.now))
       const grant = grantOf(input)
       if (grant) await grantFromForm(tx, id, grant)

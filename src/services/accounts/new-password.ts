@@ -1,15 +1,18 @@
-// The rules for new passwords: long rather than complicated, and not what anybody would try first.
+// The rules for new passwords: a minimum length instead of complexity requirements, and nothing that is easily guessed.
 import {z} from 'zod'
 import type {Problem} from '#lib'
 
 export const shortest = 12
 const longest = 200
 
-/** Words that anybody would try first; they do not count towards a password, wherever they are in it. */
+/** Commonly guessed words and sequences. They are removed from a password before its strength is judged. */
 const obvious =
   /password|passw0rd|qwerty|asdfgh|letmein|1q2w3e|iloveyou|admin|0?123456789?0?|987654321|abcdefgh|รหัสผ่าน|มุกดาหาร/g
 
-/** What must remain without the obvious words: this many characters, with this many different ones among them. */
+/**
+ * The minimum length and number of distinct characters that must remain after commonly guessed words are removed from a
+ * password.
+ */
 const leftOver = {characters: 8, different: 5}
 
 /** A password exactly as typed: never trimmed or cleaned. */
@@ -20,7 +23,7 @@ export const newPassword = typedPassword.refine((text) => [...text].length >= sh
   params: {min: shortest},
 })
 
-/** What is wrong with a new password of this account, at its field. */
+/** Validates that a new password is not easily guessed and matches its repetition. Returns the errors by field. */
 export function passwordProblems(
   {password, passwordAgain}: {password: string; passwordAgain: string},
   accountName: string,

@@ -28,7 +28,7 @@ import {visibleGrantsOf} from './role-grant.store.ts'
 import {browserOf, giveMarks} from './session-cookie.ts'
 import {withRetryAfter} from './sign-in.routes.ts'
 
-/** The page of one's own account: name, language, password. */
+/** Registers the user's own account page and its forms for changing the language and the password. */
 export function ownAccountRoutes(router: Routes, deps: Deps): void {
   router.get('/account', async (ctx) => {
     show(ctx, deps, 'accounts/own-account/show', await ownPage(ctx, deps))
@@ -74,7 +74,7 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The person who is signed in; these routes are never reached without one. */
+/** Returns the signed-in account, for routes that are reachable only after sign-in. */
 export function ownerOf(ctx: Ctx): SignedIn {
   if (!ctx.state.account) throw notFound()
   return ctx.state.account

@@ -9,11 +9,15 @@ import {endSessions} from './session.store.ts'
 import {asOwner, type Browser, counted, type SignedIn, startSession, tooSoon} from './sign-in.actions.ts'
 import {countAttempt, forgive} from './sign-in-failure.store.ts'
 
-/** The same answer for a link that never existed, was used, was ended or is too old. */
+/**
+ * Builds the error for an unusable password setup link. It does not reveal whether the link is unknown, used, revoked
+ * or expired.
+ */
 export const linkGone = () => new Refusal('not-found', {key: 'identity.link.gone'})
 
 /**
- * The account of a link that can be used now. @throws Refusal not-found; conflict while a second person must confirm
+ * Loads a token's password setup link with its account, provided that the link can be used now.
+ * @throws Refusal not-found; conflict while the link awaits a second person's confirmation
  */
 export async function usableLink(deps: Deps, token: string) {
   const link = await linkOfToken(deps.db, token)
@@ -47,8 +51,8 @@ export async function setPasswordByLink(
 type Change = {accountId: string; sessionId: string; oldPassword: string; password: string}
 
 /**
- * Changes one's own password, for whoever knows the old one. All other sessions and all links end. Returns new marks
- * for the browser, because the old ones were bound to the old password.
+ * Changes the user's own password after verifying the old password, and ends all other sessions and all password setup
+ * links. Returns a new known-device cookie value, because the previous value was bound to the old password.
  * @throws Refusal invalid at `oldPassword`; too-many
  */
 export async function changePassword(deps: Deps, caller: Caller, change: Change, marks: string | undefined) {
@@ -61,7 +65,8 @@ export async function changePassword(deps: Deps, caller: Caller, change: Change,
   const right = await verifyPassword(await passwordHashOf(deps.db, accountId), oldPassword)
   const passwordHash = right ? await hashPassword(password) : null
   await transact(deps, caller, async (tx) => {
-    // checked after the submission id: when the form is sent twice, the old password is already the new one
+    // A wrong old password is reported only after the duplicate-submission check. If the form is sent twice, the first
+    // request has already changed the password.
     if (passwordHash === null) throw invalidField('oldPassword', 'identity.password.oldWrong')
     const account = await accountById(tx.db, accountId)
     tx.require('settle', 'Account', {...account})

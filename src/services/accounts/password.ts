@@ -10,10 +10,16 @@ const derive = promisify(argon2)
 const cost = {memory: 19_456, passes: 2, parallelism: 1}
 const keyLength = 32
 
-/** Two at a time: each takes a thread with its memory, and file access and name lookups need threads too. */
+/**
+ * Limits hashing to two passwords at a time. Each hash occupies memory and a pool thread, and file access and DNS
+ * lookups need those threads too.
+ */
 const inTurn = limitConcurrency(2)
 
-/** Passwords that look the same are the same, however the keyboard composed them. */
+/**
+ * Applies Unicode normalisation, so that passwords that look identical match however the keyboard composed their
+ * characters.
+ */
 const composed = (password: string) => password.normalize('NFKC')
 
 const derived = (password: string, parameters: Omit<Argon2Parameters, 'message'>): Promise<Buffer> =>
@@ -21,7 +27,7 @@ const derived = (password: string, parameters: Omit<Argon2Parameters, 'message'>
 
 const base64 = (bytes: Buffer) => bytes.toString('base64').replace(/=+$/, '')
 
-/** `$argon2id$v=19$m=19456,t=2,p=1$salt$hash` of a password, with a salt of its own. */
+/** Hashes a password with a random salt, in the format `$argon2id$v=19$m=19456,t=2,p=1$salt$hash`. */
 export async function hashPassword(password: string): Promise<string> {
   const nonce = randomBytes(16)
   const key = await derived(password, {nonce, tagLength: keyLength, ...cost})
@@ -32,8 +38,8 @@ export async function hashPassword(password: string): Promise<string> {
 const nobodys = `$argon2id$v=19$m=${cost.memory},t=${cost.passes},p=${cost.parallelism}$${base64(randomBytes(16))}$${base64(randomBytes(keyLength))}`
 
 /**
- * Whether the password is right. With `stored` null (no such account, or no password yet) it takes as long and is
- * false.
+ * Verifies a password against its stored hash. If `stored` is null (unknown account, or no password yet), returns false
+ * after taking the same time.
  */
 export async function verifyPassword(stored: string | null, password: string): Promise<boolean> {
   const [, , , parameters = '', salt = '', hash = ''] = (stored ?? nobodys).split('$')

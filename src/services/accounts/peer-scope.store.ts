@@ -14,7 +14,7 @@ import {unitsReached} from './unit-reach.store.ts'
 type Scoped = {scopeId: string | null}
 type Recovery = {accountId: string}
 
-/** Lists the powerful roles and the mandates that the accounts hold or will hold, each with its unit. */
+/** Lists the privileged roles and mandates that the accounts hold or will hold, each with its unit. */
 export async function standingPowers(db: Reader, accountIds: string[], day: Day) {
   const grants = await db
     .selectFrom('roleGrant')
@@ -30,20 +30,23 @@ export async function standingPowers(db: Reader, accountIds: string[], day: Day)
   return [...grants, ...mandates].filter(({role}) => isPowerful(role))
 }
 
-/** Keeps the recoveries of accounts whose powers all lie within the confirmer's scope. */
+/**
+ * Filters recoveries (password setup links or second-factor resets) to the accounts whose privileged roles and mandates
+ * all lie within the confirmer's scope.
+ */
 export async function recoveriesInScope<Row extends Recovery>(db: Reader, ability: Ability, rows: Row[], day: Day) {
   if (rows.length === 0 || can(ability, 'recover', 'RoleGrant', {})) return rows
   const accountIds = rows.map(({accountId}) => accountId)
   const powers = Map.groupBy(await standingPowers(db, accountIds, day), ({accountId}) => accountId)
-  // An account that has lost all its powers has no peer.
+  // An account with no privileged role or mandate left is excluded, because it has no peer who could confirm.
   return rows.filter(({accountId}) =>
     powers.get(accountId)?.every((power) => can(ability, 'recover', 'RoleGrant', power)),
   )
 }
 
 /**
- * Returns the recovery if it lies within the confirmer's scope.
- * @throws Refusal not found; forbidden for an administrator, who may know of every recovery
+ * Returns the recovery (a password setup link or second-factor reset) if it lies within the confirmer's scope.
+ * @throws Refusal not-found; forbidden for an administrator, who may know of every recovery
  */
 export async function requireRecoveryInScope<Row extends Recovery>(
   db: Reader,

@@ -1,5 +1,5 @@
-// Names of officials and units to which an account or a grant may be tied, read from their published tables; nothing
-// else is read of them.
+// Reads the names of the officials and units to which an account or role grant can be linked. No other data is read
+// from their published tables.
 
 import {sql} from 'kysely'
 import {cachedQuery, matches, type Reader, readInBatches} from '#core'
@@ -65,7 +65,10 @@ export async function personById(db: Reader, id: string): Promise<Person | null>
   return row ? toPerson(row) : null
 }
 
-/** The accounts whose name differs from that in their personnel file, among those of these officials or of all. */
+/**
+ * Lists the accounts whose name differs from the name in their personnel file. `officialIds` optionally limits the
+ * search.
+ */
 export async function accountsNamedOtherwise(db: Reader, officialIds?: string[]) {
   const tied = db
     .selectFrom('account')
@@ -96,7 +99,7 @@ export async function openUnits(db: Reader, day: string): Promise<{id: string; n
   return rows.map(({id, name}) => ({id, name: names.get(id) ?? name})).sort((a, b) => inThaiOrder(a.name, b.name))
 }
 
-/** Units that share their name with another have the office they belong to after it. */
+/** Returns unit names by id. A name that several units share is followed by the name of the parent office. */
 export async function unitNames(db: Reader, ids: readonly (string | null)[]): Promise<Map<string, string>> {
   const known = [...new Set(ids.filter((id) => id !== null))]
   if (known.length === 0) return new Map()

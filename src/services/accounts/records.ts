@@ -1,4 +1,5 @@
-// Whoever may read an account or a grant may read its events.
+// The record types of the accounts service. A user who may read an account or role grant may also read its audit
+// events.
 import {canSome, type RecordKind} from '#core'
 import {accountNames, visibleAccountIds} from './account.store.ts'
 import {grantNames, visibleGrantIds} from './role-grant.store.ts'
@@ -12,7 +13,7 @@ const account: RecordKind = {
 
 export const records: Record<string, RecordKind> = {
   Account: {...account, table: 'account'},
-  /** Events of signing in, under the account's id. */
+  /** Sign-in events, which use the account's id as their subject id. */
   SignIn: {...account, label: 'identity.signIn.one'},
   RoleGrant: {
     label: 'identity.grant.one',

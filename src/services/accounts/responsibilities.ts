@@ -29,11 +29,12 @@ const role: ResponsibilityKind = {
   mayLapse: true,
   async of(db, {accountId}, day, t, {clock}) {
     if (accountId === null) return []
-    // a role that begins on that day or later was given for his next post
+    // A role that starts on or after the handover date is skipped, because it was granted for the official's next
+    // position.
     const all = (await grantsOfAccount(db, {accountId})).filter(
       ({role, fromDay, toDay}) => !isOfOneRecord(role) && fromDay < day && (toDay ?? day) >= day,
     )
-    // roles end by themselves when he leaves, and still need a successor
+    // Roles are revoked automatically when an official leaves, but they still need a successor.
     const lost = all.filter((each) => grantState(each, day) === 'revoked' && lastDayOf(each)! >= each.fromDay)
     const vacant = lost.length > 0 ? idsOf(await vacantRoles(db, clock)) : []
     const grants = all.filter((each) => each.revokedAt === null || (lost.includes(each) && vacant.includes(each.id)))

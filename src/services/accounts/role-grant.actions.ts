@@ -34,12 +34,17 @@ import {
 } from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
 
-/** `inBatch`: the caller raises one alert for all roles that need no second person. */
+/**
+ * Options for granting a role. With `inBatch`, the calling code raises one combined alert for all roles that need no
+ * second person.
+ */
 type Granting = Override & {inBatch?: boolean}
 
 /**
- * Gives an account a role. A powerful one waits for a second person; what does not wait leaves an alert. Returns its id.
- * @throws Refusal forbidden for oneself; invalid when the account already has this role there at that time
+ * Grants a role to an account and returns the grant's id. A privileged role awaits a second person's confirmation; a
+ * grant that takes effect without confirmation raises an alert.
+ * @throws Refusal forbidden for the caller's own account; invalid if the account has the same role and scope in an
+ * overlapping period
  */
 export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how: Granting = {}): Promise<string> {
   const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
@@ -51,7 +56,7 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
     : {awaitsSecond: 0, waived: null}
   for (const other of await standingGrants(tx.db, accountId)) {
     if (!isOver(other, grant) || !overlaps(other, grant)) continue
-    // the console replaces a grant that waits in vain
+    // An overlapping grant is an error, except that the server console may replace a grant that is still unconfirmed.
     if (second.waived !== 'console' || grantState(other, tx.today) !== 'waiting')
       throw invalidField('role', 'identity.grant.hasAlready')
     await change(tx, other, revokedNow(tx), 'revoked')
@@ -65,11 +70,17 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
   return id
 }
 
-/** Whether anybody could confirm the grant: an overseer, HR from the signed order, or a peer. */
+/**
+ * Whether anyone could confirm the grant: an oversight officer, HR on the basis of the signed order, or another holder
+ * of the role.
+ */
 const hasConfirmer = async (tx: Tx, accountId: string, grant: NewGrant): Promise<boolean> =>
   (await hasSecond(tx, keyRoles, accountId)) || hasPeer(tx, grant.role, [grant], accountId)
 
-/** HR hands out links only for accounts without a role, so one that HR may still hold ends with the first role. */
+/**
+ * Whether the account has an unused password setup link issued by HR rather than an administrator. HR may issue links
+ * only for accounts without a role, so such a link must end when a role is granted.
+ */
 async function hasLinkFromHr({db, now, today}: Tx, accountId: string): Promise<boolean> {
   const makers = (await openLinksOf(db, accountId, now)).flatMap(({createdBy}) => createdBy ?? [])
   if (makers.length === 0) return false
@@ -107,10 +118,10 @@ export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, sec
 }
 
 /**
- * Gives a role over a single record. The department that owns the record decides; the administrator has no part in it.
- * `unitId` is the department's unit, which the ability looks at. Returns the grant's id.
- * @throws Refusal forbidden for oneself; conflict when the account is closed or already has this role there at that
- * time
+ * Grants a role over a single record and returns the grant's id. The department that owns the record decides this, not
+ * the administrator, so the permission is checked against the department's `unitId`.
+ * @throws Refusal forbidden for the caller's own account; conflict if the account is closed or has the same role and
+ * scope in an overlapping period
  */
 export async function grantOverRecord(tx: Tx, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
@@ -164,8 +175,8 @@ const load = async (tx: Tx, id: string) => {
 }
 
 /**
- * The second person agrees: the role takes effect. The actor must be an account (`actorOfAccount`).
- * @throws Refusal forbidden to the console, to whoever granted the role and to whoever receives it
+ * Confirms a pending role grant as the second person, so that the role takes effect. The actor must be a user account.
+ * @throws Refusal forbidden for the server console, the grantor and the grantee
  */
 export async function confirmGrant(tx: Tx, id: string, {version}: Seen, how: Confirming = 'confirm'): Promise<void> {
   requirePerson(tx)
@@ -177,7 +188,10 @@ export async function confirmGrant(tx: Tx, id: string, {version}: Seen, how: Con
   await change(tx, {...grant, version}, confirmed, 'confirmed', {alert})
 }
 
-/** The second person refuses: the role never takes effect or, if it had done so unchecked, ends. */
+/**
+ * Rejects a role grant as the second person. A pending role never takes effect, and a role that took effect without
+ * confirmation ends.
+ */
 export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
   const grant = await load(tx, id)
   if (!(await mayRefuse(tx.db, tx.ability, grant)))
@@ -189,8 +203,9 @@ export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & 
 }
 
 /**
- * Ends a role at once or with its `lastDay`, past or coming. One that was a mistake counts for no day. Of a role that
- * is over, this corrects the last day. @throws Refusal invalid; conflict when nobody else could administer
+ * Ends a role immediately, or on a past or future `lastDay`. With `isMistake`, the role counts as never held. For a
+ * role that has already ended, this corrects the end date.
+ * @throws Refusal invalid; conflict if no other administrator would remain
  */
 export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promise<void> {
   const {version, reason, orderNumber, lastDay = null, isMistake = false} = input
@@ -209,7 +224,7 @@ export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promis
   let alert = await removalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
   if (alert && isMistake) alert = {...alert, key: 'identity.alert.mistake'}
   if (alert && lastDay) alert = {key: 'identity.alert.lastDay', values: {...alert.values, day: lastDay}}
-  // more days in the past make him a possible signer of more papers
+  // A later end date raises an alert, because it makes the holder a valid signer of more past documents.
   if (lastDay && lastDay > (lastDayOf(grant) ?? lastDay))
     alert ??= await gainAlert(tx, grant.accountId, 'identity.alert.redated', {...roleOf(grant), day: lastDay})
   if (isAhead) return change(tx, grant, {toDay: lastDay}, 'end-set', {reason, alert})
@@ -219,8 +234,8 @@ export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promis
 }
 
 /**
- * Gives the successor the days of a role from `day` on that he does not have yet, and ends it the day before. For an
- * overseer, `reason` must cite the order.
+ * Hands a role over: grants it to the successor from `day`, except for periods that the successor already holds, and
+ * ends the original grant on the day before. For an oversight officer's role, `reason` must cite the order.
  */
 export async function passGrant(tx: Tx, {id, to, day, reason}: Passing): Promise<void> {
   const grant = await load(tx, id)
@@ -235,17 +250,22 @@ export async function passGrant(tx: Tx, {id, to, day, reason}: Passing): Promise
   const lastDay = addDays(day, -1)
   if (grant.revokedAt === null || (lastDayOf(grant) ?? day) >= day)
     await revokeGrant(tx, id, {version: grant.version, reason, orderNumber: reason, lastDay})
-  // so a revoked role is neither offered again nor restored beside its successor
+  // `toDay` is shortened too, so that the revoked role is neither offered for handover again nor restored alongside the
+  // successor's grant.
   const ended = await load(tx, id)
   if ((ended.toDay ?? day) >= day) await change(tx, ended, {toDay: lastDay}, 'end-set', {reason})
 }
 
-/** Undoes `passGrant`. The days that were taken are granted anew, so a powerful role waits for its second person. */
+/**
+ * Undoes `handOverGrant`. The original holder gets a new grant for the remaining period, so a privileged role needs a
+ * second person's confirmation again.
+ */
 export async function returnGrant(tx: Tx, {id, to, day, reason}: Passing): Promise<void> {
   const grant = await load(tx, id)
   const {accountId, role, scopeKind, scopeId} = grant
   const alike = async (of: string) => (await standingGrants(tx.db, of)).filter((other) => isOver(other, grant))
-  // only the trail has its former last day, and the reason that the successor's grants share with its end
+  // Only the audit trail has the grant's original end date and the handover's reason, which identifies the successor's
+  // grants.
   const history = await historyOf(tx.db, 'RoleGrant', id)
   const cut = history.findLast(({payload}) => payload?.after?.toDay === addDays(day, -1))?.payload
   if (!cut) throw conflict('refusal.changed')
@@ -261,16 +281,19 @@ export type LostDuty = {
   on: Day
   reason: string
   officialId: string
-  /** Whether a role or mandate was given for another duty than the lost one. */
+  /** Whether a role or mandate continues, because it was granted for a duty other than the one that ended. */
   stays(fromDay: Day, givenAt: string): boolean
-  /** The account that entered the cause, which a job may apply later. It cannot acknowledge the alert. */
+  /**
+   * Returns the account that recorded the transfer or departure, which a background job may apply later. That account
+   * cannot acknowledge the resulting alert.
+   */
   enteredBy(): Promise<string | null>
 }
 
 /**
- * Ends the roles that somebody was given for a duty he no longer has. This is
- * automatic, so no permission is checked. Roles over single records are left to end with their records, and the only
- * administrator keeps his role, because nobody else could grant it again.
+ * Revokes the roles granted for a duty that the official no longer has. This is automatic, so no permission is checked.
+ * Roles over single records end with their records instead, and the last administrator keeps that role, because no one
+ * else could grant it again.
  */
 export async function endWithDuty(
   tx: Tx,
@@ -292,21 +315,24 @@ export async function endWithDuty(
   }
 }
 
-/** Ends its links before a power returns. False if it may have changed hands while no second person guarded them. */
+/**
+ * Ends an account's password setup links before a role or mandate is restored. Returns false if a link was used after
+ * `sinceEventId`, because the account may then have changed owner without a second person's confirmation.
+ */
 export async function secureAccount(tx: Tx, accountId: string, sinceEventId: string): Promise<boolean> {
   if (await usedLinkAfter(tx.db, accountId, sinceEventId)) return false
   await endLinks(tx.db, accountId, tx.now)
   return true
 }
 
-/** Undoes `endWithDuty`. */
+/** Restores a role that `revokeGrantsForEndedDuty` revoked, unless the account may have changed owner since. */
 export async function restoreWithDuty(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
   if (!(await secureAccount(tx, grant.accountId, revocationId))) return
   const alert = await accountAlert(tx, grant.accountId, 'identity.alert.restored', roleOf(grant))
   await change(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
 }
 
-/** Follows a corrected day of the move or leaving with which a role ended. */
+/** Updates a revoked role's end date after the date of the transfer or departure that ended it was corrected. */
 export async function redateWithDuty(tx: Tx, grant: RoleGrantTable, endedOn: Day): Promise<void> {
   if (endedOn === grant.endedOn) return
   const alert = protectedRoles.includes(grant.role)

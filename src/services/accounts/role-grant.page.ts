@@ -23,7 +23,7 @@ const tones: Record<GrantState, string> = {
 
 const isOver = (state: GrantState) => state === 'ended' || state === 'revoked' || state === 'refused'
 
-/** Grants as lists and pages show them: role, place, days, state, and who granted or confirmed them. */
+/** Builds the display rows of role grants: role, scope, period, status, and who granted, confirmed or revoked each. */
 export async function grantRows(
   deps: Pick<Deps, 'db' | 'clock'>,
   ability: Ability,
@@ -91,11 +91,14 @@ async function namesFor(db: Reader, grants: RoleGrantTable[]) {
   }
 }
 
-/** The name of whoever acted: an account, or the installation's own console. */
+/** Returns the display name of the account that acted. A null `id` means the server console. */
 export const nameOf = (names: Map<string, string>, id: string | null, t: (key: string) => string): string =>
   id === null ? t('identity.grant.byConsole') : (names.get(id) ?? t('identity.grant.byUnknown'))
 
-/** `GET /accounts/grants/:id`: the grant, who is responsible for it, and what the reader may decide about it. */
+/**
+ * Builds `GET /accounts/grants/:id`: the role grant, who granted and confirmed it, and the actions available to the
+ * user.
+ */
 export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
@@ -157,7 +160,10 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
   }
 }
 
-/** The link back to where this reader came from: the account, his own account, or the list of confirmations. */
+/**
+ * Builds the parent breadcrumb of a grant page: the grantee's account, the user's own account, or the list of
+ * confirmations.
+ */
 function crumbOf(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: boolean) {
   const t = translatorFor(ctx)
   if (mayOpen) return {label: name, href: `/accounts/${id}`}

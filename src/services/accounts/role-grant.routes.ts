@@ -36,7 +36,10 @@ export const grantFields = {
   reason: field.textarea(2000, {label: 'identity.grant.reason', help: 'identity.grant.reasonHelp', rows: 3}),
 }
 
-/** The choice of units, and the unit that each role proposes for the holder of this personnel file. */
+/**
+ * Builds the grant form's widgets: the selectable units, and the unit that is prefilled for this official when each
+ * role is chosen.
+ */
 export async function grantWidgets({db, clock}: Deps, officialId: string | null) {
   const options = (await openUnits(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
   return {
@@ -45,7 +48,10 @@ export async function grantWidgets({db, clock}: Deps, officialId: string | null)
   }
 }
 
-/** What the administrator is asked once before a role is granted. `accountId` is empty for a new account. */
+/**
+ * Lists the warnings that the administrator must confirm before a role is granted. `accountId` is empty for a new
+ * account.
+ */
 export const grantQuestions = async ({db}: Deps, accountId: string, input: Input<typeof grantFields>) => [
   ...(await scopeWarnings(db, input.role, input.unitId)),
   ...(await twoHoldersWarnings(db, {...input, accountId, scopeId: input.unitId})),
@@ -81,7 +87,8 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     show(ctx, deps, 'accounts/role-grant/show', page)
   })
 
-  // Afterwards a second person returns to what else waits for him, the administrator to the account.
+  // After a decision, the second person returns to the pending confirmations. After a revocation, the administrator
+  // returns to the account.
   const form = formGroup(router, deps, {
     messages: 'identity.grant',
     flashOf: (name) => `identity.grant.said.${name}`,
@@ -95,7 +102,8 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     version: ({version}: RoleGrantTable) => version,
     view: 'accounts/role-grant/reason',
     async model(grant: RoleGrantTable, shown: ShownForm, ctx: Ctx) {
-      // not in `load`: the permission ends with the decision, and a late POST must learn that it is late
+      // The permission is checked here and not in `load`, because it ends once the grant is decided. A late POST must
+      // report that the grant is already decided, not that it is forbidden.
       const {ability} = ctx.state.caller
       const may =
         verb === 'refusal' ? await mayRefuse(deps.db, ability, grant) : can(ability, 'revoke', 'RoleGrant', grant)

@@ -17,7 +17,10 @@ import {
 import {isHeldOn} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
 
-/** Gives access today: confirmed if it has to be, not revoked, begun and not ended. For the past, see `grantsHeldOn`. */
+/**
+ * The SQL condition for grants that currently give access: confirmed if required, not revoked, and within their period.
+ * For past dates, use `listGrantsHeldOn`.
+ */
 const inForce =
   (day: string) =>
   (where: ExpressionBuilder<Database, 'roleGrant'>): Expression<SqlBool> =>
@@ -55,7 +58,7 @@ export async function holdersOf(db: Reader, role: Role, day: string): Promise<st
   return rows.map(({accountId}) => accountId)
 }
 
-/** All that were ever given, the one that began last first. */
+/** Lists every grant ever made of these roles, with the holder's account details, latest start date first. */
 export const grantsOfRoles = cachedQuery((db: Reader, {roles}: {roles: readonly Role[]}) =>
   db
     .selectFrom('roleGrant')
@@ -68,7 +71,9 @@ export const grantsOfRoles = cachedQuery((db: Reader, {roles}: {roles: readonly 
     .orderBy('roleGrant.id'),
 )
 
-/** Who held a role on any day, also if he has lost it or his account since. */
+/**
+ * Lists the grants of a role that were held on a date, even if the role has since ended or the account has been closed.
+ */
 export const grantsHeldOn = async (db: Reader, role: Role, day: string) =>
   (await grantsOfRoles(db, {roles: [role]})).filter((grant) => isHeldOn(grant, day))
 
@@ -123,7 +128,7 @@ export const visibleGrant = (db: Reader, ability: Ability, id: string) =>
     .where(visible(ability, 'read', 'RoleGrant', 'roleGrant'))
     .executeTakeFirst()
 
-/** An account's grants that are not revoked, before deciding on another one; locked against concurrent changes. */
+/** Locks and returns an account's unrevoked grants, so that they cannot change while another grant is being decided. */
 export const standingGrants = (db: Writer, accountId: string) =>
   lockRow(
     db,
@@ -141,7 +146,10 @@ const unconfirmed = cachedQuery((db: Reader, {rows, day}: {rows: SqlCondition; d
     .orderBy('roleGrant.id'),
 )
 
-/** `record`: from a signed order. */
+/**
+ * How a role grant is confirmed: by the second person on screen (`confirm`), or recorded from a signed order
+ * (`record`).
+ */
 export type Confirming = 'confirm' | 'record'
 
 const hasUnconfirmed = whoHas((db) =>
@@ -151,7 +159,7 @@ const hasUnconfirmed = whoHas((db) =>
     .where(({and}) => and({awaitsSecond: 1, confirmedAt: null, revokedAt: null})),
 )
 
-/** Grants that wait for confirmation by this ability on a day, oldest first. */
+/** Lists the pending role grants that the user may confirm on a date, oldest first. */
 export const grantsToConfirm = async (db: Reader, ability: Ability, day: string, how: Confirming = 'confirm') =>
   (await hasUnconfirmed(db, ability.rulesFor(how, 'RoleGrant')))
     ? unconfirmed(db, {rows: visible(ability, how, 'RoleGrant', 'roleGrant'), day})
@@ -191,11 +199,11 @@ const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: str
 )
 
 /**
- * Roles over a unit that somebody lost since an instant and nobody holds now, the latest first: what he did there is left
- * undone until somebody else has the role.
+ * Lists the unit roles that have ended since `since` and have no new holder, latest first. Their duties are unattended
+ * until the role is granted again.
  */
 export async function rolesOfNobody(db: Reader, since: string, day: string): Promise<RoleGrantTable[]> {
-  // asked by the day, so that the answer can be cached
+  // The query takes a date instead of a timestamp, so that its result can be cached.
   const rows = (await unfilled(db, {since: since.slice(0, 10), day})).filter(
     ({revokedAt, toDay}) => (revokedAt ?? '') >= since || (toDay !== null && toDay >= since && toDay < day),
   )
@@ -241,8 +249,8 @@ export async function grantNames(db: Reader, ids: string[]): Promise<Map<string,
 }
 
 /**
- * All roles that each of these accounts ever held, without duplicates: people are told in what role somebody looked at
- * their file.
+ * Returns the distinct roles ever granted to each account. They are used to show officials in which role someone viewed
+ * their personnel file.
  */
 export async function rolesOfAccounts(db: Reader, accountIds: readonly string[]): Promise<Map<string, string[]>> {
   const ids = [...new Set(accountIds)]

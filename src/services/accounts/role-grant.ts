@@ -1,4 +1,5 @@
-// A role given to an account over a scope for a time. The powerful ones take effect when a second person confirms.
+// A role grant gives an account a role over a scope for a period. Privileged roles take effect only after a second
+// person confirms them.
 
 import {type Role, roles} from '#core'
 import type {Problem} from '#lib'
@@ -6,7 +7,10 @@ import {overseers} from '#services/alerts'
 import {addDays, type Day} from '#thai'
 import type {RoleGrantTable} from './tables.ts'
 
-/** No single person can give these roles: each opens records that the administrator must not see. */
+/**
+ * The roles that need a second person's confirmation, because each gives access to records that the administrator must
+ * not see.
+ */
 export const powerfulRoles = [
   'governor',
   'deputy-governor',
@@ -30,34 +34,46 @@ export const powerfulRoles = [
 
 export type PowerfulRole = (typeof powerfulRoles)[number]
 
-/** Confirming is their daily work where they have accounts. The other overseers may confirm too. */
+/**
+ * The roles that routinely act as the second person, if their holders have accounts. The other oversight officers may
+ * confirm too.
+ */
 export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies Role[]
 
-/** Those who keep the office's orders and its register of officials. */
+/** The HR roles that maintain the office's orders and its personnel register. */
 export const orderKeepers = ['hr-head', 'hr-officer'] as const satisfies Role[]
 
-/** They are told when a role is confirmed from a signed order. */
+/** The roles that are notified when a role grant is confirmed from a signed order. */
 export const signersOffice = [...confirmingRoles, 'front-office'] as const satisfies Role[]
 
-/** These roles confirm others, on screen or from an order. The first day ends when one of them signs in. */
+/**
+ * The roles that can confirm role grants, on screen or from a signed order. The initial setup period ends when a holder
+ * of any of them first signs in.
+ */
 export const keyRoles: readonly Role[] = [...overseers, 'hr-officer']
 
-/** Nobody loses one of these without an order and an alert. A deputy decides in the governor's place. */
+/**
+ * The roles whose removal requires an order and raises an alert. The deputy governor is included, because a deputy
+ * decides on the governor's behalf.
+ */
 export const protectedRoles: readonly Role[] = [...overseers, 'deputy-governor']
 
 export const roleNames = (some: readonly Role[]) => [...new Set(some)].map((role) => ({key: `role.${role}`}))
 
 export const isPowerful = (role: Role): role is PowerfulRole => powerfulRoles.some((each) => each === role)
 
-/** Roles given by a department on the page of the record that they open. */
+/** The roles that give access to a single record. The owning department grants them on that record's page. */
 const ofOneRecord = ['peer-reviewer', 'committee-member', 'external-assessor'] as const satisfies Role[]
 
 export const isOfOneRecord = (role: Role): boolean => ofOneRecord.some((each) => each === role)
 
-/** Roles the administrator gives. */
+/** The roles that the administrator can grant. */
 export const grantedRoles = roles.filter((role) => !isOfOneRecord(role))
 
-/** The administrator's role reaches everywhere, but no department's records; every other role is held over a unit. */
+/**
+ * Returns the type of scope that a role has. The administrator role applies everywhere, though it opens no department's
+ * records. Every other role applies to a unit.
+ */
 export const scopeKindOf = (role: Role): 'everywhere' | 'unit' => (role === 'administrator' ? 'everywhere' : 'unit')
 
 export type NewGrant = {
@@ -69,7 +85,7 @@ export type NewGrant = {
   reason: string | null
 }
 
-/** Problems between the fields of a grant; `unitIds` are the known units. */
+/** Validates a new grant's unit and period. `unitIds` are the units that may be chosen. */
 export function grantProblems(
   {role, unitId, fromDay, toDay}: Pick<NewGrant, 'role' | 'fromDay' | 'toDay'> & {unitId: string | null},
   unitIds: string[],
@@ -101,7 +117,10 @@ export const overlaps = (a: Pick<Dated, 'fromDay' | 'toDay'>, b: Pick<Dated, 'fr
 
 type Period = Dated & {endedOn?: Day | null | undefined}
 
-/** Null without an end. It lies before the first day if the role was never held. */
+/**
+ * Returns the last date on which a role is held, allowing for revocation, or null if it has no end. The date is before
+ * `fromDay` if the role was never held.
+ */
 export function lastDayOf({fromDay, toDay, revokedAt, endedOn}: Period): Day | null {
   if (revokedAt === null) return toDay
   const last = addDays(endedOn ?? fromDay, -1)
@@ -114,15 +133,18 @@ export const wasOpenOn = ({closedAt, closedOn}: Closure, day: Day): boolean =>
   closedAt === null || (closedOn ?? '') > day
 
 /**
- * Whether a role was held on a day, whatever has become of it or its account since. This names people in records.
- * Access never asks it, so that a clock that is set back revives no role.
+ * Whether a role was held on a date, even if it was later revoked or the account closed. This serves to name people in
+ * records. Access checks never use it, so that setting the clock back cannot revive a role.
  */
 export const isHeldOn = (grant: Period & Closure, day: Day): boolean =>
   wasOpenOn(grant, day) && grantState({...grant, revokedAt: null, toDay: lastDayOf(grant)}, day) === 'in-force'
 
 type End = {lastDay?: Day | null | undefined; isMistake?: boolean | undefined}
 
-/** A last day never gives more access than there was: that takes a new grant, with its second person. */
+/**
+ * Validates the end date entered for a role. The date may never extend access, because that requires a new grant with a
+ * second person's confirmation.
+ */
 export function lastDayProblems(grant: Period, {lastDay, isMistake}: End, today: Day): Problem[] {
   if (!lastDay) return []
   const wrong = (key: string, day = lastDay) => [{field: 'lastDay', message: {key, values: {day}}}]
@@ -134,7 +156,7 @@ export function lastDayProblems(grant: Period, {lastDay, isMistake}: End, today:
 
 type Span = Pick<Dated, 'fromDay' | 'toDay'>
 
-/** The parts of a span that none of the others covers. */
+/** Returns the parts of the date range `span` that no range in `others` covers. */
 export function gapsIn(span: Span, others: readonly Span[]): Span[] {
   if (span.toDay !== null && span.toDay < span.fromDay) return []
   const other = others.find((each) => overlaps(each, span))

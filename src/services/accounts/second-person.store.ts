@@ -2,7 +2,10 @@ import type {Reader, Role, Writer} from '#core'
 import {holders, standingGrants} from './role-grant.store.ts'
 import {keyRoles, protectedRoles} from './role-grant.ts'
 
-/** Closed accounts and revoked roles count, so that the administrator cannot bring the first day back. */
+/**
+ * Whether the installation is in its initial setup period, in which no one who can confirm roles has signed in yet.
+ * Closed accounts and revoked roles count too, so that the administrator cannot return to this period.
+ */
 export const isFirstDay = async (db: Reader): Promise<boolean> =>
   !(await db
     .selectFrom('roleGrant')
@@ -12,7 +15,7 @@ export const isFirstDay = async (db: Reader): Promise<boolean> =>
     .where('lastSignInAt', 'is not', null)
     .executeTakeFirst())
 
-/** Mandates that wait or begin later count too. */
+/** Builds a query for the mandates that have not ended by `day`, including unconfirmed and future mandates. */
 export const standingMandates = (db: Reader, day: string) =>
   db
     .selectFrom('mandate')
@@ -35,7 +38,7 @@ export const usedLinkAfter = async (db: Reader, accountId: string, eventId: stri
     .where('id', '>', eventId)
     .executeTakeFirst())
 
-/** The accounts of the overseers and the deputy governors. */
+/** Lists the accounts of the oversight officers and deputy governors on a date. */
 export const overseerAccounts = (db: Reader, day: string) =>
   db
     .selectFrom('account')

@@ -1,4 +1,5 @@
-// When a second person is needed, who counts as one, and what the overseers hear instead (decision 7).
+// Decides when a second person must confirm a change, who may confirm it, and which alerts the oversight officers get
+// when no one does (decision 7).
 
 import {type Ability, type Alert, can, hasRole, type Reader, type Role, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
@@ -8,36 +9,56 @@ import {protectedRoles, roleNames} from './role-grant.ts'
 import {isFirstDay} from './second-person.store.ts'
 import type {RoleGrantTable, Waived} from './tables.ts'
 
-/** Whether a second person must confirm, and why not when a powerful role takes effect without one. */
+/**
+ * Whether a second person must confirm a change. `waived` gives the reason if a privileged role takes effect without
+ * confirmation.
+ */
 export type Second = {awaitsSecond: number; waived: Waived | null}
 
-/** `alone`: the console does not wait for a second person. It means nothing for any other actor. */
+/**
+ * With `alone`, the server console skips the second person's confirmation. The option has no effect for other actors.
+ */
 export type Override = {alone?: boolean | undefined}
 
-/** Whether somebody with one of the roles could confirm for this account. One who never signed in may never come. */
+/**
+ * Whether a holder of one of the roles, other than the actor and the account's owner, could confirm. Users who have
+ * never signed in do not count, because they may never do so.
+ */
 export const hasSecond = (tx: Tx, roles: readonly Role[], accountId: string | null): Promise<boolean> =>
   otherHolder(tx.db, roles, [accountId, tx.actor.accountId], tx.today, {used: true})
 
-/** After the first day only the console acts alone, so that no office is locked out. */
+/**
+ * Decides whether a change awaits a second person or confirmation is waived. It is waived during initial setup if no
+ * one could confirm. Later only the server console can waive it, so that no office is locked out.
+ */
 export async function waitOrWaive(tx: Tx, hasConfirmer: boolean, {alone}: Override): Promise<Second> {
   if (!hasConfirmer && (await isFirstDay(tx.db))) return {awaitsSecond: 0, waived: 'nobody-could'}
   if (tx.actor.kind === 'console' && (alone || !hasConfirmer)) return {awaitsSecond: 0, waived: 'console'}
   return {awaitsSecond: 1, waived: null}
 }
 
-/** Names the account by its account name too, which cannot be changed. */
+/**
+ * Builds an alert about an account. The alert shows the username beside the display name, because the username cannot
+ * be changed.
+ */
 export async function accountAlert(tx: Tx, id: string, key: string, values: Alert['values'] = {}): Promise<Alert> {
   const account = await accountById(tx.db, id)
   return {key, values: {account: `${account?.name} (${account?.accountName})`, ...values}}
 }
 
-/** An alert that the account's owner cannot acknowledge, because he may be the one who gained. */
+/**
+ * Builds an alert about access that an account has gained. The account's owner, who may have benefited, cannot
+ * acknowledge it.
+ */
 export const gainAlert: typeof accountAlert = async (tx, id, key, values) => ({
   ...(await accountAlert(tx, id, key, values)),
   concerns: id,
 })
 
-/** The alert for taking these roles from an account, if it needs one. @throws Refusal invalid without the order */
+/**
+ * Builds the alert for removing roles from an account, or returns undefined if none of them is a protected role.
+ * @throws Refusal invalid if a protected role is removed without an order number
+ */
 export async function removalAlert(tx: Tx, id: string, roles: readonly Role[], order?: string | null) {
   const lost = roles.filter((role) => protectedRoles.includes(role))
   if (lost.length === 0) return undefined
@@ -45,20 +66,28 @@ export async function removalAlert(tx: Tx, id: string, roles: readonly Role[], o
   return accountAlert(tx, id, 'identity.alert.removed', {roles: roleNames(lost), order})
 }
 
-/** The second person must be a person: neither the console nor the system, whatever else they may do. */
+/**
+ * Throws `forbidden` unless the actor is a user account. Neither the server console nor the system can act as the
+ * second person.
+ */
 export function requirePerson(tx: Tx): void {
   if (tx.actor.accountId === null) throw forbidden('identity.grant.needsPerson')
 }
 
-/** A role that waits, or one that took effect unchecked and may be a test account's. */
+/**
+ * Whether the user may reject a role grant: either a pending grant, or one that took effect unconfirmed and may belong
+ * to a test account.
+ */
 export const mayRefuse = async (db: Reader, ability: Ability, grant: RoleGrantTable): Promise<boolean> =>
   can(ability, 'confirm', 'RoleGrant', grant) ||
   (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUncheckedRole(db, grant.accountId)))
 
 /**
- * An account whose own role nobody has checked may be the administrator's. It confirms only while the office depends
- * on it: as the only head of HR or chief auditor, or before either has come.
- * @returns the alert that such a confirmation leaves @throws Refusal conflict
+ * Checks that the actor may act as the second person. An account whose own role was never verified may be controlled by
+ * the administrator, so it may confirm only while the office has no alternative: as the only head of HR or chief
+ * auditor, or before either has signed in.
+ * @returns the alert to raise when such an unverified account confirms
+ * @throws Refusal conflict
  */
 export async function checkConfirmer(tx: Tx, accountId: string, what: string): Promise<Alert | undefined> {
   if (!(await hasUncheckedRole(tx.db, tx.actor.accountId))) return undefined

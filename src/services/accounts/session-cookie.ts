@@ -1,4 +1,4 @@
-// The two account cookies: the session's, which ends with the browser, and the one that marks a known device.
+// Reads and writes the session cookie, which expires when the browser closes, and the known-device cookie.
 import type {Config} from '#core'
 import type {Ctx} from '#web'
 import {knownDeviceCookie, knownDeviceDays} from './known-device.ts'
@@ -8,14 +8,17 @@ import {sessionCookie} from './who.ts'
 const isSecure = (config: Pick<Config, 'publicUrl' | 'tls'>) =>
   config.publicUrl?.startsWith('https:') === true || config.tls !== null
 
-/** Whether the cookie needs https is taken from the settings: behind a proxy the socket does not tell. */
+/**
+ * Sets an HttpOnly cookie, or clears it if `value` is null. The Secure flag comes from the configuration, because
+ * behind a proxy the socket does not show whether HTTPS is used.
+ */
 export function giveCookie(ctx: Ctx, config: Config, name: string, value: string | null, maxAge?: number): void {
   ctx.cookies.secure = isSecure(config)
   const lifetime = maxAge === undefined ? {} : {maxAge}
   ctx.cookies.set(name, value, {httpOnly: true, sameSite: 'lax', secure: isSecure(config), path: '/', ...lifetime})
 }
 
-/** What this request says about its browser. */
+/** Reads the user agent, session token and known-device cookie from the request. */
 export const browserOf = (ctx: Ctx): Browser => ({
   agent: ctx.get('User-Agent'),
   sessionToken: ctx.cookies.get(sessionCookie),

@@ -18,7 +18,7 @@ import {sessionLimits, sessionsOf} from './session.store.ts'
 import {takeSession} from './session-cookie.ts'
 import {endOwnSession, signOutEverywhere} from './sign-in.actions.ts'
 
-/** The page of one's sessions: see them, end one, or end all. */
+/** Registers the page on which users see their sessions and end one or all of them. */
 export function sessionRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: '/account/sessions',
@@ -45,7 +45,7 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** After the present session has ended there is no page of one's own left to show. */
+/** Clears the session cookie and redirects to the sign-in page, after the current session has ended. */
 async function leave(ctx: Ctx, deps: Deps, flash: Message): Promise<void> {
   takeSession(ctx, deps.config)
   if (wantsJson(ctx)) ctx.body = {location: '/sign-in'}

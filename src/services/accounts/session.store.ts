@@ -1,4 +1,4 @@
-// Sessions are rows, so that any number of programs can serve the same people.
+// Sessions are stored in the database, so that any number of server processes can serve the same users.
 import type {Kysely} from 'kysely'
 import {cachedQuery, type Database, inBatches, type Reader, together, type Writer} from '#core'
 import {addMs, type Clock, clockDriftMs, hashToken, hourMs, newId, newToken} from '#lib'
@@ -8,18 +8,18 @@ import type {Day} from '#thai'
 /** A session ends after `idleHours` without a request, and at the latest `absoluteHours` after signing in. */
 type SessionLimits = {idleHours: number; absoluteHours: number}
 
-/** The office's limits on a day. They apply to every session, whenever it began. */
+/** Reads the office's session timeouts in force on a date. They apply to every session, whenever it began. */
 export const sessionLimits = async (db: Reader, today: Day): Promise<SessionLimits> => ({
   idleHours: await readSetting(db, 'sessions.idleHours', today),
   absoluteHours: await readSetting(db, 'sessions.absoluteHours', today),
 })
 
-/** An instant, and the legal day it falls on. */
+/** The current timestamp and its calendar date in Thailand. */
 type Instant = {now: string; today: Day}
 
 const hoursLater = (now: string, hours: number) => addMs(now, hours * hourMs)
 
-/** Opens a session and returns the token for its cookie, which is stored nowhere. */
+/** Creates a session and returns the token for its cookie. Only the token's hash is stored. */
 export async function openSession(
   db: Kysely<Database>,
   session: {accountId: string; now: string; address: string; agent: string; atGate?: boolean},
@@ -44,7 +44,10 @@ export async function openSession(
 
 type SessionQuery = {today: Day; [hash: `hash${number}`]: string}
 
-/** Reads the office's limits with the sessions: whichever program changes them, they apply from the next request. */
+/**
+ * Loads sessions by token hash. The same query reads the timeout settings, so that a change made by any server process
+ * applies from the next request.
+ */
 const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: SessionQuery) =>
   db
     .selectFrom('session')
@@ -76,8 +79,8 @@ function sessionQueryOf(hashes: readonly string[], today: Day): SessionQuery {
 }
 
 /**
- * Finds the session of a token with its account; null when it has expired or was idle too long, or when the account is
- * closed. Concurrent lookups are batched into one query.
+ * Creates a function that finds a token's session and account. The function returns null if the session has expired or
+ * was idle too long, or if the account is closed. Concurrent lookups are batched into one query.
  */
 export function sessionFinder(deps: {db: Reader; clock: Clock}) {
   const rowOf = together(async (hashes: string[]) => {
@@ -89,7 +92,8 @@ export function sessionFinder(deps: {db: Reader; clock: Clock}) {
     if (!row || row.closedAt) return null
     const idleHours = settingFrom('sessions.idleHours', row.idleSaid)
     const absoluteHours = settingFrom('sessions.absoluteHours', row.absoluteSaid)
-    // in both directions, or a session begun under a clock that was ahead would last until then
+    // The absolute difference is used, because a session created while the clock was ahead would otherwise stay valid
+    // until that future time.
     const since = (instant: string) => Math.abs(Date.parse(now) - Date.parse(instant)) / 3_600_000
     if (since(row.createdAt) >= absoluteHours || since(row.lastSeenAt) >= idleHours) return null
     return row
@@ -100,13 +104,17 @@ export function sessionFinder(deps: {db: Reader; clock: Clock}) {
 export const wasSeenRecently = (lastSeenAt: string, now: string): boolean =>
   Math.abs(Date.parse(now) - Date.parse(lastSeenAt)) < 60_000
 
-/** Far less than the shortest idle time, so that no session ends while its use waits to be written. */
+/**
+ * A session used within this time has its `lastSeenAt` update batched. The value is far below the shortest idle
+ * timeout, so that no session expires while its update is pending.
+ */
 const activeMs = 10 * 60_000
 const gatherMs = 5000
 
 /**
- * Records the use of sessions. Those in steady use share one write a moment later, because every commit waits for the
- * disk. A failed write is ignored, so pages still load while the database cannot be written.
+ * Creates a function that updates a session's `lastSeenAt`. Updates of active sessions are batched into one delayed
+ * write, because every commit waits for the disk. A failed write is ignored, so that pages still load while the
+ * database is not writable.
  */
 export function sessionToucher({db}: {db: Kysely<Database>}) {
   const waiting = new Set<string>()
@@ -129,7 +137,7 @@ export function sessionToucher({db}: {db: Kysely<Database>}) {
   }
 }
 
-/** The open accounts of the sessions that were used last, the latest first. */
+/** Lists the most recently active open accounts, latest first. */
 export const recentlySeenAccounts = (db: Reader, most: number) =>
   db
     .selectFrom('account')
@@ -178,7 +186,7 @@ export async function endSessions(db: Writer, accountId: string, exceptId: strin
   await query.execute()
 }
 
-/** Ends the session of a token, whosever it is. */
+/** Deletes the session with this token, whichever account it belongs to. */
 export const endSessionOf = (db: Writer, token: string) =>
   db.deleteFrom('session').where('tokenHash', '=', hashToken(token)).execute()
 

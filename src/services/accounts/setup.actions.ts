@@ -8,15 +8,13 @@ import {writeGrant} from './role-grant.actions.ts'
 import {type Browser, counted, type SignedIn, startSession, tooSoon} from './sign-in.actions.ts'
 import {type Counted, countAttempt, forgive} from './sign-in-failure.store.ts'
 
-// The first run: whoever can read the console creates the first account.
 
-/** Without I, L, O and U, which are easily mistaken when copied from a screen. */
+/** The characters used in the setup code. I, L, O and U are omitted, because they are easily misread from a screen. */
 const letters = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 /**
- * The one-time code of an installation without accounts: ten letters, 50 bits, derived from its keys. It is therefore
- * stored nowhere, the same after a restart and for every program that shares the keys, and nobody without them can work
- * it out.
+ * Derives the one-time setup code (ten characters, 50 bits) from the installation's keys. The code therefore needs no
+ * storage, is identical across restarts and server processes, and cannot be calculated without the keys.
  */
 function setupCode(keys: Pick<Keys, 'index'>): string {
   const bytes = Buffer.from(blindIndex(keys, 'identity.first-run', 'code'), 'hex')
@@ -24,7 +22,7 @@ function setupCode(keys: Pick<Keys, 'index'>): string {
   return `${code.slice(0, 5)}-${code.slice(5)}`
 }
 
-/** Compares what was typed, ignoring case and dashes. */
+/** Whether the entered text is the setup code, ignoring case and dashes. */
 export function isSetupCode(keys: Pick<Keys, 'index'>, typed: string): boolean {
   const plain = (code: string) => code.toUpperCase().replace(/[^0-9A-Z]/g, '')
   const bytesOf = (code: string) => Buffer.from(plain(code).padEnd(10).slice(0, 40))
@@ -33,12 +31,12 @@ export function isSetupCode(keys: Pick<Keys, 'index'>, typed: string): boolean {
   return input.length === right.length && timingSafeEqual(input, right)
 }
 
-/** Two first runs at the same time use the same id, so that the second one fails. */
+/** The id of the first account. It is fixed, so that the second of two concurrent setups fails on the duplicate key. */
 export const firstAccountId = '0'.repeat(26)
 
 type First = {code: string; accountName: string; name: string; password: string; lang: Lang}
 
-/** The actor written in the trail, as nobody has an account yet. */
+/** The actor recorded in the audit trail during initial setup, when no account exists yet. */
 const firstRun: Actor = {
   kind: 'nobody',
   accountId: null,
@@ -49,8 +47,9 @@ const firstRun: Actor = {
 }
 
 /**
- * Creates the first account, an administrator granted by nobody, and signs it in.
- * @throws Refusal invalid when the code is wrong; too-many; conflict when somebody else was faster
+ * Creates the first account as an administrator and signs it in. This requires the setup code shown on the server
+ * console.
+ * @throws Refusal invalid if the code is wrong; too-many; conflict if an account already exists
  */
 export async function setUp(deps: Deps, caller: Caller, first: First, browser: Browser): Promise<SignedIn> {
   const key = await confirmSetupCode(deps, caller, first.code)
@@ -107,6 +106,6 @@ async function makeFirst(tx: Tx, {accountName, name, lang}: First, passwordHash:
   await writeGrant(tx, account.id, {...grant, reason: null}, {awaitsSecond: 0, waived: 'first-run'})
 }
 
-/** The one-time code for the console while there is no account; null afterwards. */
+/** Returns the setup code to print on the server console, or null once an account exists. */
 export const firstRunCode = async (deps: Pick<Deps, 'db' | 'keys'>): Promise<string | null> =>
   (await anyAccount(deps.db)) ? null : setupCode(deps.keys)

@@ -25,7 +25,7 @@ export function firstRun(deps: Deps): Middleware<State> {
   }
 }
 
-/** The page of the first run, which does not exist afterwards. */
+/** Registers the initial setup page, which answers 404 once an account exists. */
 export function setupRoutes(router: Routes, deps: Deps): void {
   const isSetUp = knowsOnceSetUp(deps)
   formGroup(router, deps, {messages: 'identity.setup'})('setup', {
@@ -61,7 +61,10 @@ export function setupRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Accounts are never deleted, so the answer is cached once there is one. */
+/**
+ * Creates a function that checks whether any account exists. A positive result is cached, because accounts are never
+ * deleted.
+ */
 function knowsOnceSetUp(deps: Deps) {
   let known = false
   return async () => {

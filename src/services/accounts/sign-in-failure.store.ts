@@ -3,10 +3,16 @@ import {lockRow, upsert, type Writer} from '#core'
 import {addMs, clockDriftMs} from '#lib'
 import {type Limit, waitAfter} from './sign-in.ts'
 
-/** A key names what is counted. Only its keyed hash is stored, which nobody can reverse. */
+/**
+ * A counter of failed attempts, with its rate limit. The counted account, address or device is stored only as an
+ * irreversible keyed hash.
+ */
 export type Counted = {keyHash: string; limit: Limit}
 
-/** Counts an attempt as failed until it is forgiven. Returns the seconds left to wait, 0 when it may go on. */
+/**
+ * Counts an attempt as failed until `clearFailedAttempts` is called. Returns the seconds left to wait, or 0 if the
+ * attempt may proceed.
+ */
 export async function countAttempt(db: Writer, keys: Counted[], now: string): Promise<number> {
   const rows = []
   for (const {keyHash, limit} of [...keys].sort((a, b) => (a.keyHash < b.keyHash ? -1 : 1)))
@@ -21,7 +27,10 @@ export async function countAttempt(db: Writer, keys: Counted[], now: string): Pr
   return 0
 }
 
-/** The row of a key, created first if necessary, so that two attempts at once wait for the same row. */
+/**
+ * Locks and returns a key's failure counter. A missing row is created first, so that concurrent attempts wait for the
+ * same lock.
+ */
 async function lockedRow(db: Writer, keyHash: string, limit: Limit, now: string) {
   const empty = {keyHash, failures: 0, lastAt: now, waitUntil: now}
   await upsert(db, 'signInFailure', empty, ['keyHash'], {keyHash}).execute()
@@ -32,13 +41,16 @@ async function lockedRow(db: Writer, keyHash: string, limit: Limit, now: string)
   return isForgotten(row.lastAt, limit, now) ? empty : row
 }
 
-/** Also those counted under a clock that was ahead, whose wait could last for years. */
+/**
+ * Whether a counter's failures have expired. Failures dated in the future, by a clock that was ahead, count as expired
+ * too, because their wait could last for years.
+ */
 function isForgotten(lastAt: string, limit: Limit, now: string): boolean {
   const age = Date.parse(now) - Date.parse(lastAt)
   return age > limit.forgotten * 1000 || age < -clockDriftMs
 }
 
-/** The number of failures a key has now, without forgotten ones. */
+/** Returns the number of unexpired failures for a rate limit key. */
 export async function failuresOf(db: Writer, {keyHash, limit}: Counted, now: string): Promise<number> {
   const row = await db.selectFrom('signInFailure').selectAll().where('keyHash', '=', keyHash).executeTakeFirst()
   if (!row || isForgotten(row.lastAt, limit, now)) return 0
@@ -46,8 +58,8 @@ export async function failuresOf(db: Writer, {keyHash, limit}: Counted, now: str
 }
 
 /**
- * After a correct attempt: clears the person's own counts, and takes this attempt back from the counts shared with
- * others.
+ * Resets the user's `own` failure counters after a successful attempt, and subtracts that attempt from the counters
+ * `shared` with other users.
  */
 export async function forgive(db: Writer, own: Counted[], shared: Counted[], now: string): Promise<void> {
   for (const {keyHash} of own) await db.deleteFrom('signInFailure').where('keyHash', '=', keyHash).execute()

@@ -8,15 +8,15 @@ import {endSession, endSessionOf, endSessions, openSession} from './session.stor
 import {attackFrom, type Limit, limits} from './sign-in.ts'
 import {type Counted, countAttempt, failuresOf, forgive} from './sign-in-failure.store.ts'
 
-/** What the browser sent: its description of itself, and the cookies it already has. */
+/** A request's user agent, session token and known-device cookie (`marks`). */
 export type Browser = {agent: string; sessionToken: string | undefined; marks: string | undefined}
 
-/** The new session's token, and the browser's marks including one for this account. */
+/** The result of signing in: the new session token, and the known-device cookie (`marks`) updated for this account. */
 export type SignedIn = {token: string; marks: string; accountId: string}
 
 type Owner = {id: string; name: string; officialId: string | null; passwordHash: string | null}
 
-/** @throws Refusal too-many, with the seconds to wait */
+/** Builds the `too-many` error, which states how long to wait before the next attempt. */
 export const tooSoon = (seconds: number) =>
   new Refusal(
     'too-many',
@@ -39,8 +39,8 @@ const wrong = () => {
 }
 
 /**
- * Signs in with account name and password. Message, status and cost of a refusal are the same whether the account
- * exists or not, is closed, or has no password yet. `admit` may still refuse whoever knew the password.
+ * Signs in with username and password. A failure has the same message, status and timing whether the account is
+ * unknown, closed or without a password. The `admit` callback may still reject a user whose password was correct.
  * @throws Refusal invalid; too-many with the seconds to wait
  */
 export async function signIn(
@@ -62,7 +62,10 @@ export async function signIn(
   })
 }
 
-/** Counts the attempt under every key it belongs to. @throws Refusal too-many */
+/**
+ * Counts a sign-in attempt against every rate limit that applies to it.
+ * @throws Refusal too-many
+ */
 async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: string | null) {
   const network = networkOf(tx.caller.address ?? '')
   const account = counted(deps, 'account', accountName)
@@ -76,15 +79,15 @@ async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: stri
   return {own, shared}
 }
 
-/** The caller as the person who has just proved who he is, before his ability is known. */
+/** Returns a caller that acts as the account's newly authenticated owner, with no permissions yet. */
 export const asOwner = (caller: Caller, {id, name, officialId}: Omit<Owner, 'passwordHash'>): Caller => {
   const actor = {kind: 'account' as const, accountId: id, name, officialId, grants: [], mandates: []}
   return {...caller, actor, ability: buildAbility([], actor, new Map())}
 }
 
 /**
- * Starts a session with a new token, replacing the one the browser had, and records it in the trail. Where a second
- * factor is due, the session can do nothing until it has passed.
+ * Starts a new session in place of the browser's previous session, and records the sign-in in the audit trail. If a
+ * second factor is required, the session is unusable until the factor is verified.
  */
 export async function startSession(
   deps: Pick<Deps, 'keys'>,
@@ -101,7 +104,10 @@ export async function startSession(
   return {token, marks: withMark(deps.keys, marks, owner), accountId: owner.id}
 }
 
-/** From now on the account is in use, and counts as a second person. */
+/**
+ * Records a sign-in on the account and in the audit trail. From its first sign-in, an account counts as in use and as a
+ * possible second person.
+ */
 export async function noteSignIn(tx: Tx, accountId: string): Promise<void> {
   await changeOwn(tx.db, accountId, {lastSignInAt: tx.now})
   tx.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: accountId})

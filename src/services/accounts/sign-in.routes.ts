@@ -21,7 +21,10 @@ import {signIn, signOut} from './sign-in.actions.ts'
 import {localPath, signInFields, signInWidgets} from './sign-in.ts'
 import {admitPassword, signOnOffer} from './sign-on/offer.ts'
 
-// The form has no submission id: sent twice it signs in twice, because the second response needs a cookie too.
+/**
+ * Registers the sign-in and sign-out routes. The sign-in form has no submission id, so a duplicate submission signs in
+ * again: its response needs a session cookie too.
+ */
 export function signInRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/sign-in',
@@ -66,7 +69,7 @@ export async function withRetryAfter<T>(ctx: Ctx, act: () => Promise<T>): Promis
   }
 }
 
-/** Somebody who was working is told why he has to sign in again. */
+/** Builds the notice that explains why an interrupted user has to sign in again, or returns null. */
 function signInReason(ctx: Ctx) {
   const why = ctx.query.unsaved ? 'unsaved' : browserOf(ctx).sessionToken && 'ended'
   return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, translatorFor(ctx)) : null

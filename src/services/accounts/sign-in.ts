@@ -1,4 +1,4 @@
-// Signing in: the form, how long to wait after wrong answers, and where people may be led afterwards.
+// The sign-in form's fields, the rate limits for failed attempts, and the validation of the redirect after sign-in.
 
 import type {Translate} from '#core'
 import {field, widgetsOf} from '#web'
@@ -20,28 +20,28 @@ export const signInFields = {
 export const signInWidgets = (t: Translate) => widgetsOf(signInFields, 'identity', t).visible
 
 /**
- * After `free` failures the person waits: `first` seconds, then twice as long each time, but never longer than `most`.
- * Failures are forgotten after `forgotten` seconds without another.
+ * A rate limit with exponential backoff. After `free` failures the wait is `first` seconds, doubling with each failure
+ * up to `most` seconds. The count resets after `forgotten` seconds without a failure.
  */
 export type Limit = {free: number; first: number; most: number; forgotten: number}
 
 const day = 86_400
 
 /**
- * Nobody can lock an owner out. Failures count for the pair of account and address, so a stranger's attempts elsewhere
- * delay only the stranger. A browser that has signed in to the account before has a count of its own, and neither its
- * address nor what others do there delays it. Every wait ends.
+ * The rate limits for failed sign-ins, designed so that an attacker cannot lock an account's owner out. Failures count
+ * per pair of account and IP address, so attempts from elsewhere delay only the attacker. A browser that has signed in
+ * to the account before has its own counter, unaffected by others at its address. No block is permanent.
  */
 export const limits = {
   pair: {free: 5, first: 5, most: 300, forgotten: day},
   /** Replaces `pair` while somebody tries the same account from many addresses. */
   pairUnderAttack: {free: 1, first: 30, most: 900, forgotten: day},
   device: {free: 5, first: 5, most: 300, forgotten: day},
-  /** Many people share an office's address, so only many failures make it wait, and not for long. */
+  /** The limit per IP address. It is lenient, because many people share an office's address. */
   address: {free: 50, first: 5, most: 60, forgotten: 3600},
-  /** Never makes anybody wait: it only shows that an account is under attack. */
+  /** The counter per account. It never causes a wait, and serves only to detect that the account is under attack. */
   account: {free: Number.POSITIVE_INFINITY, first: 0, most: 0, forgotten: day},
-  /** The code of the first run, the old password when it is changed, and the codes of the second factor. */
+  /** The limit for the setup code, the old password during a password change, and second-factor codes. */
   code: {free: 5, first: 5, most: 300, forgotten: day},
 } as const satisfies Record<string, Limit>
 
@@ -56,7 +56,10 @@ export function waitAfter(failures: number, {free, first, most}: Limit): number 
 
 const here = 'http://here.invalid'
 
-/** A path of this installation, or the home page: never another host, however it is written. */
+/**
+ * Returns `to` if it is a safe redirect path within this installation, and the home page otherwise. The result never
+ * points to another host.
+ */
 export function localPath(to: unknown): string {
   if (typeof to !== 'string' || !/^\/(?![/\\])[^\\\s]*$/.test(to)) return '/'
   if (!URL.canParse(to, here)) return '/'

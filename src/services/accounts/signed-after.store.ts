@@ -2,10 +2,13 @@ import {type Office, type Reader, rowById} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 
-/** Without a mandate, he holds the office himself. */
+/** An account's authority to sign for an office. `mandateId` is null if the account's owner is the post holder. */
 type Power = {accountId: string; office: string; mandateId: string | null; toDay: Day | null}
 
-/** Warns of a last day before a signature under that power. It names no paper, because one may be secret. */
+/**
+ * Returns a warning if a document was signed under this role or mandate after the proposed end date. The warning names
+ * no document, because the document may be confidential.
+ */
 export async function signedAfterWarnings(db: Reader, power: Power, lastDay: Day | null): Promise<Message[]> {
   if (!lastDay) return []
   const {accountId, mandateId} = power

@@ -36,13 +36,16 @@ export type SessionTable = {
   agent: string | null
   /** 1 until the session has passed the second factor. */
   awaitsSecond: number | null
-  /** When its owner last proved who he is, if he did after opening it. */
+  /** When the user last verified their identity in this session. Null if they have not done so since it was opened. */
   provenAt: string | null
   /** How many authenticator apps were set up in this session. */
   appVersion: number | null
 }
 
-/** Why a grant or link that needs a second person took effect without one; always shown with it. */
+/**
+ * The reason why a role grant or password setup link took effect without the required second person. It is always
+ * displayed with the grant or link.
+ */
 export type Waived = 'first-run' | 'nobody-could' | 'console'
 
 export type RoleGrantTable = {
@@ -61,13 +64,19 @@ export type RoleGrantTable = {
   confirmedAt: string | null
   revokedBy: string | null
   revokedAt: string | null
-  /** Of a revoked role: the first day on which it was no longer held. Its `fromDay` if it was given by mistake. */
+  /**
+   * For a revoked role, the first date on which it was no longer held. It equals `fromDay` if the role was granted by
+   * mistake.
+   */
   endedOn?: string | null
   reason: string | null
   version: number
 }
 
-/** `confirmRole`: holders of this role may confirm too, within their own units, besides the overseers. */
+/**
+ * A one-time password setup link. Besides the oversight officers, holders of `confirmRole` may confirm it within their
+ * own units.
+ */
 export type AccountLinkTable = {
   id: string
   tokenHash: string

@@ -1,6 +1,6 @@
 // Limits how many costly calls run at once; the others wait in order.
 
-/** Returns a function that runs at most `most` calls at once. */
+/** Returns a function that runs at most `maxConcurrent` tasks at once. */
 export function limitConcurrency(most: number) {
   let running = 0
   const waiting: (() => void)[] = []

@@ -1,4 +1,5 @@
-// An office has one head. While two accounts hold it, both can sign, and papers name neither or the wrong one.
+// Detects two accounts that hold the role of an office's head at the same time. Both could then sign, and documents
+// would name the wrong head or none.
 import {type Reader, type Role, rowById} from '#core'
 import type {Message} from '#lib'
 import type {ReadTasks} from '#services/tasks'
@@ -16,7 +17,10 @@ const officeOf = ({role, scopeId, provinceId}: PlacedTerm) => `${role} ${role ==
 const collide = (one: PlacedTerm, other: PlacedTerm): boolean =>
   one.accountId !== other.accountId && officeOf(one) === officeOf(other) && overlaps(one, other)
 
-/** One warning for everybody else who has the office on one of these days, or waits for it. */
+/**
+ * Returns a warning for every other account that holds, or awaits confirmation for, the same head role during the given
+ * term.
+ */
 export async function twoHoldersWarnings(db: Reader, term: Term): Promise<Message[]> {
   if (!headRoles.includes(term.role)) return []
   const provinceId = (await rowById(db, 'unit', term.scopeId ?? ''))?.provinceId ?? null
@@ -30,7 +34,10 @@ export async function twoHoldersWarnings(db: Reader, term: Term): Promise<Messag
     }))
 }
 
-/** Leads to the earlier holder's role, which usually lacks its last day. */
+/**
+ * Lists a task for each head role that two accounts hold at once. The task links to the earlier holder's grant, which
+ * usually lacks an end date.
+ */
 export const twoHoldersTasks: ReadTasks = async ({db, clock}) => {
   const grants = (await grantsOfRoles(db, {roles: headRoles})).filter(
     (grant) => grant.closedAt === null && ['in-force', 'coming'].includes(grantState(grant, clock.today())),

@@ -1,4 +1,4 @@
-// Duties that nobody does any more, because whoever did them left, moved or lost the role.
+// Reports roles that are vacant because their holder left, was transferred or lost the role.
 import {type Ability, can, canSome, type Deps, type Reader, translator} from '#core'
 import {addMs, dayMs} from '#lib'
 import type {Task} from '#services/tasks'
@@ -12,13 +12,16 @@ const shownDays = 90
 export const vacantRoles = (db: Reader, clock: Deps['clock']) =>
   rolesOfNobody(db, addMs(clock.now(), -shownDays * dayMs), clock.today())
 
-/** The unfilled roles that the reader must see to: all for the administrator, his own office's for a head. */
+/**
+ * Lists the vacant roles that the user is responsible for filling: all of them for the administrator, and those of
+ * their own office for a unit head.
+ */
 export async function rolesUndone({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
   const lost = await vacantRoles(db, clock)
   return lost.filter((grant) => can(ability, 'replace', 'RoleGrant', grant))
 }
 
-/** Who had which role, and until when. */
+/** Builds a callout that lists vacant roles, each with its last holder and end date. */
 export async function undoneCallout(
   deps: Deps,
   ability: Ability,
@@ -44,7 +47,7 @@ export async function undoneCallout(
   }
 }
 
-/** On the page of an office, for its head. */
+/** Shows a unit's vacant roles on the unit's page, for its head. */
 export const undonePanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
   if (subject !== 'Unit' || !canSome(ability, 'replace', 'RoleGrant')) return []
   const lost = (await rolesUndone(deps, ability)).filter(({scopeId}) => scopeId === id)
@@ -52,7 +55,10 @@ export const undonePanels: PanelsFor = async (deps, {ability}, {subject, id}, la
   return [{view: 'partials/callout', model: await undoneCallout(deps, ability, lost, lang)}]
 }
 
-/** Leads the administrator to the accounts, and a head to the page of the first office concerned. */
+/**
+ * Returns a task with the number of vacant roles. It links to the accounts page for the administrator, and to the first
+ * affected unit for a unit head.
+ */
 export async function undoneTasks(deps: Deps, {ability}: {ability: Ability}): Promise<Task[]> {
   const lost = await rolesUndone(deps, ability)
   const [first] = lost

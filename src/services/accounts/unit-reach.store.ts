@@ -1,10 +1,12 @@
-// A role for a unit includes all units that report to it, directly or indirectly, but not those that merely belong to
-// it. If a unit was merged into another, whoever reaches the other one also reaches the old one, to finish what was
-// begun there.
+// A role for a unit covers all units that report to it, directly or indirectly, but not those that merely belong to it.
+// It also covers units that were merged into a covered unit, so that their open work can be finished.
 
 import {cachedQuery, type Reader} from '#core'
 
-/** Lists the units that a role for each of the `roots` includes. `union` stops at a circle, should one ever be stored. */
+/**
+ * Lists the units that a role over each of the `roots` covers. `union` ends the recursion if the hierarchy ever
+ * contains a cycle.
+ */
 export const unitsReached = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}) =>
   db
     .withRecursive('reach(root, unitId)', (query) =>

@@ -3,7 +3,10 @@ import type {Task} from '#services/tasks'
 import {holders} from './role-grant.store.ts'
 import {orderKeepers} from './role-grant.ts'
 
-/** Only a tie keeps HR from its own file for sure. The administrator makes it, and the chief auditor sees that he does. */
+/**
+ * Lists a reminder for each HR account that is not linked to a personnel file. Only that link reliably stops HR staff
+ * from handling their own file. The administrator creates the link, and the chief auditor monitors this.
+ */
 export async function untiedTasks({db, clock}: Deps, {actor}: Caller): Promise<Task[]> {
   if (!hasRole(actor, 'administrator', 'chief-auditor')) return []
   const untied = await db

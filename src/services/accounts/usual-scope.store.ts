@@ -1,4 +1,5 @@
-// The unit over which each role is usually held. The forms propose it, and ask once before they accept another kind.
+// Defines the type of unit over which each role is usually held. The grant forms propose such a unit, and ask for
+// confirmation before accepting another type.
 import {type Reader, type Role, rowById} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
@@ -20,8 +21,8 @@ function usualScopeOf(role: Role) {
 }
 
 /**
- * What choosing each role fills into the field `unitId`. It is empty where there is nothing to propose, so that the
- * province never stays in the field from a role that was chosen before.
+ * Returns, for each role, the `unitId` to prefill when the role is selected. The value is empty if there is no
+ * proposal, so that the province does not remain in the field from a previously selected role.
  */
 export async function proposedScopes(db: Reader, officialId: string | null, today: Day) {
   const all = await db.selectFrom('unit').select(['id', 'kind', 'parentId', 'provinceId', 'closedOn']).execute()

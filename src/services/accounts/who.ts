@@ -36,7 +36,10 @@ export function authenticate(deps: Deps): Middleware {
   }
 }
 
-/** Lets only people through who are signed in. @throws Refusal unauthenticated */
+/**
+ * Creates middleware that rejects requests from users who are not signed in.
+ * @throws Refusal unauthenticated
+ */
 export const signedIn = (): Middleware =>
   function requireAccount(ctx, next) {
     if (ctx.state.account) return next()
@@ -45,7 +48,10 @@ export const signedIn = (): Middleware =>
     })
   }
 
-/** Builds abilities: the module that owns a kind of scope resolves it, then every module says who may do what. */
+/**
+ * Creates the function that builds an actor's ability. Each scope is resolved by the module that owns its type, and
+ * then every module adds its permission rules.
+ */
 export function abilitiesOver(modules: Module[], deps: Pick<Deps, 'db' | 'clock'>): Deps['abilityOf'] {
   const resolvers = new Map(modules.flatMap((module) => Object.entries(module.scopes ?? {})))
   const define = modules.flatMap(({abilities, records = {}}) =>

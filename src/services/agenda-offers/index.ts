@@ -1,7 +1,7 @@
-// How a module puts its records before a committee without knowing the committee module.
+// Lets a module propose its records for a committee's agenda without depending on the committee module.
 import type {Ability, Deps, Reader} from '#core'
 
-/** All that a committee sees of a record put before it. */
+/** A record proposed for a committee's agenda. The committee sees only these fields. */
 export type Offer = {
   /** The record's id, and the unit whose people may deal with it. */
   id: string
@@ -12,18 +12,21 @@ export type Offer = {
   secret: boolean
 }
 
-/** Somebody concerned by a record. A member who is that person, or a relative, leaves the room. */
+/** A person affected by a proposed record. A committee member who is that person or a relative must be recused. */
 export type Concerned = {officialId: string | null; name: string}
 
-/** Records that can be put before committees, by their subject's name in abilities. */
+/**
+ * Describes a type of record that can be proposed for a committee's agenda. It is registered under its permission
+ * subject name.
+ */
 export type OfferKind = {
-  /** Their name in the plural, as a heading. */
+  /** The plural name of the record type, used as a heading. */
   label: string
-  /** Whether the ability may put any of them before a committee. */
+  /** Whether the user may propose any record of this type to a committee. */
   may(ability: Ability): boolean
   /**
-   * Those of the given records, or at most `most` of those that need a decision now, that this ability may put before a
-   * committee. Read for many records at once.
+   * Loads in one batch the records that the user may propose to a committee: either those with the given `ids`, or up
+   * to `most` records that need a decision now.
    */
   offers(
     deps: Pick<Deps, 'clock'> & {db: Reader},
@@ -31,14 +34,17 @@ export type OfferKind = {
     which: {ids: string[]} | {most: number},
   ): Promise<Offer[]>
   concerned(db: Reader, id: string): Promise<Concerned[]>
-  /** `help` is the message key of the note's hint; `problem` returns the key of why a note may not be sent. */
+  /**
+   * Configures the note that accompanies a proposal. `help` is the message key of its hint. `problem` validates the
+   * note and returns an error's message key, or null.
+   */
   note?: {
     help: string
     problem(deps: Pick<Deps, 'keys'> & {db: Reader}, id: string, note: string): Promise<string | null>
   }
-  /** Whoever reads the record reads what the minutes say of it, once they are sent out. */
+  /** If set, users who may read the record may also read its part of the minutes, once the minutes are distributed. */
   hearsMinutes?: true
-  /** Whoever offers a record may send its attachments with it. */
+  /** If set, the user who proposes a record may include its attachments. */
   sharesFiles?: true
 }
 

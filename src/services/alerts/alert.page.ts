@@ -4,7 +4,10 @@ import {type Disclosed, disclosedNames} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {type AlertTable, alertText} from './alert.ts'
 
-/** Of a secret record that he may not read, the reader learns only the day. */
+/**
+ * Builds the table rows of alerts. For an alert about a confidential record that the user may not read, only the dates
+ * are shown.
+ */
 export async function alertRows(deps: Deps, alerts: readonly Disclosed<AlertTable>[], lang: Lang) {
   const t = translator(lang)
   const names = await disclosedNames(deps, alerts, lang)

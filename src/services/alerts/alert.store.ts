@@ -55,10 +55,10 @@ function alertsFor(db: Reader, ability: Ability, action: 'read' | 'acknowledge')
 
 type AlertDeps = Pick<Deps, 'db' | 'modules' | 'clock'>
 
-/** `month`: as `YYYY-MM`. */
+/** A filter for alerts. `month` has the format `YYYY-MM`. */
 type Filter = {isOpen?: boolean; month?: string}
 
-/** The latest first. */
+/** Lists the alerts that the user may read and that match the filter, latest first. */
 export async function readableAlerts(deps: AlertDeps, ability: Ability, {isOpen, month}: Filter) {
   const rows = await alertsFor(deps.db, ability, 'read')
     .$if(isOpen !== undefined, (query) => query.where('acknowledgedOn', isOpen ? 'is' : 'is not', null))
@@ -67,7 +67,10 @@ export async function readableAlerts(deps: AlertDeps, ability: Ability, {isOpen,
   return withDisclosure(deps, ability, rows)
 }
 
-/** The accounts with a role that nobody confirmed, and whose alert nobody has acknowledged. */
+/**
+ * Lists the ids of the accounts that hold a role which no second person confirmed and whose alert is still
+ * unacknowledged.
+ */
 export async function uncheckedAccounts(db: Reader): Promise<(string | null)[]> {
   const rows = await db
     .selectFrom('roleGrant')
@@ -84,11 +87,14 @@ export async function uncheckedAccounts(db: Reader): Promise<(string | null)[]> 
 export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
   (await uncheckedAccounts(db)).includes(accountId)
 
-/** A role that nobody has checked may be a test account's. */
+/**
+ * Whether the actor can be trusted to verify other users' actions. An account with an unverified role cannot, because
+ * it may be a test account, unless it is the head of HR or the chief auditor.
+ */
 export const isTrusted = async (db: Reader, actor: Actor): Promise<boolean> =>
   hasRole(actor, ...firstOverseers) || !(await hasUncheckedRole(db, actor.accountId))
 
-/** Nobody acknowledges what he did himself, or what concerns him. */
+/** Lists the open alerts that the caller may acknowledge, which excludes alerts caused by or concerning the caller. */
 export async function alertsToAcknowledge(deps: AlertDeps, {ability, actor}: Caller) {
   const {accountId} = actor
   if (!(await isTrusted(deps.db, actor))) return []

@@ -2,7 +2,7 @@ import type {Alert, AlertValue, DefineAbilities, Role, Translate} from '#core'
 import type {Json} from '#lib'
 import type {Day} from '#thai'
 
-/** `message`: the key and the values of its sentence, as JSON. */
+/** An alert for the oversight officers. `message` holds the message key and its values as JSON. */
 export type AlertTable = {
   id: string
   message: Json<Alert>
@@ -23,24 +23,33 @@ declare module '#core' {
     alert: AlertTable
   }
   interface Permissions {
-    /** `read` and `acknowledge` are asked of the alert's unit. `follow`: to read those about accounts and roles. */
+    /**
+     * `read` and `acknowledge` are checked against the alert's unit. `follow` permits reading the alerts about accounts
+     * and role grants.
+     */
     Alert: 'read' | 'acknowledge' | 'follow'
   }
 }
 
 export const alertsPath = '/alerts'
 
-/** They are each other's second person. The smallest office has two of them, HR and the chief auditor. */
+/**
+ * The oversight roles, whose holders act as each other's second person. Even the smallest office has two: the head of
+ * HR and the chief auditor.
+ */
 export const overseers = ['governor', 'head-of-office', 'chief-auditor', 'hr-head'] as const satisfies Role[]
 
-/** An office begins with one of these, so they count although nobody could confirm them. */
+/**
+ * The oversight roles with which an office starts. Their holders are trusted even though no one was available to
+ * confirm them.
+ */
 export const firstOverseers: readonly Role[] = ['hr-head', 'chief-auditor']
 
 export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account' || actor.token) return
   allow('read', 'Alert', {provinceId: {$in: provinces(...overseers, 'auditor')}})
   allow('acknowledge', 'Alert', {provinceId: {$in: provinces(...overseers)}})
-  // when one overseer removes the other, only the administrator is left to hear of it
+  // If one of two oversight officers removes the other, only the administrator is left to see the alert.
   if (has('administrator')) allow('follow', 'Alert')
 }
 

@@ -1,4 +1,5 @@
-// Alerts: what one person did alone stays before the overseers until another of them acknowledges it.
+// Alerts report sensitive actions that one person took alone. An alert is shown to the oversight officers until an
+// uninvolved officer acknowledges it.
 import {canSome, type Module} from '#core'
 import {anyOf, type ReadTasks, whoCan} from '#services/tasks'
 import {readableAlerts, readsAlerts, storeAlerts} from './alert.store.ts'

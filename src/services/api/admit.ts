@@ -8,12 +8,16 @@ import {endWithoutFactor} from './token.actions.ts'
 import {touchToken, usableToken} from './token.store.ts'
 import {areasIn, type TokenTable} from './token.ts'
 
-/** @throws Refusal unauthenticated, the same for every token that does not work; forbidden: outside its scope */
+/**
+ * Authenticates an API token and sets the request's caller to the token's owner.
+ * @throws Refusal unauthenticated, with one message for all unusable tokens; forbidden outside the token's scope
+ */
 export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void> {
   const now = deps.clock.now()
   const today = deps.clock.today()
   const token = await usableToken(deps.db, secret, today)
-  // A role or a setting that begins on a later day has no event on that day which would end the token.
+  // The second-factor requirement is checked on every request, because a future-dated role or setting takes effect
+  // without an event that would revoke the token.
   const lacksFactor = token && (await lacksDemandedFactor(deps.db, token.accountId, today))
   if (lacksFactor) await transact(deps, {...ctx.state.caller, actor: system}, endWithoutFactor)
   if (!token || lacksFactor) {
@@ -31,7 +35,7 @@ export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void>
   ctx.state.account = {id: accountId, name: named, lang, officialId, sessionId: ''}
   const why = await hindrance(deps, token, ctx.method, ctx.path)
   if (why) throw why === 'missing' ? notFound() : forbidden(`token.refused.${why}`)
-  // This ability is never cached, because what tokens may not access can change while nobody's roles do.
+  // A token's ability is never cached, because the restrictions on tokens can change without any change of roles.
   const {db} = deps
   const actor = {...(await actorOn(db, {id: accountId, name: ownerName, officialId}, today)), token: {id, name}}
   ctx.state.caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor, db)}
@@ -45,7 +49,8 @@ async function hindrance(deps: Deps, token: TokenTable, method: string, path: st
   if (area === null) return 'closed'
   if (!areasIn(token).includes(area)) return 'area'
   if (!reads && token.access !== 'write') return 'readOnly'
-  // The route decides, not the path: a new `/officials/secrets` must not pass as `/officials/:id`.
+  // The allowlist is checked against the matched route, not the path, so that a new route `/officials/secrets` cannot
+  // pass as `/officials/:id`.
   const route = await routeAt(deps, method, path)
   if (route === null) return 'missing'
   return isOpened(reads ? 'GET' : method, route) ? null : 'closed'

@@ -5,8 +5,8 @@ import {admit} from './admit.ts'
 import {tokenPrefix} from './token.ts'
 
 /**
- * A request with a token is answered in JSON, and no cookie is read or set. A proxy may add a bearer token of its own
- * to browser requests; that one is ignored.
+ * Creates the middleware that authenticates bearer tokens. A request with a token is answered in JSON, and no cookie is
+ * read or set. A foreign bearer token that a proxy adds to a browser request is ignored.
  */
 export const bearer = (deps: Deps): Middleware =>
   function findProgram(ctx, next) {

@@ -1,4 +1,4 @@
-// Two programs that read all pages of a list. `site` is the address of the installation.
+// Two example API clients that read all pages of a list. `site` is the installation's base URL.
 
 export const curlExample = (site: string): string => `(
   next=/personnel/officials

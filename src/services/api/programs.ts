@@ -1,4 +1,4 @@
-// What a module exposes through the API. A token reaches only what some module exposes.
+// Declares what a module exposes through the API. Tokens can access nothing else.
 import type {z} from 'zod'
 
 /** A list in the OpenAPI description. `place` names its paging parameter, `after` by default. */
@@ -6,7 +6,7 @@ export type DescribedList = {
   summary: string
   query: Record<string, z.ZodType>
   item: Record<string, z.ZodType>
-  /** The fields of the answer beside those of every list. */
+  /** The response fields that this list has in addition to those common to all lists. */
   page: Record<string, z.ZodType>
   place?: 'after' | 'before'
 }
@@ -14,7 +14,10 @@ export type DescribedList = {
 type Programs = {
   /** The area of a token's scope to which the module's pages belong. Its label is `token.areas.<area>`. */
   area: string
-  /** Lower-case paths closed even if `open-to-tokens.txt` fits them, because people sign or see sealed values there. */
+  /**
+   * Matches lower-case paths that tokens may not access even if `open-to-tokens.txt` lists them, because they record
+   * signatures or reveal encrypted values.
+   */
   closed?: RegExp
   /** The module's lists, by path. */
   lists?(): Promise<Record<string, DescribedList>>

@@ -1,4 +1,4 @@
-// Which paths a token can reach at all. Its account's permissions decide what it may do there.
+// Decides which paths API tokens may access at all. The account's permissions then decide what a token may do there.
 import {unescape as decoded} from 'node:querystring'
 import type {Module} from '#core'
 import {once, readText} from '#lib'
@@ -14,14 +14,17 @@ const opened = once(() => {
   return new Map(lines.map((line) => line.split(' ')).map(([route, ...methods]) => [route, methods]))
 })
 
-/** A route is closed to tokens until somebody lists its pattern and method. */
+/** Whether `open-to-tokens.txt` lists this route pattern and method. Routes are closed to API tokens by default. */
 export const isOpened = (method: string, route: string): boolean => opened().get(route)?.includes(method) ?? false
 
-/** In every module, a POST to one of these paths counts as a signature. */
+/** Matches the paths where a POST counts as a signature, in any module. API tokens may never post to them. */
 const signing =
   /\/(signatures?|signed|proposal|confirmation|acknowledgement|certification|agreement|review|submission|issue|paper)\/?$/
 
-/** The area that a token needs for an address or its pattern; null where none is let in even if it is listed. */
+/**
+ * Returns the scope area that a token needs for a path or route pattern. Returns null if no token may access the path,
+ * even if it is on the allowlist.
+ */
 export function areaOf(modules: readonly Module[], method: string, path: string): string | null {
   const plain = decoded(path).toLowerCase()
   if (method === 'POST' && signing.test(plain)) return null

@@ -1,4 +1,4 @@
-// The shapes that many answers share.
+// The Zod schemas that many API responses share.
 import {z} from 'zod'
 import {idPattern, statusOf} from '#lib'
 import type {DescribedList} from './programs.ts'
@@ -58,7 +58,10 @@ export const parts = z.array(part)
 export const linkTo = (what: string) =>
   href.nullable().describe(`The path of ${what}; null if the reader is not offered it.`)
 
-/** What a list may have beside its items. Most of it only draws the page, and is not described inside. */
+/**
+ * The optional fields of a list response besides its items. Most serve only to render the page, so their inner
+ * structure is not described.
+ */
 const listFields = {
   total: z.int().nullable().describe('The number of items on all pages; null where they are not counted.'),
   previous: linkTo('the page before'),

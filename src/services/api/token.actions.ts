@@ -12,13 +12,13 @@ import type {TokenInput} from './token.fields.ts'
 import {liveTokensOf, ownersOfLiveTokens} from './token.store.ts'
 import {mostTokens, tokenPrefix, tokens, tokensPath} from './token.ts'
 
-/** `secret` is shown once and never stored. */
+/** A newly created API token. `secret` is shown once and never stored. */
 type MadeToken = {id: string; secret: string}
 
 /**
- * People make tokens only for themselves. One made on the command line is shown on its owner's home page until he
- * acknowledges it.
- * @throws Refusal forbidden; conflict: the account is closed, has too many tokens, or lacks a required second factor
+ * Creates an API token and emails a notification to its owner. Users create tokens only for themselves. A token created
+ * on the command line is shown on the owner's home page until acknowledged.
+ * @throws Refusal forbidden; conflict if the account is closed, has too many tokens, or lacks a required second factor
  */
 export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: TokenInput): Promise<MadeToken> {
   const owner = orNotFound(await accountById(tx.db, accountId))
@@ -44,7 +44,7 @@ export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: To
   return {id, secret}
 }
 
-/** @returns the id of its owner */
+/** Revokes an API token and returns its owner's account id. */
 export async function revokeToken(tx: Tx, id: string): Promise<string> {
   const token = await tokens.lockForUpdate(tx, id, 'revoke', null)
   if (token.endedAt !== null) throw conflict('token.endedAlready')
@@ -53,7 +53,7 @@ export async function revokeToken(tx: Tx, id: string): Promise<string> {
   return token.accountId
 }
 
-/** The owner acknowledges a token that was made for him. */
+/** Records that the owner has acknowledged a token created for them on the command line. */
 export async function knowToken(tx: Tx, id: string): Promise<void> {
   const token = await tokens.lockForUpdate(tx, id, 'know', null)
   if (token.knownAt === null) await tokens.change(tx, token, {knownAt: tx.now}, 'known')
@@ -65,14 +65,20 @@ async function endTokensOf(tx: Tx, accountId: string, verb: 'ended' | 'ended-for
   await tx.flush()
 }
 
-/** Tokens end for good when their account is closed, may have changed hands, or only now gets a demanded factor. */
+/**
+ * Permanently revokes the tokens of accounts that were closed, may have a new owner, or have only now set up a required
+ * second factor.
+ */
 export async function endWithAccount(tx: Tx, events: readonly Recorded[]): Promise<void> {
   for (const accountId of accountsWithResetAccess(events)) await endTokensOf(tx, accountId, 'ended')
   for (const accountId of accountsWithFirstFactor(events))
     if (await isFactorDemanded(tx.db, accountId, tx.today)) await endTokensOf(tx, accountId, 'ended-for-factor')
 }
 
-/** A token that a password was enough to make must not be a way around a second factor. */
+/**
+ * Revokes the tokens of accounts that lack a required second factor, so that a token created with only a password
+ * cannot bypass the requirement.
+ */
 export async function endWithoutFactor(tx: Tx): Promise<void> {
   for (const {accountId} of await ownersOfLiveTokens(tx.db, tx.today))
     if (await lacksDemandedFactor(tx.db, accountId, tx.today)) await endTokensOf(tx, accountId, 'ended-for-factor')

@@ -15,7 +15,8 @@ const formPath = `${tokensPath}/new`
 export function tokenRoutes(router: Routes, deps: Deps): void {
   router.get(tokensPath, (ctx) => showTokens(ctx, deps, ownerOf(ctx).id))
   router.get(allTokensPath, (ctx) => showTokens(ctx, deps, null))
-  // A token outlives the session and skips the second factor, so making one needs a recent proof.
+  // Creating a token requires recent authentication, because a token outlives the session and bypasses the second
+  // factor.
   router.use(formPath, async (ctx, next) => {
     const visit = await visitOf(ctx, deps)
     return visit.isFresh ? next() : ctx.redirect(proofFor(visit, formPath))
@@ -63,7 +64,7 @@ function examplesFor(ctx: Ctx, {config}: Deps) {
   return {curl: curlExample(site), powerQuery: powerQueryExample(site), description: descriptionPath}
 }
 
-/** The reader's own tokens; with `accountId` null everybody's, for the administrator. */
+/** Renders the tokens of one account or, if `accountId` is null, the administrator's list of all tokens. */
 async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promise<void> {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)

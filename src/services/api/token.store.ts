@@ -11,7 +11,10 @@ export const liveTokensOf = (db: Reader, accountId: string, today: Day) =>
 
 export const ownersOfLiveTokens = (db: Reader, today: Day) => live(db, today).select('accountId').distinct().execute()
 
-/** The token of this secret with its owner, if both can be used today. */
+/**
+ * Finds the token for a secret, together with its owner, provided that the token is valid today and the account is
+ * open.
+ */
 export const usableToken = (db: Reader, secret: string, today: Day) =>
   live(db, today)
     .innerJoin('account', 'account.id', 'apiToken.accountId')
@@ -27,7 +30,10 @@ export async function touchToken(db: Deps['db'], id: string, now: string): Promi
 
 const mostPast = 50
 
-/** Live and unacknowledged tokens, then the latest others; of one account, or of all. */
+/**
+ * Lists the active and unacknowledged tokens, followed by the latest revoked or expired tokens. A null `accountId`
+ * includes all accounts.
+ */
 export async function listedTokens(db: Reader, ability: Ability, accountId: string | null, today: Day) {
   const seen = tokens.all(db, ability).orderBy('id', 'desc')
   const some = accountId === null ? seen : seen.where('accountId', '=', accountId)

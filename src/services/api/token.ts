@@ -1,4 +1,4 @@
-// A token lets a program do a part of what its account may do.
+// An API token lets other software use a subset of its account's permissions.
 import {entity} from '#core'
 import {type Json, readJson} from '#lib'
 import {addDays, type Day} from '#thai'
@@ -16,12 +16,15 @@ export type TokenTable = {
   tokenHash: string
   accountId: string
   name: string
-  /** A list, as JSON. */
+  /** The areas that the token may access, as a JSON array. */
   areas: Json<string[]>
   access: (typeof accesses)[number]
   lastDay: Day
   lastUsedAt: string | null
-  /** When its owner learnt of it. Null for one from the command line, until he acknowledges it. */
+  /**
+   * When the owner created or acknowledged the token. Null for a token from the command line that is not yet
+   * acknowledged.
+   */
   knownAt: string | null
   endedAt: string | null
   recordedAt: string
@@ -67,7 +70,8 @@ export const tokens = entity('apiToken', {
       allow(['read', 'make', 'know', 'revoke'], 'Token', {accountId: actor.accountId})
       if (has('administrator')) allow(['read', 'revoke', 'oversee'], 'Token')
       if (!actor.token) return
-      // Modules grant roles and record signatures on their own pages too, so closing paths is not enough.
+      // Tokens are denied these permissions explicitly. Blocking paths is not enough, because modules also grant roles
+      // and record signatures on their own pages.
       forbid(['grant', 'revoke', 'confirm'], 'RoleGrant')
       forbid(['decide', 'record'], 'DecisionStep')
     },

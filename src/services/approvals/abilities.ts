@@ -3,26 +3,32 @@ import {type DefineAbilities, type Office, offices} from '#core'
 declare module '#core' {
   interface Permissions {
     DecisionStep: 'read' | 'decide' | 'follow' | 'record'
-    /** `author` only tells which requests he proposed himself; it opens none. */
+    /** `author` only identifies the requests that the user submitted. It gives no access to them. */
     Decision: 'read' | 'recall' | 'record' | 'author'
   }
 }
 
-/** A request belongs to the office: a module allows this to whoever may propose such a record today. */
+/**
+ * The permissions that a module grants on an approval request to everyone who may currently submit its record. A
+ * request belongs to the office, not to the individual submitter.
+ */
 export const proposerActions = ['read', 'recall', 'record'] as const
 
 /** Approval requests that pass through the governor's front office. */
 const throughFrontOffice = {office: {$in: ['governor', 'deputy-governor']}}
 
-/** The Chief of the Provincial Office heads one unit, but requests of the whole province pass through him too. */
+/**
+ * Returns the units whose requests an office handles. The Chief of the Provincial Office heads one unit, but also
+ * handles the requests of the whole province.
+ */
 const reachOf = (office: Office, units: string[], provinces: string[]): string[] =>
   office === 'head-of-office' ? [...units, ...provinces] : units
 
 /**
- * The holder of an office decides the requests that reach it from his units; a delegate does so within his order, and
- * whoever acts for an office in its place. A former signer still sees what bears his name, but not its content. The front
- * office records what was signed on paper but never decides. Nobody signs his own request, but the proposing office may
- * record what others signed, with the scan as proof.
+ * Defines the permissions on approval requests. A post holder, or someone acting for them, decides the requests from
+ * their units; a delegate does so within the limits of the delegation order. A former signer still sees the requests
+ * they signed, but not their content. The front office records signatures from paper but never decides. No one signs
+ * their own request, but the submitting office may record others' signatures, with the scan as proof.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces, mandates}) => {
   if (actor.kind !== 'account') return
@@ -46,7 +52,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, pr
     allow(['follow', 'record'], 'DecisionStep', {...throughFrontOffice, unitId: {$in: units('front-office')}})
   allow('follow', 'DecisionStep', {signedBy: me})
   allow('author', 'Decision', {proposedBy: me})
-  // `knownDecision` sets `isOwn`
+  // `isOwn` is set by `findVisibleDecision`.
   allow('record', 'Decision', {isOwn: true})
   if (actor.token) forbid('record', 'Decision')
   forbid(['decide', 'record'], 'DecisionStep', {proposedBy: me})

@@ -1,4 +1,5 @@
-// Ink cannot be stopped: a paper that was signed although the records had changed counts, and has to be amended.
+// A document signed on paper is valid even if its records changed before the signature. These actions flag such a
+// document for amendment and record the amendment.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {lockKnownDecision, requestsToAmend, updateDecision} from './decision.store.ts'
@@ -9,11 +10,18 @@ import {isSecretRequest} from './secret-paper.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
-/** Differences that an earlier version stored have no column headings, and are still the same differences. */
+/**
+ * Removes the column headings from stored differences before they are compared, because earlier releases stored
+ * differences without headings.
+ */
 const withoutHeadings = (differences: string | null | undefined): string =>
   JSON.stringify(readSignedDifferences(differences ?? '[]'), (name, value) => (name === 'labelled' ? undefined : value))
 
-/** Call it before the record is changed. @throws Refusal conflict: there is nothing that it could take effect on */
+/**
+ * Stores how a request signed on paper differs from the current records, and flags it for amendment if it does. Call
+ * this before the decision changes the record.
+ * @throws Refusal conflict if the record is gone or the frozen text does not match its hash
+ */
 export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable, on = tx.today): Promise<void> {
   const found = await textDifferences(deps, tx.db, decision)
   if (!found) throw conflict('decision.problem.changedSince')
@@ -24,7 +32,10 @@ export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable
   tx.record(eventOf('signed-with-differences', decision))
 }
 
-/** A later paper of the same kind about the same record takes the place of these. */
+/**
+ * Clears the amendment flag of the other requests for the same record and document type, because this request replaces
+ * them.
+ */
 export async function supersedeEarlier(
   tx: Tx,
   {id, matter, subjectId}: Pick<DecisionTable, 'id' | 'matter' | 'subjectId'>,
@@ -36,7 +47,10 @@ export async function supersedeEarlier(
   }
 }
 
-/** For an amendment by another paper. Nothing here can check that, so the overseers are told, unless it is secret. */
+/**
+ * Records that a request was amended by a separate document. Mukda cannot verify this, so the oversight officers are
+ * alerted unless the request is confidential.
+ */
 export async function recordAmendment(tx: Tx, deps: Deps, id: string, reason: string): Promise<void> {
   const decision = await lockKnownDecision(tx, id)
   if (!decision.isOwn) throw forbidden()

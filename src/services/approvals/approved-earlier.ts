@@ -1,4 +1,5 @@
-// A paper that was signed before anybody typed it: its request is stored as decided, on the true day.
+// Records a document that was signed on paper before it was entered in Mukda. Its approval request is stored as already
+// decided, on the date of the signature.
 
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
@@ -19,7 +20,10 @@ import {registerApproved} from './signed-original.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-/** The fields of a form that records an approval from paper. The scan is required: nothing else shows that it was given. */
+/**
+ * The fields of a form that records an approval from paper. The scan is required, because it is the only evidence of
+ * the approval.
+ */
 export const approvalFields = {
   doneOn: paperFields.doneOn,
   paperNumber: paperFields.paperNumber,
@@ -28,10 +32,16 @@ export const approvalFields = {
   scans: requiredScans,
 }
 
-/** `signerPost`: the signer's own post and the form of his mandate, if he signed in the place of the office's holder. */
+/**
+ * A handwritten signature. `signerPost` is the signer's own position and type of mandate, if they signed on the post
+ * holder's behalf.
+ */
 type Pen = {doneOn: Day; signer: string; signerPost?: string | null}
 
-/** `firstSide`: who signed first, where two sides sign. */
+/**
+ * An approval given on paper before the document was entered. `firstSide` is the first party's signature on a document
+ * that two parties sign.
+ */
 export type EarlierApproval = Pen & {firstSide?: Pen; paperNumber?: string | null}
 
 const outcomes = {
@@ -52,20 +62,26 @@ async function holderNamed(tx: Tx, deps: Deps, {office, unitId, matter, amount}:
   return [...holders, ...asThen].find(({name}) => mentionsName(signer, name))
 }
 
-/** The first of the routes that ends with this signer. */
+/** Returns the id of the first approval route whose final step this signer was authorised to sign. */
 export async function routeTo(tx: Tx, deps: Deps, routes: RouteTemplate[], paper: Omit<Step, 'office'>, pen: Pen) {
   for (const {id, steps} of routes)
     for (const {office} of steps.slice(-1)) if (await holderNamed(tx, deps, {...paper, office}, pen)) return id
 }
 
-/** Whoever signed by an order stands under the paper as that order says. */
+/**
+ * Returns the signer's capacity and signature lines. If the signer had a recorded mandate, the lines follow that
+ * mandate.
+ */
 async function signatureOf(tx: Tx, deps: Deps, step: DecisionStepTable, pen: Pen) {
   const {capacity = 'holder', mandate = null} = (await holderNamed(tx, deps, step, pen)) ?? {}
   const lines = signatureLines(pen.signer, step.office, mandate, await officeNames(deps, tx.db, step.unitId))
   return {capacity, signature: pen.signerPost && !mandate ? lines.toSpliced(1, 0, pen.signerPost) : lines}
 }
 
-/** Signs the steps of a request that has just been stored, and ends it. */
+/**
+ * Marks all steps of a newly stored request as signed on paper, applies the decision to its record and closes the
+ * request.
+ */
 export async function approveEarlier(
   tx: Tx,
   deps: Deps,
@@ -106,10 +122,13 @@ export async function approveEarlier(
   }
 }
 
-/** `decisionId` names the approval if it need not be the record's latest. */
+/** Identifies an approved record. `decisionId` selects a specific approval instead of the latest. */
 type Approved = {subject: string; subjectId: string; decisionId?: string | null}
 
-/** @throws Refusal conflict when the record has gone up again since */
+/**
+ * Loads the request and final step of a record's approval that was recorded from paper.
+ * @throws Refusal conflict if the record has been resubmitted since
+ */
 export async function lastApproval(tx: Tx, {subject, subjectId, decisionId}: Approved) {
   const decision = (await decisionsOf(tx.db, subject, subjectId)).find(({id, state}) =>
     decisionId ? id === decisionId : state !== 'withdrawn',
@@ -121,8 +140,9 @@ export async function lastApproval(tx: Tx, {subject, subjectId, decisionId}: App
 }
 
 /**
- * Corrects day, number and signer of a record's approval from paper. Write the day into the record first: its archived
- * paper gets a new edition. @throws Refusal conflict
+ * Corrects the date, number and signer of an approval that was recorded from paper. Update the date in the record
+ * first, because this archives a new edition of its document.
+ * @throws Refusal conflict
  */
 export async function correctEarlierApproval(
   tx: Tx,
@@ -149,7 +169,7 @@ export async function correctEarlierApproval(
     await registerApproved(tx, deps, decision, {letter: facts.paperNumber})
 }
 
-/** Gives the printed paper of a corrected approval a new edition, which keeps the number. */
+/** Archives a new edition of a corrected approval's document, keeping its registry number. */
 export async function archiveCorrected(
   tx: Tx,
   deps: Deps,
@@ -158,14 +178,17 @@ export async function archiveCorrected(
 ) {
   const {printed} = await approvalKind(deps.modules, decision.matter)
   if (!printed) return
-  // with its day a template draws what was issued, and not the record as it is by now
+  // Given the issue date, the template renders the document as issued instead of the record's current state.
   const asIssued = {...printed, draw: () => printed.draw(deps, tx.db, decision.subjectId, issued.on)}
   const number = await registryNumberOf(tx.db, printed.name, decision.subjectId)
   await archiveIssued(tx, deps, asIssued, decision.subjectId, {...issued, isSamePaper: true})
   if (number) await registerApproved(tx, deps, decision, {letter: number.letter})
 }
 
-/** Withdraws an approval that was recorded from paper by mistake. The module resets its record. @throws Refusal conflict */
+/**
+ * Withdraws an approval that was recorded from paper by mistake. The calling module must reset its own record.
+ * @throws Refusal conflict
+ */
 export async function withdrawEarlierApproval(tx: Tx, record: Approved, reason: string): Promise<void> {
   const {decision} = await lastApproval(tx, record)
   await updateDecision(tx.db, decision, {state: 'withdrawn'})

@@ -29,7 +29,10 @@ import {postOf} from './signature.ts'
 import {eventOf, hasSigner, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-/** `earlier`: it was signed on paper already, so it goes to nobody and is decided at once. */
+/**
+ * The input for a new approval request. With `earlier`, the document was already signed on paper, so the request is
+ * decided immediately instead of being routed.
+ */
 type Proposal = Routing & {
   matter: string
   subjectId: string
@@ -39,10 +42,10 @@ type Proposal = Routing & {
 }
 
 /**
- * Creates an approval request and freezes its content. Offices that only give an opinion and have nobody to give it are
- * skipped, which the route shows. The record's module must check beforehand that it may be proposed. Returns the
- * request's id.
- * @throws Refusal invalid at `route` when whoever could decide is shut out; conflict when the record has an open request already
+ * Creates an approval request, freezes its content and returns its id. Opinion steps that no one can sign are skipped
+ * and shown as such. The calling module must first check that the record may be submitted.
+ * @throws Refusal invalid at `route` if every possible approver is excluded; conflict if the record already has an open
+ * request
  */
 export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
@@ -84,10 +87,10 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
     version: 1,
   }
   await insertDecision(tx.db, decision)
-  // who gave an opinion on an earlier paper is not known
+  // An approval recorded from paper has no opinion steps, because Mukda does not know who gave opinions.
   const needed = earlier ? template.steps.filter(({kind}) => kind !== 'opinion') : template.steps
   const steps = needed.map((step, at) => {
-    // the author may sign for his own side; the last signature is the other side's
+    // The submitter may sign for their own party. Only the last signature must come from the other party.
     const own = step.kind === 'signature' && at + 1 < needed.length
     const kind = step.kind === 'decision' ? (drawn.asks ?? step.kind) : step.kind
     return newStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
@@ -103,8 +106,9 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
 }
 
 /**
- * An office of which nobody is known can still sign on paper. One whose known holders are all shut out, as the proposer
- * is, cannot. @throws Refusal invalid at `route`
+ * Rejects a route if all known signers of a deciding step are excluded, as the submitter is. A step with no known
+ * signer is allowed, because it can still be signed on paper.
+ * @throws Refusal invalid at `route`
  */
 async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], proposedOn: Day): Promise<void> {
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
@@ -117,7 +121,10 @@ async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], p
   }
 }
 
-/** Locks the request and loads its current step. @throws Refusal not-found; conflict when somebody else was first */
+/**
+ * Locks an open approval request and loads its current step.
+ * @throws Refusal not-found; conflict if the request is closed or has changed since `version`
+ */
 export async function openRequest(tx: Tx, id: string, version: number) {
   const decision = await lockKnownDecision(tx, id)
   const steps = await stepsOf(tx.db, id)
@@ -126,7 +133,9 @@ export async function openRequest(tx: Tx, id: string, version: number) {
   return {decision, steps, step}
 }
 
-/** The refusal when somebody else was first; it names who signed. */
+/**
+ * Builds the conflict error for a request that another user has acted on in the meantime. It names the latest signer.
+ */
 function overtaken(steps: DecisionStepTable[]): Refusal {
   const name = steps.findLast(({signedByName}) => signedByName !== null)?.signedByName
   if (!name) return conflict('decision.problem.movedOn')
@@ -165,7 +174,9 @@ export async function recallRequest(
   await kind.ended(tx, decision.subjectId, ended, deps)
 }
 
-/** Closes the returned request of a record that is given up. It leaves all inboxes but can still be read. */
+/**
+ * Withdraws the returned approval request of an abandoned record. The request leaves all inboxes but can still be read.
+ */
 export async function withdrawReturned(tx: Tx, subject: string, subjectId: string): Promise<void> {
   const [latest] = await decisionsOf(tx.db, subject, subjectId)
   if (latest?.state !== 'returned') return
@@ -173,7 +184,7 @@ export async function withdrawReturned(tx: Tx, subject: string, subjectId: strin
   tx.record(eventOf('withdrawn', latest))
 }
 
-/** Like `withdrawReturned`, for a record that is given up or rewritten while its request may still be open. */
+/** Recalls or withdraws the open or returned approval request of a record that is being abandoned or rewritten. */
 export async function withdrawRequest(tx: Tx, subject: string, subjectId: string): Promise<void> {
   const open = await openDecision(tx.db, subject, subjectId)
   const decision = open && (await lockedDecision(tx.db, open.id))
@@ -182,7 +193,7 @@ export async function withdrawRequest(tx: Tx, subject: string, subjectId: string
   tx.record(eventOf('recalled', decision))
 }
 
-/** Notes that somebody has opened the request; only then may he sign it in a batch. */
+/** Records that the user has opened the request, which is required before they can sign it in a batch. */
 export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void> {
   if (tx.actor.accountId === null) return
   await saveReading(tx.db, decision.id, tx.actor.accountId, tx.now)
@@ -190,9 +201,11 @@ export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void
 }
 
 /**
- * Takes over what the records say now. That makes a new request on the same route, so that no signature and no printed
- * slip of the old one counts for it. `state`: a module may also do it to what is approved but not issued.
- * @returns the page to go to @throws Refusal not-found, forbidden, conflict
+ * Replaces an outdated request with a new request built from the current records, on the same route. Signatures and
+ * printed slips of the old request do not count for the new request. A module may pass the `state` 'approved' for a
+ * document that is approved but not yet issued.
+ * @returns the path to redirect to
+ * @throws Refusal not-found, forbidden, conflict
  */
 export async function updateRequest(tx: Tx, deps: Deps, id: string, state: 'open' | 'approved'): Promise<string> {
   const decision = await lockKnownDecision(tx, id)
@@ -214,12 +227,15 @@ export async function updateRequest(tx: Tx, deps: Deps, id: string, state: 'open
     await kind.ended(tx, subjectId, {decisionId: id, state: 'recalled', on: tx.today, office: null, words: null}, deps)
     return decisionPath(await kind.propose(tx, deps, subjectId, input))
   } catch (error) {
-    // a button has no field to show the problem at
+    // A field error becomes a conflict, because this action is a button and has no field at which to show the error.
     throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
   }
 }
 
-/** The new request is that of whoever takes the differences over, which must not free its author to sign it. */
+/**
+ * Rejects the replacement of a request if its original author could then sign it. The user who replaces a request
+ * becomes its submitter, which would lift the author's ban on signing.
+ */
 async function assertAuthorStaysOut(tx: Tx, deps: Deps, decision: DecisionTable, steps: DecisionStepTable[]) {
   for (const step of steps) {
     const {proposedBy} = step

@@ -1,11 +1,14 @@
-// What a signer answers, on screen or on paper.
+// The form fields for an approver's response, whether signed on screen or recorded from paper.
 import type {Problem} from '#lib'
 import {field, type Versioned} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {allOutcomes, outcomesOf} from './decision.ts'
 import type {DecisionStepTable, Outcome} from './tables.ts'
 
-/** `returnTo` is the place the request is returned to: the proposer (0) or an office before this one. */
+/**
+ * The fields of an approver's response. `returnTo` is the step to which a request is returned: 0 for the submitter, or
+ * an earlier step's number.
+ */
 export const signatureFields = {
   outcome: field.custom({kind: 'radios', label: 'decision.paper.outcome'}, choice(allOutcomes)),
   returnTo: field.custom(
@@ -17,10 +20,13 @@ export const signatureFields = {
 
 export type Signature = Versioned<typeof signatureFields>
 
-/** These answers need a reason. */
+/** The outcomes for which the approver must give a reason. */
 const withReasons: readonly Outcome[] = ['disagree', 'decline', 'reject', 'return']
 
-/** Problems of a signature at this step that the schema cannot find. */
+/**
+ * Validates an approver's response against its step: an allowed outcome, a reason where required, and a valid step to
+ * return to.
+ */
 export function signatureProblems(
   {outcome, words: text, returnTo}: Omit<Signature, 'version'>,
   step: Pick<DecisionStepTable, 'kind' | 'place'>,

@@ -65,7 +65,10 @@ function signerChangesNotice(decision: Known, t: Translate) {
   return {tone: 'info', title: t('decision.byHand.factsText'), text: null, items}
 }
 
-/** Nobody proposed or signed the sentences around corrected facts, so only their tables are shown. */
+/**
+ * Returns only the tables of a request that holds the signer's handwritten corrections, because no one submitted or
+ * signed the surrounding sentences.
+ */
 function correctedFacts(decision: Known) {
   return {opening: '', blocks: contentOf(decision).blocks.filter(({kind}) => kind === 'table'), closing: ''}
 }
@@ -110,7 +113,7 @@ function waitsFor({sinceOn}: DecisionStepTable, able: readonly PenHolder[], toda
   return count > 0 ? t('decision.waitsFor', {names, count}) : t('decision.waitsToday', {names})
 }
 
-/** Where the request can be returned to: the proposer, and each office before this one. */
+/** Lists the options for returning a request: the submitter, and each earlier office that has signed. */
 const placesBefore = (steps: readonly DecisionStepTable[], place: number, t: Translate) => [
   {value: proposer, label: t('decision.proposer'), help: t('decision.follows.toProposer')},
   ...currentRound(steps)
@@ -127,7 +130,7 @@ const proposer = '0'
 /** The form's default: a request is returned to the proposer. */
 export const usualAnswer = {returnTo: proposer}
 
-/** Describes what each answer does. */
+/** Lists the outcomes available at a step as form options, each with help text that explains its effect. */
 function answersAt(step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) {
   const above = currentRound(steps).find(({place}) => place > step.place)
   const next = above ? t(`decision.office.${above.office}`) : ''
@@ -138,7 +141,7 @@ function answersAt(step: DecisionStepTable, steps: readonly DecisionStepTable[],
   }))
 }
 
-/** The choices of a signature at this step. */
+/** Builds the options of the `outcome` and `returnTo` fields for a step. */
 export const signatureWidgets = (step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) => ({
   outcome: {options: answersAt(step, steps, t)},
   returnTo: {options: placesBefore(steps, step.place, t)},
@@ -149,16 +152,16 @@ type DecisionPageData = {
   steps: DecisionStepTable[]
   able: PenHolder[]
   noteOn: SignerNotes
-  /** In what capacity the reader may sign now; null when he may not. */
+  /** The capacity in which the user may sign now, or null if the user may not sign. */
   mine: Entitled | null
-  /** The request that has waited longest for the reader, when this one needs nothing from him. */
+  /** The oldest request in the user's inbox, offered when the displayed request needs no action from the user. */
   next: {title: string; href: string} | null
   may: {recall: boolean; record: boolean; addScan: boolean; takeBack: boolean}
   kindLabel: string
   wordsHelp?: string | undefined
   subjectHref: string | null
   files: object[]
-  /** What other modules show beside the record while it waits, such as results of the rules. */
+  /** Other modules' panels about the record while the request is open, such as compliance results. */
   panels: Panel[]
   since: Note[]
   history: History
@@ -206,7 +209,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
         t(formState.refused.key, formState.refused.values),
         typedIn(formState.values) ? t('decision.typedKept') : null,
       ),
-    // keeps what was typed in a form that is no longer shown
+    // Preserves the user's text when the form that it was entered in is no longer shown.
     typed: formState.refused && !sign ? (typedIn(formState.values) ?? null) : null,
     // The link names only the list, because the URL of a request may itself be secret.
     line: may.recall || may.record ? linePath('paper', decisionsPath) : null,

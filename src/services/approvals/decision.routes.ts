@@ -77,7 +77,6 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
 }
 
-// The lists of approval requests, and signing several of them at once.
 
 const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
 
@@ -113,7 +112,7 @@ async function loadList(ctx: Ctx, deps: Deps, name: ListName) {
   }
 }
 
-/** The permission that a list's requests need from its reader. */
+/** The permission that the user needs on a request for it to appear in each list. */
 const permissionOfList: Partial<Record<ListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
 function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {

@@ -28,7 +28,10 @@ const isOpenedTo = (db: Reader, ability: Ability) =>
   sql<SqlBool>`(${visible(ability, 'read', 'Decision', 'decision')}
     or decision.id in ${stepsAllowed(db, ability, ['read'])})`
 
-/** Requests the reader may read: those of his office, those that reach it, and those that a module opens to him. */
+/**
+ * Builds a subquery for the ids of the requests that the user may read: those that their office submitted, those routed
+ * to their office, and those that a module opens to them.
+ */
 export const readableIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('decision')
@@ -42,10 +45,13 @@ const isKnown = (db: Reader, ability: Ability, column: string) =>
 
 export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> => rowById(db, 'decision', id)
 
-/** `readable`: the reader may read its content too. `isOwn`: it is a request of his office. */
+/**
+ * An approval request that the user may know of. `readable` means that the user may also read its content, and `isOwn`
+ * that the user's office submitted it.
+ */
 export type Known = DecisionTable & {readable: boolean; isOwn: boolean}
 
-/** The request, if the reader may know of it. */
+/** Finds an approval request that the user may read or follow, with the user's access flags. */
 export async function knownDecision(db: Reader, ability: Ability, id: string): Promise<Known | undefined> {
   const row = await decisionById(db, id)
   if (!row) return undefined
@@ -64,7 +70,10 @@ export async function knownDecision(db: Reader, ability: Ability, id: string): P
   return readable || Number(access?.follows) === 1 ? {...row, readable, isOwn} : undefined
 }
 
-/** The same, locked. @throws Refusal not-found */
+/**
+ * Loads and locks an approval request that the user may read or follow.
+ * @throws Refusal not-found
+ */
 export async function lockKnownDecision({db, ability}: Tx, id: string): Promise<Known> {
   const known = await knownDecision(db, ability, id)
   const locked = known && (await lockedDecision(db, id))
@@ -84,7 +93,10 @@ export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTab
     .orderBy('place')
     .execute()
 
-/** Who has signed for this step's office without an account, the latest first, on requests that the reader knows of. */
+/**
+ * Lists the names of people without an account who have signed for this step's office, latest first. Only requests
+ * visible to the user are searched.
+ */
 export async function earlierSigners(db: Reader, ability: Ability, {office, unitId}: DecisionStepTable) {
   const rows = await db
     .selectFrom('decisionStep')
@@ -126,8 +138,8 @@ export const decisionsOf = (db: Reader, subject: string, subjectId: string): Pro
     .execute()
 
 /**
- * For `DocumentTemplate.unkept`: records whose request of this matter went out but was not archived. The matter is also
- * the name of the template.
+ * Creates a `DocumentTemplate.unkept` query, which lists the records whose request of this matter was approved or noted
+ * but has no archived document. The template must have the same name as the matter.
  */
 export const unarchivedDecided =
   (matter: string) =>
@@ -156,7 +168,7 @@ export const updateDecision = (db: Writer, row: DecisionTable, changes: Partial<
 export const updateStep = (db: Writer, id: string, changes: Partial<DecisionStepTable>) =>
   db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
 
-/** Whether the record of a request is among those of a subquery. */
+/** Whether the request's record is among the ids that the subquery `subjectIds` selects. */
 export async function isAbout(db: Reader, id: string, subjectIds: Expression<unknown>): Promise<boolean> {
   const row = await db
     .selectFrom('decision')
@@ -167,7 +179,7 @@ export async function isAbout(db: Reader, id: string, subjectIds: Expression<unk
   return row !== undefined
 }
 
-/** Removes steps that will not be taken any more. */
+/** Marks a request's current and upcoming steps as dropped. */
 export const dropSteps = (db: Writer, decisionId: string) =>
   db
     .updateTable('decisionStep')
@@ -188,7 +200,7 @@ export async function accountOfOfficial(db: Reader, officialId: string): Promise
 export const saveReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
 
-/** Of these requests, those the account has read since they reached their current step. */
+/** Returns the ids of the given requests that the account has opened since they reached their current step. */
 export async function hasRead(db: Reader, accountId: string, decisionIds: string[]): Promise<Set<string>> {
   const read = await readInBatches(decisionIds, (ids) =>
     db
@@ -208,7 +220,10 @@ export async function decisionTitles(db: Reader, ids: string[]): Promise<Map<str
   return new Map(rows.map(({id, title}) => [id, title]))
 }
 
-/** The other requests of the folders in which this one was scanned: they got the same file at the same instant. */
+/**
+ * Lists the ids of the other requests that share a folder's scan with this request. They are recognised by a file with
+ * the same hash and storage time.
+ */
 export async function scannedWith(db: Reader, id: string, fileId?: string): Promise<string[]> {
   const rows = await db
     .selectFrom('file')

@@ -1,4 +1,5 @@
-// Deciding: opinions in order, then a decision. A request can be returned, with reasons, to any earlier office.
+// The basic rules of approval requests: offices give their opinions in order, and the last office decides. A request
+// can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import type {Module} from '#core'
@@ -11,7 +12,10 @@ export const decisionsPath = '/decisions'
 export const decisionPath = (id: string): string => `${decisionsPath}/${id}`
 export const folderPath = `${decisionsPath}/folder`
 
-/** Each request of a folder keeps the scan, and all are recorded in one transaction. */
+/**
+ * The maximum number of requests in one signature folder. Each request stores a copy of the scan, and all are recorded
+ * in one transaction.
+ */
 export const mostInFolder = 20
 
 const outcomes = {
@@ -22,7 +26,7 @@ const outcomes = {
   orders: ['order', 'note', 'return'],
 } as const satisfies Record<RequestedAct, readonly Outcome[]>
 
-/** The possible answers at a step; the first lets the request go on. */
+/** Lists the possible outcomes of a type of step. The first is the favourable outcome. */
 export const outcomesOf = (kind: RequestedAct) => outcomes[kind]
 
 export const allOutcomes = [
@@ -32,7 +36,7 @@ export const allOutcomes = [
   ...outcomes.orders,
 ] as const
 
-/** All kinds of approval request, by their matter. */
+/** Loads the types of approval request from all modules, keyed by matter (document type). */
 export async function approvalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {
   const all = modules.flatMap(({approvalKinds: papers}) => Object.entries(papers ?? {}))
   return new Map(await Promise.all(all.map(async ([matter, read]) => [matter, await read()] as const)))
@@ -53,12 +57,13 @@ export const hashOf = ({title, amount, document}: Frozen): string =>
     .digest('hex')
 
 /**
- * Whether two requests differ at most in layout and in spaces before Thai words. Those carry no meaning, and versions of
- * the program set them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
+ * Whether two requests have the same text, ignoring layout and spaces before Thai words. Those carry no meaning and
+ * vary between releases: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
  */
 export const readsTheSame = (one: Frozen, other: Frozen): boolean =>
   unspaced(one) === unspaced(other) ||
-  // Earlier versions made other tables of text that was aligned with tabs.
+  // Earlier releases split tab-aligned text into different tables, so tables of different sizes are compared as plain
+  // text.
   (tableSizes(one) !== tableSizes(other) && unspaced(withoutTables(one)) === unspaced(withoutTables(other)))
 
 const tableSizes = ({document}: Frozen): string =>
@@ -100,8 +105,8 @@ export const currentStep = (steps: readonly DecisionStepTable[]): DecisionStepTa
   steps.find(({state}) => state === 'current')
 
 /**
- * The steps that count: for each place those of its latest round. An office that was asked again appears with its
- * latest answer.
+ * Returns the effective steps of a route, in order. An office that reviewed the request in several rounds appears only
+ * with its latest step.
  */
 export function currentRound<S extends Pick<DecisionStepTable, 'place' | 'round'>>(steps: readonly S[]): S[] {
   const latest = new Map<number, S>()

@@ -1,4 +1,4 @@
-// How a frozen request differs from what the records say now. Proposing, signing and issuing all ask here.
+// Compares a frozen approval request with the current records. Submitting, signing and issuing all use these checks.
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {conflict, type Message} from '#lib'
 import {linesOfBlock} from '#services/documents'
@@ -42,7 +42,10 @@ function quotedLines(
   })
 }
 
-/** The lines that only one of two papers has, in pairs; none if they read the same. */
+/**
+ * Compares a frozen document with its current version and returns the removed and added lines, alternating. The result
+ * is empty if the texts are equivalent.
+ */
 export function changedLines(frozen: Paper, now: Paper): Message[] {
   const whole = ({title = '', opening, blocks, attached = [], closing}: Paper) => ({
     title,
@@ -58,13 +61,17 @@ export function changedLines(frozen: Paper, now: Paper): Message[] {
   return pairs.flat().filter((each) => each !== undefined)
 }
 
-/** For a paper of which only parts are compared: the lines of these that it does not have, however it is laid out. */
+/**
+ * Returns the lines of `parts` that the frozen document does not contain, ignoring layout. Use this when only parts of
+ * a document are compared.
+ */
 export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
   const unspaced = (text: string) => text.replace(/\s/g, '')
   const whole = unspaced(frozen.blocks.flatMap(linesOfBlock).join(''))
   const tables = frozen.blocks.filter((block) => block.kind === 'table')
   const frozenRows = tables.flatMap(({head, rows}) => [head, ...rows])
-  // Earlier versions made other columns of text that was aligned with tabs.
+  // Earlier releases split tab-aligned text into different columns, so such rows are also compared with their cells
+  // joined.
   const wasInOtherColumns = (cells: string[]) =>
     frozenRows.some(
       (row) => row.length !== cells.length && unspaced(row.map(({text}) => text).join('')) === unspaced(cells.join('')),
@@ -75,7 +82,10 @@ export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Mess
   return quotedLines('decision.difference.inRecords', missing, {blocks: parts})
 }
 
-/** Names that have changed are no difference. Null: its record is gone, or its text is not the one that was frozen. */
+/**
+ * Lists the differences between a request's frozen text and the text that its record produces now, ignoring changed
+ * names. Returns null if the record is gone or the frozen text does not match its hash.
+ */
 export async function textDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[] | null> {
   const kind = (await approvalKinds(deps.modules)).get(decision.matter)
   const now =
@@ -101,21 +111,30 @@ export async function differencesOf(deps: Deps, db: Reader, decision: DecisionTa
   ]
 }
 
-/** @throws Refusal conflict */
+/**
+ * Rejects an approval request that differs from the current records.
+ * @throws Refusal conflict
+ */
 export function assertNoDifferences(differences: readonly Message[]): void {
   if (differences.length > 0) throw conflict('decision.problem.outdated')
 }
 
-/** Differences quote the records, so they are only for whoever reads the whole request. */
+/**
+ * Whether the user may see a request's differences. They quote the records, so the user must be allowed to read the
+ * request unredacted.
+ */
 export const seesDifferences = async (deps: Deps, ability: Ability, decision: Known): Promise<boolean> =>
   decision.readable && !(await redacted(deps, ability, decision))
 
 export const maxDifferences = 40
 
-/** `action`: where the button that takes them over is sent, if the reader has it. */
+/**
+ * The options of a differences notice. `action` is the URL of the button that updates the request, or null if the user
+ * may not update it.
+ */
 type Notice = {state: 'unsigned' | 'signed'; showsItems: boolean; action: string | null; version: number}
 
-/** The model of `partials/differences`; null if there are none. */
+/** Builds the view model of `partials/differences`, or returns null if there are no differences. */
 export function differencesNotice(differences: readonly Message[], notice: Notice, t: Translate) {
   if (differences.length === 0) return null
   const {state, showsItems, action, version} = notice

@@ -1,5 +1,5 @@
-// Who may sign at a step, and in what capacity: the holder, a delegate within his limits, or somebody acting for the
-// office.
+// Determines who may sign an approval step, and in what capacity: as the post holder, as a delegate within the
+// delegation's limits, or acting for the office.
 import {type Actor, can, type Deps, type Mandate, type Reader} from '#core'
 import {actorAsOf, grantsHeldOn, mandatesBegun, roleStartDays, standIns} from '#services/accounts'
 import type {Capacity, DecisionStepTable} from './tables.ts'
@@ -23,7 +23,10 @@ export type Signed = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'a
 /** The units that a document of the province concerns. With 'any', a mandate for any agency of the province counts. */
 export type ConcernedUnits = readonly string[] | 'any'
 
-/** In what capacity the actor may sign this step; null when he may not. Being the holder comes before any mandate. */
+/**
+ * Returns the capacity in which the actor may sign a step, or null if they may not. Holding the office takes precedence
+ * over any mandate.
+ */
 export async function entitlement(
   {abilityOf}: EntitledDeps,
   db: Reader,
@@ -52,7 +55,7 @@ async function unitsToCover(db: Reader, {unitId, concernedUnits = []}: Signed, {
   return agencyIds.filter((agencyId) => units.some(({id}) => id === agencyId))
 }
 
-/** Everybody who may sign this step on a day. */
+/** Lists the accounts that may sign a step on a date. */
 export async function entitled(params: EntitledDeps, db: Reader, step: Signed, day: string): Promise<Entitled[]> {
   const grants = await grantsHeldOn(db, step.office, day)
   const accounts = [...grants.map(({accountId}) => accountId), ...(await standIns(db, step.office, day))]
@@ -66,8 +69,8 @@ export async function entitled(params: EntitledDeps, db: Reader, step: Signed, d
 }
 
 /**
- * Everybody who could sign on some day since the request reached this step. It is enough to look at the days on which a
- * role or mandate began.
+ * Lists the accounts that could sign on any date since the request reached this step. Only the arrival date and the
+ * start dates of roles and mandates need to be checked.
  */
 export async function entitledSince(
   params: EntitledDeps,

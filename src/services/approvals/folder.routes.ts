@@ -1,4 +1,5 @@
-// Several requests go to be signed in one folder: they are printed together, and recorded together with one scan.
+// A signature folder holds several approval requests that are printed together, signed on paper, and recorded together
+// with one scan.
 import {offices as allOffices, type Deps, type Tx} from '#core'
 import {idPattern, invalid, type Problem, Refusal} from '#lib'
 import {showTogether} from '#services/documents'
@@ -37,10 +38,13 @@ const fields = {
   scan: field.file({...scanField, help: 'decision.folder.scanHelp'}),
 }
 
-/** One signer and one day serve all papers at the same office; each unit has a head of its own. */
+/** Returns the key that groups steps which share one signer and date: the office, or the unit's id for a unit head. */
 const keyOf = ({office, unitId}: DecisionStepTable): string => (office === 'unit-head' ? unitId : office)
 
-/** A paper is ticked with its version, so that one that has moved on is not signed at a step that nobody saw. */
+/**
+ * Returns a request's checkbox value. It includes the version, so that a request that has advanced is not signed at a
+ * step the user did not see.
+ */
 const tickOf = ({id, version}: Known): string => `${id}.${version}`
 
 type Paper = {decision: Known; stops: Stop[]}
@@ -83,7 +87,7 @@ export function folderRoutes(router: Routes, deps: Deps): void {
 
 const nothingChosen = {location: listPath('proposed'), flash: {key: 'decision.folder.nothing'}}
 
-/** The open requests that were ticked. A secret one travels alone, because the scan of a folder is not encrypted. */
+/** Loads the selected open requests. Confidential requests are excluded, because a folder's scan is not encrypted. */
 async function chosen(ctx: Ctx, deps: Deps) {
   const ticked = [(ctx.method === 'POST' ? ctx.state.body.papers : ctx.query.papers) ?? []].flat()
   const ids = [...new Set(ticked.map((each) => String(each).split('.')[0] ?? ''))].filter((id) => idPattern.test(id))
@@ -113,7 +117,10 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
   return {papers, offices: await Promise.all(offices), left: asked - papers.length}
 }
 
-/** Titles only, which is all that the front office reads. */
+/**
+ * Builds the notice of the folder's outdated requests. It lists only their titles, because the front office may not
+ * read more.
+ */
 async function folderDifferences(ctx: Ctx, deps: Deps, papers: Paper[]) {
   const t = translatorFor(ctx)
   const items: string[] = []
@@ -124,7 +131,10 @@ async function folderDifferences(ctx: Ctx, deps: Deps, papers: Paper[]) {
     : {title: t('decision.folder.outdated'), text: t('decision.difference.unsigned.text'), items, update: null}
 }
 
-/** Records each ticked paper as agreed or approved, all or none. @throws Refusal invalid, naming each paper that fails */
+/**
+ * Records every selected request as agreed or approved, in one transaction.
+ * @throws Refusal invalid, naming each request that fails
+ */
 async function recordFolder(tx: Tx, deps: Deps, papers: Paper[], input: Input<typeof fields>) {
   const ticked = papers.filter(({decision}) => input.papers.includes(tickOf(decision)))
   if (ticked.length < new Set(input.papers).size) throw invalid([problemAt('papers', 'decision.folder.movedOn')])

@@ -1,4 +1,5 @@
-// Who may sign with a pen: whoever may sign on screen, and the people whom a register shows in the office.
+// Determines who may sign on paper: everyone who may sign on screen, and the officials whom a module's records show as
+// holding the office.
 import type {Actor, Deps, Mandate, Office, Reader} from '#core'
 import {withoutDeparted} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
@@ -7,20 +8,25 @@ import {approvalKinds} from './decision.ts'
 import {type Entitled, entitled, entitledSince, entitlement, type Signed} from './entitled.ts'
 import type {DecisionStepTable} from './tables.ts'
 
-/** An office over a unit, on some day from `from` to `to`. */
+/** A query for the holders of an office over a unit on any date from `from` to `to`. */
 export type HoldersSought = {office: Office; unitId: string; from: Day; to: Day}
 
-/** `unitId`: the unit over which he holds the office. `mandate`: the order by which he only acts for it. */
+/**
+ * An official who holds an office over the unit `unitId`. `mandate` is set if the official only acts for the office.
+ */
 export type OfficeHolder = {officialId: string; name: string; unitId: string; mandate: Mandate | null}
 
 declare module '#core' {
   interface Module {
-    /** The people in an office by its own records, with or without an account. */
+    /** Lists an office's holders according to this module's records, whether or not they have an account. */
     officeHolders?(db: Reader, sought: HoldersSought): Promise<OfficeHolder[]>
   }
 }
 
-/** `id` names him in a form: that of his account, or else that of his file. `onScreen`: he can also sign on the page. */
+/**
+ * A person who may sign a step on paper. `id` identifies them in forms: the account id, or else the official id.
+ * `onScreen` is true if they may also sign in Mukda.
+ */
 export type PenHolder = Omit<Entitled, 'accountId'> & {
   id: string
   accountId: string | null
@@ -29,13 +35,13 @@ export type PenHolder = Omit<Entitled, 'accountId'> & {
 
 type HoldersDeps = Pick<Deps, 'abilityOf' | 'modules'>
 
-/** Everybody who may sign this step on a day. */
+/** Lists everyone who may sign a step on paper on a date, with or without an account. */
 export async function penHolders(deps: HoldersDeps, db: Reader, step: Signed, day: Day): Promise<PenHolder[]> {
   const signed = await withConcernedUnits(deps, db, step)
   return withRegister(deps, db, signed, {from: day, to: day}, await entitled(deps, db, signed, day))
 }
 
-/** Everybody who could sign on some day since the request reached this step. */
+/** Lists everyone who could sign on paper on any date since the request reached this step. */
 export async function penHoldersSince(deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) {
   const signed = await withConcernedUnits(deps, db, step)
   const accounts = await entitledSince(deps, db, signed, today)
@@ -66,7 +72,7 @@ async function withRegister(
       const accountId = await accountOfOfficial(db, holder.officialId)
       const id = accountId ?? holder.officialId
       if (found.some(({officialId}) => officialId === holder.officialId)) continue
-      // an account that is not tied to its file is the same person under the same name
+      // An account with the same name is taken to be this official, even if it is not linked to the personnel file.
       if (serving.some((each) => isSameName(each.name, holder.name))) continue
       const as = await entitlement(deps, db, actorOf(holder, id, office, days.from), step)
       if (as) found.push({...as, id, accountId, onScreen: false})
@@ -74,7 +80,7 @@ async function withRegister(
   return found
 }
 
-/** The holder as if he had signed in with his office, so that limits and bars hold for him as for an account. */
+/** Builds a synthetic actor for an office holder, so that the same limits and exclusions apply as for an account. */
 const actorOf = ({officialId, name, unitId, mandate}: OfficeHolder, id: string, role: Office, from: Day): Actor => ({
   kind: 'account',
   accountId: id,

@@ -4,7 +4,10 @@ import {asText, type BriefingNews, card, mostLines} from '#services/briefing'
 import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
-/** The requests that have waited longest. A briefing lies on a desk and Today stays open, so secret ones appear without a title. */
+/**
+ * Builds the briefing section with the requests that have waited longest for the caller's signature. Confidential
+ * requests have no title, because others may see a printed briefing or an open Today page.
+ */
 export async function requestsToSign({db, modules}: Deps, {ability}: Caller): Promise<BriefingNews[]> {
   const [{count}, rows, kinds] = await Promise.all([
     countWaiting(db, ability, 'decide'),

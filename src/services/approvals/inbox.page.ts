@@ -1,4 +1,5 @@
-// The lists of requests: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
+// The lists of approval requests: awaiting the user, submitted by the user's office, signed by the user, and to be
+// recorded from paper.
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {pageHead, pagerOf, withQuery} from '#web'
@@ -100,7 +101,10 @@ function itemOf(
   }
 }
 
-/** In an inbox the badge says what is asked of the reader; elsewhere it shows his answer, or the request's state. */
+/**
+ * Builds a row's badge. The inbox shows the action requested of the user; other lists show the user's response or the
+ * request's status.
+ */
 function badgeFor({kind, outcome, state, names = null}: ListedRow, list: ListName, t: Translate) {
   if (list === 'waiting' && kind) return {tone: 'attention', label: t(`decision.kind.${kind}`)}
   const changed = signerChangesBadge({state, names}, t)

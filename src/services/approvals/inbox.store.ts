@@ -1,4 +1,5 @@
-// Lists of requests that wait for the reader, that his office proposed, or that he signed; and their counts for the home page.
+// Queries for the approval requests that await the user, that the user's office submitted, or that the user signed, and
+// their counts for the home page.
 
 import {type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {
@@ -34,7 +35,7 @@ const listed = [
   'step.sinceOn',
 ] as const
 
-/** Steps that began after the given one. */
+/** The pagination condition for steps that began after the step `id`. */
 function begunAfter(where: ExpressionBuilder<Database & {step: DecisionStepTable}, 'step'>, id: string) {
   const last = where.selectFrom('decisionStep as last').where('last.id', '=', id).select('last.since')
   const later = where('step.since', '>', last)
@@ -71,7 +72,7 @@ const allCurrentSteps = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =
     .orderBy('step.id'),
 )
 
-/** The whole inbox, the oldest request first, so that one query both counts and names its requests. */
+/** Lists the user's whole inbox without paging, oldest first, so that one query gives both the count and the titles. */
 export const allWaiting = (db: Reader, ability: Ability, action: 'decide' | 'record') =>
   allCurrentSteps(db, {rows: visible(ability, action, 'DecisionStep', 'step')})
 
@@ -110,7 +111,7 @@ export const proposedByOffice = (db: Reader, ability: Ability, after: string | n
     .limit(sql.lit(perPage + 1))
     .execute()
 
-/** Steps signed before the given one. */
+/** The pagination condition for steps whose signature was recorded before that of the step `id`. */
 function signedBefore(where: ExpressionBuilder<Database & {step: DecisionStepTable}, 'step'>, id: string) {
   const last = where.selectFrom('decisionStep as last').where('last.id', '=', id).select('last.recordedAt')
   const before = where('step.recordedAt', '<', last)
@@ -134,7 +135,10 @@ export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string 
     .limit(sql.lit(perPage + 1))
     .execute()
 
-/** Requests that are open, or were returned and not proposed again. Even without `author`, the index by proposer finds them. */
+/**
+ * Builds a query for the requests that are open, or were returned and not resubmitted. It filters on `proposedBy` even
+ * without `author`, so that the index on that column is used.
+ */
 const unsettled = (db: Reader, author: string | undefined) =>
   db
     .selectFrom('decision')
@@ -156,7 +160,7 @@ const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secr
     .select(({fn}) => ['state', fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
     .select(latestOf(secrets, 'closedAt').as('latestSecret'))
     .where(withoutIndex(own))
-    // a colleague's request that waits for his signature, or that he sent back, is not his to follow up
+    // A colleague's request is not counted if it awaits the user's own signature or the user returned it.
     .where(sql<SqlBool>`(decision.proposed_by = ${me} or not exists (select 1 from decision_step as step
       where step.decision_id = decision.id
       and ${withoutIndex(sql`(step.state = 'current' and ${decides}) or (step.outcome = 'return' and step.signed_by = ${me})`)}))`)
@@ -165,7 +169,10 @@ const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secr
 
 const hasUnsettled = whoHas((db) => unsettled(db, undefined).select('decision.proposedBy').distinct())
 
-/** Counts the open and the returned requests of the reader's office. Without a role he has only those he wrote. */
+/**
+ * Counts the open and the returned requests of the user's office. For a user without a role, only their own submissions
+ * count.
+ */
 export async function countUnsettled(
   db: Reader,
   {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
@@ -184,7 +191,9 @@ export async function countUnsettled(
 
 const subjectsToAmend = cachedQuery((db: Reader, _: object) => requestsToAmend(db).select('subject'))
 
-/** The papers of the reader's office that were signed with differences. */
+/**
+ * Lists the requests of the user's office that need an amendment, because they differed from the records when signed.
+ */
 export async function ownToAmend(db: Reader, ability: Ability) {
   const subjects = (await subjectsToAmend(db, {})).map(({subject}) => subject)
   if (subjects.length === 0) return []

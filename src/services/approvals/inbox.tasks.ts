@@ -12,8 +12,9 @@ type Action = 'decide' | 'record'
 type Inbox = {count: number; latest: string | null; latestSecret: string | null} & Pick<Task, 'items'>
 
 /**
- * Today stays open on a desk, so a secret request is shown without its title. Some kinds need a query to tell whether a
- * request is secret. That query is made only for the signer; whoever records the signature sees the kind.
+ * Builds the task items for approval requests. A confidential request has no title, because others may see an open
+ * Today page. Where checking confidentiality needs a query, it runs only for the signer; a user who records the
+ * signature sees the document type instead.
  */
 async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof allWaiting>>, action: Action) {
   const kinds = await approvalKinds(modules)
@@ -32,7 +33,10 @@ async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof
   )
 }
 
-/** `latestSecret` is when the latest request of the matters in `secrets` arrived. A long inbox is only counted. */
+/**
+ * Summarises the user's inbox, listing its items only if there are few. `latestSecret` is the arrival time of the
+ * latest request whose matter is in `secrets`.
+ */
 async function readInbox(deps: Deps, ability: Ability, action: Action, secrets: string[]): Promise<Inbox> {
   if (!canSome(ability, action, 'DecisionStep')) return noRequests
   const rows = await allWaiting(deps.db, ability, action)

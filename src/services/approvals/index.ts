@@ -104,7 +104,7 @@ export const approvals: Module = {
       href: listPath('paper'),
       group: 'work',
       order: 4,
-      // for whoever does not have the entry above
+      // This entry also covers the other approval pages, for users who have no menu entry for the inbox.
       under: [decisionsPath],
       shows: (ability, _, deps) => recordsFromPaper(deps, ability),
     },

@@ -1,4 +1,4 @@
-// The form in which the proposing office records the number of its memorandum.
+// The form in which the submitting office records the registry number of its memorandum.
 import type {Deps} from '#core'
 import {forbidden} from '#lib'
 import {duplicateNumberQuestions} from '#services/documents'

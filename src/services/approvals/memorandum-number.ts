@@ -1,5 +1,5 @@
-// The registry's number of a request's memorandum. It is stored once: with the archived document if that is the same
-// memorandum, and otherwise under the id of the request.
+// Stores the registry number of an approval request's memorandum in one place: with the archived document if that
+// document is the memorandum, and otherwise under the request's id.
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {archivedMemorandumId, deleteOriginal, originalOf, saveOriginal, unarchivedKind} from '#services/documents'
@@ -8,7 +8,10 @@ import {approvalKinds, isIssuedState} from './decision.ts'
 import {maskedReason} from './remarks.ts'
 import type {DecisionTable} from './tables.ts'
 
-/** Returns the id under which the number is stored, and the document as the check for duplicates knows it. */
+/**
+ * Returns the id under which a memorandum's number is stored, and the document reference for the duplicate-number
+ * check.
+ */
 async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject, subjectId, state}: DecisionTable) {
   const request = {ownerId: id, document: {kind: unarchivedKind, subjectId: id}}
   const printed = (await approvalKinds(modules)).get(matter)?.printed
@@ -37,7 +40,8 @@ async function saveNumber(
 ) {
   const {id, unitId, proposedOn} = decision
   const before = await originalOf(tx.db, ownerId)
-  // The check for duplicates needs a year, which an archived edition has by itself.
+  // A number stored under the request needs a date, because duplicates are checked per year. An archived edition has
+  // its own date.
   const signedOn = ownerId === id ? proposedOn : (before?.signedOn ?? null)
   const changes = {numbered: {letter, signedOn: letter && signedOn}, signerChanges: before?.signerChanges, reason}
   await saveOriginal(tx, deps, ownerId, {subject: 'Decision', subjectId: id, unitId}, changes)

@@ -17,7 +17,10 @@ export async function officeNames(
   return {office: await readSetting(db, 'office.name', clock.today()), unit, ...(unitHead && {unitHead})}
 }
 
-/** ส่วนราชการ: the unit whose letter it is, a group with the office it belongs to. */
+/**
+ * Returns a unit's name for the letterhead (ส่วนราชการ), optionally as of a date. A group is named together with its
+ * office.
+ */
 export async function letterheadOf(
   {modules}: Pick<Deps, 'modules'>,
   db: Reader,
@@ -25,7 +28,7 @@ export async function letterheadOf(
   on?: Day,
 ): Promise<string> {
   const head = (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId)
-  // the register may begin after that day
+  // Falls back to the current name, because the unit's recorded history may start after that date.
   return head || (on ? letterheadOf({modules}, db, unitId) : '')
 }
 
@@ -35,7 +38,7 @@ export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reade
   letterhead: await letterheadOf(deps, db, unitId, on),
 })
 
-/** The roles of the Provincial Office whose names can stand under a signature. */
+/** The Provincial Office roles whose names can be printed as the position under a signature. */
 const signingRoles: readonly Role[] = [
   'head-of-office',
   'hr-head',
@@ -56,7 +59,8 @@ export async function proposerNames(
   if (kind.isFromUnitHead) return {proposerPost: postOf('unit-head', names)}
   const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))
   if (posting) return {proposerPost: posting.post, proposerUnit: await letterheadOf(deps, db, posting.unitId)}
-  // Without a personnel file, the account's role gives the post. Among several roles none is guessed.
+  // Without a personnel file, the account's role supplies the position. It is omitted if the account has several such
+  // roles.
   const [role, ...others] = signingRoles.filter((each) => actor.grants.some((grant) => grant.role === each))
   if (!role) return {}
   const isWithinOffice = names.letterhead.includes(names.office)
@@ -73,13 +77,13 @@ export async function namesOn({modules}: Pick<Deps, 'modules'>, db: Reader, name
     for (const [id, former] of (await kind.formerNames?.(db, Object.keys(names), day)) ?? []) {
       const name = names[id] ?? ''
       const now = (await kind.names?.(db, [id], 'th'))?.get(id)
-      // the name of a group may go on with that of its office
+      // A group's name may be followed by its office's name, which is preserved.
       then[id] = now && name.startsWith(now) ? former + name.slice(now.length) : former
     }
   return then
 }
 
-/** Somebody under the name that he bore on a day. */
+/** Returns the person with the name that they had on a date. */
 export async function asNamedOn<Person extends {name: string; officialId?: string | null}>(
   deps: Pick<Deps, 'modules'>,
   db: Reader,

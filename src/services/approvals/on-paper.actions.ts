@@ -1,4 +1,4 @@
-// Records what was signed with a pen. The day of the signature counts, not the day on which it is typed.
+// Records signatures made on paper. The date of the signature counts, not the date of entry.
 
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
@@ -31,10 +31,10 @@ import {type Signing, settle} from './settle.ts'
 import {registerApproved} from './signed-original.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-/** The value of `signer` for somebody whose name is typed. */
+/** The value of the `signer` field when the signer's name is entered by hand instead of chosen from the list. */
 export const typedSigner = 'typed'
 
-/** One signature as it stands on the paper. */
+/** One handwritten signature, as entered from the signed document. */
 export type Pen = Omit<Signature, 'version'> & {
   signer: string | null
   signedOn: Day
@@ -43,26 +43,35 @@ export type Pen = Omit<Signature, 'version'> & {
   signerPost?: string | null
 }
 
-/** `pens`: the signatures by the place of their step. `fieldOf` names the form's field for a part of one. */
+/**
+ * The signatures recorded from one signed printout. `pens` maps each step's number to its signature, and `fieldOf`
+ * returns the form field for a part of a signature.
+ */
 type Trip = {
   version: number
   pens: ReadonlyMap<number, Pen>
   scan: Upload | null
   registration?: Registration
   inFolder?: true
-  /** For a request that the same form creates: the record under which a second person compares it, and what is shown. */
+  /**
+   * For a request created by the same form: the record under which a second person verifies the scan, and the facts
+   * shown to that person.
+   */
   comparison?: Pick<Stake, 'about' | 'facts'>
   fieldOf(part: string, step: DecisionStepTable): string
 }
 
-/** An office that records for a signer may do so without a scan; whoever proposed the request only with one. */
+/**
+ * Whether the user may record this step's signature from paper. The signer's front office may do so without a scan, but
+ * the submitting office needs a scan.
+ */
 export const mayRecord = (ability: Ability, decision: DecisionTable, step: DecisionStepTable): boolean =>
   can(ability, 'record', 'DecisionStep', step) || can(ability, 'record', 'Decision', decision)
 
 /**
- * Records the signatures of one trip, from the current step on, all or none.
- * @throws Refusal invalid: a day in the future or before the request came to the step, a signer who was not entitled on
- * that day, an office left out, a scan that is needed
+ * Records the signatures on one printout, from the request's current step onwards, in one transaction.
+ * @throws Refusal invalid if a date is in the future or before the request reached the step, a signer was not
+ * authorised on that date, an office is skipped, or a required scan is missing
  */
 export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Promise<DecisionTable> {
   const {decision, steps, step: first} = await openRequest(tx, id, trip.version)
@@ -89,19 +98,22 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
   return decision
 }
 
-/** @throws Refusal invalid if there is something to store, but the signatures did not issue the document */
+/**
+ * Stores the registry number and the signer's handwritten changes, if any were entered.
+ * @throws Refusal invalid if the signatures did not lead to the document being issued
+ */
 async function registerSigned(tx: Tx, deps: Deps, id: string, registration: Registration): Promise<void> {
   if (!registration.letter && !registration.signerChanges) return
   const decision = await lockedDecision(tx.db, id)
   if (!decision || !isIssuedState(decision.state))
     throw invalidField(registration.letter ? 'letter' : 'signerChanges', 'decision.problem.notIssued')
-  // An empty field does not remove the number that the memorandum has brought into the archive.
+  // An empty field preserves the memorandum number that was already moved to the archived document.
   const stored = await readMemorandumNumber(deps, tx.db, decision)
   const letter = registration.letter ?? (stored.ownerId === id ? null : stored.letter)
   await registerApproved(tx, deps, decision, {...registration, letter})
 }
 
-/** The same for the current step alone, without a scan. */
+/** Records a signature from paper for the request's current step only, without a scan. */
 export async function recordOnPaper(tx: Tx, deps: Deps, id: string, {version, ...pen}: Pen & {version: number}) {
   const {step} = await openRequest(tx, id, version)
   return recordTrip(tx, deps, id, {version, pens: new Map([[step.place, pen]]), scan: null, fieldOf: (part) => part})
@@ -144,7 +156,8 @@ async function checked(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: 
   const needsScan = (step: DecisionStepTable) =>
     !can(tx.ability, 'record', 'DecisionStep', step) || pens.get(step.place)?.signer === typedSigner
   const isOwn = isOwnMatter(tx.actor, stake)
-  // its second person would see the whole folder's scan
+  // A request in which the user has an interest cannot be recorded in a folder, because the second person who verifies
+  // it would see the whole folder's scan.
   if (isOwn && trip.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
   if (!scan && (isOwn || stake.alert || signed.some(needsScan)))
     problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
@@ -158,13 +171,20 @@ function typed({signerName, signerCapacity, signerPost}: Pen): Signing {
   return {accountId: null, name: signerName ?? '', capacity, mandate}
 }
 
-/** A scan may follow at any time once somebody has signed, from whoever proposed the request or records for a step. */
+/**
+ * Whether the user may add a scan to a request. This is allowed at any time after a step that the user may record has
+ * been signed.
+ */
 export const mayAddScan = (ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]): boolean =>
   steps.some((step) => step.state === 'done' && mayRecord(ability, decision, step))
 
 type NewScan = {scan: Upload; wrongScans: readonly string[]; reason: string | null}
 
-/** Whoever may read the scans can also replace wrong ones, unless it concerns him. @throws Refusal not-found, forbidden, invalid */
+/**
+ * Adds a scan to a request and removes the scans marked as wrong. Removal requires that the user may read the request
+ * and is not personally affected by it.
+ * @throws Refusal not-found, forbidden, invalid
+ */
 export async function addScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: NewScan): Promise<void> {
   const known = await knownDecision(tx.db, tx.ability, id)
   const decision = known && (await lockedDecision(tx.db, id))

@@ -29,7 +29,10 @@ import type {DecisionStepTable} from './tables.ts'
 
 const one = decisionPath(':id')
 
-/** The fields of the current step have no number. */
+/**
+ * Returns a function that gives a step's form field names. Later steps have their number in the name; the current step
+ * does not.
+ */
 const namedAt = (stops: readonly Stop[], step: DecisionStepTable) => (part: string) =>
   step.place === stops[0]?.step.place ? part : rowField(part, step.place)
 
@@ -63,7 +66,7 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
         const named = namedAt(stops, stop.step)
         const {outcome, returnTo} = signatureWidgets(stop.step, steps, t)
         const signer = await signerWidgets(ctx, deps, stop, named)
-        // a later office may not have signed yet
+        // The outcome is optional for later offices, which may not have signed yet.
         const optional = stop !== stops[0]
         return {
           ...signer,
@@ -92,7 +95,8 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       const page = await guarded.model(record, shown, ctx)
       if (!record.allowed) return page
       const notice = await requestDifferences(deps, ctx.state.caller.ability, record.decision, t)
-      // whoever is here holds a signed paper, which could not be recorded after the button
+      // The update button is hidden, because the user already has a signed document, which could no longer be recorded
+      // after an update.
       const differences = notice && {...notice, update: null}
       return {
         ...page,

@@ -1,4 +1,5 @@
-// The requests of the reader's office: those whose record he may propose today, whoever did propose it.
+// Selects the approval requests of the user's office: those whose record the user may currently submit, regardless of
+// who submitted it.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
@@ -15,8 +16,9 @@ import {cacheFor} from '#lib'
 declare module '#core' {
   interface RecordKind {
     /**
-     * In place of `proposerActions`, where a request's matter and unit do not tell who may propose its record: a
-     * condition on the table `decision`, or null if he may propose none.
+     * Returns a condition on the `decision` table for the requests whose record the user may submit, or null if there
+     * are none. Use it instead of `proposerActions` when a request's matter and unit do not determine who may submit
+     * it.
      */
     ownRequests?(db: Reader, ability: Ability): Expression<SqlBool> | null
   }
@@ -26,7 +28,10 @@ export const isAuthor = (ability: Ability) => visible(ability, 'author', 'Decisi
 
 const cached = cacheFor<Ability, SqlCondition>(3)
 
-/** A condition on `decision`. It is shorter when the caller knows which `subjects` occur. */
+/**
+ * Builds the SQL condition on `decision` for the requests of the user's office. Passing the `subjects` that occur makes
+ * the condition shorter.
+ */
 export function ownRequests(db: Reader, ability: Ability, subjects?: readonly string[]): SqlCondition {
   const kinds = [...recordKinds({modules: modulesOf(ability)})].filter(
     ([subject, kind]) => kind.ownRequests && (subjects?.includes(subject) ?? true),
@@ -41,5 +46,5 @@ export function ownRequests(db: Reader, ability: Ability, subjects?: readonly st
   })
 }
 
-/** For `RecordKind.ownRequests`: the request is about one of these records. */
+/** Builds the SQL condition that a request's record is among `ids`, for use in `RecordKind.ownRequests`. */
 export const isRequestFor = (ids: Expression<unknown>) => hasId(ids, sql.ref('decision.subjectId'))

@@ -20,7 +20,10 @@ export const scanField = {
   accept: acceptedFiles(scanKinds),
 }
 
-/** Who signed. The last three are read only for a signer whose name is typed. */
+/**
+ * The fields that identify the signer. Name, capacity and position are read only if the signer is not chosen from the
+ * list.
+ */
 const signerFields = {
   signer: field.reference({kind: 'radios', label: 'decision.paper.signer', optional: true}),
   signerName: field.text(200, {label: 'decision.paper.signerName', optional: true}),
@@ -36,7 +39,10 @@ const signerFields = {
   }),
 }
 
-/** An office that may not have signed yet: without a day nothing is recorded for it. */
+/**
+ * The fields for an office that may not have signed yet. If its date is empty, no signature is recorded for that
+ * office.
+ */
 export const officeFields = {
   ...signerFields,
   signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.laterHelp', optional: true}),
@@ -68,10 +74,16 @@ export const paperFields = {
   signerChanges: originalFields.signerChanges,
 }
 
-/** A step that can be recorded now, with everybody who could sign it since the request set out for it. */
+/**
+ * A step whose signature can be recorded now. `able` lists everyone who could sign it since the request reached its
+ * current step.
+ */
 export type Stop = {step: DecisionStepTable; able: PenHolder[]}
 
-/** The current step and those after it, as far as this reader may record them. An opinion of nobody will be skipped. */
+/**
+ * Lists the current and following steps, as far as the user may record them from paper. Later opinion steps without any
+ * signer are omitted, because they will be skipped.
+ */
 export async function stopsOf(deps: Deps, ability: Ability, decision: DecisionTable, steps: DecisionStepTable[]) {
   const current = currentStep(steps)
   const stops: Stop[] = []
@@ -85,7 +97,7 @@ export async function stopsOf(deps: Deps, ability: Ability, decision: DecisionTa
   return stops
 }
 
-/** The choice of signer, with the fields' names as `named` gives them. */
+/** Builds the widgets for choosing a step's signer. `named` maps each part to its form field name. */
 export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Stop, named: (part: string) => string) {
   const t = translatorFor(ctx)
   const earlier = await earlierSigners(db, ctx.state.caller.ability, step)
@@ -102,7 +114,10 @@ export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Stop, na
   }
 }
 
-/** Nobody is chosen beforehand where there are several. */
+/**
+ * Returns the preselected signer option: the only eligible signer, manual entry if there is none, or null if there are
+ * several.
+ */
 export const usualSigner = (able: readonly PenHolder[]) => (able.length > 1 ? null : (able[0]?.id ?? typedSigner))
 
 const typedParts = ['signerName', 'signerCapacity', 'signerPost']

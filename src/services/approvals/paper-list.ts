@@ -1,4 +1,4 @@
-// What 'Record from paper' lists beside the approval requests that are out for signature.
+// Builds the entries of the 'Record from paper' page other than the approval requests that are out for signature.
 import {
   type Ability,
   type Action,
@@ -11,7 +11,10 @@ import {
 } from '#core'
 import {availableTasks, splitIntoItems} from '#services/tasks'
 
-/** A kind of paper that can be recorded at any time. With `choosesRecord`, `href` is the list in which its record is found. */
+/**
+ * A link to a form that records a type of paper document at any time. With `choosesRecord`, `href` leads to a list in
+ * which the user first chooses the record.
+ */
 type PaperForm = {label: string; href: string; choosesRecord: boolean; allows(ability: Ability): boolean}
 
 declare module '#core' {
@@ -35,7 +38,10 @@ const formsFor = (deps: Pick<Deps, 'modules'>, ability: Ability) =>
 export const recordsFromPaper = (deps: Pick<Deps, 'modules'>, ability: Ability): boolean =>
   canSome(ability, 'record', 'DecisionStep') || formsFor(deps, ability).length > 0
 
-/** The records of all modules that wait for their paper, and the kinds of paper that the reader may record. */
+/**
+ * Lists the records of all modules that await a signed document, and the forms with which the user may record other
+ * documents from paper.
+ */
 export async function otherPapers(deps: Deps, caller: Caller, t: Translate) {
   const {tasks} = await availableTasks(deps, caller)
   return {

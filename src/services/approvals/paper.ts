@@ -22,29 +22,33 @@ export type ApprovalRequest = {
   /** The unit that the request belongs to; it determines who may decide. */
   unitId: string
   unitName: string
-  /** เรื่อง */
+  /** The document's subject line (เรื่อง). */
   title: string
-  /** In satang, if the request is about money: a delegate decides up to his limit. */
+  /**
+   * The amount in satang, or null if the request is not about money. A delegate may decide only up to their amount
+   * limit.
+   */
   amount: number | null
   document: DocumentBody
-  /** Makes `document` editable before it is proposed. `shippedBody` gives both. */
+  /** The wording template that makes `document` editable before it is submitted. `shippedBody` returns both fields. */
   wording?: Wording | undefined
-  /** What the request asks of the last office; left out where it asks for approval. */
+  /** The action requested of the final approver. If omitted, the request asks for approval. */
   asks?: 'information' | 'orders'
   /** The names of people and units in the document, by id. Left out where none of these names can change. */
   names?: Readonly<Record<string, string>>
-  /** Takes the place of the kind's `covers`, if only some requests of the kind need covering sentences. */
+  /** Overrides `ApprovalKind.covers`, for a type in which only some requests need covering sentences. */
   covers?: string
 }
 
 /**
- * Helps to build a document that names units and people. Whoever is renamed while the request is open keeps the earlier
- * name in it, because a name is not what is decided. `usedNames` collects every name that `say` returned.
+ * Creates a lookup that keeps the names of units and people in a document as they were at submission, because a
+ * renaming does not change what is decided. `say` returns the frozen name if there is one, and `usedNames` collects
+ * every name returned.
  */
 export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
   const usedNames: Record<string, string> = {}
   const frozenName = (id: string, nameNow: string): string => {
-    // only one name is stored for an id, so a unit that stands in a document twice has the same in both places
+    // Only one name is stored per id, so a unit that appears twice in a document has the same name in both places.
     const name = frozen[id] ?? usedNames[id] ?? nameNow
     usedNames[id] = name
     return name
@@ -52,15 +56,21 @@ export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
   return {say: frozenName, usedNames}
 }
 
-/** `signature`: one side's signature under something that all sides sign, such as an agreement. */
+/**
+ * One step of an approval route. The kind `signature` is one party's signature on a document that all parties sign,
+ * such as an agreement.
+ */
 export type RouteStep = {office: Office; kind: 'opinion' | 'signature' | 'decision'}
 
-/** A route, lowest office first. Only the last step decides or signs last. `label` is a message key. */
+/**
+ * An approval route, lowest office first. The last step gives the decision or the final signature. `label` is a message
+ * key.
+ */
 export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
 
 /**
- * What an office is asked. The last one decides, unless the document is a report, of which it takes note
- * (`information`) or whose proposed orders it gives (`orders`).
+ * The action requested of an approver. The final approver normally decides, but for a report either takes note
+ * (`information`) or gives the proposed orders (`orders`).
  */
 export type RequestedAct = RouteStep['kind'] | NonNullable<ApprovalRequest['asks']>
 
@@ -81,26 +91,32 @@ export type Ended = {
 
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
 type Submitted = FrozenText & {subjectId: string; proposedOn: Day}
-/** A masked text confirms a guessed name, so `mayRead` is true only for those who may reveal the names. */
+/**
+ * Masks sealed names in comments. Masking would confirm a guessed name, so `mayRead` is true only for users who may
+ * reveal the names.
+ */
 type RemarkFilter = {mask(text: string): string; mayRead: boolean}
 
-/** What the proposer states. Without `proposedOn`, the proposal is dated today. */
+/** The submitter's choice of route, note and date. Without `proposedOn`, the request is dated today. */
 export type Routing = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
 
-/** One kind of approval request, by its matter in `Module.approvalKinds`. */
+/** The definition of one type of approval request, registered under its matter in `Module.approvalKinds`. */
 export type ApprovalKind = {
-  /** A message key. */
+  /** The message key of the request type's name. */
   label: string
-  /** The record the request is about, by its subject's name in abilities. */
+  /** The permission subject name of the record that the request is about. */
   subject: string
-  /** For a record with several documents: the only act whose paper marks are shown beside the request. */
+  /**
+   * For a record with several documents: limits the 'recorded from paper' marks shown beside the request to this paper
+   * act.
+   */
   paperAct?: string
-  /** The first route is the usual one. */
+  /** The available approval routes. The first is the default. */
   routes: [RouteTemplate, ...RouteTemplate[]]
   href(subjectId: string): string
   /**
-   * Builds the request from the current record, with the names it was proposed with; null without such a record.
-   * `isCopy`: it was signed before it was typed, so it must not tell how things stand today.
+   * Builds the request from the current record, using the frozen `names`. Returns null if the record does not exist.
+   * With `isCopy`, the document was signed before it was entered, so it must not report the current situation.
    */
   draw(
     db: Reader,
@@ -109,18 +125,27 @@ export type ApprovalKind = {
     isCopy?: boolean,
   ): Promise<ApprovalRequest | null>
   /**
-   * What comparing the text cannot show: figures in the record that were worked out from other records, which have changed
-   * since. A kind that has such figures follows up their amendment itself.
+   * Lists the record's calculated figures whose source records have since changed, which a text comparison cannot
+   * detect. A request type that implements this must track the resulting amendments itself.
    */
   outdated?(deps: Deps, db: Reader, subjectId: string): Promise<Message[]>
   /**
-   * For a record that keeps a copy of what was proposed, so that `draw` never differs: how its sources have changed since.
-   * `on`: the day of the signature. Every reader of the request is shown the answer.
+   * Lists how the source data has changed since submission, for a record that stores a copy of the submitted data and
+   * whose `draw` result therefore never changes. `on` is the date of the signature. Every reader of the request sees
+   * the result.
    */
   drifted?(deps: Deps, db: Reader, request: Submitted, on: Day): Promise<Message[]>
-  /** The module's own proposal with its guards. Differences are taken over by a recall and this. @returns the request's id */
+  /**
+   * Submits the record with the module's own checks. An outdated request is updated by recalling it and then calling
+   * this.
+   * @returns the new request's id
+   */
   propose?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
-  /** In place of both, where the record has to be worked out again first. @returns the page to go to */
+  /**
+   * Replaces the recall and `propose` when an outdated request is updated, for a record that must be recalculated
+   * first.
+   * @returns the path to redirect to
+   */
   proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
   /** Returns the latest day that the frozen document reports on, such as the day of its figures. No proposal is dated earlier. */
   earliestDay?(db: Reader, subjectId: string): Promise<Day | null | undefined>
@@ -128,19 +153,25 @@ export type ApprovalKind = {
   redate?(tx: Tx, subjectId: string, proposedOn: Day): Promise<void>
   /** Lets whoever may propose the record reword the request. An open request is always frozen. */
   requireAuthor?: RequireAuthor
-  /** The head of the request's unit proposes it. Any other request comes from the proposer's own post and unit. */
+  /**
+   * If true, the memorandum is from the head of the request's unit. Otherwise it shows the submitter's own position and
+   * unit.
+   */
   isFromUnitHead?: boolean
-  /** What the text is, if it proposes nothing by itself: 'ร่างประกาศ'. It is printed between covering sentences. */
+  /**
+   * The name of the text, such as 'ร่างประกาศ' (draft announcement), if the text contains no proposal of its own. Such
+   * a text is printed between covering sentences.
+   */
   covers?: string
-  /** The mark at the top and bottom of each page that is printed of it: ลับ. */
+  /** The classification printed at the top and bottom of every page, such as 'ลับ' (confidential). */
   secrecy?: string
-  /** Where only some of its records are secret: whether this one is. */
+  /** Whether this record is confidential, for a request type in which only some records are. */
   isSecret?(db: Reader, subjectId: string): Promise<boolean>
-  /** The request's text without what this reader may not see of the record; null if its papers hide nothing from him. */
+  /** Returns the request's text without the parts that the user may not see, or null if nothing has to be hidden. */
   redacted?(db: Reader, ability: Ability, subjectId: string, frozen: FrozenText): Promise<DocumentBody | null>
   /**
-   * For a paper that may show a sealed name: returns the accounts that may open its scans at this moment, or 'all' if
-   * nobody with this ability needs to reveal the name first.
+   * For a document that may show a sealed name: returns the accounts that may currently open its scans, or 'all' if
+   * this user need not reveal the name first.
    */
   scanReaders?(deps: {db: Reader; clock: Deps['clock']}, ability: Ability, subjectId: string): Promise<string[] | 'all'>
   /** For a record with sealed names, which must stay out of comments and reasons. `help` is the comment field's message key. */
@@ -158,7 +189,10 @@ export type ApprovalKind = {
   memorandumNumber?(db: Reader, subjectId: string): Promise<string | null>
   /** For a kind without `printed`: whether handwritten changes were recorded when the order was numbered. The printed request then says so. */
   isChangedBySigner?(db: Reader, subjectId: string): Promise<boolean>
-  /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */
+  /**
+   * Builds the clean copy of the order or letter to be signed, with the given signature lines. It is printed after the
+   * open request.
+   */
   toSign?(
     db: Reader,
     subjectId: string,
@@ -170,7 +204,10 @@ export type ApprovalKind = {
   separateAnnex?(ability: Ability, subjectId: string): {label: string; href: string} | null
   /** The records that the request's record is part of. The signer is warned of their rule results too. */
   parents?(db: Reader, subjectId: string): Promise<{subject: string; id: string}[]>
-  /** A note on how certain its legal basis is. It is shown beside the open request and on its routing slip. */
+  /**
+   * Returns a note on any doubt about the request's legal basis. It is shown beside the open request and on its routing
+   * slip.
+   */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** Warnings for the signer that do not prevent the signature. Every reader of the request gets them. */
   warnings?(deps: Deps, subjectId: string, lang: Lang): Promise<string[]>
@@ -178,13 +215,14 @@ export type ApprovalKind = {
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** For a request of the province: the units that it concerns. A delegate for all of these units may sign it on paper. */
   concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
-  /** Who has an interest in it, for a signature that is recorded from paper. */
+  /** Returns who has a personal interest in the request, for the checks on a signature that is recorded from paper. */
   stake?(typing: Typing, subjectId: string): Promise<Stake>
   /** Brings the record into the state that follows from the decision. */
   ended(tx: Tx, subjectId: string, ended: Ended, deps: Deps): Promise<void>
   /**
-   * Undoes `ended`, when its signature was recorded wrongly from paper. Without it such a request stays ended.
-   * @throws Refusal conflict when something has followed that cannot be undone
+   * Undoes `ended` after a signature was wrongly recorded from paper. If this is not implemented, a decided request
+   * cannot be reopened.
+   * @throws Refusal conflict if a later action cannot be undone
    */
   reopen?(tx: Tx, subjectId: string): Promise<void>
 }
@@ -196,14 +234,14 @@ export const markAmendment = (title: string, number = '0'): string =>
 export const heading = (text: string): DocumentBlock => ({kind: 'heading', text})
 export const text = (text: string): DocumentBlock => ({kind: 'text', text})
 
-/** A text of several lines as one block per line; none for an empty text. */
+/** Converts multi-line text to one text block per line. Empty text gives no blocks. */
 export const lines = (typed: string | null): DocumentBlock[] =>
   (typed ?? '')
     .split(/\n+/)
     .filter(Boolean)
     .map((line) => text(line.trim()))
 
-/** A typed text that begins with its label in bold; nothing for an empty text. */
+/** Converts entered text to document blocks that start with a bold label. Empty text gives no blocks. */
 export function labelled(label: string, typed: string | null): DocumentBlock[] {
   const [first, ...rest] = typedBlocks(typed)
   if (!first) return []
@@ -217,7 +255,7 @@ export const figure = (text: string): DocumentCell => ({text, number: true})
 
 declare module '#core' {
   interface Module {
-    /** What it submits for approval, by matter: `annual-audit-plan`. */
+    /** The module's types of approval request, keyed by matter, such as `annual-audit-plan`. */
     approvalKinds?: Record<string, () => Promise<ApprovalKind>>
   }
 }

@@ -1,4 +1,4 @@
-// A signature on a route, as the guards and the lists of all signatures from paper take it.
+// Connects signatures on an approval route to the shared checks and the register of all signatures recorded from paper.
 import type {Deps, Tx} from '#core'
 import {
   type Holder,
@@ -22,7 +22,7 @@ export const requestSigned: PaperAct = {
   subject: 'Decision',
   labelOf: async ({db, modules}, id) =>
     (await approvalKinds(modules)).get((await decisionById(db, id))?.matter ?? '')?.label,
-  // the front office reads these titles too
+  // The front office also reads these titles, so those of confidential modules are omitted.
   async titleOf({db, modules}, {subjectId}) {
     const {title, matter = ''} = (await decisionById(db, subjectId)) ?? {}
     return modules.some(({discreet, approvalKinds: kinds}) => discreet && kinds?.[matter]) ? undefined : title
@@ -35,7 +35,10 @@ export async function stakeIn(tx: Tx, deps: Deps, decision: DecisionTable): Prom
   return {...stake, isOwnMatter: isOwnMatter(tx.actor, stake)}
 }
 
-/** An opinion decides nothing, and neither does the author's signature for his own side. */
+/**
+ * Describes who is authorised to sign a step. The conflict-of-interest checks are relaxed for an opinion and for the
+ * submitter's signature for their own party, because neither decides anything.
+ */
 export function stepPower(typing: Typing, step: DecisionStepTable, stake: Stake): Power {
   const {office, kind, proposedBy, unitId} = step
   const decides = kind !== 'opinion' && !(kind === 'signature' && proposedBy === null)
@@ -47,7 +50,9 @@ export function stepPower(typing: Typing, step: DecisionStepTable, stake: Stake)
   }
 }
 
-/** A `signer` with an id was chosen among the holders. */
+/**
+ * The signer of a step and the interests in its request. A `signer` with an id was chosen from the office's holders.
+ */
 type Signed = {signer: {name: string} | Holder; stake: Stake; field?: string}
 
 export async function listSignature(
@@ -65,7 +70,7 @@ export async function listSignature(
     ...(step.kind === 'opinion' ? [] : (stake.facts ?? [])),
     ...(words && !remarks ? [{label: 'decision.paper.words', value: words}] : []),
   ]
-  // an opinion, a refusal and a return put nothing in force
+  // Only an approval raises the alert, because an opinion, rejection or return puts nothing into effect.
   const alert = outcome === 'approve' ? stake.alert : undefined
   const document = wholeDocument(contentOf(decision))
   const power = {...stepPower(typingIn(tx, deps), step, stake), facts, document, alert}

@@ -1,4 +1,4 @@
-// The power of an office, as the guards for signatures from paper ask for it.
+// Describes an office's signing authority for the checks on signatures recorded from paper.
 
 import {anyTable, type Office, type Table} from '#core'
 import type {ActedOn, Holder, Power, Stake, Typing} from '#services/from-paper'
@@ -17,7 +17,10 @@ type Sought = {
   concernedUnits?: ConcernedUnits
 }
 
-/** Whoever holds one of these offices over a unit, by post, role, acting order or delegation. */
+/**
+ * Builds the signing authority of everyone who holds one of these offices over a unit, by position, role, acting order
+ * or delegation.
+ */
 export const officePower = (
   typing: Typing,
   {offices, unitId, matter, amount = null, concernedUnits}: Sought,
@@ -33,7 +36,7 @@ export const officePower = (
   },
 })
 
-/** Whoever signs for an agency or a group, and after him the offices `above`. */
+/** Builds the signing authority of a unit's head, followed by the higher offices in `above`. */
 export async function headPower(typing: Typing, unitId: string, matter: string, above: Office[] = []): Promise<Power> {
   const unit = await typing.db
     .selectFrom('unit')
@@ -46,11 +49,14 @@ export async function headPower(typing: Typing, unitId: string, matter: string, 
   return officePower(typing, {offices: [...offices, ...above], unitId, matter})
 }
 
-/** A memorandum with the paper that it asks to have signed. */
+/** Returns a memorandum for display, together with the attached document that it submits for signature. */
 export const wholeDocument = (document: DocumentBody) =>
   shownDocument({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
 
-/** The `power` of an act that stands for an approval: whoever could have decided it on one of its routes. */
+/**
+ * Creates the `power` function of a paper act that records an approval. The authorised signers are the final approvers
+ * of any of the matter's routes.
+ */
 export const approvalPower =
   (matter: string) =>
   async (typing: Typing, {subjectId, unitId}: ActedOn): Promise<Power> => {
@@ -63,21 +69,27 @@ export const approvalPower =
     }
   }
 
-/** The `stake` of a paper by which a unit is relieved of a duty. Only the governor's front office records it alone. */
+/**
+ * The `stake` of a document that relieves a unit of a duty. Only the governor's front office may record such a document
+ * without a second person.
+ */
 export const ownDuty = async ({actor: {grants}}: Typing): Promise<Stake> => ({
   isOwnMatter: grants.length === 0 || grants.some(({role}) => role !== 'front-office'),
 })
 
 /**
- * The `stake` of a plan that binds the unit that types it: changing it is its own matter, also by way of withdrawing
- * its first approval and recording that again.
+ * The `stake` of a plan that binds the unit which records it. The unit has an interest in an amendment, and also in
+ * recording the first approval again after withdrawing it.
  */
 export const whenAmended = async (typing: Typing, plan: Plan, isAmendment: boolean): Promise<Stake> =>
   isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? ownDuty(typing) : {}
 
 type Plan = {subject: string; table: Table; id: string}
 
-/** On this plan, or within a year on one that was then deleted, and which this one may replace. */
+/**
+ * Whether a signature recorded from paper was withdrawn from this plan, or within the past year from a deleted plan
+ * that this plan may replace.
+ */
 async function hadSignatureWithdrawn({db, clock}: Typing, {subject, table, id}: Plan): Promise<boolean> {
   const withdrawn = await db
     .selectFrom('paperRecord as entry')

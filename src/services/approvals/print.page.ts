@@ -77,9 +77,11 @@ export function printPage({
     covers: frozen?.covers ?? null,
     isChangedBySigner,
     warnings,
-    // Only the scan shows which warnings were on a signed printout.
+    // A request signed on paper gets a different heading, because only the scan shows which warnings the signer
+    // actually saw.
     warningsTitle: decision.state !== 'open' && last?.onPaper ? 'ข้อควรทราบขณะบันทึกผลการลงนาม' : 'ข้อควรทราบก่อนลงนาม',
-    // A request that was signed without a snapshot had no subject on its slip and no line after a quoted draft.
+    // A request decided without a snapshot is reprinted in its original layout: no subject on the slip and no line
+    // after a quoted draft.
     hasPartLabels: decision.state === 'open' || Boolean(frozen?.signedSnapshot),
     slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
     reference: {
@@ -91,17 +93,22 @@ export function printPage({
   }
 }
 
-/** Whoever decides on paper reads the proposer's note nowhere else. It stands before the request and its heading. */
+/**
+ * Inserts the submitter's note before the document's closing request and its heading. An approver who signs on paper
+ * would not otherwise see the note.
+ */
 function withNote(document: DocumentBody, note: string | null): DocumentBody {
   const {blocks} = document
   const at = blocks.at(-1)?.kind === 'heading' ? blocks.length - 1 : blocks.length
   return {...document, blocks: blocks.toSpliced(at, 0, ...lines(note && `ความเห็นของผู้เสนอ: ${note}`))}
 }
 
-/** `letter`: the letter's number, left blank to be written in by hand until it is known. */
+/**
+ * The content of a memorandum. Until the registry number `letter` is known, it is left blank to be written in by hand.
+ */
 type Memo = {title: string; day: string; to: string; from: string; document: DocumentBody; letter?: string | null}
 
-/** บันทึกข้อความ: the head of an official memorandum with the document under it; `from` is its unit's letterhead. */
+/** Builds the view model of an official memorandum (บันทึกข้อความ). `from` is the letterhead of the sending unit. */
 export const memo = ({title, day, to, from, document, letter = null}: Memo) => ({
   title,
   crumbs: [],

@@ -1,4 +1,5 @@
-// What is printed of a request: the memorandum with its slip and, while it waits, the paper that is to be signed.
+// Prints an approval request: the memorandum with its approval slip and, while the request is open, the document to be
+// signed.
 
 import {type Deps, translator} from '#core'
 import {notFound} from '#lib'
@@ -30,7 +31,8 @@ export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
       signedSnapshotOf(decision)?.appearance ?? (await reconstructAppearance(deps.db, decision.closedOn))
     return showWithAppearance(ctx, deps, memorandum, appearance, notes)
   }
-  // Programs get only the memorandum's model, because that of another sheet may hold more than the sheet shows.
+  // JSON clients get only the memorandum's model, because another sheet's model may contain more data than the sheet
+  // displays.
   if (toSign && queryOf(ctx).part === 'document' && !wantsJson(ctx))
     return showTogether(
       ctx,

@@ -1,4 +1,4 @@
-// Corrects the date of an open request, so that a signature from before the day of typing can be recorded.
+// Corrects the date of an open request, so that a signature made before the request was entered can be recorded.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {Day} from '#thai'
@@ -11,7 +11,10 @@ import {eventOf} from './steps.ts'
 
 type Correction = {proposedOn: Day; reason: string; version: number}
 
-/** The frozen text and the proposer stay the same. @throws Refusal not-found, forbidden, conflict; invalid at `proposedOn` */
+/**
+ * Corrects an open request's submission date without changing its frozen text or submitter.
+ * @throws Refusal not-found, forbidden, conflict; invalid at `proposedOn`
+ */
 export async function correctProposalDay(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
   const decision = await lockKnownDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
@@ -19,7 +22,7 @@ export async function correctProposalDay(tx: Tx, deps: Deps, id: string, input: 
   const proposedOn = proposalDay(tx, input)
   const kind = await approvalKind(deps.modules, decision.matter)
   await assertProposableOn(tx, kind, decision.subjectId, proposedOn)
-  // The request arrived on this date at its first office, and at the skipped offices before that office.
+  // The new date becomes the arrival date of the first office, and of any skipped offices before it.
   for (const step of await stepsOf(tx.db, id)) {
     if (step.signedOn && step.signedOn < proposedOn)
       throw invalidField('proposedOn', 'decision.date.afterSignature', {day: step.signedOn})

@@ -1,4 +1,5 @@
-// The date of a proposal, which the proposer states and which may lie before the day of typing.
+// Validates the submission date of an approval request. The submitter states this date, which may be earlier than the
+// date of entry.
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
@@ -11,7 +12,11 @@ export function proposalDay({today}: Tx, {proposedOn}: Pick<Routing, 'proposedOn
   return proposedOn ?? today
 }
 
-/** @throws Refusal invalid at `field` if the record cannot have been proposed as early as this day */
+/**
+ * Checks that a submission date is not before the answer to the record's previous request, or before the dates that the
+ * document reports on.
+ * @throws Refusal invalid at `field`
+ */
 export async function assertProposableOn(
   tx: Tx,
   kind: ApprovalKind,
@@ -20,7 +25,7 @@ export async function assertProposableOn(
   field = 'proposedOn',
 ) {
   if (day === tx.today) return
-  // A recall is dated by its click, so only a signed answer limits the date.
+  // Recalled requests are ignored, because a recall is dated when it is entered. Only a signed answer limits the date.
   const answered = (await decisionsOf(tx.db, kind.subject, subjectId)).find(
     ({state, closedOn}) => closedOn && state !== 'recalled',
   )

@@ -7,8 +7,8 @@ import type {RouteTemplate} from './paper.ts'
 export const proposedOnField = field.actDay({label: 'decision.date.field', help: 'decision.date.help', optional: true})
 
 /**
- * The part of a form that sends a record up for approval: its route, its date, and a note to those who decide. Its `run`
- * returns the id of the request. The labels are the messages `route` and `note` under `labels`.
+ * Builds the shared part of a form that submits a record for approval: the route, the date and a note to the approvers.
+ * The form's `run` must return the request's id. `labels` is the message prefix for `route` and `note`.
  */
 export function proposalFor(
   routes: readonly RouteTemplate[],

@@ -1,4 +1,5 @@
-// Whoever may read an approval request may read its events, and those of its scans that show him nothing more.
+// A user who may read an approval request may also read its audit events, and any of its scans that reveal nothing
+// hidden from that user.
 
 import {canSome, type RecordKind, recordKinds} from '#core'
 import {decisionById, decisionTitles, readableIds} from './decision.store.ts'

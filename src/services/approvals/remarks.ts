@@ -7,12 +7,18 @@ import type {DecisionTable} from './tables.ts'
 
 type Source = Pick<Deps, 'keys' | 'modules'> & {db: Reader}
 
-/** Returns undefined if the request's kind has no sealed names. */
+/**
+ * Loads the filter that masks sealed names in a request's comments. Returns undefined if the request type has no sealed
+ * names.
+ */
 export async function remarkFilterOf(source: Source, ability: Ability, {matter, subjectId}: DecisionTable) {
   return (await approvalKinds(source.modules)).get(matter)?.remarks?.filter(source, ability, subjectId)
 }
 
-/** Returns a reason for the audit trail. The typist may read the trail, so an outsider's reason is hidden as a whole. */
+/**
+ * Masks sealed names in a reason before it enters the audit trail. If the user may not reveal the names, the whole
+ * reason is hidden, because reading the masked text in the trail would confirm a guessed name.
+ */
 export async function maskedReason(tx: Tx, deps: Deps, decision: DecisionTable, reason: string): Promise<string> {
   const filter = await remarkFilterOf({...deps, db: tx.db}, tx.ability, decision)
   if (!filter) return reason

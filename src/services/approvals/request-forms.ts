@@ -1,4 +1,5 @@
-// What the forms of an approval request share: finding it, and its page, to which a form gives way.
+// Shared by the forms of an approval request: loading the request, and building its page, which replaces a form that no
+// longer applies.
 
 import {type Deps, recordKinds, recordSeen} from '#core'
 import {forbidden, orNotFound} from '#lib'
@@ -51,7 +52,10 @@ export type RequestForms = ReturnType<typeof requestForms>
 /** `allowed`: the reader may use the form now. */
 type Guarded = {decision: Known; allowed: boolean}
 
-/** When somebody else acted first, the form gives way to the request as it is now, with what was typed. */
+/**
+ * Builds the form options that show a form only while it is `allowed`. If another user acted first, the request's
+ * current page is shown instead, with the entered text preserved.
+ */
 export const whileAllowed = (deps: Deps) => ({
   version: ({decision}: Guarded) => decision.version,
   view: ({allowed}: Guarded) => (allowed ? 'form' : requestView),
@@ -69,7 +73,10 @@ export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
   return orNotFound(await knownDecision(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-/** Returns the request that has the memorandum for the path. Corrected facts have no memorandum of their own. */
+/**
+ * Loads the request in the URL or, if that request only holds the signer's corrections, the original request that has
+ * the memorandum.
+ */
 export async function memorandumRequestOf(ctx: Ctx, deps: Deps): Promise<Known> {
   const decision = await requestOf(ctx, deps)
   const signedId = signedRequestIdOf(decision)

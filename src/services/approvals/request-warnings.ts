@@ -1,4 +1,4 @@
-// What the signer of an approval request is warned of. The request's page and its routing slip both read it here.
+// Collects the warnings for the signer of an approval request, for both the request's page and its routing slip.
 import {type Ability, type Caller, type Deps, modulesFor, type Translate, translator} from '#core'
 import type {Lang} from '#thai'
 import type {Known} from './decision.store.ts'
@@ -11,7 +11,10 @@ type RecordWarning = {
   text: string
   /** The warning is about a secret record, so it is printed only on a secret document. */
   isSecret: boolean
-  /** The result behind the warning. It decides who may read a stored copy; without it, every reader of the request may. */
+  /**
+   * The compliance result that caused the warning. It determines who may read a stored copy of the warning; if absent,
+   * every reader of the request may.
+   */
   result?: {subject: string; subjectId: string; ruleId: string; unitId: string | null; textWithoutValues: string}
 }
 
@@ -22,14 +25,17 @@ export type Warnings = {results: RecordWarning[]; doubt?: string | undefined}
 
 declare module '#core' {
   interface Module {
-    /** What is wrong with a record or its parts at this moment, as far as the caller may know of it. */
+    /** Lists the current warnings about a record and its parts, limited to those that the caller may see. */
     recordWarnings?(
       deps: Deps,
       caller: Caller,
       record: {subject: string; id: string},
       options: WarningOptions,
     ): Promise<RecordWarning[]>
-    /** Returns those stored warnings whose `result` the reader may know of, without the values that are closed to the reader. */
+    /**
+     * Filters stored warnings to those whose `result` the user may see, and removes the values that the user may not
+     * see.
+     */
     visibleWarnings?(deps: Deps, ability: Ability, stored: RecordWarning[]): Promise<RecordWarning[]>
   }
 }
@@ -69,7 +75,8 @@ export const requestWarnings = async (deps: Deps, caller: Caller, decision: Know
 })
 
 async function slipLines(deps: Deps, decision: Known, {results, doubt}: Warnings): Promise<string[]> {
-  // The slip passes through more hands than those of the person who prints it.
+  // Confidential warnings are printed only on confidential requests, because people other than the user will handle the
+  // slip.
   const printable = (await isSecretRequest(deps, decision)) ? results : results.filter(({isSecret}) => !isSecret)
   return [
     ...printable.map(({text}) => text),

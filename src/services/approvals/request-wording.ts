@@ -9,7 +9,9 @@ import type {ApprovalKind, ApprovalRequest} from './paper.ts'
 /** The name under which the wording editor knows the requests of a matter. */
 export const requestDocumentName = (matter: string): string => `${matter}-request`
 
-/** `requestId`: draw it in the wording that this request was proposed with. */
+/**
+ * Options for building a request. With `requestId`, the wording that this earlier request was submitted with is used.
+ */
 type Drawing = {names?: ApprovalRequest['names']; isCopy?: boolean; requestId?: string}
 
 /** Builds a request from its record, in the office's wording. Returns null if there is no such record. */

@@ -1,4 +1,4 @@
-// Finds the forms for a rule's result that depends on a signature.
+// Finds the forms that resolve a compliance result which depends on a signature.
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {decisionsOf, knownDecision, openDecision, stepsOf} from './decision.store.ts'
@@ -6,7 +6,10 @@ import {approvalKind, currentStep, decisionPath, isIssuedState} from './decision
 import {mayRecord} from './on-paper.actions.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 
-/** The signer gets the form for signing, and staff get the form for a signature on paper. Others learn who must sign. */
+/**
+ * Finds the form that advances an open request: the signing form for the approver, or the form for recording a paper
+ * signature for staff. Other users are shown which office must sign.
+ */
 export async function findRequestForm(
   id: string,
   {deps: {db}, caller: {ability}}: MendContext,

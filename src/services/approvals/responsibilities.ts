@@ -5,8 +5,9 @@ import {unsettledOf} from './inbox.store.ts'
 import {isSecretRequest} from './secret-paper.ts'
 
 /**
- * A request belongs to its office and so passes with the role; a secret one passes with its case, unlisted. Its proposer
- * stays on record, since he must never sign it.
+ * Lists a departing official's unresolved approval requests for the handover. A request belongs to the office and so
+ * passes with the role; a confidential request passes with its case and is not listed. The submitter stays on record,
+ * because they must never sign the request.
  */
 const request: ResponsibilityKind = {
   label: 'decision.handover',

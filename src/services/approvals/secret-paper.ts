@@ -19,7 +19,10 @@ export async function redacted({db, modules}: Source, ability: Ability, decision
   return kind?.redacted?.(db, ability, decision.subjectId, {document: contentOf(decision), names: namesOf(decision)})
 }
 
-/** The request as this reader may see it. Whoever has to decide it reads all of it while it waits for him. */
+/**
+ * Returns the request with its content redacted for this user. The deciding approver sees the full content while the
+ * request awaits their decision.
+ */
 export async function requestSeenBy(deps: Source, ability: Ability, decision: Known): Promise<Known> {
   const document = decision.readable && (await redacted(deps, ability, decision))
   if (!document) return decision
@@ -32,7 +35,7 @@ export async function requestSeenBy(deps: Source, ability: Ability, decision: Kn
 async function needsReveal({db, modules, clock}: Source, ability: Ability, {matter, subjectId}: DecisionTable) {
   const kind = (await approvalKinds(modules)).get(matter)
   if (!kind?.scanReaders) return false
-  // Every account may record its own requests, and no token may.
+  // This permission distinguishes people from API tokens: every account has it, and no token does.
   const isPerson = can(ability, 'record', 'Decision', {isOwn: true})
   if (!clock || !isPerson) return true
   const readers = await kind.scanReaders({db, clock}, ability, subjectId)
@@ -40,7 +43,10 @@ async function needsReveal({db, modules, clock}: Source, ability: Ability, {matt
   return readers !== 'all' && !readers.some(isOwnAccount)
 }
 
-/** The one scan of a folder shows all its requests, so reading one of them does not open it. */
+/**
+ * Whether a request's scans are hidden from the user. A folder's scan shows all requests in the folder, so access to
+ * just one of them is not enough.
+ */
 export async function hidesScans(deps: Source, ability: Ability, id: string, fileId?: string): Promise<boolean> {
   const reads = async (requestId: string) => (await knownDecision(deps.db, ability, requestId))?.readable === true
   const readsThis = await reads(id)

@@ -1,4 +1,5 @@
-// What follows from a signature: the request goes to the next office, returns to an earlier one, or ends.
+// Applies a signature to an approval request, which then moves to the next office, returns to an earlier office, or
+// ends.
 
 import type {Deps, Mandate, Tx} from '#core'
 import {forbidden, invalidField} from '#lib'
@@ -21,7 +22,7 @@ import {eventOf, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export type Found = {decision: DecisionTable; steps: DecisionStepTable[]; step: DecisionStepTable}
-/** Who signs. He may have no account, and the order that he acts by may be unknown here. */
+/** The signer of a step. The signer may have no account, and their mandate may not be recorded in Mukda. */
 export type Signing = Pick<Entitled, 'name' | 'capacity'> & {
   accountId: string | null
   mandate: (Pick<Mandate, 'kind' | 'position'> & {id: string | null}) | null
@@ -37,8 +38,8 @@ const endings: Partial<Record<Outcome, Ending>> = {
 }
 
 /**
- * Records a signature and takes the step that follows. @throws Refusal conflict when it is signed on screen and the
- * records no longer say what was proposed
+ * Records a signature and then advances, returns or closes the request.
+ * @throws Refusal conflict if the request is signed on screen and no longer matches the records
  */
 export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, input: Signature, pen: Pen) {
   const kind = await approvalKind(deps.modules, decision.matter)
@@ -71,7 +72,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
     ...eventOf(onPaper ? 'signed-on-paper' : 'signed', decision),
     ...(signer.capacity === 'holder' ? {} : {actingFor: postOf(step.office, names)}),
     after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
-    // The trail has readers who may not read a filtered comment.
+    // A comment that needs masking is left out, because some readers of the audit trail may not see it.
     ...(text === null || filter ? {} : {reason: text}),
   })
   const all = outcome === 'sign' && comingUp(steps).length === 0
@@ -98,7 +99,10 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   await close(tx, decision, ended, signedOn)
 }
 
-/** Nobody signs for both sides, whatever offices he holds or stands in for. @throws Refusal forbidden */
+/**
+ * Prevents one person from signing for both parties, whichever offices they hold or act for.
+ * @throws Refusal forbidden
+ */
 function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: Signing): void {
   const sides = currentRound(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
   const isHe = ({signedBy, signedByName}: DecisionStepTable) =>
@@ -108,7 +112,7 @@ function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable,
 
 const comingUp = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
 
-/** Asks everybody again, from the office the request is returned to. */
+/** Creates a new round of steps, starting with the office to which the request is returned. */
 async function restartSteps(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
   await dropSteps(tx.db, decision.id)
   const round = Math.max(...steps.map((step) => step.round)) + 1

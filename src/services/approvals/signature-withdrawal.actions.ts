@@ -1,4 +1,4 @@
-// Takes back a signature that was recorded wrongly from paper, so that it can be recorded as it stands there.
+// Withdraws a signature that was wrongly recorded from paper, so that it can be recorded again correctly.
 
 import type {Ability, Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
@@ -18,7 +18,10 @@ import {registerApproved} from './signed-original.ts'
 import {eventOf, unsigned} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-/** The latest signatures, as far back as all are from paper and this reader's to record. Nobody undoes one given on screen. */
+/**
+ * Lists the signatures that the user may withdraw: the latest consecutive signatures that came from paper and that the
+ * user may record. An on-screen signature can never be withdrawn.
+ */
 export function withdrawableSignatures(ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]) {
   if (decision.state === 'recalled' || decision.state === 'withdrawn') return []
   const done = steps.filter(({state}) => state === 'done')
@@ -28,8 +31,9 @@ export function withdrawableSignatures(ability: Ability, decision: DecisionTable
 type Withdrawal = {stepId: string; reason: string; version: number}
 
 /**
- * The request waits at that step again, and the signatures after it are taken back too. The trail keeps them all.
- * @throws Refusal not-found, forbidden, invalid; conflict when something followed that cannot be undone
+ * Withdraws a signature recorded from paper and all later signatures, so that the request waits at that step again. The
+ * audit trail retains them.
+ * @throws Refusal not-found, forbidden, invalid; conflict if a later action cannot be undone
  */
 export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Withdrawal): Promise<void> {
   const decision = await lockKnownDecision(tx, id)
@@ -60,7 +64,7 @@ export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, 
 
 async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const {id, matter, subject, subjectId, closedOn} = decision
-  // it is withdrawn from its mark on the record, which would be left standing
+  // An approval with a paper entry on the record must be withdrawn through that entry, which would otherwise remain.
   if ((await paperEntriesOf(tx.db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
     throw conflict('decision.earlier.onRecord')
   const {reopen} = await approvalKind(deps.modules, matter)
@@ -69,6 +73,7 @@ async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promis
   if (!reopen) throw conflict('decision.problem.tookEffect')
   await reopen(tx, subjectId)
   if (isIssuedState(decision.state)) return registerApproved(tx, deps, decision, {letter: null, signerChanges: null})
-  // the record may have been edited while it was back with its office, and a signature on paper would then put that in force
+  // The record may have been edited after the request was returned or rejected. Recording the signature again would put
+  // those edits into effect.
   if ((await textDifferences(deps, tx.db, decision))?.length !== 0) throw conflict('decision.problem.editedSince')
 }

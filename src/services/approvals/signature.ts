@@ -3,12 +3,15 @@ import type {Mandate, Office} from '#core'
 import type {Capacity} from './tables.ts'
 
 /**
- * `office` is the name of the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` that of the document's unit,
- * `unitHead` the title of its head where he has one ('คลังจังหวัดมุกดาหาร').
+ * The names used under a signature: `office` is the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` is the
+ * document's unit, and `unitHead` is the special title of that unit's head, if any ('คลังจังหวัดมุกดาหาร').
  */
 export type Names = {office: string; unit: string; unitHead?: string}
 
-/** The post as written under a signature: 'ผู้ว่าราชการจังหวัดมุกดาหาร'. */
+/**
+ * Formats an office holder's position as printed under a signature, such as 'ผู้ว่าราชการจังหวัดมุกดาหาร' (Governor of
+ * Mukdahan).
+ */
 export function postOf(post: Office, {office, unit, unitHead}: Names): string {
   const province = office.replace(/^สำนักงาน/, '')
   if (post === 'governor') return `ผู้ว่าราชการ${province}`
@@ -28,7 +31,8 @@ const labels: Record<Exclude<Capacity, 'holder'>, string> = {
 }
 
 /**
- * The name in brackets, then the post. Whoever signs for another first gives his own post and the form of his mandate.
+ * Returns the lines under a signature: the name in brackets, then the office's position. Someone who signs on the
+ * holder's behalf has a line in between, with their own position and type of mandate.
  */
 export function signatureLines(
   name: string,

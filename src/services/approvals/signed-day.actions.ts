@@ -1,4 +1,5 @@
-// Corrects the day of a pen signature in place, for a paper that has gone out and cannot wait for its signature again.
+// Corrects the date of a handwritten signature in place, for a document that has been issued and so cannot be reopened
+// for signing.
 
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {forbidden, invalidField} from '#lib'
@@ -12,7 +13,7 @@ import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
-/** The signature that approved a request, if it is from paper and this reader's to record. */
+/** Finds the step that approved a request, provided that it was signed on paper and the user may record it. */
 export const penApproval = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
   decision?.state === 'approved'
     ? withdrawableSignatures(
@@ -22,7 +23,11 @@ export const penApproval = async (db: Reader, ability: Ability, decision: Decisi
       ).at(-1)
     : undefined
 
-/** For a route of one step. The caller brings its record into line. @throws Refusal forbidden; invalid at `signedOn` */
+/**
+ * Corrects the signature date of a single-step request that was approved on paper. The calling module must update its
+ * own record.
+ * @throws Refusal forbidden; invalid at `signedOn`
+ */
 export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn: Day, reason: string): Promise<void> {
   const decision = await lockedDecision(tx.db, id)
   const step = await penApproval(tx.db, tx.ability, decision)
@@ -36,7 +41,8 @@ export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn:
     const asThen = await Array.fromAsync(able, (each) => asNamedOn(deps, tx.db, each, recordedDay))
     return [...able, ...asThen].some(({name}) => name === step.signedByName)
   }
-  // a signer whose name was typed is not known on any day
+  // The new date is checked only for a signer who was authorised on the old date, because a manually entered signer
+  // matches no holder on any date.
   if ((await wasEntitled(step.signedOn)) && !(await wasEntitled(signedOn)))
     throw invalidField('signedOn', 'decision.problem.notEntitledThen')
   await updateStep(tx.db, step.id, {signedOn})

@@ -29,7 +29,10 @@ export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefin
   return Boolean(edition && (await originalOf(db, edition.id))?.signerChanges)
 }
 
-/** An edition belongs to the last request before it. An edition that was drawn afterwards belongs to the last approved one. */
+/**
+ * Lists the links to the signed scans of an archived edition. They come from the last request before the edition or,
+ * for an edition that was generated retrospectively, from the last approved request.
+ */
 export const signedScans: NonNullable<Module['signedScans']> = async (deps, ability, edition) => {
   const [matter, kind] =
     [...(await approvalKinds(deps.modules))].find(([, each]) => each.printed?.name === edition.kind) ?? []
@@ -42,14 +45,17 @@ export const signedScans: NonNullable<Module['signedScans']> = async (deps, abil
   const mayRead = (await knownDecision(deps.db, ability, decision.id))?.readable
   const own = mayRead ? await filesSeenBy(deps, ability, {subject: 'Decision', id: decision.id}, translator('th')) : []
   const scans = [
-    // A scan from an earlier trip lacks the last signature.
+    // Scans uploaded before the final signature was recorded do not show that signature.
     ...own.filter(({at}) => at >= (last?.recordedAt ?? '')),
     ...(last?.onPaper ? await scansOnRecord(deps, ability, decision, last.signedByName) : []),
   ]
   return scans.flatMap(({href}) => href || [])
 }
 
-/** An approval that was given before the document was typed has its scans with the record, and not with the request. */
+/**
+ * Lists the scans of an approval that was given before the document was entered. They are attached to the record
+ * instead of the request.
+ */
 async function scansOnRecord(deps: Deps, ability: Ability, decision: DecisionTable, signer: string | null) {
   const record = {subject: decision.subject, id: decision.subjectId}
   const entries = await paperEntriesOf(deps.db, record)

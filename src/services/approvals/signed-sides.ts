@@ -1,4 +1,4 @@
-// The signatures of all sides under a document, for the record's page and its print.
+// Reads the signatures of all parties to a document, for the record's page and its printout.
 import type {Reader} from '#core'
 import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
@@ -6,10 +6,10 @@ import {stepsOf} from './decision.store.ts'
 import {currentRound} from './decision.ts'
 import type {DecisionStepTable} from './tables.ts'
 
-/** `lines`: the lines under the signature, the name in brackets first. */
+/** One party's signature. `lines` are the lines under the signature, starting with the name in brackets. */
 export type SignedSide = {office: DecisionStepTable['office']; lines: string[]; signedOn: Day}
 
-/** In the order of signing. */
+/** Lists the parties' signatures on a request, in the order of signing. */
 export async function signedSides(db: Reader, decisionId: string): Promise<SignedSide[]> {
   return currentRound(await stepsOf(db, decisionId)).flatMap(({office, outcome, signature, signedOn}) =>
     outcome === 'sign' && signedOn ? {office, signedOn, lines: readSignatureLines(signature ?? '[]')} : [],

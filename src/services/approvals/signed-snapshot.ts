@@ -1,5 +1,6 @@
-// What a decided request keeps beside its frozen text, so that its memorandum prints as it was signed. The memorandum is
-// not archived as a sheet, because its text and its warnings are filtered for each reader.
+// Stores a snapshot of the appearance and warnings with a decided request, so that its memorandum prints as it was
+// signed. The memorandum is not archived as a finished sheet, because its text and warnings are filtered for each
+// reader.
 
 import type {Deps, Tx} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
@@ -18,7 +19,10 @@ export const readSignedSnapshot = frozenJsonReader<AcceptedBy<typeof signedSnaps
   signedSnapshotSchema,
 )
 
-/** An ordinary request never prints a secret warning, so it stores only that there was one. */
+/**
+ * Blanks the text of a confidential warning. A non-confidential request never prints such a warning, so it stores only
+ * that the warning existed.
+ */
 function withoutSecretText(warning: Warnings['results'][number]): Warnings['results'][number] {
   const {isSecret, result} = warning
   return isSecret ? {isSecret, text: '', ...(result && {result: {...result, textWithoutValues: ''}})} : warning
@@ -31,7 +35,8 @@ export async function namesWithSnapshot(
   decision: DecisionTable,
   onPaper: boolean,
 ): Promise<string> {
-  // The person who records a signature from paper may know less than the signer was shown.
+  // For a signature from paper the warnings are stored unfiltered, because the user who records it may see fewer
+  // warnings than the signer did.
   const options = {lang: 'th', isUnfiltered: onPaper} as const
   const {results, doubt} = await currentWarnings({...deps, db: tx.db}, tx.caller, decision, options)
   const isSecret = await isSecretRequest({...deps, db: tx.db}, decision)
@@ -39,12 +44,16 @@ export async function namesWithSnapshot(
     appearance: await readAppearance(tx.db, tx.today),
     warnings: {results: isSecret ? results : results.map(withoutSecretText), doubt},
   }
-  // Corrected facts that were reopened and signed on screen are a signed memorandum of their own.
+  // If a request with the signer's corrections is reopened and signed on screen, it becomes a signed memorandum itself
+  // and no longer refers to the original request.
   const names = {...namesOf(decision), ...(!onPaper && {signedRequestId: undefined})}
   return JSON.stringify({...names, signedSnapshot: JSON.stringify(snapshot)})
 }
 
-/** Returns null unless a signature has ended the request. A signature that was taken back leaves an unused snapshot. */
+/**
+ * Returns the snapshot taken when a signature ended the request, or null. A snapshot left over from a withdrawn
+ * signature is ignored.
+ */
 export function signedSnapshotOf(decision: DecisionTable): SignedSnapshot | null {
   const stored = namesOf(decision)?.signedSnapshot
   const isSigned = decision.state === 'recalled' ? isSupersededBySigner(decision) : decision.state !== 'open'

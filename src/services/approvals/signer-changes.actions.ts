@@ -46,12 +46,16 @@ async function recordedPen({db}: Tx, deps: Deps, step: DecisionStepTable, signed
   return {...answer, signer: typedSigner, signerName: signedByName, signerCapacity: capacity, signerPost}
 }
 
-/** `scan` replaces the scans of the withdrawn approval. `facts` are shown to a second person, who may not read the draft. */
+/**
+ * The input for copying a withdrawn approval to a new request. `scan` replaces the withdrawn approval's scans. `facts`
+ * are shown to the second person, who may have no access to the draft.
+ */
 type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null; facts: NonNullable<Stake['facts']>}
 
 /**
- * Records the signer, date and scans of a withdrawn approval on a new request with one step. The signature passes
- * every guard of `recordTrip` again. @throws Refusal conflict; invalid
+ * Records the signer, date and scans of a withdrawn approval on a new request with one step. The signature passes every
+ * check of `recordPaperSignatures` again.
+ * @throws Refusal conflict; invalid
  */
 export async function repeatPaperApproval(
   tx: Tx,
@@ -64,7 +68,8 @@ export async function repeatPaperApproval(
   const request = await lockKnownDecision(tx, requestId)
   const {subject, subjectId, unitId, matter} = request
   const stake = await stakeIn(tx, deps, request)
-  // A second person is shown only the files that are sent with the form.
+  // A new scan is required if a second person will verify it, because that person sees only the files submitted with
+  // the form.
   if (!scan && (stake.isOwnMatter || stake.alert)) throw invalidField('scan', 'decision.problem.scan')
   const step = orNotFound(currentStep(await stepsOf(tx.db, requestId)))
   const names = JSON.stringify({...namesOf(request), signedRequestId: signedRequestIdOf(withdrawn) ?? withdrawnId})
@@ -72,7 +77,7 @@ export async function repeatPaperApproval(
   await updateStep(tx.db, step.id, {sinceOn: signed.sinceOn})
 
   const files = scan ? [] : await filesOfRecord(tx.db, 'Decision', withdrawnId)
-  // A scan from an earlier trip lacks the approval.
+  // Scans uploaded before the approval was recorded do not show the approval.
   const scans = files.filter(({storedAt}) => storedAt >= (signed.recordedAt ?? ''))
   const reading = {...deps, db: tx.db}
   const stored = await Array.fromAsync(uploadsFrom(reading, scans.slice(0, 1))).catch(unlessUnreadable)

@@ -1,4 +1,5 @@
-// Who may sign a document that needs no approval, such as a certificate: an office's holder or his stand-in.
+// Determines who may sign a document that needs no approval, such as a certificate: an office's holder or someone
+// acting on their behalf.
 import type {Deps, Office, Reader} from '#core'
 import type {Day} from '#thai'
 import {type PenHolder, penHolders} from './holders.ts'
@@ -6,11 +7,15 @@ import {asNamedOn, officeNames} from './office-names.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
 
 /**
- * `id` identifies the signer in a form. A signer without a name stands for an office whose holder is not known here.
+ * A possible signer of a document. `id` identifies the signer in a form. If the office's holder is unknown, the name in
+ * `lines` is blank.
  */
 export type Signer = {id: string; office: Office; lines: string[]}
 
-/** Today's possible signers of each office. When nobody holds the first office, the document bears its post alone. */
+/**
+ * Lists today's possible signers for each office. If no one holds the first office, it is offered with its position and
+ * a blank name.
+ */
 export async function signersOf(
   deps: Pick<Deps, 'abilityOf' | 'modules' | 'clock'>,
   db: Reader,
@@ -33,7 +38,10 @@ export async function signersOf(
   return signers
 }
 
-/** Whoever acts for an office does so because its holder is away. Among several of a kind nobody is guessed. */
+/**
+ * Picks the expected signer. Someone acting for the office is preferred, because the holder is then away. Returns
+ * undefined unless there is exactly one candidate.
+ */
 export function likelySigner(able: readonly PenHolder[]): PenHolder | undefined {
   const acting = able.filter(({capacity}) => capacity === 'acting-for' || capacity === 'acting-in')
   const likely = acting.length > 0 ? acting : able.filter(({capacity}) => capacity === 'holder')
@@ -48,7 +56,7 @@ export async function holderName(deps: Deps, db: Reader, office: Office, unitId:
   return signer?.capacity === 'holder' ? (await asNamedOn(deps, db, signer, day)).name : null
 }
 
-/** Who holds an office himself, even while another acts for him. */
+/** Finds an office's actual holder on a date, even while someone else acts for them. */
 export async function holderOn(
   deps: Pick<Deps, 'abilityOf' | 'modules'>,
   db: Reader,

@@ -1,4 +1,4 @@
-// Creates the steps of a request and begins one after the other, skipping opinions that nobody can give.
+// Creates the steps of an approval request and advances through them, skipping opinion steps that no one can sign.
 
 import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
@@ -7,7 +7,7 @@ import {updateStep} from './decision.store.ts'
 import {penHolders} from './holders.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-/** A request's event in the trail. */
+/** Builds the common fields of an approval request's audit event. */
 export const eventOf = (verb: string, {id, unitId}: DecisionTable) => ({
   type: `decision.paper.${verb}`,
   subject: 'Decision',
@@ -47,14 +47,20 @@ export const newStep = (
   ...unsigned,
 })
 
-/** Whether anybody could sign on the day of arrival or can sign today. An earlier date therefore never avoids an office. */
+/**
+ * Whether anyone could sign the step on its arrival date or can sign it today. Checking both prevents skipping an
+ * office by backdating the request.
+ */
 export async function hasSigner(tx: Tx, deps: Deps, step: DecisionStepTable, arrivedOn: Day): Promise<boolean> {
   for (const day of new Set([tx.today, arrivedOn]))
     if ((await penHolders(deps, tx.db, step, day)).length > 0) return true
   return false
 }
 
-/** Begins the next step on this day, skipping opinions that nobody can give. Returns the step it stops at. */
+/**
+ * Starts the next step on the given date, skipping opinion steps that no one can sign. Returns the new current step, or
+ * null if none is left.
+ */
 export async function moveOn(
   tx: Tx,
   deps: Deps,

@@ -11,8 +11,8 @@ declare module '#core' {
 }
 
 /**
- * An approval request as it was proposed. `content` is frozen and `contentHash` is its SHA-256; `names` are the names
- * in it, by id, those in its head, and the `signedSnapshot` of a decided request, as JSON.
+ * An approval request as it was submitted. `content` is the frozen document and `contentHash` its SHA-256. `names` is
+ * JSON with the frozen names by id, the letterhead names and, once decided, the `signedSnapshot`.
  */
 export type DecisionTable = {
   id: string
@@ -30,11 +30,17 @@ export type DecisionTable = {
   proposedByName: string
   proposedAt: string
   proposedOn: string
-  /** `withdrawn`: the request was returned and its proposer gave the matter up. */
+  /**
+   * The request's status. `withdrawn` means that the submitter abandoned it after it was returned, or that its approval
+   * was recorded by mistake.
+   */
   state: 'open' | Ending | 'withdrawn'
   closedAt: string | null
   closedOn: string | null
-  /** How the records differed from it when it was recorded as signed, as JSON; and since when that waits to be amended. */
+  /**
+   * `differences` is JSON that lists how the records differed from the request when its signature was recorded.
+   * `toAmendSince` is the date since which an amendment is pending.
+   */
   differences?: string | null
   toAmendSince?: string | null
   version: number
@@ -44,7 +50,10 @@ export type Outcome = 'agree' | 'disagree' | 'sign' | 'decline' | 'approve' | 'r
 type StepState = 'coming' | 'current' | 'done' | 'passed-over' | 'dropped'
 export type Capacity = 'holder' | MandateKind
 
-/** One office on the route. A request returned to an earlier office goes up again in another round. */
+/**
+ * One office's step on an approval route. A request that is returned to an earlier office repeats the steps in a new
+ * round.
+ */
 export type DecisionStepTable = {
   id: string
   decisionId: string
@@ -62,7 +71,7 @@ export type DecisionStepTable = {
   sinceOn: string | null
   outcome: Outcome | null
   words: string | null
-  /** The place the request was returned to; 0 is the proposer. */
+  /** The number (`place`) of the step to which the request was returned; 0 means the submitter. */
   returnedTo: number | null
   signedBy: string | null
   signedByName: string | null

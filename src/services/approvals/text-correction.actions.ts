@@ -10,37 +10,56 @@ import {textDifferences} from './differences.ts'
 import {drawRequest} from './request-wording.ts'
 import {eventOf} from './steps.ts'
 
-/** `decisionId`: its approval, if a later request may have come to nothing. */
+/**
+ * The paper entry of a text copied from a signed document. `decisionId` identifies its approval, in case a later
+ * request was unsuccessful.
+ */
 type Copy = PaperRecordTable & {decisionId?: string | null}
 
-/** What a module declares of a kind of record whose text can be a copy of a signed paper. */
+/** Declares how to correct a type of record whose text may have been copied from a signed document. */
 export type TextCorrection = {
   path(id: string): string
-  /** Whoever may propose a record may record it from paper, and so correct it. */
+  /** Loads and locks the record. The `propose` permission also covers recording it from paper and correcting it. */
   records: {
     require(db: Reader, ability: Ability, id: string, action: 'propose'): Promise<unknown>
     lockForUpdate(tx: Tx, id: string, action: 'propose', version: null): Promise<unknown>
   }
-  /** The entry of its present text, if that came from paper. @throws Refusal conflict wherever its withdrawal would */
+  /**
+   * Finds the paper entry of the record's current text, if that text came from paper.
+   * @throws Refusal conflict in every case in which the entry could not be withdrawn
+   */
   entryOf(db: Reader, id: string): Promise<Copy | undefined>
-  /** Checks the corrected text as the first entry did, and updates what is calculated from it. @throws Refusal */
+  /**
+   * Validates the corrected text as on first entry, and updates the values calculated from it.
+   * @throws Refusal
+   */
   settle(tx: Tx, id: string, reason: string, deps: Deps): Promise<void>
   alert?: Alert
 }
 
 const correctedRecords = new WeakMap<Tx, string>()
 
-/** Whether the actions for a draft may change this signed record: only as the `edit` of `correctText`. */
+/**
+ * Whether the record is being edited inside `correctTranscribedText`. Only then may the actions for drafts change a
+ * signed record.
+ */
 export const isBeingCorrected = (tx: Tx, id: string): boolean => correctedRecords.get(tx) === id
 
-/** @throws Refusal conflict */
+/**
+ * Returns the paper entry from which a record's text was copied.
+ * @throws Refusal conflict if the text did not come from paper
+ */
 export async function requireCopy(db: Reader, correction: TextCorrection, id: string): Promise<Copy> {
   const entry = await correction.entryOf(db, id)
   if (!entry) throw conflict('textCorrection.problem.notFromPaper')
   return entry
 }
 
-/** @throws Refusal not-found, forbidden, conflict, invalid */
+/**
+ * Corrects a text that was copied from a signed document: runs `edit`, updates the frozen request and archives a new
+ * edition.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
 export async function correctText(
   tx: Tx,
   deps: Deps,
@@ -73,7 +92,7 @@ export async function correctText(
   const before = {title: decision.title, contentHash: decision.contentHash}
   tx.record({...eventOf('text-corrected', decision), before, after, reason})
   await archiveCorrected(tx, deps, decision, {on: entry.doneOn, reason})
-  // the second person is shown what changes, and need not rely on the reason to find it
+  // The second person is shown the actual changes, and so need not rely on the stated reason.
   const facts = [
     {label: 'textCorrection.part', value: part},
     ...(await fieldFacts(tx, deps, events)),
@@ -85,7 +104,10 @@ export async function correctText(
 const changesField = ({before = {}, after = {}}: NewEvent): boolean =>
   Object.keys(before).some((field) => !isDeepStrictEqual(before[field], after[field]))
 
-/** Not every field is printed in the document. */
+/**
+ * Lists the changed fields with their old and new values. Comparing the text is not enough, because not every field is
+ * printed.
+ */
 async function fieldFacts({db}: Tx, deps: Deps, events: NewEvent[]) {
   const changes = await Promise.all(events.map((event) => changedFields(db, recordKinds(deps), event)))
   return changes.flat().map(({label, before, after}) => ({
@@ -94,7 +116,10 @@ async function fieldFacts({db}: Tx, deps: Deps, events: NewEvent[]) {
   }))
 }
 
-/** Without their running numbers, which change for every item after a removed one. */
+/**
+ * Lists the removed and added lines of the text. Item numbers are ignored, because removing one item renumbers all
+ * later items.
+ */
 function lineFacts(differences: Message[]) {
   const lines = (side: string) =>
     new Set(

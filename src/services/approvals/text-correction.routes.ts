@@ -1,24 +1,33 @@
-// Serves a form of a draft a second time, under `<record>/correction`, for a copy of a signed paper.
+// Reuses a draft's edit forms under `<record>/correction`, to correct a text that was copied from a signed document.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
 import {type PaperRecordTable, paperAct, requireNoneWaiting} from '#services/from-paper'
 import {type Ctx, type Fields, type Form, field, type formGroup} from '#web'
 import {correctText, requireCopy, type TextCorrection} from './text-correction.actions.ts'
 
-/** Not `reason`, which some of these forms have already. */
+/**
+ * The field for the reason for a correction. It is not named `reason`, because some of the reused forms already have
+ * such a field.
+ */
 const correctionReason = field.textarea(2000, {label: 'textCorrection.reason', rows: 2})
 
 type Edit<R, F extends Fields> = Extract<Form<R, F, unknown>, {run: unknown}>
 type Load<R> = {load(ctx: Ctx): Promise<R>}
 type Differences<R, F extends Fields> = Partial<Load<R>> & Pick<Form<R, F, unknown>, 'adapt'>
 
-/** The name of the part that is corrected at this address. @throws Refusal not-found */
+/**
+ * Returns the label of the document part that the requested URL corrects.
+ * @throws Refusal not-found
+ */
 async function partAt({modules}: Deps, db: Reader, entry: PaperRecordTable, {path}: Ctx, t: Translate) {
   const parts = await (await paperAct(modules, entry.act)).parts?.(db, entry, t)
   return orNotFound(parts?.find(({href}) => href === path)).label
 }
 
-/** @returns a function like `form`. `inCorrection` of a declaration says what is different there. */
+/**
+ * Wraps `form` so that each form is registered twice: for editing the draft, and for correcting the signed text. A
+ * form's `inCorrection` holds the overrides for the correction.
+ */
 export const withCorrection =
   <Base>(form: ReturnType<typeof formGroup<Base>>, deps: Deps, correction: TextCorrection) =>
   <R extends Base, F extends Fields = Record<never, never>>(

@@ -12,7 +12,9 @@ import {decisionsOf} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
 import type {ApprovalKind, Routing} from './paper.ts'
 
-/** `earlier` is the paper on which the document was already signed. */
+/**
+ * The input for submitting a yearly document. `earlier` holds the signature details if it was already signed on paper.
+ */
 export type YearlyProposal = Routing & {earlier?: Input<typeof approvalFields>}
 
 const governor = {office: 'governor', kind: 'decision'} as const
@@ -47,7 +49,8 @@ export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: Ro
  * @throws Refusal conflict if an amendment has followed that approval
  */
 export function findPaperApproval({all, open, approved}: DocumentRequests, entry: {id: string}) {
-  // Ids ascend, and a paper entry is written just before its request.
+  // Ids increase over time, and a paper entry is written just before its request, so the request is the first with a
+  // greater id.
   const request = all.findLast(({id}) => id > entry.id)
   if (open || !request || request !== approved[0]) throw conflict('decision.earlier.superseded')
   return {decisionId: request.id, previousDay: approved[1]?.closedOn}

@@ -4,7 +4,7 @@ import {planJob} from '#services/jobs'
 import {formGroup, type Routes} from '#web'
 import {backupSubject, keyCopied, makeBackupJob} from './backup.store.ts'
 
-/** The buttons on the page of the system's health. */
+/** Registers the actions of the system status page that start a backup and confirm that the key file was copied. */
 export function backupRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'backup',

@@ -10,7 +10,10 @@ export const backupMade = 'backup.file.made'
 export const backupsMade = (db: Reader) =>
   db.selectFrom('event').select('subjectId as id').where('subject', '=', backupSubject)
 
-/** When the last successful backup was made. One dated ahead would hide that none has been made since. */
+/**
+ * Returns the time of the last successful backup. Backups dated in the future are ignored, because they would hide that
+ * no backup has been made since.
+ */
 export async function lastBackup(db: Reader): Promise<string | null> {
   const row = await db
     .selectFrom('event')
@@ -55,7 +58,10 @@ export async function firstInstant(db: Reader): Promise<string | null> {
   return row?.at ?? null
 }
 
-/** Changes with every event, also with one that is dated before the newest. */
+/**
+ * Returns a fingerprint of the audit trail: its event count and newest id. It changes with every new event, even an
+ * event dated before the newest.
+ */
 export async function trailExtent(db: Reader): Promise<string> {
   const {count, newest} = await db
     .selectFrom('event')

@@ -1,4 +1,4 @@
-// Writes everything the database holds, attachments too, into one file, and reads it back to see that it is whole.
+// Writes the whole database, including attachments, to one backup file, and verifies the file by reading it back.
 
 import {mkdir} from 'node:fs/promises'
 import {join, resolve} from 'node:path'
@@ -8,7 +8,7 @@ import {totalAttachmentBytes} from './backup.store.ts'
 import type {OnProgress} from './progress.ts'
 import {DamagedBackup, readSealed, writeSealed} from './sealed-file.ts'
 
-/** The first piece of a backup. Each other piece is some rows of one table. */
+/** The header of a backup, stored as its first chunk. Every other chunk holds rows of one table. */
 export type Head = {madeAt: string; migrations: string[]}
 export type Piece = {table: string; columns: string[]; rows: unknown[][]}
 
@@ -17,7 +17,10 @@ export type Made = {file: string; bytes: number; records: number; attachments: n
 const pieceRows = 500
 const pieceBytes = 2_000_000
 
-/** Binary values are written as a JSON object, which no other column value can be. */
+/**
+ * Encodes a column value for JSON. Binary values become an object with base64 text, which no other column value can be
+ * mistaken for.
+ */
 const asJson = (value: unknown): unknown =>
   value instanceof Uint8Array ? {bytes: Buffer.from(value).toString('base64')} : value
 
@@ -28,7 +31,7 @@ export const fromJson = (value: unknown): unknown =>
 
 type BackupDeps = Pick<Deps, 'db' | 'keys' | 'clock'>
 
-/** Writes a backup to a path. An existing file is replaced, so ask `isEarlierBackup` first. */
+/** Writes a backup to a path. An existing file is overwritten, so check it with `isEarlierBackup` first. */
 export async function makeBackup(deps: BackupDeps, path: string, onProgress?: OnProgress): Promise<Made> {
   const file = resolve(path)
   return {file, ...(await replaceFile(file, (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress)))}
@@ -48,7 +51,10 @@ export async function addBackupToFolder(
   )
 }
 
-/** @throws Error when the written file cannot be read back */
+/**
+ * Writes a consistent snapshot of the database to a file and verifies it.
+ * @throws Error if the written file cannot be read back
+ */
 async function writeAndVerify(
   {db, keys, clock}: BackupDeps,
   file: string,
@@ -56,7 +62,7 @@ async function writeAndVerify(
 ): Promise<Omit<Made, 'file'>> {
   const madeAt = clock.now()
   const counted = {records: 0, attachments: 0}
-  // with the time of this machine's clock in it, a later restore would look like a leap
+  // `trusted_time` is excluded, because its stored clock reading would make a later restore look like a clock jump.
   const tables = (await tablesOf(db))
     .map((line) => line.split(' ')[0] ?? '')
     .filter((table) => table !== 'trusted_time')
@@ -94,7 +100,11 @@ async function createWritingReporter(db: Deps['db'], onProgress: OnProgress) {
   }
 }
 
-/** Reads the whole file. @throws ForeignBackup; DamagedBackup, also for pieces that decrypt but are none of a backup */
+/**
+ * Verifies a backup by reading the whole file, and returns its header and record count.
+ * @throws ForeignBackup if it needs another key; DamagedBackup if it is corrupt or its decrypted content has the wrong
+ * structure
+ */
 export async function checkBackup(
   file: string,
   keys: Keys,
@@ -115,7 +125,10 @@ const isHead = ({madeAt, migrations}: Head) => isText(madeAt) && migrations.ever
 const isPiece = ({table, columns, rows}: Piece) =>
   isText(table) && columns.every(isText) && rows.every((row) => row.length === columns.length && row.every(isValue))
 
-/** `fits` may throw for what has another shape. */
+/**
+ * Parses a chunk's JSON and checks its structure with `fits`.
+ * @throws DamagedBackup if parsing fails, or if `fits` returns false or throws
+ */
 function parsed<T>(text: string, fits: (value: T) => boolean): T {
   try {
     const value: T = JSON.parse(text)

@@ -1,4 +1,4 @@
-// On the first run, a backup can take the place of the empty installation.
+// Restores a backup into an empty installation during initial setup.
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Caller, type Deps, isDenied, isRestoring, NotEmpty, openDatabase, rebuild} from '#core'
 import {conflict, invalidField} from '#lib'
@@ -9,7 +9,10 @@ import type {OnProgress} from './progress.ts'
 import {headOf, type Restored, restoreBackup, whyNot} from './restore.ts'
 import {withRestoreProgress} from './while-restoring.ts'
 
-/** @throws Refusal invalid: wrong code, or a file that cannot be used; conflict: the installation is in use */
+/**
+ * Restores a backup during initial setup, after checking the setup code.
+ * @throws Refusal invalid for a wrong code or an unusable file; conflict if the installation is already in use
+ */
 export async function restoreFirst(
   deps: Deps,
   caller: Caller,
@@ -36,7 +39,7 @@ async function replaceInstallation(deps: Deps, file: string, onProgress: OnProgr
   } catch (error) {
     if (error instanceof NotEmpty) throw conflict('backup.problem.inUse')
     if (isDenied(error)) throw conflict('backup.problem.notOwner')
-    // An empty installation again, so that the page can be used once more.
+    // After a failed restore, the database is reset to empty, so that the restore page can be used again.
     if (await isRestoring(owner)) await rebuild(owner, null, async () => false)
     throw error
   } finally {
@@ -44,7 +47,10 @@ async function replaceInstallation(deps: Deps, file: string, onProgress: OnProgr
   }
 }
 
-/** Waits for a running job, which would go on in the restored tables. The command line imports officials without an account. */
+/**
+ * Whether the installation has no accounts and no officials (the command line can import officials without any
+ * account). It first waits for running jobs, which would otherwise continue on the restored tables.
+ */
 async function isUnused({db, clock}: Deps): Promise<boolean> {
   while (await anyJobRunning(db, clock.now())) await pause(200)
   return !(await anyAccount(db)) && !(await anyOfficial(db))

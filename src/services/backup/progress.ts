@@ -1,4 +1,4 @@
-// How far a backup or a restore has come.
+// Progress reporting for backups and restores.
 import type {Message} from '#lib'
 
 /** `fraction` runs from 0 to 1 within each step. */

@@ -5,7 +5,7 @@ import {field, formGroup, type Routes, translatorFor} from '#web'
 
 const path = '/setup/restore'
 
-/** The page exists as long as nobody has an account. */
+/** Registers the page for restoring a backup during initial setup. It answers 404 once an account exists. */
 export function restoreRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'backup'})('restore', {
     path,

@@ -1,4 +1,4 @@
-// Fills an empty database of either kind from a backup.
+// Restores a backup into an empty database of either supported engine.
 import type {Kysely} from 'kysely'
 import {type Database, LaterVersion, NotEmpty, pendingMigrations, type RebuildOptions, rebuild, tablesOf} from '#core'
 import type {Keys} from '#lib'
@@ -9,7 +9,7 @@ import {DamagedBackup, ForeignBackup, readSealed} from './sealed-file.ts'
 
 export type Restored = {records: number; attachments: number; madeAt: string}
 
-/** The message for a file that cannot be used, or null for another error. */
+/** Returns the message key suffix that explains why a backup cannot be restored, or null for an unrelated error. */
 export function whyNot(error: unknown): string | null {
   if (error instanceof NotEmpty) return 'notEmpty'
   if (error instanceof ForeignBackup) return 'otherKey'
@@ -20,11 +20,14 @@ export function whyNot(error: unknown): string | null {
 type RestoreOptions = RebuildOptions & {
   isUnused?(): Promise<boolean>
   onProgress?: OnProgress
-  /** The result of `headOf`, if the caller has already verified the file. */
+  /** The result of `verifyRestorable`, if the caller has already verified the file. */
   verifiedHead?: Head
 }
 
-/** @throws NotEmpty, DamagedBackup, ForeignBackup or LaterVersion, before anything is written */
+/**
+ * Restores a backup file into an unused database and upgrades it to the current schema.
+ * @throws NotEmpty, DamagedBackup, ForeignBackup or LaterVersion, before anything is written
+ */
 export async function restoreBackup(
   db: Kysely<Database>,
   keys: Keys,
@@ -52,7 +55,10 @@ export async function restoreBackup(
   return {...counted, madeAt}
 }
 
-/** Reads the whole file, so that one that cannot be used is found before anything is written. */
+/**
+ * Verifies that a backup is intact and not from a later release, and returns its header. The whole file is read, so
+ * that problems are found before anything is written.
+ */
 export async function headOf(db: Kysely<Database>, keys: Keys, file: string, onProgress?: OnProgress): Promise<Head> {
   const found = await checkBackup(file, keys, onProgress)
   await pendingMigrations(db, found.migrations)

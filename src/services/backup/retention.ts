@@ -1,7 +1,10 @@
 // Names the files in the backup folder, and decides which of them are no longer needed.
 import type {Day} from '#thai'
 
-/** The first backup of a day has no number. The underscore makes later backups sort after the first. */
+/**
+ * Returns the file name suffix of a day's nth backup. The first has none, and the underscore makes later backups sort
+ * after it.
+ */
 export const numberSuffix = (number: number): string => (number === 1 ? '' : `_${String(number).padStart(2, '0')}`)
 
 export const dailyBackupName = (day: Day, number: number): string => `mukda-${day}${numberSuffix(number)}.backup`

@@ -1,5 +1,5 @@
-// The file of a backup: compressed, encrypted with the office's key, and readable piece by piece. A first line in plain
-// text says what it is and which key it needs.
+// The backup file format: compressed chunks, encrypted with the installation's key and readable one at a time. A
+// plain-text first line identifies the format and the required key.
 import {createCipheriv, createDecipheriv, hkdfSync, randomBytes} from 'node:crypto'
 import {type FileHandle, open} from 'node:fs/promises'
 import {promisify} from 'node:util'
@@ -9,13 +9,19 @@ import {blindIndex, type Keys} from '#lib'
 const kind = 'mukda-backup'
 const format = 1
 const tagBytes = 16
-/** A piece is one string, and Node has none longer. Its length is read before anything proves it. */
+/**
+ * The maximum size of a chunk, which is Node's limit for one string. It is checked because a chunk's length is read
+ * before the chunk is authenticated.
+ */
 const longestPiece = 2 ** 29
 
-/** A piece is bound to its place, and the last one is marked, so that none can be taken out or moved. */
+/**
+ * Builds a chunk's authenticated data from its index and a last-chunk flag, so that removing or reordering chunks is
+ * detected.
+ */
 const boundTo = (at: number, isLast: boolean): Buffer => Buffer.from(`${at} ${isLast}`)
 
-/** Each piece has its own nonce; the key is made for this file alone. */
+/** Derives a chunk's nonce from its index. This is safe, because each file has its own key. */
 const nonceOf = (at: number): Buffer => {
   const nonce = Buffer.alloc(12)
   nonce.writeUInt32BE(at, 8)
@@ -27,7 +33,9 @@ const keyOf = (keys: Keys, salt: string): Buffer =>
 
 const markOf = (keys: Keys): string => blindIndex(keys, kind, 'key')
 
-/** Writes the pieces in order. Returns the size of the file, which is safely on the disk. */
+/**
+ * Compresses, encrypts and writes the chunks in order, then flushes the file to disk. Returns the file's size in bytes.
+ */
 export async function writeSealed(path: string, keys: Keys, pieces: AsyncIterable<string>): Promise<number> {
   const file = await open(path, 'wx', 0o600)
   try {
@@ -61,9 +69,10 @@ export class DamagedBackup extends Error {}
 export class ForeignBackup extends Error {}
 
 /**
- * Reads the pieces as they were written. @throws ForeignBackup when another key is needed, DamagedBackup when it is not
- * a backup, was changed, or does not go to its end
- * @param onRead is given the fraction of the file that has been read
+ * Decrypts a backup file and yields its chunks in order.
+ * @param onRead receives the fraction of the file that has been read
+ * @throws ForeignBackup if another key is needed; DamagedBackup if the file is not a backup, was altered or is
+ * truncated
  */
 export async function* readSealed(
   path: string,

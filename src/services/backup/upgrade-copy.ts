@@ -9,10 +9,11 @@ import type {OnProgress} from './progress.ts'
 import {numberSuffix} from './retention.ts'
 
 /**
- * The copy is named after the state of the trail, which all work changes and no migration does. So an upgrade that
- * starts again finds its first copy, unless the office has worked in between.
- * @returns the copy's path
- * @throws Error with the reason for each folder
+ * Makes a backup before an upgrade, or reuses the backup of an earlier attempt. The file name contains a fingerprint of
+ * the audit trail, which changes with any user activity but not with migrations, so a backup is reused only if no work
+ * was done since.
+ * @returns the backup's path
+ * @throws Error with the reason for each folder that could not be written
  */
 export async function copyBeforeUpgrade(
   deps: Pick<Deps, 'config' | 'db' | 'keys' | 'clock'>,
@@ -21,7 +22,7 @@ export async function copyBeforeUpgrade(
   const {config, db, keys} = deps
   const seen = await seenMigrations(db)
   const ending = `-${hash('sha256', await trailExtent(db)).slice(0, 8)}.backup`
-  // The data folder is the fallback, because a disconnected backup disk must not close the office.
+  // The data folder is the fallback, because a disconnected backup disk must not prevent Mukda from starting.
   const folders = config.backupDir && config.isBackupDirSet ? [config.backupDir, config.dataDir] : [config.dataDir]
   for (const folder of folders)
     for (const name of await readdir(folder).catch(() => [])) {

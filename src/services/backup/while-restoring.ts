@@ -15,13 +15,14 @@ export function withRestoreProgress<T>(deps: Deps, restore: (onProgress: OnProgr
 const recheckMs = 1000
 
 /**
- * Refuses every request during a restore. Once there is an account, one can begin only if the database is dropped under
- * the running program, so from then on the database is asked only every `recheckMs`.
+ * Creates middleware that rejects every request during a restore. Once an account exists, a restore can start only if
+ * the database is dropped while the server runs, so the database is then checked only every `recheckMs`.
  */
 export function refuseWhileRestoring(deps: Deps): Middleware {
   let trustedUntil = 0
   async function check() {
-    // in this order, or the account could be one of a restore that has just begun
+    // Accounts are checked before the restore flag. In the other order, the account found could come from a restore
+    // that has just started.
     const isInUse = await anyAccount(deps.db).catch((error) => (isNoTable(error) ? false : Promise.reject(error)))
     if (await isRestoring(deps.db)) throw new Refusal('busy', {key: 'backup.underWay'})
     if (isInUse) trustedUntil = performance.now() + recheckMs

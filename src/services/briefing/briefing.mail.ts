@@ -1,4 +1,4 @@
-// The briefing by mail: its four numbers and a link.
+// Emails the Monday briefing as the counts of its four sections and a link.
 import {can, type Deps, transact, translator} from '#core'
 import {accountById, actorOfAccount} from '#services/accounts'
 import {type JobRunner, planJob} from '#services/jobs'
@@ -13,7 +13,10 @@ export async function wishPanel({db}: Deps, accountId: string): Promise<Panel> {
   return {view: 'monday/_wish', model: {wanted: all.includes(accountId), hasAddress: addresses.size > 0}}
 }
 
-/** Runs each night; on a Monday it waits for seven o'clock, which is midnight in UTC. */
+/**
+ * Emails the briefing to its subscribers. The job runs every night but sends only on Mondays, rescheduling itself for
+ * 07:00 Bangkok time (midnight UTC).
+ */
 export const mailBriefing: JobRunner = async (deps, run) => {
   const day = deps.clock.today()
   if (!hasMail(deps) || weekdayOf(day) !== 1) return {}

@@ -14,7 +14,9 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   return {title: t('monday.title'), week: t('monday.week', week), parts: fitted(news.flat(), t)}
 }
 
-/** The reader's overdue tasks, as a count only, because some belong to dockets. */
+/**
+ * Counts the user's overdue tasks for the briefing. They are not named, because some belong to confidential dockets.
+ */
 async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
   const tasks = toDo(await collectTasks(deps, caller))
   const {length: count} = tasks.filter(({dueOn}) => dueOn && dueOn < deps.clock.today())

@@ -9,10 +9,16 @@ export const briefingSections = ['sign', 'late', 'risks', 'meetings'] as const
 /** Today and the six days after it. */
 type Week = {from: Day; to: Day}
 
-/** `count`: how many things it stands for, if not one. `note` is a few letters: a day, a number. */
+/**
+ * One line of the briefing. `count` is the number of records that it represents, 1 by default. `note` is a very short
+ * text such as a date or number.
+ */
 type BriefingItem = {text: Message; note: Message; href: string; count?: number}
 
-/** `count` things in all, in the list at `href`, whose name is the message `list`. The gravest `lines` come first. */
+/**
+ * A module's contribution to one briefing section. `count` is the total number of records in the list at `href`, and
+ * `list` is that list's message key. The most serious `lines` come first.
+ */
 export type BriefingNews = {
   part: (typeof briefingSections)[number]
   count: number
@@ -21,7 +27,7 @@ export type BriefingNews = {
   lines: BriefingItem[]
 }
 
-/** What an A4 holds below its headings, in lines of a table, and in letters of such a line. */
+/** The number of table lines that fit below the headings on the briefing's A4 page. */
 export const mostLines = 18
 const lineLetters = 40
 
@@ -29,7 +35,7 @@ export const asText = (text: string): Message => ({key: 'monday.text', values: {
 
 const total = (all: readonly {count: number}[]): number => all.reduce((sum, {count}) => sum + count, 0)
 
-/** A line for each agency with things that are late. */
+/** Builds the briefing's 'late' contribution, with one line for each agency that has overdue items. */
 export const lateByAgency = (
   list: string,
   href: string,
@@ -68,8 +74,8 @@ function clipped(text: string): string {
 }
 
 /**
- * The four sections, which take lines in turn until the sheet is full. Each reserves a line for 'none' or 'and n more',
- * unless all its items are shown.
+ * Fits the four briefing sections onto one page, adding a line from each in turn until the page is full. Each section
+ * reserves a line for 'none' or 'and n more', unless all its items are shown.
  */
 export function fitted(news: readonly BriefingNews[], t: Translate) {
   const formatMessage = ({key, values}: Message) => t(key, values)
@@ -113,7 +119,7 @@ export function fitted(news: readonly BriefingNews[], t: Translate) {
 
 declare module '#core' {
   interface Module {
-    /** What it has for the governor's weekly briefing. */
+    /** Returns the module's contributions to the governor's weekly briefing. */
     briefing?(deps: Deps, caller: Caller, week: Week): Promise<BriefingNews[]>
   }
 }

@@ -1,5 +1,5 @@
-// The province on one screen, and its printed form, the weekly briefing: one A4 of what to sign, what is late, the worst
-// risks and the week's meetings.
+// The province overview page and its printed counterpart, the weekly briefing: one A4 page of documents to sign,
+// overdue work, the highest risks and the week's meetings.
 import {can, type Module} from '#core'
 import {hasMail} from '#services/mail'
 import {mailBriefing, wishPanel} from './briefing.mail.ts'

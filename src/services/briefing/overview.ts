@@ -1,10 +1,14 @@
-// What modules contribute to the province's overview. Their own overviews begin with the same cards.
+// The cards that modules contribute to the province overview. Each module's own overview page starts with the same
+// cards.
 import {type Caller, type Deps, modulesFor, type Reader, type Translate} from '#core'
 import {type RecordSource, unrecordedOf} from '#services/settings'
 import type {PageReader} from '#web'
 import type {Chart} from '#web/charts'
 
-/** One question: a figure with its `unit`, a picture, and at `href` the list that the figure counts. */
+/**
+ * A card on an overview page: a key figure with its `unit`, an optional chart, and a link (`href`) to the list that the
+ * figure counts.
+ */
 export type Card = {
   id: string
   title: string
@@ -14,7 +18,7 @@ export type Card = {
   isBreach: boolean
   late: {label: string; href: string} | null
   chart: Chart | null
-  /** Records by name, in place of a figure and a picture. */
+  /** Individual records to list instead of a figure and a chart. */
   rows: {label: string; note: string; href: string}[]
   note: {label: string; href: string | null} | null
   isWide: boolean
@@ -26,17 +30,20 @@ const blank = {figure: null, unit: null, isBreach: false, late: null, chart: nul
 
 export const card = (content: Heading & Partial<Card>): Card => ({...blank, ...content})
 
-/** A card without a figure, because a zero would read as 'none'. */
+/** Builds a card for data that has not been recorded. It shows a dash, because a zero would be read as 'none'. */
 export const unrecordedCard = (heading: Heading, why: string, t: Translate): Card =>
   card({...heading, figure: '–', unit: t('setting.records.missing'), note: {label: why, href: null}})
 
-/** For a card that counts nothing: what stands in its place while the module's records have not begun, else null. */
+/**
+ * Returns a 'not recorded' card to replace an empty card if the office has not yet started keeping the module's
+ * records. Otherwise returns null.
+ */
 export async function beforeRecords(db: Reader, source: RecordSource, heading: Heading, {today, t}: PageReader) {
   const unrecorded = await unrecordedOf(db, source, {from: today, until: today, today}, t)
   return unrecorded && unrecordedCard(heading, unrecorded.text, t)
 }
 
-/** The cards of the province's overview, by their ids. Others follow them. */
+/** The display order of the overview's cards, by id. Unlisted cards come last. */
 const order = ['sign', 'cycle', 'engagements', 'findings', 'agreement', 'breaches', 'due', 'matters']
 
 export async function overviewCards(deps: Deps, caller: Caller, reader: PageReader): Promise<Card[]> {
@@ -49,7 +56,7 @@ export async function overviewCards(deps: Deps, caller: Caller, reader: PageRead
 
 declare module '#core' {
   interface Module {
-    /** Its cards of the province's overview; none that the reader may not see. */
+    /** Returns the module's cards for the province overview, limited to those that the user may see. */
     overview?(deps: Deps, reader: PageReader, caller: Caller): Promise<Card[]>
   }
 }

@@ -1,11 +1,12 @@
-// What modules put into calendars. Outside servers read it, so it names no person and no secret subject.
+// The entries that modules add to calendar feeds. External servers read the feeds, so an entry must not name a person
+// or a confidential subject.
 
 import type {Caller, Deps} from '#core'
 import type {Message} from '#lib'
 import type {Task} from '#services/tasks'
 import type {Day} from '#thai'
 
-/** Both days inclusive. */
+/** A date range that includes its start and end dates. */
 export type Days = {from: Day; to: Day}
 
 export type CalendarEntry = {
@@ -15,29 +16,41 @@ export type CalendarEntry = {
   label: Message
   /** Replaces `label` in English, where the values filled into it differ by language. */
   english?: Message
-  /** The record, which follows the label in the title. */
+  /** The name of the record, appended to the label in the entry's title. */
   about?: Message
   note?: Message
   place?: Message
   href: string
   day: Day
-  /** Of an entry of several days. */
+  /** The end date of an entry that spans several days. */
   lastDay?: Day
-  /** `09:30` in Bangkok; without it the entry takes whole days. */
+  /** The start time in Bangkok, such as `09:30`. Without it, the entry is an all-day event. */
   startsAt?: string
   status?: 'tentative' | 'cancelled'
-  /** Grows with each change. Where the record has no such number, the feed counts its own changes. */
+  /**
+   * The iCalendar sequence number, which increases with each change. If omitted, the feed's own revision counter is
+   * used.
+   */
   sequence?: number
 }
 
 type CalendarSource = {
-  /** The label of one of the module's tasks that has a due date. Without this, or for null, the task is left out. */
+  /**
+   * Returns the calendar label for one of the module's tasks with a due date. If this hook is missing or returns null,
+   * the task is not in the calendar.
+   */
   deadline?(task: Task): {label: Message; about?: Message; href?: string} | null
-  /** May return entries outside `days`; those are dropped afterwards. */
+  /**
+   * Lists the module's calendar entries for the caller. Entries outside `days` are allowed and are filtered out
+   * afterwards.
+   */
   entries?(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]>
 }
 
-/** Names a task as Today does, with its record if that may be shown outside. A secret task is left out. */
+/**
+ * Labels a task's deadline as on the Today page, naming its record only if that name is public. Returns null for a
+ * confidential task.
+ */
 export const plainDeadline = ({label, verb = label, about, isAboutPublic, secret, unlisted}: Task) =>
   secret || unlisted ? null : {label: verb, ...(about && isAboutPublic && {about})}
 

@@ -6,7 +6,11 @@ import {changeFeed, insertFeed, lockedFeed} from './feed.store.ts'
 const recordEvent = (tx: Tx, accountId: string, verb: string) =>
   tx.record({type: `identity.account.calendar-${verb}`, subject: 'Account', subjectId: accountId})
 
-/** Replaces any earlier feed URL. @returns the token, which is never stored @throws Refusal conflict */
+/**
+ * Creates the account's calendar feed URL, replacing any earlier URL.
+ * @returns the token, which is never stored
+ * @throws Refusal conflict
+ */
 export async function makeFeed(tx: Tx, accountId: string, version: number): Promise<{token: string}> {
   const feed = await lockedFeed(tx.db, accountId)
   if ((feed?.version ?? 0) !== version) throw conflict('calendar.changed')

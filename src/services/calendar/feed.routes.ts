@@ -20,12 +20,14 @@ import {makeFeed, revokeFeed} from './feed.actions.ts'
 import {feedByToken, feedOf, noteUse} from './feed.store.ts'
 import {feedText} from './ics.ts'
 
-// A feed is worked out anew for every request, by what its owner may read today.
 
 const daysBack = 90
 const daysAhead = 400
 
-/** @throws Refusal not-found, alike for a token that is unknown, revoked, or of a closed account */
+/**
+ * Builds the iCalendar feed for a token. It is rebuilt on every request, with the owner's current permissions.
+ * @throws Refusal not-found, whether the token is unknown, revoked or belongs to a closed account
+ */
 async function feedFor(deps: Deps, token: string, site: string): Promise<string> {
   const {db} = deps
   const now = deps.clock.now()
@@ -63,7 +65,8 @@ export function feedRoutes(router: Routes, deps: Deps): void {
     path,
     view: 'calendar/feed',
     model: (_, {state}, ctx) => feedPage(ctx, deps, state),
-    // not `run`: a form that is sent twice must say so, because the link cannot be shown again
+    // This uses `handle` instead of `run`, so that a duplicate submission is reported: the link cannot be shown a
+    // second time.
     handle: ({id}, _, {version, ctx}) => transact(deps, callerOf(ctx), (tx) => makeFeed(tx, id, version)),
     async respond({token}, _, ctx) {
       const link = `${publicUrl(ctx, deps)}/calendar/${token}.ics`
@@ -73,7 +76,10 @@ export function feedRoutes(router: Routes, deps: Deps): void {
   form('revoke', {postTo: `${path}/removal`, run: (tx, {id}) => revokeFeed(tx, id), flash: 'calendar.revoked'})
 }
 
-/** @param link the feed URL that was just made, which no other page shows */
+/**
+ * Builds the page for managing the user's calendar feed. `link` is a newly created feed URL, which is shown only this
+ * once.
+ */
 async function feedPage(ctx: Ctx, deps: Deps, formState: FormState, link: string | null = null) {
   const t = translatorFor(ctx)
   const feed = await feedOf(deps.db, ownerOf(ctx).id)
@@ -110,7 +116,7 @@ async function feedPage(ctx: Ctx, deps: Deps, formState: FormState, link: string
   }
 }
 
-/** A reader's entries that touch these days, in order of time. Cancelled ones are among them. */
+/** Lists the user's calendar entries that overlap a date range, including cancelled entries, in chronological order. */
 export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
   const pending = modulesFor(deps, caller).flatMap((module) => [
     module.calendar?.entries?.(deps, caller, days) ?? [],
@@ -123,7 +129,10 @@ export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Pr
     .sort((one, other) => (order(one) < order(other) ? -1 : 1))
 }
 
-/** A task's key comes from its page and label, so that it stays the same entry when its due date moves. */
+/**
+ * Converts a module's tasks with due dates to calendar entries. An entry's key is derived from the task's page and
+ * label, so that it stays the same when the due date changes.
+ */
 async function deadlinesOf(module: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
   const {calendar} = module
   if (!calendar?.deadline) return []

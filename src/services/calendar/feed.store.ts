@@ -1,8 +1,9 @@
 import {lockRow, type Reader, type Writer} from '#core'
 
 /**
- * `tokenHash` is null once the feed is revoked. `digest` is the hash of the entries without a sequence of their own as
- * they were last sent, and `revision` counts their changes. `version` counts the owner's changes.
+ * An account's calendar feed. `tokenHash` is null once it is revoked. `digest` is the hash of the last-sent entries
+ * that have no sequence number, and `revision` counts changes of that hash. `version` counts the owner's changes to the
+ * feed.
  */
 export type FeedTable = {
   accountId: string
@@ -27,7 +28,9 @@ export const feedOf = (db: Reader, accountId: string) => feeds(db).where('accoun
 export const feedByToken = (db: Reader, tokenHash: string) =>
   feeds(db).where('tokenHash', '=', tokenHash).executeTakeFirst()
 
-/** Locks the account row too, because there may be no feed row yet. */
+/**
+ * Locks and returns an account's calendar feed. The account row is locked too, because the feed row may not exist yet.
+ */
 export async function lockedFeed(db: Writer, accountId: string): Promise<FeedTable | undefined> {
   await lockRow(db, db.selectFrom('account').select('id').where('id', '=', accountId)).execute()
   return lockRow(db, feeds(db).where('accountId', '=', accountId)).executeTakeFirst()
@@ -38,7 +41,9 @@ export const insertFeed = (db: Writer, feed: FeedTable) => db.insertInto('calend
 export const changeFeed = (db: Writer, accountId: string, changes: Partial<FeedTable>) =>
   db.updateTable('calendarFeed').set(changes).where('accountId', '=', accountId).execute()
 
-/** Using a feed, like using a session, is not logged in the trail. */
+/**
+ * Stores when a feed was last fetched, with its digest and revision. Like session activity, this writes no audit event.
+ */
 export async function noteUse(
   db: Pick<Writer, 'updateTable'>,
   {accountId, version}: FeedTable,

@@ -1,4 +1,4 @@
-// Entries as iCalendar (RFC 5545). Times are instants, so that no reader needs a table of time zones.
+// Formats calendar entries as iCalendar (RFC 5545). Times are written in UTC, so that clients need no time zone data.
 import ical, {
   type ICalCalendarMethod,
   type ICalEventData,
@@ -15,12 +15,13 @@ const meetingMs = 2 * 3_600_000
 
 const prodId = '//Mukda//Calendar//TH'
 
-/** `site`: what links begin with; without it there are none. */
+/** Options for writing iCalendar text. `site` is the base URL for links; if it is null, entries have no links. */
 type Writing = {lang: Lang; site: string | null; now: string}
 
 function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventData {
   const t = translator(lang)
-  // the format allows no control characters but line ends, and some readers obey U+2028 or END: even within a text
+  // The text is sanitised: iCalendar allows no control characters except line breaks, and some clients interpret U+2028
+  // or `END:` even inside a value.
   const formatMessage = ({key, values}: Message) =>
     t(key, values)
       .replace(/\r\n?|[\u2028\u2029]/g, '\n')
@@ -38,7 +39,7 @@ function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventDat
     start,
     end: new Date(startsAt ? start.getTime() + meetingMs : addDays(lastDay, 1)),
     allDay: !startsAt,
-    // not every calendar shows the status
+    // The status is repeated in the title, because not every calendar app displays it.
     summary: `${entry.status ? `${t(`calendar.status.${status}`)} ` : entry.kind === 'deadline' ? `${t('calendar.due')} ` : ''}${title}`,
     description: [entry.note && formatMessage(entry.note), url].filter(Boolean).join('\n') || null,
     location: entry.place ? formatMessage(entry.place) : null,
@@ -50,7 +51,7 @@ function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventDat
   }
 }
 
-/** A calendar needs at least one component (RFC 5545, 3.6); a time zone is one that shows nothing. */
+/** An invisible placeholder for an empty feed, because a calendar needs at least one component (RFC 5545, 3.6). */
 const timeZone = [
   ...['BEGIN:VTIMEZONE', 'TZID:Asia/Bangkok', 'BEGIN:STANDARD', 'DTSTART:19700101T000000'],
   ...['TZOFFSETFROM:+0700', 'TZOFFSETTO:+0700', 'END:STANDARD', 'END:VTIMEZONE'],
@@ -71,7 +72,10 @@ export function feedText(entries: readonly CalendarEntry[], writing: Writing): s
 /** The addresses of a mail's sender and of its one recipient. */
 export type Invited = {from: string; to: string; lang?: Lang}
 
-/** One entry for a mail, under the same UID as in the feeds. Members answer on the page, so no reply is asked for. */
+/**
+ * Builds the iCalendar invitation or cancellation for an email, with the same UID as in the feeds. No RSVP is
+ * requested, because members reply in Mukda.
+ */
 export async function entryForMail(
   {config, clock}: Pick<Deps, 'config' | 'clock'>,
   entry: CalendarEntry,

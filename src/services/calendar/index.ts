@@ -1,4 +1,4 @@
-// A calendar feed of each person's meetings, audits and deadlines, for the calendar program that he already uses.
+// A feed of each user's meetings, audits and deadlines, to subscribe to in their own calendar app.
 
 import type {Module} from '#core'
 import {accountsWithResetAccess} from '#services/accounts'

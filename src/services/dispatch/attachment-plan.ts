@@ -11,13 +11,19 @@ import type {Content} from './dispatch.ts'
 type NoScanReason = 'unarchived' | 'private' | 'missing' | 'redacted' | 'large' | 'unreadable'
 type PlannedDocument = {enclosure: Enclosure; scan: Attachment | NoScanReason}
 
-/** The room that is reserved for each copy, because the form describes the attachments before the copies are made. */
+/**
+ * The number of bytes reserved for each generated copy. It is an estimate, because the form describes the attachments
+ * before the copies exist.
+ */
 const copyBytes = 1024 * 1024
 
 const storedBytes = ({files = []}: Content): number => files.reduce((sum, {size}) => sum + size, 0)
 const isChanged = ({enclosure}: PlannedDocument): boolean => enclosure.original?.isChanged ?? false
 
-/** Only the scan has the signed wording, and the sender can replace a scan that is too large or unreadable. */
+/**
+ * Whether the sender must replace a scan that is too large or unreadable. This applies if the signer changed the text
+ * by hand, because only the scan then has the signed wording.
+ */
 const needsNewScan = (planned: PlannedDocument): boolean =>
   isChanged(planned) && (planned.scan === 'large' || planned.scan === 'unreadable')
 
@@ -26,7 +32,7 @@ export function mailable(content: Content | null): Content | null {
   const enclosures = content?.enclosures.filter((each) => !isSecret(each)) ?? []
   if (!content || (enclosures.length === 0 && !content.entry)) return null
   if (enclosures.length === content.enclosures.length) return content
-  // The files and the scans may include what was left out.
+  // Stored files and scans are left out too, because they may contain the confidential enclosures.
   return {...content, enclosures: enclosures.map((each) => ({...each, isRedacted: true})), files: []}
 }
 
@@ -38,7 +44,7 @@ async function planDocuments(deps: Deps, content: Content, cache: AttachmentCach
     if (!original) return 'unarchived'
     if (original.isPrivate) return 'private'
     if (!original.scanId) return 'missing'
-    // A letter is often scanned together with its enclosures.
+    // No scan is attached if any enclosure is redacted, because a letter is often scanned together with its enclosures.
     if (enclosures.some(({isRedacted}) => isRedacted)) return 'redacted'
     const file = await fileById(deps.db, original.scanId)
     if (file && file.size > room) return 'large'
@@ -81,7 +87,7 @@ function describe(planned: PlannedDocument, t: Translate): string {
   return `${t(`dispatch.attached.${isChanged(planned) ? 'outdatedCopy' : 'copy'}`)} ${reason}`
 }
 
-/** Tells the sender what a mail with this content will carry. */
+/** Builds the callout that shows the sender which files will be attached to the email. */
 export async function attachmentsCallout(deps: Deps, content: Content | null, t: Translate) {
   if (!content?.enclosures.length) return null
   const plan = await planDocuments(deps, content, new Map())

@@ -14,7 +14,7 @@ const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([
 export const numberedTitle = ({title, number}: Enclosure): string =>
   number && !title.includes(number) ? `${number} ${title}` : title
 
-/** Returns null if the file cannot be read. */
+/** Loads a stored file as an email attachment, or returns null if the file cannot be read. */
 export async function storedAttachment(
   deps: Deps,
   file: FileTable,
@@ -41,7 +41,7 @@ export async function convertEnclosures(
     const pdf = await convertToPdf(command, await enclosureInWord(deps, enclosure), 'docx').catch(String)
     if (typeof pdf === 'string') {
       if (pdf !== 'missing') deps.log.warn({reason: pdf}, 'a document could not be converted and is mailed as Word')
-      // The sender is waiting, and the next conversion would probably fail too.
+      // The remaining conversions are skipped, because the sender is waiting and they would probably fail too.
       break
     }
     cache.set(key, {name: fileName(numberedTitle(enclosure), 'pdf'), type: 'application/pdf', bytes: pdf})
@@ -49,7 +49,10 @@ export async function convertEnclosures(
   return cache
 }
 
-/** Returns the PDF that was made of exactly this content, or else a Word file. */
+/**
+ * Returns an enclosure as an attachment: the cached PDF of exactly this content if there is one, and otherwise a Word
+ * file.
+ */
 export async function attachmentOf(deps: Deps, enclosure: Enclosure, cache: AttachmentCache): Promise<Attachment> {
   const key = cacheKey(enclosure)
   const name = fileName(numberedTitle(enclosure))

@@ -25,7 +25,11 @@ import {dispatchingOf, outgoingOf} from './outgoing.ts'
 const thai = translator('th')
 const mostTyped = 30
 
-/** @throws Refusal not-found: not issued, or not the caller's to send; conflict: secret, or over */
+/**
+ * Loads a record's document that the caller may email.
+ * @throws Refusal not-found if it is not issued or the caller may not send it; conflict if it is confidential or can no
+ * longer be sent
+ */
 export async function documentToSend(deps: Deps, caller: Caller, of: Of, name: string): Promise<Outgoing> {
   const documents = hasMail(deps) && idPattern.test(of.id) ? await outgoingOf(deps, caller, of) : []
   const paper = documents.find((each) => each.name === name)
@@ -62,7 +66,11 @@ export async function preparePdfs(
   }
 }
 
-/** @throws Refusal as `documentToSend`; conflict: changed or sent meanwhile; invalid */
+/**
+ * Queues an email with the document for each recipient and records the dispatches.
+ * @throws Refusal as `requireSendableDocument` does; conflict if the document was changed or sent in the meantime;
+ * invalid
+ */
 export async function sendByMail(
   tx: Tx,
   all: Deps,
@@ -104,14 +112,20 @@ export async function sendByMail(
   return paper
 }
 
-/** A mail of a document that the caller may send. @throws Refusal not-found */
+/**
+ * Loads one delivery of a document that the caller may send.
+ * @throws Refusal not-found
+ */
 export async function ownDelivery(deps: Deps, caller: Caller, of: Of, id: string): Promise<Delivery> {
   const delivery = (await deliveriesOf(deps.db, of)).find((each) => each.id === id)
   if (!delivery || !(await outgoingOf(deps, caller, of)).some(({name}) => name === delivery.paper)) throw notFound()
   return delivery
 }
 
-/** Stops a mail that was addressed by mistake. @throws Refusal not-found; conflict: it has gone */
+/**
+ * Cancels an unsent email that was addressed by mistake.
+ * @throws Refusal not-found; conflict if it has already been sent
+ */
 export async function withdrawDispatch(tx: Tx, deps: Deps, {id, subject, subjectId}: Delivery, reason: string) {
   const delivery = await ownDelivery({...deps, db: tx.db}, tx.caller, {subject, id: subjectId}, id)
   const {state, mailState, unitId, label, edition, recipient} = delivery

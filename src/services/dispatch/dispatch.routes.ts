@@ -14,7 +14,8 @@ import {dispatchPath, type Of, withdrawalPath} from './dispatch.ts'
 export function dispatchRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'dispatch', keyOf: () => 'dispatch'})('send', {
     path: dispatchPath({subject: ':subject', id: ':id'}, ':paper'),
-    // Only the page reads the document here: sending reads it under its lock, with the same checks.
+    // The document is loaded lazily, because only the page needs it here. Sending loads it again under a lock, with the
+    // same checks.
     load(ctx) {
       const record = {subject: String(ctx.params.subject), id: String(ctx.params.id)}
       const name = String(ctx.params.paper)
@@ -88,7 +89,8 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 /** The document, its deliveries so far, and its recipients with and without a known address. */
 async function readDispatch(ctx: Ctx, deps: Deps, record: Of, name: string) {
   const document = await documentToSend(deps, ctx.state.caller, record, name)
-  // the document may bear a seal, which cannot be made in the transaction that sends it
+  // The audit trail is sealed now, because the document may print the seal, which cannot be created inside the sending
+  // transaction.
   await sealTrail(deps)
   const [recipients, links] = await Promise.all([document.recipients(), deliveriesOf(deps.db, record)])
   const ids = recipients.flatMap(({accountId}) => accountId ?? [])

@@ -17,23 +17,25 @@ export function stateOf({state, mailState}: Delivery): DispatchTable['state'] {
   return mailState === 'sent' || mailState === 'waiting' ? mailState : 'failed'
 }
 
-/** It has gone, or is still to go. */
+/** Whether a delivery has been sent or is still queued. */
 export const isUnderWay = (delivery: Delivery): boolean => ['waiting', 'sent'].includes(stateOf(delivery))
 
-/** The oldest first. */
+/** Lists the email deliveries of a record's documents, oldest first. */
 export const deliveriesOf = (db: Reader, {subject, id}: Of) =>
   withMail(db).where('subjectId', '=', id).where('subject', '=', subject).execute()
 
 export const insertDispatch = (db: Writer, row: DispatchTable) => db.insertInto('dispatch').values(row).execute()
 
-/** Dispatches whose outcome may still have to be logged; a mail that failed can be retried. */
+/** Lists the dispatches whose outcome may still have to be logged, including failed emails that are being retried. */
 export const unsettled = (db: Reader) =>
   withMail(db)
     .where('dispatch.state', 'in', ['waiting', 'failed'])
     .where((where) => where('dispatch.state', '=', 'waiting').or('mail.state', 'in', ['waiting', 'sent']))
     .execute()
 
-/** False when the dispatch was deleted, or another process settled it first. */
+/**
+ * Updates a dispatch's status. Returns false if the dispatch was deleted or another process changed its status first.
+ */
 export async function settle(db: Writer, {id, state: was}: Delivery, state: DispatchTable['state']): Promise<boolean> {
   const row = await lockRow(
     db,
@@ -45,8 +47,8 @@ export async function settle(db: Writer, {id, state: was}: Delivery, state: Disp
 }
 
 /**
- * A sender's mail that the server has not accepted, unless the document was sent again to the same account or to a
- * typed address.
+ * Lists a sender's dispatches that the mail server has not accepted, unless the document was later resent to the same
+ * account or to a manually entered address.
  */
 export const untaken = cachedQuery((db: Reader, {senderId, since}: {senderId: string; since: string}) =>
   withMail(db)

@@ -11,13 +11,16 @@ declare module '#core' {
   }
 }
 
-/** `id` is that of its mail. `recipient`: the name of the account, or the address that was typed. */
+/**
+ * One document emailed to one recipient. `id` is the email's id, and `recipient` is the account's name or the address
+ * that the sender entered.
+ */
 export type DispatchTable = {
   id: string
   subject: string
   subjectId: string
   unitId: string
-  /** The page of its record. */
+  /** The path of the record's page. */
   href: string
   paper: string
   label: string
@@ -33,19 +36,19 @@ export type DispatchTable = {
 
 export type Of = {subject: string; id: string}
 
-/** A recipient without an account gets mail only if the sender types his address. */
+/** A suggested recipient of a document. For a recipient without an account, the sender must enter the address. */
 export type Recipient = {name: string; accountId: string | null}
 
-/** What one recipient gets. `subject` and `text` are read by every server on the way. */
+/** The content of the email to one recipient. Every mail server in transit can read `subject` and `text`. */
 export type Content = {
   subject: string
   text?: string
   enclosures: Enclosure[]
-  /** Stored files that go with the letter as they are, such as a photograph. They never go without it. */
+  /** Stored files, such as a photograph, that are attached unchanged. They are never sent without the letter. */
   files?: readonly FileTable[]
   entry?: CalendarEntry
   href?: string
-  /** The administrator must not learn who gets it. */
+  /** If true, the email's recipient is hidden from the administrator. */
   discreet?: boolean
 }
 
@@ -55,16 +58,19 @@ export type Outgoing = {
   label: string
   edition: number
   unitId: string
-  /** The page of its record. */
+  /** The path of the record's page. */
   back: string
-  /** Nothing of it may go by mail. */
+  /** If true, the document is confidential and no part of it may be emailed. */
   secret?: boolean
-  /** It can no longer be sent, but its delivery history is still shown. */
+  /** If true, the document can no longer be sent, but its delivery history is still shown. */
   over?: boolean
-  /** A message that tells the sender what the mail holds and lacks. */
+  /** The key of a message that explains to the sender what the email includes and omits. */
   help?: string
   recipients(): Promise<Recipient[]>
-  /** For a recipient with this ability, or for an address outside; null when he may not read it. */
+  /**
+   * Builds the email for a recipient with this ability, or for an external address if `ability` is null. Returns null
+   * if the recipient may not read the document.
+   */
   contentFor(ability: Ability | null): Promise<Content | null>
 }
 
@@ -77,7 +83,7 @@ export type Dispatching = {
   papers(deps: Deps, caller: Caller, id: string): Promise<Outgoing[]>
   /** Locks a record that could be destroyed while its document is being sent. */
   lock?(tx: Tx, id: string): Promise<unknown>
-  /** Adds the delivery to the record's own list of who got what. */
+  /** Called when the mail server has accepted a document, to add the delivery to the record's own distribution list. */
   taken?(tx: Tx, taken: Taken): Promise<void>
 }
 
@@ -91,7 +97,7 @@ export const dispatchPath = ({subject, id}: Of, documentName: string): string =>
 
 declare module '#core' {
   interface Module {
-    /** What it sends out by mail, by the record's subject. */
+    /** The documents that the module can send by email, keyed by the record's subject name. */
     dispatches?: Record<string, () => Promise<Dispatching>>
   }
 }

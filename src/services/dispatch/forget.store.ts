@@ -1,13 +1,19 @@
 import type {Writer} from '#core'
 import {forgetMailAbout} from '#services/mail'
 
-/** For records that are destroyed or hidden. Mail that is still queued is never sent. */
+/**
+ * Deletes the dispatches and emails of records that are destroyed or hidden. Emails that are still queued are never
+ * sent.
+ */
 export async function forgetDispatches(db: Writer, subject: string, ids: string[]): Promise<void> {
   await db.deleteFrom('dispatch').where('subjectId', 'in', ids).where('subject', '=', subject).execute()
   await forgetMailAbout(db, subject, ids)
 }
 
-/** For a record with hidden text that its mail still contains: queued mail fails, and its sender is notified. */
+/**
+ * Deletes the content of a record's emails, because it contains text that has since been redacted. Queued emails then
+ * fail, and their sender is notified.
+ */
 export async function stopDispatches(db: Writer, id: string): Promise<void> {
   const ids = db.selectFrom('dispatch').select('id').where('subjectId', '=', id)
   await db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute()

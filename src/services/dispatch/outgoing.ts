@@ -1,7 +1,7 @@
 import type {Caller, Deps} from '#core'
 import type {Of, Outgoing} from './dispatch.ts'
 
-/** Loads the `Dispatching` that a module declares for this subject. */
+/** Loads the `DispatchSource` that a module declares for this subject. */
 export const dispatchingOf = ({modules}: Pick<Deps, 'modules'>, subject: string) =>
   modules
     .flatMap(({dispatches = {}}) => Object.entries(dispatches))

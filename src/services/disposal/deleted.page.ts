@@ -6,8 +6,8 @@ import {type Crumb, type Ctx, show} from '#web'
 import {deletedById} from './deleted.store.ts'
 
 /**
- * For a URL whose record is missing. A deleted record's owner is no longer known, so the deletion is shown only to
- * those who may read all of its kind in the province.
+ * Renders the 'destroyed' page at the URL of a deleted record. The record's owner is no longer known, so only users who
+ * may read all such records in the province see the page.
  * @throws Refusal not-found
  */
 export async function showDeleted(ctx: Ctx, deps: Deps, subject: Subject, above: Crumb): Promise<void> {
@@ -19,7 +19,10 @@ export async function showDeleted(ctx: Ctx, deps: Deps, subject: Subject, above:
 
 type Destroyed = {subject: string; id: string; title: string; above: Crumb[]; destroyedOn: Day}
 
-/** In place of the page of a record that the reader may read and that was destroyed. */
+/**
+ * Renders the placeholder page of a destroyed record. The calling code must have checked that the user may read the
+ * record.
+ */
 export async function showDestroyed(ctx: Ctx, deps: Deps, {subject, above, ...record}: Destroyed): Promise<void> {
   const {events} = await timelineFor(deps, ctx.state.caller, subject, record.id, ctx.state.lang)
   show(ctx, deps, 'destroyed', {...record, crumbs: [...above, {label: record.title, href: null}], history: events})

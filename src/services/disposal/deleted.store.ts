@@ -1,4 +1,5 @@
-// A record about one person is deleted whole. Only a marker stays, which says that it existed and in which year.
+// Disposes of a record about one person by deleting it entirely. Only a marker remains, which shows that the record
+// existed and in which year.
 
 import {
   type Ability,
@@ -22,16 +23,19 @@ declare module '#core' {
   }
 }
 
-/** The province, and the year whose figures counted it, if any did. */
+/** The record's province, and the fiscal year whose statistics included the record, if any. */
 type Counted = {unitId: string; fiscalYear: number | null}
 
 type Kind<Row> = {
   subject: Subject
-  /** Null while it has not ended, or something depends on it. */
+  /** Returns the date on which the record ended, or null while it is active or another record depends on it. */
   endedOn(row: Row, db: Reader): Day | null | Promise<Day | null>
   /** Text outside the row itself that may contain a name. */
   words?(row: Row, db: Reader): Promise<string[]>
-  /** Wipes it, and deletes what belongs to it. */
+  /**
+   * Deletes the record's dependent rows and the data that services store about it. Returns the province and year for
+   * the deletion marker.
+   */
   clear(tx: Tx, row: Row): Promise<Counted>
 }
 

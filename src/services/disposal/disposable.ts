@@ -3,13 +3,19 @@ import type {Ability, Reader, Subject, Tx} from '#core'
 import type {Keys} from '#lib'
 import type {Day} from '#thai'
 
-/** `reference` is its number in a register and stays on the list for good, so it names nobody. */
+/**
+ * A record that has ended. `reference` is its register number, which stays on the disposal list permanently and so must
+ * not name anyone.
+ */
 export type Ended = {id: string; reference: string; endedOn: Day}
 
-/** `ids`: its own, and those of the records that would go with it. `words`: all its text in which a name may stand. */
+/**
+ * A record's searchable content. `ids` are its own id and those of the records destroyed with it, and `words` is all
+ * its text that may contain a name.
+ */
 export type Content = {id: string; ids: string[]; words: (string | null)[]}
 
-/** What people wrote, without the name of the officer who typed it. */
+/** Returns all string values of a row, except the name of the officer who entered it. */
 export const textsIn = (row: object): string[] =>
   Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
@@ -17,20 +23,26 @@ export type Disposable = {
   subject: Subject
   /** The readable records that ended by `until` and still exist, the oldest first; with `id`, only that one. */
   ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<Ended[]>
-  /** The id of the record with this number, ended or not, if the reader may read it and it is still there. */
+  /**
+   * Finds the id of the record with this register number, whether or not it has ended, provided that it still exists
+   * and the user may read it.
+   */
   numbered(db: Reader, ability: Ability, reference: string, today: Day): Promise<string | undefined>
   contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<Content[]>
-  /** Records of another kind that are destroyed with these, by owner id. Their holds and retention protect both. */
+  /**
+   * The dependent records of another type that are destroyed together with these records, by owner id. A legal hold or
+   * retention period on a dependent record also protects its owner.
+   */
   takes?: {kind: string; of(db: Reader, ids: string[]): Promise<Map<string, string[]>>}
-  /** Locks the record, so that nobody opens it again before it is destroyed. */
+  /** Locks the record, so that it cannot be reopened before it is destroyed. */
   lock(tx: Tx, id: string): Promise<unknown>
-  /** Deletes or empties its rows, and calls `wipe` for what the services store about them. */
+  /** Deletes or blanks the record's rows, and calls `wipeServiceData` for the data that services store about them. */
   destroy(tx: Tx, id: string): Promise<void>
 }
 
 declare module '#core' {
   interface Module {
-    /** Records that it can destroy, by their kind in `rules/parameters/retention.json`. */
+    /** The types of record that the module can destroy, keyed as in `rules/parameters/retention.json`. */
     disposables?: Record<string, () => Promise<Disposable>>
   }
 }

@@ -8,9 +8,9 @@ import {holdsOn} from '#services/jobs'
 type Records = Readonly<Record<string, readonly string[]>>
 
 /**
- * Deletes the approval requests, issued documents, files and payloads of records, given as ids by subject. Their events
- * stay with their hashes, and each record that had any gets a last one. `keepIssued`: the records whose issued
- * documents stay.
+ * Deletes the approval requests, issued documents, files and event payloads of records, given as ids by subject. The
+ * audit events remain with their hashes, and each record that has events gets a final 'destroyed' event. Records in
+ * `keepIssued` keep their issued documents.
  */
 export async function wipe(tx: Tx, records: Records, keepIssued: readonly string[] = []): Promise<void> {
   await tx.flush()
@@ -86,18 +86,20 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
   await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
 }
 
-/** For a row without a history of its own: deletes the payloads of these events in another record's history. */
+/**
+ * Deletes the payloads of the given audit events. Use this for a row whose events are part of another record's history.
+ */
 export async function wipePayloads(tx: Tx, ids: string[]): Promise<void> {
   for (const subjectId of ids) tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
   await tx.flush()
   await inBatches(ids, (some) => tx.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
 }
 
-// A record that was only begun may go without a disposal list. One that was worked on may not: no list would find its trail.
 
 /**
- * `records`: it and its parts.
- * @throws Refusal conflict with `refusal`: somebody has worked on it since, or a hold names it or its kind
+ * Checks that a record was only created and never worked on, so that it may be deleted without a disposal list. A used
+ * record may not be, because no list would ever find its audit trail. `records` lists the record and its parts.
+ * @throws Refusal conflict with the message `refusal` if the record was used, or a legal hold covers it or its type
  */
 export async function assertUnused(tx: Tx, kind: string, records: Records, refusal: string): Promise<void> {
   const ids = Object.values(records).flat()
@@ -111,7 +113,7 @@ export async function assertUnused(tx: Tx, kind: string, records: Records, refus
   const isUsed = events.some(
     ({accountId, requestId}) => accountId && (!requestId || requestId !== events[0]?.requestId),
   )
-  // holds on people are secret, and a refusal would give them away
+  // Legal holds on people are not checked, because they are confidential and a refusal would reveal them.
   const isHeld = (await holdsOn(tx.db, kind)).some(
     ({scope, recordId}) => scope === 'kind' || ids.includes(recordId ?? ''),
   )

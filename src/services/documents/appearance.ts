@@ -10,7 +10,7 @@ import {type Note, type Sheet, sendSheet, wantsModel} from './show-document.ts'
 
 export type Appearance = {stationery: typeof blankStationery; thaiDigits: boolean}
 
-/** Returns the present emblem with the settings of a day. */
+/** Reads the stationery and digit settings in force on a date, together with the current emblem. */
 export const readAppearance = async (db: Reader, day: Day): Promise<Appearance> => ({
   stationery: await readStationery(db, day),
   thaiDigits: await usesThaiDigits(db, day),

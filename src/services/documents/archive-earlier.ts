@@ -1,4 +1,4 @@
-// Renders and archives the documents that were issued before the program archived them.
+// Renders and archives the documents that were issued before Mukda had an archive.
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
@@ -7,7 +7,10 @@ import {documentTemplates} from './template.ts'
 
 const atOnce = 20
 
-/** A document that fails here is still shown from its record. The payload's `only` names the kinds to archive. */
+/**
+ * The job that archives previously issued documents. The payload's `only` limits it to some document types. A document
+ * that fails to archive is still rendered from its record.
+ */
 export const archiveEarlier: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let archived = 0

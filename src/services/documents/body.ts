@@ -27,7 +27,10 @@ export const documentBodySchema = z.object({
   opening: z.string(),
   blocks: z.array(documentBlockSchema),
   closing: z.string(),
-  /** The text of the paper that a memorandum asks to have signed. In print its clean copy takes its place. */
+  /**
+   * The text of the document that a memorandum submits for signature. In print, that document's clean copy replaces
+   * this text.
+   */
   attached: z.array(documentBlockSchema).optional(),
   urgency: z.enum(urgencies).optional(),
 })
@@ -35,7 +38,10 @@ export type DocumentBody = z.infer<typeof documentBodySchema>
 
 export const readDocumentBody = frozenJsonReader('document body', documentBodySchema)
 
-/** The blocks for the partials. Each table cell also names its column, because on a phone a cell stands alone. */
+/**
+ * Prepares blocks for the templates by adding the column heading to each table cell, because phones display cells
+ * without the header row.
+ */
 export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
   blocks.map((block) =>
     block.kind === 'table'

@@ -1,4 +1,5 @@
-// The code by which the holder of an issued document checks it. Nothing is stored: it follows from a key and the content.
+// The code with which a recipient verifies an issued document. It is derived from a key and the document's content, and
+// is not stored.
 import {createCipheriv, createDecipheriv, createHmac} from 'node:crypto'
 import {ulidToUUID, uuidToULID} from 'ulid'
 import {type Keys, keyFor} from '#lib'
@@ -6,11 +7,14 @@ import type {IssuedDocumentTable} from './tables.ts'
 
 export const checkPath = (code: string): string => `/verify/${code}`
 
-/** An id tells the millisecond of its making, so it is encrypted. It is exactly one block. */
+/** The cipher that hides the document's id, which would reveal its creation time. The id is exactly one AES block. */
 const cipher = 'aes-256-ecb'
 const idKey = (keys: Keys) => keyFor(keys, 'paper id')
 
-/** The hash is keyed too: with the plain one, a reader could try out a withheld salary until it fits. */
+/**
+ * Derives an issued document's verification code and printed hash. The hash is keyed too, because a plain hash would
+ * let a reader find a withheld salary by trial and error.
+ */
 export function codeAndHash(keys: Keys, {id, kind, subjectId, edition, issuedOn, sheet}: IssuedDocumentTable) {
   const content = JSON.stringify([id, kind, subjectId, edition, issuedOn, sheet])
   const mac = createHmac('sha256', keyFor(keys, 'paper content')).update(content).digest()
@@ -21,7 +25,10 @@ export function codeAndHash(keys: Keys, {id, kind, subjectId, edition, issuedOn,
   }
 }
 
-/** The id that a code claims; only `codeAndHash` of that document tells whether the code is genuine. */
+/**
+ * Decrypts the document id in a verification code. This does not prove that the code is genuine; compare it with
+ * `deriveVerificationCode` for that document.
+ */
 export function idInCode(keys: Keys, code: string): string | null {
   if (!/^[\w-]{40}$/.test(code)) return null
   const hidden = Buffer.from(code, 'base64url').subarray(0, 16)

@@ -11,7 +11,10 @@ import {numbersIn} from './original/original.ts'
 import {readSheet} from './sheet-html.ts'
 import {readBy} from './withheld.ts'
 
-/** An invented code, an altered document and a destroyed one get the same answer. */
+/**
+ * Renders the public verification page for a document's code. An invented code, an altered document and a destroyed
+ * document all get the same 'not found' response.
+ */
 export async function showCheck(ctx: Ctx, deps: Deps): Promise<void> {
   ctx.set('X-Robots-Tag', 'noindex')
   const code = ctx.params.code ?? ''

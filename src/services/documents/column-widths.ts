@@ -1,12 +1,15 @@
-// Works out the widths of a table's columns from their text, as a browser does, so that every program lays the file out
-// alike.
+// Calculates a table's column widths from its text, as a browser does, so that every word processor lays out the file
+// in the same way.
 
 import {splitWords} from '#thai'
 
 /** Vowels and tone marks above and below a letter take no width. */
 const marks = /\p{Mn}/gu
 
-/** Widths in letters, a little over those of Laksaman, which stands in where TH SarabunPSK is missing and is wider. */
+/**
+ * The widths of digits and punctuation relative to an average letter. They slightly exceed those of Laksaman, the wider
+ * font that is substituted when TH SarabunPSK is missing.
+ */
 const unlikeLetters: [signs: RegExp, width: number][] = [
   [/[๐-๙]/g, 1.3],
   [/\d/g, 1.08],
@@ -33,7 +36,7 @@ const widest = (texts: Iterable<string>): number => {
   return most
 }
 
-/** With half a letter to spare, because some words have only wide ones. */
+/** Returns the width of a text's longest word, plus half a letter for words that consist only of wide letters. */
 const longestWord = (text: string): number => widest(splitWords(text)) + 0.5
 
 const longestNumber = (texts: readonly string[]): number => widest(texts.flatMap((text) => text.match(numbers) ?? []))
@@ -45,7 +48,7 @@ const readable = 4
 export const narrowestTable = (columns: Measured['columns']): number =>
   columns.reduce((sum, texts) => sum + Math.max(narrowest, longestNumber(texts), Math.min(readable, widest(texts))), 0)
 
-/** `figures`: columns whose text must stay on one line. */
+/** A table's cell texts by column. `figures` marks the numeric columns, whose cells must not wrap. */
 export type Measured = {columns: readonly (readonly string[])[]; figures: readonly boolean[]}
 
 /**
@@ -58,7 +61,7 @@ export function columnWidths({columns, figures}: Measured, width: number, letter
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))
     const number = longestNumber(texts)
-    // the first text is the heading, which may wrap
+    // The first text of a column is its heading, which may wrap.
     const unbroken = texts.map((text, row) => (figures[at] && row > 0 ? widest(text.split('\n')) : longestWord(text)))
     const least = unbroken.reduce((most, each) => Math.max(most, each), number)
     return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, widest(lines)))}

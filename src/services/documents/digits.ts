@@ -1,14 +1,14 @@
-// Puts a document into Thai digits, except for what has to be typed exactly as it stands.
+// Converts a document's digits to Thai digits, except in text that readers must copy exactly.
 import {thaiDigits} from '#thai'
 import {type DocumentElement, type DocumentNode, hasClass} from './elements.ts'
 
-/** Addresses, codes and references contain Latin letters, and would lead nowhere in other digits. */
+/** Detects URLs, codes and references by their Latin letters. They would not work with Thai digits. */
 const typedAsItStands = /[a-z]/i
 
 const inThai = (text: string): string =>
   text.replace(/\S+/g, (word) => (typedAsItStands.test(word) ? word : thaiDigits(word)))
 
-/** The same document in Thai digits. Text with the class `as-is` stays unchanged. */
+/** Returns a copy of the document with Thai digits. Text with the class `as-is` stays unchanged. */
 export const withThaiDigits = (main: DocumentElement): DocumentElement => ({
   ...main,
   classes: [...main.classes, 'thai-digits'],

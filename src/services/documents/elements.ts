@@ -58,7 +58,10 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   img: ['qr', 'emblem'],
 }
 
-/** Attributes without meaning on paper, those of a picture, and the default digits of an archived sheet. */
+/**
+ * The attributes allowed in a document: those without effect in print, those of images, and an archived sheet's default
+ * digits.
+ */
 export const documentAttributes: ReadonlySet<string> = new Set([
   'class',
   'id',
@@ -81,13 +84,13 @@ export type DocumentElement = {
   children: DocumentNode[]
 }
 
-/** An element, or the words between elements. */
+/** An element or a text node. */
 export type DocumentNode = DocumentElement | string
 
 export const hasClass = (node: DocumentNode, name: string): boolean =>
   typeof node !== 'string' && node.classes.includes(name)
 
-/** The elements within an element; words between them are only the template's line ends. */
+/** Returns an element's child elements, without the text nodes between them. */
 export const elementsIn = ({children}: DocumentElement): DocumentElement[] =>
   children.filter((node) => typeof node !== 'string')
 
@@ -98,7 +101,7 @@ export const textOf = (node: DocumentNode): string =>
 export const holdsClass = (node: DocumentNode, name: string): boolean =>
   typeof node !== 'string' && (hasClass(node, name) || node.children.some((child) => holdsClass(child, name)))
 
-/** Whether it holds a mark of secrecy. */
+/** Whether a node contains a confidentiality marking. */
 export const isMarked = (node: DocumentNode): boolean => holdsClass(node, 'secrecy')
 
 export const newElement = (tag: string, className: string, ...children: DocumentNode[]): DocumentElement => ({

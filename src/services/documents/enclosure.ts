@@ -1,4 +1,4 @@
-// Documents as files that leave the program.
+// Prepares documents for sending outside Mukda as files, such as email attachments.
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
 import {type DocumentElement, elementsIn, hasClass, isMarked, textOf} from './elements.ts'
@@ -33,14 +33,14 @@ export type Enclosure = {
 const urgencyMarksIn = (node: DocumentElement): string[] =>
   hasClass(node, 'urgency') ? [textOf(node)] : elementsIn(node).flatMap(urgencyMarksIn)
 
-/** Whether it bears a mark of secrecy. */
+/** Whether an enclosure has a confidentiality marking. */
 export const isSecret = ({main}: Enclosure): boolean => isMarked(main)
 
-/** The number of the edition that went out last; 0 while none has. */
+/** Returns the number of a document's latest archived edition, or 0 if it has not been issued. */
 export const lastEdition = async (db: Reader, kind: string, id: string): Promise<number> =>
   (await editionsOf(db, kind, id)).at(-1)?.edition ?? 0
 
-/** The view model of that edition; null while there is none. */
+/** Loads the view model of a document's latest archived edition, or null if it has not been issued. */
 export async function lastModel<Model>(db: Reader, kind: string, id: string): Promise<Model | null> {
   const edition = await lastEdition(db, kind, id)
   return edition === 0 ? null : (readArchivedModel((await editionOf(db, kind, id, edition)).model) as Model)
@@ -48,7 +48,10 @@ export async function lastModel<Model>(db: Reader, kind: string, id: string): Pr
 
 type Reading = {may?: (what: string) => boolean; fill?: Fill; withSeal?: boolean}
 
-/** The last edition of an issued document. Withheld passages appear only where `may` or `fill` provides for them. */
+/**
+ * Loads the latest edition of an issued document as an enclosure. A withheld passage appears only if `may` allows it or
+ * `fill` supplies its text.
+ */
 export async function issuedEnclosure(
   deps: Deps,
   kind: string,
@@ -79,7 +82,7 @@ export async function issuedEnclosure(
   }
 }
 
-/** For a document that its record stores itself, outside the archive. */
+/** Renders an enclosure from a view model, for a document that is stored with its record instead of in the archive. */
 export const drawnEnclosure = (deps: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
   title: model.title,
   main: renderSheet(deps, view, model, blankStationery),

@@ -1,4 +1,5 @@
-// What is printed in the margin of an issued document. It is no part of the archived sheet.
+// The imprint in the margin of an issued document: its QR code, hash and audit trail seal. It is not part of the
+// archived sheet.
 import {type Deps, translator} from '#core'
 import {qrPicture} from '#lib'
 import {sealLineAfter} from '#services/seals'
@@ -11,7 +12,10 @@ export type Imprint = {lines: string[]; check: {qr: string; href: string} | null
 
 const thai = translator('th')
 
-/** The seal of the trail that covers the making of a paper or an event. */
+/**
+ * Builds an imprint with the audit trail seal that covers the document or event with this id, or null if there is no
+ * such seal.
+ */
 export async function sealImprint(deps: Deps, id: string): Promise<Imprint | null> {
   const seal = await sealLineAfter(deps, id)
   return seal ? {lines: [thai('print.seal', {seal})], check: null} : null
@@ -25,10 +29,10 @@ export async function imprintOf(
   main: DocumentElement,
   {site, withSeal}: Printing,
 ): Promise<Imprint | null> {
-  // one that was rebuilt later is not known to be what went out
+  // A document that was reconstructed later gets no imprint, because it may differ from what was issued.
   if (row.afterwards === 1) return null
   const seal = withSeal ? await sealImprint(deps, row.id) : null
-  // a secret document must not invite a camera, nor be confirmed to whoever it has leaked to
+  // A confidential document gets no QR code, which would invite photographs and confirm a leaked copy as genuine.
   if (!site || isMarked(main) || (await readSetting(deps.db, 'office.paperCode', deps.clock.today())) === 'off')
     return seal
   const {code, hash} = codeAndHash(deps.keys, row)

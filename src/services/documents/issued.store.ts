@@ -5,9 +5,10 @@ import type {IssuedDocumentTable} from './tables.ts'
 export type Sent = {id: string; on: Day}
 
 /**
- * Finds the issued documents of a kind that are not archived, in order of id: rows of `table` with a day in `column`.
- * @param only further columns with their values
- * @param key the column that names the record
+ * Creates a query for the issued but unarchived documents of a type, ordered by id. A row of `table` counts as issued
+ * if `column` holds a date.
+ * @param only further column values that a row must have
+ * @param key the column that holds the record's id
  */
 export const unarchivedIn =
   (
@@ -35,7 +36,7 @@ export const insertIssued = (db: Writer, row: IssuedDocumentTable) => db.insertI
 
 export type Edition = Pick<IssuedDocumentTable, 'id' | 'edition' | 'issuedOn' | 'reason' | 'hash'>
 
-/** All editions of an issued document, the first one first, without their text. */
+/** Lists all editions of an issued document, oldest first, without their text. */
 export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise<Edition[]> =>
   db
     .selectFrom('issuedPaper')

@@ -37,9 +37,12 @@ type Issued = {
   on: Day
   reason?: string | null
   afterwards?: boolean
-  /** The document becomes a further edition even if it reads like the last. */
+  /** If true, a new edition is archived even if its text equals the previous edition's. */
   isAnew?: boolean
-  /** Nobody signs the further edition, so it keeps the digits, the scan and the signer's changes of the last one. */
+  /**
+   * If true, the new edition is not signed again, so it inherits the previous edition's digits, scan and signer's
+   * changes.
+   */
   isSamePaper?: boolean
 }
 
@@ -83,21 +86,23 @@ type IssuedQuery = {
   /** Whether the reader may read a withheld passage. */
   may?: (what: string) => boolean
   fill?: Fill
-  /** The record is being changed for a further edition, which is shown unless an earlier one is asked for. */
+  /** If true, a new edition is being drafted, and the draft is shown unless an archived edition is requested. */
   drafting?: boolean
-  /** The document is proposed and is signed as it stands, so it bears no draft mark. */
+  /** If true, the document has been submitted and will be signed as it is, so it has no draft mark. */
   isProposed?: boolean
   /** Notes shown beside the document or its draft, mainly on what has happened to its subject since. */
   since?: Note[]
   /** A line in Thai that is printed above the archived text, such as that the document has been replaced. */
   stamp?: string
-  /** Where this reader came from, if not from the page of its record. */
+  /** The target of the back link, if it is not the record's page. */
   back?: string
-  /** This reader may not see what stood in it before a correction. */
+  /** If true, the user may see only the latest edition, not the text before a correction. */
   latestOnly?: boolean
-  /** It carries the seal of the trail out of the office. */
+  /**
+   * If true, the audit trail's seal is printed on the document, so that a copy of the seal exists outside the office.
+   */
   withSeal?: boolean
-  /** That of `DocumentPage`, also for what was issued without one. */
+  /** Sets `DocumentPage.secretTitle`, including for editions that were archived without it. */
   secretTitle?: string
   /** The days that a recurring report covers. */
   period?: Period

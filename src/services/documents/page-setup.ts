@@ -1,11 +1,14 @@
-// The measures of an official document in Word's units. The print page has the same ones in views/assets/sheet*.css.
+// The dimensions of an official document in Word's units. The print page repeats them in views/assets/sheet*.css.
 
 /** Converts centimetres to twentieths of a point. */
 export const cm = (length: number): number => Math.round((length * 1440) / 2.54)
 
 export const a4 = {width: 11906, height: 16838}
 
-/** คำอธิบายการพิมพ์หนังสือราชการ: 3 cm on the left, where the holes are punched, and 2 cm on the right. */
+/**
+ * The portrait page margins from the guide to typing official letters (คำอธิบายการพิมพ์หนังสือราชการ): 3 cm on the
+ * left, where holes are punched, and 2 cm on the right.
+ */
 export const upright = {top: cm(2.5), right: cm(2), bottom: cm(2), left: cm(3), header: cm(1.25), footer: cm(1)}
 export const lying = {
   top: cm(1.25),
@@ -20,14 +23,14 @@ export const lying = {
 export const uprightWidth = a4.width - upright.left - upright.right
 export const lyingWidth = a4.height - lying.left - lying.right
 
-/** ย่อหน้า: where a paragraph of an official letter begins. */
+/** The first-line indent (ย่อหน้า) of a paragraph in an official letter. */
 export const firstLine = cm(2.5)
 
-/** The height of the garuda on a letter, an order or an announcement, and on a memorandum. */
+/** The height of the Garuda emblem on a letter, order or announcement. A memorandum uses `memoEmblemHeight`. */
 export const garuda = cm(3)
 export const smallGaruda = cm(1.5)
 
-/** Half points. */
+/** Font sizes in half-points. */
 export const size = {
   text: 32,
   label: 40,

@@ -1,4 +1,7 @@
-/** `name` is that of a template, or of another editable document such as an approval request. */
+/**
+ * Returns the path of the wording editor. `name` identifies a template or another editable document, such as an
+ * approval request.
+ */
 export const wordingPath = (name: string, subjectId: string): string => `/documents/${name}/${subjectId}/wording`
 
 export const originalPath = (name: string, subjectId: string, edition: number | string): string =>

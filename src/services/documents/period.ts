@@ -1,4 +1,4 @@
-// The days that a recurring report covers, and their form in the address of the wording editor.
+// The period that a recurring report covers, with its label and its query parameters for the wording editor.
 import {type Day, formatDay} from '#thai'
 
 export type Period = {from: Day; to: Day}

@@ -22,7 +22,10 @@ const meant = (text: string): string =>
 
 export const written = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
 
-/** The document within a page. @throws Error when the HTML is not well-formed or uses anything that is not allowed */
+/**
+ * Parses the `<main>` element of a rendered page into a document tree.
+ * @throws Error if the HTML is not well-formed or uses anything that is not allowed
+ */
 export function readSheet(page: string): DocumentElement {
   const root = element('root')
   const open = [root]
@@ -61,7 +64,7 @@ function refuse(what: string): never {
   throw new Error(`A paper cannot hold ${what}`)
 }
 
-/** The page with its document replaced. */
+/** Returns the page's HTML with its `<main>` element replaced by the given document. */
 export const withSheet = (page: string, main: DocumentElement): string => page.replace(sheet, () => write(main))
 
 export function write(node: DocumentNode): string {

@@ -19,14 +19,16 @@ import {withSheet} from './sheet-html.ts'
 
 export type {Note}
 
-// On a phone a row of a table becomes a card, in which each cell has to name its column.
 
 const textOf = (node: DocumentNode): string => (typeof node === 'string' ? node : node.children.map(textOf).join(' '))
 
 const within = (node: DocumentElement | undefined): DocumentElement[] =>
   (node?.children ?? []).filter((child) => typeof child !== 'string')
 
-/** The document with the heading of its column on each cell that has no label of its own. */
+/**
+ * Labels each unlabelled table cell with its column heading. On a phone a row is displayed as a card, in which each
+ * cell must name its column.
+ */
 function withLabels(node: DocumentElement, above: readonly string[] = []): DocumentElement {
   const head = within(node).find(({tag}) => tag === 'thead')
   const headings = head ? within(within(head).at(-1)).map(textOf) : above
@@ -42,13 +44,16 @@ function withLabels(node: DocumentElement, above: readonly string[] = []): Docum
 
 export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
-/** Whether a program asks for a document's model and not for its page or file. */
+/** Whether the request asks for a document's view model as JSON, instead of its page or Word file. */
 export const wantsModel = (ctx: Ctx): boolean => queryOf(ctx).as !== 'word' && wantsJson(ctx)
 
 /** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
 export type DocumentPage = Page & {
   back: string
-  /** Its title while it bears a mark of secrecy: numbers that tell it from others, and nothing of its matter. */
+  /**
+   * The title used if the document is marked confidential. It identifies the document by number without revealing its
+   * subject.
+   */
   secretTitle?: string
 }
 
@@ -90,7 +95,7 @@ export async function showTogether(ctx: Ctx, deps: Deps, sheets: readonly [Sheet
   const main = withSignerNotes(read(sheets[0]), notes)
   main.classes.push('together')
   for (const other of others) {
-    // a landscape part ends its page by itself
+    // A landscape part needs no page break, because it already ends its page.
     if (!elementsIn(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
     main.children.push(...elementsIn(read(other)).filter(({tag}) => tag !== 'h1'))
   }
@@ -104,7 +109,7 @@ type Extras = {
   view?: string
   /** An edition that was archived without its default digits follows the setting of this day. */
   issuedOn?: Day
-  /** The default that was stored with the document, in place of the setting. */
+  /** Whether to use Thai digits by default, as stored with the document. It overrides the office's setting. */
   thaiDigits?: boolean
   notes: Note[]
   imprint?: Imprint | null
@@ -112,7 +117,10 @@ type Extras = {
   actions?: {label: string; href: string}[]
 }
 
-/** Sends a document, or its model to a program. A draft with a signature is marked, unless its clean copy is asked for. */
+/**
+ * Sends a document as a page, Word file or JSON model. A draft with a signature line gets a draft mark, unless its
+ * clean copy is requested.
+ */
 export async function sendDocument(
   ctx: Ctx,
   deps: Deps,
@@ -145,7 +153,8 @@ export async function sendSheet(
   const thaiByDefault = thaiDigits ?? (await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await printableSheet(deps, main, thai)
-  // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
+  // A confidential document gets a neutral title, because its real title may contain an accusation and would remain in
+  // the browser history and downloads folder.
   const title = isMarked(main) ? (model.secretTitle ?? secretTitle) : model.title
   if (as !== 'word') {
     const sheet = {

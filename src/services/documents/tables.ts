@@ -18,14 +18,16 @@ export type IssuedDocumentTable = {
   edition: number
   issuedOn: Day
   reason: string | null
-  /** 1 when it was issued before the program archived documents, and was rebuilt from the records of its day. */
+  /**
+   * 1 if the document was issued before Mukda had an archive, and was reconstructed from the records as of its date.
+   */
   afterwards: number
-  /** The view model, as programs read it. */
+  /** The view model as JSON, which is returned to API clients. */
   model: string
-  /** The elements of the sheet, from which the page and the Word file are made, and the hash of this text. */
+  /** `sheet` is the document's HTML, from which the page and the Word file are made. `hash` is its SHA-256. */
   sheet: string
   hash: string
-  /** `Named[]` */
+  /** The people and units that the document names, as a JSON array of `NamedEntity`. */
   named: string
   recordedAt: string
   recordedByName: string
@@ -39,14 +41,19 @@ export type WordingTable = {
   unitId: string
   /** The record whose document has this wording, or null for the unit's default. */
   subjectId: string | null
-  /** Null restores the shipped wording for a unit, and the unit's wording for a document. */
+  /**
+   * The wording's text. Null resets a unit's default to the wording shipped with Mukda, or a document to its unit's
+   * default.
+   */
   wording: string | null
   urgency: Urgency | null
   recordedAt: string
   recordedByName: string
 }
 
-/** What is known of the paper that was signed. `id` is that of the archived edition, or of an approval request. */
+/**
+ * The details of a document's signed paper original. `id` is the id of the archived edition or of an approval request.
+ */
 export type SignedOriginalTable = {
   id: string
   /** The number and date, for an edition that was archived before the registry numbered it. */

@@ -1,4 +1,4 @@
-// What a module declares of a kind of document, and how the document is drawn from that declaration.
+// Defines how a module declares a type of document, and how the document is built from that declaration.
 
 import {z} from 'zod'
 import type {Caller, Deps, Reader, Tx} from '#core'
@@ -13,7 +13,7 @@ import type {Fill} from './withheld.ts'
 import {rewordedBody} from './wording/current-wording.ts'
 import type {Wording} from './wording/wording.ts'
 
-/** Somebody or some unit that a document names; `kind` is its subject's name in abilities. */
+/** A person or unit that a document names. `kind` is the record's permission subject name. */
 const namedSchema = z.object({kind: z.string(), id: z.string(), name: z.string()})
 export type Named = z.infer<typeof namedSchema>
 
@@ -28,7 +28,7 @@ export type Drawn<Model extends DocumentPage = DocumentPage> = {
   requestId?: string | null | undefined
 }
 
-/** What somebody who writes a document may do with it now. */
+/** An author's current rights and restrictions on a document. */
 export type Authorship = {
   /** The record whose history shows changes to the document. */
   record: {subject: string; subjectId: string; unitId: string | null}
@@ -51,7 +51,10 @@ export type Authorship = {
   scanRefusal?: string | null
   /** Runs in the transaction that has saved a wording, for a record that keeps a copy of its text. */
   afterRewording?(tx: Tx): Promise<void>
-  /** For a document of a secret case. Only the history of that case shows who saved a default from it. */
+  /**
+   * Set for a document of a confidential case. If an author saves its wording as the default, only that case's history
+   * shows who did so.
+   */
   secretCase?: {
     /** Returns the names and phrases of the case that a default with this text must not contain. */
     privateValues(text: string): string[]
@@ -60,24 +63,31 @@ export type Authorship = {
   }
 }
 
-/** @throws Refusal not-found or forbidden, unless the caller may write this document */
+/**
+ * Checks that the caller is an author of the document, and returns the author's rights.
+ * @throws Refusal not-found or forbidden otherwise
+ */
 export type RequireAuthor = (deps: Deps, db: Reader, caller: Caller, subjectId: string) => Promise<Authorship>
 
 /** A kind of document that is issued. */
 export type DocumentTemplate = {
-  /** Its name in the archive. */
+  /** The name under which documents of this type are archived. */
   name: string
   view: string
   /**
-   * Builds it from the record as it is now; null if there is none. What only some may read is `withheld`.
-   * @param on use the names of this day, for a document that was issued then and not archived
+   * Builds the document from the current record, or returns null if the record does not exist. Restricted passages must
+   * be wrapped with `markWithheld`.
+   * @param on the date whose names to use, for a document that was issued then but not archived
    */
   draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
-  /** Those that were issued but not archived, in order of id after `after`. */
+  /** Lists the documents that were issued but not archived, ordered by id and starting after the id `after`. */
   unkept(db: Reader, after: string, most: number): Promise<Sent[]>
   /** The document is always drawn from today's records. Its signed copies are listed beside it. */
   isNeverArchived?: boolean
-  /** For a document that is signed again and again: the `kind` of its wording. Its own wording ends with each signed copy. */
+  /**
+   * The `kind` of a recurring document's wording. Recording a signed copy resets the document's custom wording to the
+   * unit's default.
+   */
   recurringKind?: string | undefined
   /** Returns this report's template for a reporting period, so that the wording editor previews the same period. */
   forPeriod?(period: Period, caller: Caller): DocumentTemplate
@@ -95,7 +105,7 @@ export type DocumentTemplate = {
 
 declare module '#core' {
   interface Module {
-    /** Documents that go out and are archived as they were. */
+    /** The templates of the documents that the module issues and archives. */
     issuedDocuments?(): Promise<DocumentTemplate[]>
   }
 }
@@ -103,7 +113,10 @@ declare module '#core' {
 export const documentTemplates = async ({modules}: Pick<Deps, 'modules'>): Promise<DocumentTemplate[]> =>
   (await Promise.all(modules.map((module) => module.issuedDocuments?.() ?? []))).flat()
 
-/** For `catch` after `requireAuthor`: gives null for a caller who is no author. */
+/**
+ * A `catch` handler that turns a `Refusal` into null and rethrows other errors. Use it after `requireAuthor` for a
+ * caller who may not be an author.
+ */
 export function nullIfRefused(error: unknown): null {
   if (error instanceof Refusal) return null
   throw error
@@ -116,7 +129,8 @@ export async function applyWording<D extends Drawn>(db: Reader, name: string, su
   const [first] = await editionsOf(db, name, subjectId)
   const body = await rewordedBody(db, wording, subjectId, {requestId, firstEditionId: first?.id})
   if (!body) return drawn
-  // Some models also give programs these two paragraphs beside `document`.
+  // Some models repeat the opening and closing paragraphs outside `document` for API clients, so those copies are
+  // updated too.
   const copies = {
     ...('opening' in model && {opening: body.opening}),
     ...('closing' in model && {closing: body.closing}),

@@ -7,7 +7,10 @@ const of = '\u0002'
 const end = '\u0003'
 const passage = new RegExp(`${begin}([^${of}]*)${of}([^${end}]*)${end}`, 'g')
 
-/** Around a pasted table the delimiters get lines of their own. In its cells, they would leave half a table behind. */
+/**
+ * Marks text as a restricted passage with the given name. Around a pasted table the delimiters get their own lines,
+ * because delimiters inside its cells would leave a broken table when the passage is removed.
+ */
 export function withheld(what: string, text: string): string {
   const gap = text.includes('\t') ? '\n' : ''
   return `${begin}${what}${of}${gap}${text}${gap}${end}`
@@ -16,14 +19,14 @@ export function withheld(what: string, text: string): string {
 export const passagesIn = (text: string): {name: string; text: string}[] =>
   [...text.matchAll(passage)].map(([, name = '', text = '']) => ({name, text}))
 
-/** The text with those passages that this reader may read. */
+/** Replaces the restricted passages that the user may not read with a 'withheld' notice. */
 export const readBy = (text: string, may: (what: string) => boolean): string =>
   text.replace(passage, (_, what: string, text: string) => (may(what) ? text : translator('th')('print.withheld')))
 
 const inAllTexts = <Model extends object>(model: Model, change: (text: string) => string): Model =>
   JSON.parse(JSON.stringify(model), (_, value) => (typeof value === 'string' ? change(value) : value))
 
-/** The same for all texts in a view model. */
+/** Redacts the restricted passages that the user may not read in every string of a view model. */
 export const modelReadBy = <Model extends object>(model: Model, may: (what: string) => boolean): Model =>
   inAllTexts(model, (text) => readBy(text, may))
 

@@ -1,5 +1,5 @@
-// Writes a long list into a file that only the person who asked may download. After a crash it starts again from the
-// beginning.
+// Exports a long list in the background to a file that only the requester may download. After a crash, the job restarts
+// from the beginning.
 import {can, canSome, type RecordKind, transact, translator} from '#core'
 import {addMs, dayMs, idsOf, type Message} from '#lib'
 import {completeFile, growFile} from '#services/files'
@@ -12,7 +12,7 @@ export type ExportPayload = SheetQuery & {form: SheetForm}
 
 const rowsATime = 500
 
-/** The job that writes such a list, with the rows that the requester may export at the time it runs. */
+/** Creates the background job that exports a list, with the rows that the requester may export when the job runs. */
 export const exportJob =
   (sheetOf: SheetOf): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {
@@ -55,9 +55,10 @@ const writing = ({name, count: of}: Sheet, count: number): Message =>
     ? {key: 'export.writing', values: {name, count}}
     : {key: 'export.writingOf', values: {name, count, of: Math.max(of, count)}}
 
-// An exported file belongs to the job that made it. Whoever asked for it may read it, as long as he may still export
-// such a list and has lost none of the roles that filled it.
-
+/**
+ * The record type of exported files, each of which belongs to its job. The requester may download a file only while
+ * still allowed to export that list and still holding every role that the export was made with.
+ */
 export const exportRecord: RecordKind = {
   label: 'export.record',
   readable: (db, ability) => (canSome(ability, 'read', 'Export') ? readableExports(db, ability) : null),

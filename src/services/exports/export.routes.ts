@@ -12,12 +12,15 @@ type ExportOf = {
   /** The name of the list, as a message key. */
   title: string
   forms: readonly [SheetForm, ...SheetForm[]]
-  /** The kind of job that writes it; the module's jobs hold `exportJob(sheetOf)` under this name. */
+  /** The name of the background job for long exports. The module must register `exportJob(sheetOf)` under this name. */
   job: string
   sheetOf: SheetOf
 }
 
-/** The routes of an export: the file at once or, when there are too many rows, a page that has it made by a job. */
+/**
+ * Registers a list's export routes. A short list is downloaded immediately; a long list redirects to a page that starts
+ * a background job.
+ */
 export function exportRoutes(router: Routes, deps: Deps, of: ExportOf): void {
   for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx, deps, of, form))
   jobForm(router, deps, of)
@@ -40,7 +43,10 @@ async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportOf, form: S
 
 const longestUrl = 4000
 
-/** The page that has a long list written by a job. Its field `list` is the query of the list as it was shown. */
+/**
+ * Registers the page that starts a background export. Its hidden field `list` holds the query string of the list as it
+ * was displayed.
+ */
 function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}: ExportOf): void {
   const fields = {
     form: field.hidden(z.enum(forms).catch(forms[0])),
@@ -48,7 +54,7 @@ function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}:
   }
   formGroup(router, deps, {messages: 'export', keyOf: () => 'export'})('plan', {
     path: `${list}/export`,
-    // Whoever may not export learns it here, not from a failed job.
+    // The export permission is checked here, so that the user gets an immediate error instead of a failed job.
     async load(ctx) {
       const {caller, lang, body} = ctx.state
       const chosen = parseFields(fields, ctx.method === 'POST' ? body : queryOf(ctx))

@@ -12,7 +12,10 @@ export const readableExports = (db: Reader, ability: Ability) =>
 export const exportKinds = (db: Reader, ids: string[]) =>
   db.selectFrom('job').select(['id', 'kind']).where('id', 'in', ids).execute()
 
-/** The role grants with which the file was written; earlier versions did not note them. */
+/**
+ * Lists the ids of the role grants that the requester held when the export was written. Exports from earlier releases
+ * have none.
+ */
 export async function grantsBehind(db: Reader, id: string): Promise<string[]> {
   const job = await db.selectFrom('job').select('result').where('id', '=', id).executeTakeFirst()
   return readJson<{grantIds?: string[]}>(job?.result ?? '{}').grantIds ?? []

@@ -5,7 +5,7 @@ import {exportRecord} from './export-job.ts'
 
 declare module '#core' {
   interface Permissions {
-    /** `rely`: the role grant `grantId`, with which a file was written, is still his. */
+    /** `rely` checks that the user still holds the role grant `grantId` with which an export was written. */
     Export: 'read' | 'rely'
   }
 }
@@ -13,7 +13,7 @@ declare module '#core' {
 export {exportRoutes} from './export.routes.ts'
 export {exportJob} from './export-job.ts'
 
-/** Each module allows `read` of `Export` to the people for whom its jobs write files. */
+/** The exports service. Each module must allow `read` on `Export` to the users for whom its jobs write files. */
 export const exports: Module = {
   name: 'exports',
   abilities: ({actor, allow}) => allow('rely', 'Export', {grantId: {$in: idsOf(actor.grants)}}),

@@ -1,4 +1,4 @@
-// Files sent together with a form, none of which is stored twice.
+// Stores the files uploaded with a form, skipping duplicates.
 import {createHash} from 'node:crypto'
 import type {Deps, Tx} from '#core'
 import type {Upload} from '#web'
@@ -6,13 +6,16 @@ import {fileName, type NewFile, storeFile, wholeFile} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
-/** `earlier`: other records of the same subject that belong to the same matter. */
+/**
+ * The record that receives the files. `earlier` lists related records of the same type whose files also count as
+ * duplicates.
+ */
 type Owner = {subject: string; subjectId: string; unitId: string | null; earlier?: readonly string[]} & Pick<
   NewFile,
   'sealWith' | 'category'
 >
 
-/** How many files were stored, and the names of those that were there already. */
+/** The result of attaching files: the number stored (`kept`) and the names of the skipped duplicates (`repeated`). */
 export type Attached = {kept: number; repeated: string[]}
 
 /**
@@ -26,7 +29,7 @@ export async function attachAll(
 ): Promise<Attached> {
   const known = uploads.length > 0 ? await filesOfRecords(tx.db, owner.subject, [owner.subjectId, ...earlier]) : []
   const there = new Set(known.map(({sha256}) => sha256))
-  // the stored hash of an encrypted file is not that of its content
+  // Encrypted files are decrypted for the comparison, because their stored hash is that of the ciphertext.
   for (const {id, sealed, size} of known) {
     if (!owner.sealWith || !sealed || !uploads.some(({bytes}) => bytes.length === size)) continue
     const content = await wholeFile({db: tx.db, keys: owner.sealWith}, id).catch(() => null)
@@ -46,7 +49,7 @@ export async function attachAll(
   return attached
 }
 
-/** Stored files as if they were sent again, for another record; one at a time in memory. */
+/** Yields stored files as uploads, for attaching to another record. Only one file is in memory at a time. */
 export async function* uploadsFrom(
   deps: Pick<Deps, 'db' | 'keys'>,
   files: readonly FileTable[],
@@ -55,7 +58,7 @@ export async function* uploadsFrom(
     yield {field: 'files', name: fileName(deps, file), bytes: Buffer.from((await wholeFile(deps, file.id)).buffer)}
 }
 
-/** The message after sending, which mentions files that were there already. */
+/** Builds the flash message after an upload, which names any skipped duplicates. */
 export const attachedFlash = (key: string, {repeated}: Attached) =>
   repeated.length > 0 ? {key: `${key}Repeated`, values: {names: repeated.join(', '), count: repeated.length}} : {key}
 

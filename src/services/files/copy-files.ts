@@ -7,8 +7,8 @@ import type {FileOwner} from './seal-files.ts'
 import type {FileTable} from './tables.ts'
 
 /**
- * Copies of encrypted files are encrypted, and so are all copies for a `secret` record. Limits of size and kind are not
- * checked again. An unreadable file is skipped, and the new record's history says that it is missing.
+ * Copies files to another record. A copy is encrypted if its source is, or if the target is `secret`. Size and type
+ * limits are not checked again. An unreadable file is skipped and noted in the new record's history.
  * @returns the ids of the copies, whose names begin with `prefix`
  */
 export async function copyFiles(

@@ -4,7 +4,10 @@ import type {Deps} from '#core'
 import {readSetting} from '#services/settings'
 import type {Middleware} from '#web'
 
-/** As `partials/form/file` writes it. Nothing that people type can look like this, because it is escaped. */
+/**
+ * The placeholder for the size limit that `partials/form/file` renders. User input cannot imitate it, because input is
+ * escaped.
+ */
 const place = '<span data-megabytes>'
 
 export const fileLimitMiddleware = ({db, clock}: Deps): Middleware =>

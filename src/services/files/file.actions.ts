@@ -27,33 +27,37 @@ type FileReader = {db: Deps['db']; keys: Pick<Keys, 'file'>}
 export type NewFile = {
   /** Given when the record needs the file's id before it is stored. */
   id?: string
-  /** The sender's name for it; its kind is found from the content. */
+  /** The file name that the uploader gave. The file type is detected from the content. */
   name: string
   title?: string | null
   bytes: Uint8Array
-  /** The record it belongs to: whoever may read that may read the file. */
+  /** The record that the file belongs to. Anyone who may read the record may read the file. */
   subject: string
   subjectId: string
   unitId?: string | null
   /** The kinds accepted here; by default all but old Office files. */
   kinds?: readonly FileKind[]
-  /** Set when the caller has already found the kind from the content, and checks the size himself. */
+  /**
+   * Skips the type and size checks. Set it only if the calling code has detected the type from the content and checks
+   * the size itself.
+   */
   mediaType?: string
   category?: string | null
   /** Encrypts content and name at rest. */
   sealWith?: Pick<Keys, 'file'>
   /** The instant after which a nightly job deletes the file. */
   expiresAt?: string
-  /** A copy still says who attached the original, and when. */
+  /** For a copy: who attached the original file, and when. */
   copyOf?: Pick<FileTable, 'storedBy' | 'storedByName' | 'storedAt'>
-  /** The name of the form field it was sent in, for a refusal. */
+  /** The form field at which validation errors are reported. */
   field?: string
 }
 
 /**
- * Stores an attachment with its trail record. Whether the caller may do so must be checked before, by the module of the
- * record. Returns its id.
- * @throws Refusal invalid when it is too large, not of the kind its name says, or of a kind that is not accepted
+ * Stores an attachment, records its audit event and returns its id. The record's module must check the permission
+ * first.
+ * @throws Refusal invalid if the file is too large, its content does not match its extension, or its type is not
+ * accepted
  */
 export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
   const {name, mediaType} = await accepted(tx, file)
@@ -113,7 +117,10 @@ const titleOf = (id: string) => `file title ${id}`
 export const sealedTitle = ({file}: Pick<Keys, 'file'>, id: string, title: string | null): string | null =>
   title && sealBytes(file, titleOf(id), Buffer.from(title)).toString('base64url')
 
-/** The purpose a chunk is encrypted for. It binds the chunk to its place: moved elsewhere, it cannot be opened. */
+/**
+ * Returns a chunk's encryption context. It binds the chunk to its file and position, so that a moved chunk cannot be
+ * decrypted.
+ */
 export const placeOf = (id: string, position: number) => `file ${id} ${position}`
 
 /** A file's entry in the trail. Name and title of an encrypted file are left out. */
@@ -142,7 +149,7 @@ export const plainTitle = ({name, title}: Pick<FileTable, 'name' | 'title'>): st
 export const fileTitle = (deps: Pick<Deps, 'keys'>, file: FileTable): string =>
   plainTitle({name: fileName(deps, file), title: typedTitle(deps.keys, file)})
 
-/** Null if its key is lost. */
+/** Decrypts bytes with the file key. Returns null if decryption fails, as when the key has been lost. */
 export function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {
   try {
     return openBytes(keys.file, purpose, sealed)
@@ -154,7 +161,9 @@ export function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8A
 /** The stored content of a file is incomplete or was changed. */
 class DamagedFile extends Error {}
 
-/** For `catch`: a file that is gone, damaged or without its key gives null. */
+/**
+ * A `catch` handler that returns null if a file is missing, damaged or cannot be decrypted, and rethrows other errors.
+ */
 export function unlessUnreadable(error: unknown): null {
   if (error instanceof DamagedFile || error instanceof Refusal) return null
   throw error
@@ -181,7 +190,7 @@ export async function* fileContent({db, keys}: FileReader, id: string): AsyncGen
   }
 }
 
-/** All of it, in memory of its own that can be handed to a thread. */
+/** Reads a file's entire content into a dedicated buffer, which can be transferred to a worker thread. */
 export async function wholeFile(
   deps: FileReader,
   id: string,
@@ -210,7 +219,7 @@ export async function removeFile(tx: Tx, id: string, reason?: string): Promise<v
   tx.record({type: 'files.file.removed', subject, subjectId, unitId, before: fileEventPayload(file), ...because})
 }
 
-/** Deletes files whose time is up, each with its trail record. */
+/** Deletes expired files and records an audit event for each. */
 export async function forgetFiles(tx: Tx, files: FileTable[]): Promise<void> {
   await deleteFiles(tx.db, idsOf(files))
   for (const file of files) {

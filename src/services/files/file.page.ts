@@ -13,13 +13,19 @@ export function fileSize(bytes: number): string {
   return `${step === 2 ? value.toFixed(1) : Math.ceil(value)} ${units[step]}`
 }
 
-/** The files of a record, for the partial `files`. Call it only for the record's own page, which the reader may see. */
+/**
+ * Lists a record's files for the `files` partial. No permission is checked, so call it only on the page of a record
+ * that the user may read.
+ */
 export async function filesFor(deps: Pick<Deps, 'db' | 'keys'>, subject: string, subjectId: string, t: Translate) {
   const files = await filesOfRecord(deps.db, subject, subjectId)
   return currentFiles(files).map((file) => shownFile(deps, file, t))
 }
 
-/** The same for a kind with `hidesFiles`. Of a withheld file the reader learns only that it is there; it has no `href`. */
+/**
+ * Lists a record's files for display, applying its type's `hidesFiles` check. A withheld file is listed without its
+ * name or link.
+ */
 export async function filesSeenBy(
   deps: Pick<Deps, 'db' | 'keys' | 'modules'>,
   ability: Ability,
@@ -39,7 +45,7 @@ export const withheldFile = (file: ShownFile, t: Translate): ShownFile => ({
   name: t('file.withheld'),
 })
 
-/** `filesFor` for several records at once, by their ids, in one query. */
+/** Lists the files of several records for display, keyed by record id, in one query. */
 export async function filesForMany(
   deps: Pick<Deps, 'db' | 'keys'>,
   subject: string,

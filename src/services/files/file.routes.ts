@@ -9,8 +9,8 @@ import {sendFile} from './send-file.ts'
 import type {FileTable} from './tables.ts'
 
 /**
- * `/files/<id>`, for whoever may read the record that the file belongs to, and all that it shows. `?inline` shows a
- * picture in the browser, and `?pdf` gives the PDF that an office file was converted to.
+ * Registers `/files/<id>`, which serves a file to users who may read its record and everything that the file shows.
+ * `?inline` displays an image in the browser, and `?pdf` returns an office file's PDF conversion.
  */
 export function fileRoutes(router: Routes, deps: Deps): void {
   router.get('/files/:id', (ctx) => download(ctx, deps))

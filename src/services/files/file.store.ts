@@ -32,7 +32,7 @@ export async function isAmong(db: Reader, id: string, readable: Expression<unkno
   return row !== undefined
 }
 
-/** The files of a record, in the order they came. */
+/** Lists a record's files in upload order. */
 export const filesOfRecord = (db: Reader, subject: string, subjectId: string): Promise<FileTable[]> =>
   db
     .selectFrom('file')
@@ -48,7 +48,7 @@ export const finishFile = (
   whole: Pick<FileTable, 'size' | 'sha256' | 'chunks' | 'expiresAt'>,
 ) => db.updateTable('file').set(whole).where('id', '=', id).execute()
 
-/** The files of several records, in the order they came. */
+/** Lists the files of several records in upload order. */
 export const filesOfRecords = (db: Reader, subject: string, ids: readonly string[]): Promise<FileTable[]> =>
   ids.length === 0
     ? Promise.resolve([])
@@ -85,7 +85,7 @@ export async function deleteFiles(db: Writer, ids: string[]): Promise<void> {
   await db.deleteFrom('file').where('id', 'in', ids).execute()
 }
 
-/** Locked, so that two transactions never encrypt the same file twice. */
+/** Locks and returns a record's unencrypted files, so that concurrent transactions cannot encrypt a file twice. */
 export const lockPlainFiles = (db: Writer, subject: string, subjectId: string): Promise<FileTable[]> =>
   lockRow(
     db,
@@ -128,7 +128,7 @@ export const recordsWithFiles = (db: Reader, subject: string) =>
 
 export type Rendition = Omit<RenditionTable, 'text' | 'searchText'>
 
-/** By the ids of those files that have one. */
+/** Loads the files' renditions, keyed by file id. Files without a rendition are omitted. */
 export async function renditionsOf(db: Reader, files: readonly {id: string}[]): Promise<Map<string, Rendition>> {
   if (files.length === 0) return new Map()
   const ids = files.map(({id}) => id)

@@ -9,12 +9,12 @@ import type {FileTable} from './tables.ts'
 
 export type GrowingFile = {name: string; mediaType: string; subject: string; subjectId: string}
 
-/** Remains of a file that was never finished are deleted in the night after this time. */
+/** The time after which an unfinished file expires, so that the nightly job deletes it. */
 const unfinishedMs = 86_400_000
 
 /**
- * Writes the only file of a record, encrypted, replacing what an earlier attempt left there. Until `completeFile` completes
- * it, nobody can read it.
+ * Streams content into a record's only file, encrypted, replacing any file left by an earlier attempt. The file cannot
+ * be read until `completeFile` is called.
  */
 export async function growFile(
   deps: Pick<Deps, 'db' | 'clock' | 'listeners' | 'keys'>,

@@ -1,4 +1,5 @@
-// Reads a stored file once for its pages and its text. The result is stored, so that its pages count the same on every server.
+// Extracts a stored file's pages and text once. The result, its rendition, is stored so that the page count is the same
+// on every server.
 import {extname} from 'node:path'
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {addMs, conflict, notFound, sealBytes} from '#lib'
@@ -31,18 +32,24 @@ const directKinds: Record<string, Foreign['kind']> = {
   'image/png': 'picture',
 }
 
-/** Whether only LibreOffice can make pages of it, which takes seconds. */
+/** Whether the file must be converted to PDF by LibreOffice before it can be shown as pages, which takes seconds. */
 export const isConverted = ({mediaType}: Pick<FileTable, 'mediaType'>): boolean =>
   /officedocument|opendocument|msword|ms-excel|ms-powerpoint|image\/webp/.test(mediaType)
 
-/** Word's PDFs confuse sara am and sara aa, so the search in files does not tell them apart. */
+/**
+ * Normalises text for searching in files. The Thai vowels sara am and sara aa are treated as equal, because PDFs from
+ * Word confuse them.
+ */
 export const searchKey = (text: string): string => searchText(text).replaceAll('\u0e33', '\u0e32')
 
 export const searchTextOf = (file: FileTable, text: string): string =>
   [file.name, plainTitle(file), text].map(searchKey).join(' ').trim()
 
 type Rendering = {
-  /** Runs in the transaction that stores the file's rendition. `isChanged`: its pages are not those it had before. */
+  /**
+   * Runs in the transaction that stores the file's rendition. `isChanged` is true if the pages differ from those of the
+   * previous rendition.
+   */
   stored?(tx: Tx, file: FileTable, isChanged: boolean): Promise<void>
   progress?(done: number): void
 }
@@ -59,7 +66,8 @@ export async function renderFiles(deps: Deps, caller: Caller, files: readonly Fi
   if (missing.length === 0) return known
   const batches = batchesOf(missing)
   for (const [at, batch] of batches.entries()) {
-    // many readers may ask for the same files at once
+    // Waits for any rendering of these files that is in progress, because many users may request the same files at
+    // once.
     await Promise.allSettled(batch.map(({id}) => underWay.get(id)))
     const work = renderBatch(deps, caller, batch, how)
     for (const {id} of batch) underWay.set(id, work)
@@ -71,11 +79,17 @@ export async function renderFiles(deps: Deps, caller: Caller, files: readonly Fi
   return renditionsOf(deps.db, files)
 }
 
-/** Replaces a rendition whose `retryAt` has come. Meanwhile readers get the old one. */
+/**
+ * Renders a file again once its rendition's `retryAt` has passed. The old rendition stays available until it is
+ * replaced.
+ */
 export const renderAgain = (deps: Deps, caller: Caller, file: FileTable, how: Rendering) =>
   renderBatch(deps, caller, [file], how, deps.clock.now())
 
-/** Starting a thread takes longer than reading a usual PDF, so several share one. */
+/**
+ * Groups files into batches that share a worker thread, because starting a thread takes longer than reading a typical
+ * PDF.
+ */
 function batchesOf(files: readonly FileTable[]): FileTable[][] {
   const batches: FileTable[][] = []
   for (const file of files.filter((each) => !isConverted(each))) {
@@ -95,7 +109,8 @@ async function renderBatch(deps: Deps, caller: Caller, batch: FileTable[], {stor
   const results = await (await import('#lib/pdf')).examine(foreign)
   for (const [{id}, source] of sources)
     await transact(deps, caller, async (tx) => {
-      // it may have been deleted, encrypted or read elsewhere meanwhile
+      // The file is reloaded, because it may have been deleted, encrypted or rendered by another process in the
+      // meantime.
       const file = await lockedFile(tx.db, id)
       const old = (await renditionsOf(tx.db, [{id}])).get(id)
       if (!file || !isDue(old)) return
@@ -113,7 +128,7 @@ async function renderBatch(deps: Deps, caller: Caller, batch: FileTable[], {stor
     })
 }
 
-/** A file as a PDF or picture, or why it cannot be had as one. */
+/** A file's content as a PDF or image, or the reason why it could not be converted. */
 type Source = Foreign | NotConverted | 'other'
 
 async function sourceOf(deps: Deps, file: FileTable): Promise<Source> {
@@ -137,7 +152,7 @@ function unread({config, clock}: Deps, reason: NotConverted | 'other', old?: Ren
   if (reason === 'other' || reason === 'unfaithful' || reason === 'linked') return {outcome: reason}
   const failures = (old?.failures ?? 0) + (reason === 'failed' ? 1 : 0)
   if (failures >= maxFailures) return {outcome: 'unfaithful', failures}
-  // while LibreOffice is switched off, nobody is promised pages
+  // If LibreOffice is disabled, the file is not marked as waiting, so that users do not expect pages to appear.
   const outcome = config.libreOffice ? 'waiting' : 'other'
   return {outcome, failures, retryAt: addMs(clock.now(), retryAfterMs[reason])}
 }
@@ -171,7 +186,10 @@ async function store({db}: Tx, {keys}: Deps, file: FileTable, {converted, ...rea
   })
 }
 
-/** @throws Refusal not-found: the file was not converted; conflict: its key is lost */
+/**
+ * Loads and decrypts the PDF that a file was converted to.
+ * @throws Refusal not-found if the file was not converted; conflict if its key is lost
+ */
 export async function convertedPdf({db, keys}: Pick<Deps, 'db' | 'keys'>, file: FileTable): Promise<Uint8Array> {
   const rendition = (await renditionsOf(db, [file])).get(file.id)
   if (!rendition?.chunks) throw notFound()
@@ -185,6 +203,8 @@ export async function convertedPdf({db, keys}: Pick<Deps, 'db' | 'keys'>, file: 
   return new Uint8Array(Buffer.concat(pieces))
 }
 
-/** The bytes that show the file's pages, in memory of their own; null if they can no longer be read. */
+/**
+ * Loads the PDF or image that shows a file's pages into a dedicated buffer. Returns null if it can no longer be read.
+ */
 export const pagesOf = (deps: Pick<Deps, 'db' | 'keys'>, file: FileTable, {outcome}: Rendition) =>
   (outcome === 'converted' ? convertedPdf(deps, file) : wholeFile(deps, file.id)).catch(unlessUnreadable)

@@ -1,4 +1,4 @@
-// A corrected file takes the place of the one before it, which stays with its record.
+// Replaces a file with a corrected version. The earlier version stays stored with its record.
 import type {Tx} from '#core'
 import {fileEventPayload, type NewFile, storeFile} from './file.actions.ts'
 import {markReplaced} from './file.store.ts'
@@ -17,7 +17,10 @@ export function currentFiles(files: readonly FileTable[]): FileTable[] {
   return files.filter(({replacedBy}) => !replacedBy).sort((a, b) => placeOf(a) - placeOf(b))
 }
 
-/** Whether that is allowed must be checked before, as for `storeFile`. @returns the new file's id */
+/**
+ * Stores a corrected version of a file, marks the old file as replaced and returns the new file's id. The calling code
+ * must check the permission first.
+ */
 export async function replaceFile(
   tx: Tx,
   old: FileTable,

@@ -5,8 +5,9 @@ import {lockedFile, renditionText, setSearchText, setTitle} from './file.store.t
 import {searchTextOf} from './rendition.ts'
 
 /**
- * Without a title the file goes by its name again. Whether that is allowed must be checked before, as for `storeFile`.
- * @returns whether it is now called differently
+ * Sets a file's title; with null, the title is derived from the file name again. The calling code must check the
+ * permission first.
+ * @returns whether the displayed title changed
  */
 export async function retitleFile(tx: Tx, keys: Keys, id: string, title: string | null): Promise<boolean> {
   const file = orNotFound(await lockedFile(tx.db, id))

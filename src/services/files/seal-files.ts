@@ -27,18 +27,21 @@ import type {FileTable} from './tables.ts'
 
 declare module '#core' {
   interface RecordKind {
-    /** Downloads of its files are recorded in the trail. */
+    /** If set, downloads of this record type's files are recorded in the audit trail. */
     confidential?: true
     /** Selects the records whose files the reader may open, if these differ from the records with a readable history. */
     filesReadable?: RecordKind['readable']
-    /** Whether its files, or this one of them, show something that this reader may not see, even if he reads the record. */
+    /**
+     * Whether the record's files, or the file `fileId`, show something that the user may not see despite having access
+     * to the record.
+     */
     hidesFiles?(
       deps: {db: Reader; modules: Module[]; clock?: Deps['clock']},
       ability: Ability,
       id: string,
       fileId?: string,
     ): Promise<boolean>
-    /** The name under which one of its files is downloaded, if that is not the file's own. */
+    /** Returns the name under which a file of this record type is downloaded, instead of its stored name. */
     downloadName?(db: Reader, file: FileTable, name: string): Promise<string>
     /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */
     isSecret?(deps: {db: Reader; modules: Module[]}, id: string): Promise<boolean>
@@ -48,8 +51,9 @@ declare module '#core' {
 export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string | null}
 
 /**
- * Encrypts content, name and title of a record's plain files, which keep their URLs. After its event, the history hides the
- * names of all files that the record had before. Call it in the transaction that makes the record secret.
+ * Encrypts the content, name and title of a record's unencrypted files, without changing their URLs. The record's
+ * history then hides the names of all its earlier files. Call this in the transaction that makes the record
+ * confidential.
  */
 export async function sealFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
   const {subject, subjectId, unitId} = owner
@@ -74,7 +78,7 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Pr
     await yieldToEventLoop()
   }
   await forgetText(db, id)
-  // a damaged file keeps its old hash, so that encrypting does not make it pass for whole
+  // A damaged file keeps its old hash, so that it still fails verification after encryption.
   const isWhole = plainHash.digest('hex') === sha256
   await markSealed(db, id, {
     name: sealedName(keys, id, name),
@@ -83,7 +87,10 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Pr
   })
 }
 
-/** Encrypts what earlier versions stored plain with secret records, one record in each transaction. */
+/**
+ * The job that encrypts the files of confidential records which earlier releases stored unencrypted. Each record has
+ * its own transaction.
+ */
 export const sealStoredFiles: JobRunner = async (deps, {caller, signal}) => {
   for (const [subject, {isSecret}] of recordKinds(deps)) {
     if (!isSecret) continue

@@ -25,20 +25,23 @@ export type FileTable = {
   storedByName: string
   storedAt: string
   expiresAt: string | null
-  /** What lists of contents call it, if somebody has said so. Encrypted like `name`. */
+  /** An optional title, used in tables of contents. It is encrypted if the file is. */
   title?: string | null
-  /** The corrected file that has taken its place. */
+  /** The id of the corrected file that replaced this file. */
   replacedBy?: string | null
-  /** What kind of document it is, in the words of its record's module. */
+  /** The document category, as defined by the record's module. */
   category?: string | null
 }
 
 /**
- * How a file is shown as pages. `converted`: as the PDF that LibreOffice made of it, whose `chunks` are stored encrypted
- * after the file's own, as are those of a `pdf` whose fields were drawn.
- * `linked`: it was not converted, because it shows content that is stored outside the file.
- * `other`: it has no pages. `unfaithful`: its pages would not be true to it. `waiting`: its
- * conversion failed and is tried again. `text` and the search key of name and text are null for an encrypted file.
+ * The result of rendering a file as pages. Notable values of `outcome`:
+ * - `converted`: LibreOffice made a PDF. Its `chunks` are stored encrypted after the file's own, as are those of a
+ * `pdf` with flattened form fields.
+ * - `linked`: not converted, because the file shows external content.
+ * - `other`: the file has no pages.
+ * - `unfaithful`: a conversion would misrepresent the file.
+ * - `waiting`: the conversion failed and will be retried.
+ * `text` and `searchText` are null for an encrypted file.
  */
 export type RenditionTable = {
   fileId: string
@@ -47,8 +50,8 @@ export type RenditionTable = {
   chunks: number
   text: string | null
   searchText: string | null
-  /** From when on the file is to be read again. */
+  /** The earliest time at which rendering is retried. */
   retryAt?: string | null
-  /** How often LibreOffice has failed at it. */
+  /** The number of failed LibreOffice conversions of this file. */
   failures?: number | null
 }

@@ -1,5 +1,6 @@
-// The form is tried out, rolled back and stored; once compared it is sent again in the typist's name. So it passes every
-// guard twice, and no module needs a state for 'signed, but not yet compared'.
+// A form that needs a second person's comparison with the scan is run, rolled back and stored. Once confirmed, it is
+// resubmitted as the user who entered it. It therefore passes every check twice, and no module needs a status for
+// 'signed, but not yet verified'.
 
 import {hash} from 'node:crypto'
 import {
@@ -40,22 +41,35 @@ type OwnMatter = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subjectId'
 
 const ownMatters = new WeakMap<Writer, OwnMatter[]>()
 
-/** By the actor that `confirmComparison` makes for the typist, which no request of his own can have. */
+/**
+ * The confirmations in progress, keyed by the actor object that `confirmComparison` creates for the original user. That
+ * user's own requests never have this object.
+ */
 const confirmations = new WeakMap<Actor, {id: string; name: string; recordedOn: Day}>()
 
-/** Today, or the day on which a form that is being confirmed was first sent. */
+/**
+ * Returns the date on which the form was entered: today or, while a second person is confirming it, the date of its
+ * first submission.
+ */
 export const typedOn = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn ?? tx.today
 
 /** The name of the second person who is confirming this form, if there is one. */
 export const comparerOf = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
 
-/** Keeps the transaction from committing unless it was compared. @returns the name of who compared it */
+/**
+ * Marks the transaction as needing a second person's comparison, without which it cannot commit.
+ * @returns the second person's name if the form is being confirmed now, and otherwise null
+ */
 export function awaitComparison(tx: Tx, matter: OwnMatter): string | null {
   ownMatters.set(tx.db, [...(ownMatters.get(tx.db) ?? []), matter])
   return comparerOf(tx)
 }
 
-/** A further correction would make the waiting one stale. @throws Refusal conflict, with a link if he may open it */
+/**
+ * Rejects a correction while another entry for the same act and record awaits comparison, because that entry would
+ * become stale.
+ * @throws Refusal conflict, with a link to the pending entry if the caller may open it
+ */
 export async function requireNoneWaiting(
   deps: Deps,
   caller: Caller,
@@ -76,7 +90,10 @@ class NotCompared extends Error {
   }
 }
 
-/** A name may be verified in the meantime without changing what was typed. */
+/**
+ * Hashes the entered claims to detect later changes. The signer's `unverified` flag is ignored, because a name may be
+ * verified in the meantime without the entry changing.
+ */
 function digestOf(matters: readonly OwnMatter[]): string {
   const typed = matters.map(({act, subjectId, claim}) => {
     const facts = claim.facts.filter(({repeatsDocument}) => !repeatsDocument)
@@ -85,7 +102,10 @@ function digestOf(matters: readonly OwnMatter[]): string {
   return hash('sha256', JSON.stringify(typed))
 }
 
-/** A listener, because it runs when the form has passed all its own checks. */
+/**
+ * Rolls back a transaction that needs a comparison, or closes the comparison that is being confirmed. It is a listener,
+ * so that it runs after the form has passed all its own checks.
+ */
 export const requireComparison: Listener = {
   async listen(tx) {
     const matters = ownMatters.get(tx.db)
@@ -94,7 +114,7 @@ export const requireComparison: Listener = {
       if (matters) throw new NotCompared(matters)
       return
     }
-    // listeners may run in several rounds
+    // Listeners may run several times in one transaction. An empty list means that this listener has already run.
     if (matters?.length === 0) return
     ownMatters.set(tx.db, [])
     const {digest} = await closeComparison(tx, confirmed.id, 'confirmed', {closedByName: confirmed.name})
@@ -103,7 +123,7 @@ export const requireComparison: Listener = {
   },
 }
 
-/** Stores a form that needs a second person, and leads to its page. */
+/** Middleware that stores a form which needs a second person's comparison, and redirects to the comparison's page. */
 export const keepForComparison: NonNullable<Module['middleware']> = (deps) => async (request, next) => {
   try {
     await next()
@@ -116,7 +136,10 @@ export const keepForComparison: NonNullable<Module['middleware']> = (deps) => as
   }
 }
 
-/** The same entry, sent again, takes the place of the one that waits. @returns the path of its page */
+/**
+ * Stores a submitted form and its uploads for comparison, replacing the user's identical pending entry, if any.
+ * @returns the path of the comparison's page
+ */
 async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters: OwnMatter[]): Promise<string> {
   const {claim, isSecret, concerned, ...about} = matters.at(-1) as OwnMatter
   const {accountId, officialId, name} = tx.actor
@@ -139,7 +162,11 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
 
 type Closing = Partial<Pick<ComparisonTable, 'closedByName' | 'reason'>>
 
-/** The caller checks the permission. An entry that never counted keeps its form and scans, as evidence. @throws Refusal conflict */
+/**
+ * Closes a pending comparison. A rejected or withdrawn entry keeps its form and scans as evidence. The calling code
+ * must check the permission.
+ * @throws Refusal conflict if the comparison is already closed
+ */
 export async function closeComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
   const row = await comparisons.locked(tx, id, null)
   if (row.state !== 'waiting') throw conflict('paperComparison.problem.closed')
@@ -148,7 +175,11 @@ export async function closeComparison(tx: Tx, id: string, state: ComparisonTable
   return row
 }
 
-/** The caller checks that he may compare it. @throws Refusal conflict: the form would no longer be accepted */
+/**
+ * Confirms a comparison by resubmitting the stored form as the user who entered it. The calling code must check the
+ * permission.
+ * @throws Refusal conflict if the form would no longer be accepted
+ */
 export async function confirmComparison(
   ctx: Ctx,
   deps: Deps,
@@ -167,11 +198,13 @@ export async function confirmComparison(
       files.filter((file) => file.id === fileId),
     ))
       uploads.push({...upload, field})
-  // the typist has answered its questions, which may be worded otherwise by now
+  // `confirmed` is dropped, because the user has already answered the form's confirmation questions, whose wording may
+  // have changed since.
   const {confirmed: _, ...body} = form.body
   const caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor)}
   await resubmit(deps, ctx, form.url, {caller, uploads, body: {...body, submission: id}}).catch((error) => {
-    // its reason is written for the typist, and may name what the second person cannot read
+    // The original error is replaced, because it is meant for the user who entered the form and may reveal data that
+    // the second person may not read.
     throw error instanceof Refusal && error.kind !== 'busy' ? conflict('paperComparison.problem.overtaken') : error
   })
 }

@@ -74,7 +74,7 @@ export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) 
   }
 }
 
-/** For so many days the typist is shown that his entry was rejected. */
+/** The number of days for which users are shown that their entry was rejected. */
 const rejectionDays = 14
 
 const recentComparisons = cachedQuery((db, {since}: {since: string}) =>
@@ -104,7 +104,7 @@ const waitingAbout = cachedQuery((db, {id}: {id: string}) =>
   allComparisons(db).where('subjectId', '=', id).where('state', '=', 'waiting'),
 )
 
-/** Says on a record's page that a signature has been typed and does not count yet. */
+/** Shows a notice on a record's page that a signature has been entered but awaits a second person's comparison. */
 export const comparisonPanels: PanelsFor = async (deps, caller, {id}, lang) => {
   const t = translator(lang)
   const rows = await withParts(deps, caller, await waitingAbout(deps.db, {id}))

@@ -32,7 +32,10 @@ const comparisonList = (deps: Deps) =>
     perPage: 50,
   })
 
-/** @throws Refusal not-found; forbidden without that part in it */
+/**
+ * Loads the comparison in the URL.
+ * @throws Refusal not-found; forbidden if the user lacks the access flag `part`
+ */
 async function load({params: {id = ''}, state}: Ctx, deps: Deps, part?: 'mayCompare' | 'isTypist' | 'seesScans') {
   const rows = idPattern.test(id) ? await allComparisons(deps.db).where('id', '=', id).execute() : []
   const [row] = await withParts(deps, state.caller, rows)

@@ -9,7 +9,7 @@ import {type ComparisonTable, comparers, lastComparer, type StoredForm, usualCom
 import {paperAct} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
-/** The latest first. */
+/** Builds a query for all comparisons, latest first. */
 export const allComparisons = (db: Reader) => db.selectFrom('paperComparison').selectAll().orderBy('id', 'desc')
 
 export const waitingWith = (db: Reader, columns: Partial<ComparisonTable>) =>
@@ -17,7 +17,7 @@ export const waitingWith = (db: Reader, columns: Partial<ComparisonTable>) =>
     .where((where) => where.and({state: 'waiting', ...columns}))
     .execute()
 
-/** Null once it has been deleted, or if its key is lost. */
+/** Loads the form stored for a comparison. Returns null if it has been deleted or its encryption key is lost. */
 export async function storedForm(deps: Deps, id: string): Promise<StoredForm | null> {
   const bytes = await wholeFile(deps, id).catch(unlessUnreadable)
   return bytes && readJson<StoredForm>(Buffer.from(bytes).toString())
@@ -28,7 +28,10 @@ async function readsRecord(deps: Deps, caller: Caller, row: ComparisonTable): Pr
   return readsAbout?.(deps, caller, row.subjectId) ?? (await readableRecords(deps, caller.ability, [row])).size > 0
 }
 
-/** Returns the first role by which the caller could be the second person, if he is outside the typist's unit and not concerned. */
+/**
+ * Returns the first role that qualifies the caller as the second person. The caller must be outside the unit that made
+ * the entry, and not personally affected.
+ */
 async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
   const {people, roles} = readJson(excluded)
   if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return undefined
@@ -45,8 +48,9 @@ const hidesScans = async (deps: Deps, {ability}: Caller, {subject, subjectId}: C
   (await recordKinds(deps).get(subject)?.hidesFiles?.(deps, ability, subjectId)) === true
 
 /**
- * Says whether the caller comes into question as the second person; null if he does not. `isEntitled`: he may compare
- * it without being asked. `rank`: 0 if he may also open its scans, and otherwise his place among those who stand by.
+ * Assesses the caller as a possible second person, or returns null if they are not eligible. `isEntitled` means that
+ * they may compare the entry without being asked. `rank` is 0 if they may also open its scans, and otherwise their
+ * position among the fallback candidates.
  */
 async function candidacyOf(deps: Deps, caller: Caller, row: ComparisonTable) {
   const role = await comparingRole(deps, caller, row)
@@ -59,7 +63,7 @@ async function candidacyOf(deps: Deps, caller: Caller, row: ComparisonTable) {
   return {isEntitled, rank: isEntitled && !(await hidesScans(deps, caller, row)) ? 0 : 1 + comparers.indexOf(role)}
 }
 
-/** Yields the callers that the accounts with a comparer's role would be today. */
+/** Yields a `Caller` with today's permissions for each account that holds a role which can compare entries. */
 async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): AsyncGenerator<Caller> {
   const today = deps.clock.today()
   const accounts = await deps.db
@@ -76,8 +80,9 @@ async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): Async
 }
 
 /**
- * Somebody who stands by is asked only if nobody before him can be expected to answer, so that few people see a closed
- * paper. The governor seldom signs in, and the signer must not be the only one who can confirm his own paper.
+ * Whether a candidate of this rank is asked to compare the entry. A fallback candidate is asked only if no
+ * better-ranked candidate is likely to respond, so that few people see a restricted document. The governor, who seldom
+ * signs in, does not count; nor does the signer, who must not be the only person able to confirm their own document.
  */
 async function isAskedAt(deps: Deps, {actor}: Caller, row: ComparisonTable, rank: number): Promise<boolean> {
   if (rank === 0) return true
@@ -90,8 +95,9 @@ async function isAskedAt(deps: Deps, {actor}: Caller, row: ComparisonTable, rank
 }
 
 /**
- * What the reader may do with a comparison; null if he may not know of it. Whoever is asked opens the scans while the
- * entry waits. Typed amounts and scores that he may not see stay hidden, and so does the record itself.
+ * Returns the user's access flags for a comparison, or null if the user may not know of it. A user who is asked to
+ * compare may open the scans while the entry is pending, but gains no access to restricted amounts and scores or to the
+ * record itself.
  */
 async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
   if (caller.actor.token) return null
@@ -99,7 +105,7 @@ async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
   const candidacy = await candidacyOf(deps, caller, row)
   const isAsked = candidacy !== null && (await isAskedAt(deps, caller, row, candidacy.rank))
   const mayCompare = isAsked || candidacy?.isEntitled === true
-  // the head of the typist's unit follows it, since he may have to find the second person
+  // The head of the unit that made the entry can see it too, because they may have to find a second person.
   const {roles} = readJson(row.excluded)
   const isHead = hasRole(caller.actor, ...usualComparers.filter((role) => roles.includes(role)))
   if (!(isTypist || mayCompare || isHead)) return null
@@ -109,7 +115,7 @@ async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
   return {isTypist, isAsked, mayCompare, reads, seesPaper, seesScans: seesPaper || (isAsked && row.state === 'waiting')}
 }
 
-/** Those of these rows that the reader may know of. */
+/** Filters comparisons to those that the user may know of, and adds the user's access flags to each. */
 export async function withParts(deps: Deps, caller: Caller, rows: readonly ComparisonTable[]) {
   const found = []
   for (const row of rows) {
@@ -119,7 +125,7 @@ export async function withParts(deps: Deps, caller: Caller, rows: readonly Compa
   return found
 }
 
-/** The names of those who are asked to compare it today. */
+/** Lists the names of the users who are currently asked to compare an entry with its scan. */
 export async function secondPeople(deps: Deps, row: ComparisonTable): Promise<string[]> {
   const names: string[] = []
   for await (const caller of comparingAccounts(deps))

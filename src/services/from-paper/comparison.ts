@@ -1,4 +1,5 @@
-// A form about the typist's own matter is kept as it was sent, and takes effect when a second person has compared its scan.
+// When a user records a signed document in which they have an interest, the submitted form is stored and takes effect
+// only after a second person has compared it with the scan.
 import {type Deps, type Role, withEvents} from '#core'
 import type {Json} from '#lib'
 import {overseers} from '#services/alerts'
@@ -7,7 +8,10 @@ import type {State} from '#web'
 import {lateEntriesPath, type PaperFacts} from './paper-record.ts'
 import type {Person, Stake} from './signer.ts'
 
-/** `label`: a message key. `digest`: of its claims. `excluded`: an `Excluded`, as JSON. */
+/**
+ * A form that needs a second person to verify its scan. `label` is a message key, `digest` is a hash of the form's
+ * signature claims, and `excluded` is an `ExcludedComparers` as JSON.
+ */
 export type ComparisonTable = {
   id: string
   act: string
@@ -37,8 +41,8 @@ declare module '#core' {
   }
   interface RecordKind {
     /**
-     * Whether this secret record concerns the person; null if that cannot be told. A second person who does not read
-     * the record is shown one of its papers only if the answer is false.
+     * Returns whether this secret record concerns the person, or null if that is unknown. A second person who may not
+     * read the record is shown one of its documents only if the result is false.
      */
     concernsPerson?(deps: Pick<Deps, 'db' | 'modules' | 'clock'>, person: Person, id: string): Promise<boolean | null>
   }
@@ -72,10 +76,15 @@ export const comparisons = withEvents('paperComparison', {
 
 export const usualComparers = [...overseers, 'deputy-governor'] as const satisfies Role[]
 
-/** In the smallest office nobody else is left when one of its two overseers types a matter that concerns the other. */
+/**
+ * The role that verifies a scan as a last resort. In the smallest office, no one else is left when one of the two
+ * oversight officers records a matter that concerns the other.
+ */
 export const lastComparer = 'committee-secretary'
 
-/** In the order in which they are asked to compare a paper that is otherwise closed to them. */
+/**
+ * The roles that may verify a scan, in the order in which they are asked when they may not otherwise read the document.
+ */
 export const comparers = [
   'chief-auditor',
   'hr-head',
@@ -85,18 +94,24 @@ export const comparers = [
   lastComparer,
 ] as const satisfies Role[]
 
-/** The roles of one unit, whose head is no second person for its staff. */
+/** Groups of roles that work in the same unit. A unit's head cannot be the second person for the unit's own staff. */
 export const teams: Role[][] = [
   ['hr-head', 'hr-officer'],
   ['chief-auditor', 'auditor'],
 ]
 
-/** Who cannot be the second person. If `roles` has the last comparer, he is asked only when nobody else is left. */
+/**
+ * The people and roles that cannot be the second person. If `roles` includes `fallbackComparerRole`, that role is asked
+ * only when no one else is left.
+ */
 export type Excluded = {people: Person[]; roles: Role[]}
 
-/** What the typist says stands on the paper, for one signature. */
+/** The details of one signature on paper, as entered by the recording user and not yet verified. */
 export type Claim = PaperFacts &
   Required<Pick<Stake, 'facts'>> & {unverified: boolean; document: object | undefined; fileIds: string[]}
 
-/** Stored as an encrypted file with the comparison's id. `uploads` names the files that were sent with it. */
+/**
+ * A submitted form that awaits verification, stored as an encrypted file with the comparison's id. `uploads` lists the
+ * files submitted with the form.
+ */
 export type StoredForm = {url: string; body: State['body']; uploads: {field: string; id: string}[]; claims: Claim[]}

@@ -1,4 +1,4 @@
-// Corrects or withdraws an entry from paper, from its mark on the record.
+// Corrects or withdraws an entry recorded from paper. Users reach these actions from the panel on the record's page.
 import {type Ability, assertUnchanged, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {readableRecords} from '#services/history'
@@ -8,7 +8,10 @@ import {eventOf, type Paper, type PaperRecordTable, paperAct, scansOf} from './p
 import {guardSignature, typingIn} from './signature.actions.ts'
 import {isOwnMatter} from './signer.ts'
 
-/** The entry's act, for somebody who keeps its record. @throws Refusal not-found; forbidden */
+/**
+ * Returns the definition of the entry's act, after checking that the user may read and maintain the record.
+ * @throws Refusal not-found; forbidden
+ */
 export async function editableAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
   if (!entry.fromPaper || !(await readableRecords({...deps, db}, ability, [entry])).has(entry.subjectId))
     throw notFound()
@@ -25,7 +28,10 @@ async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
   return {entry, act}
 }
 
-/** @returns the entry's `scans` after the correction. Entries that shared a wrong scan get the right one too. */
+/**
+ * Removes the wrong scans and stores the new scans, also for other entries that shared a wrong scan.
+ * @returns the entry's `scans` after the correction
+ */
 async function correctedScans(tx: Tx, deps: Deps, entry: PaperRecordTable, input: Correction): Promise<string> {
   const {wrongScans} = input
   if (!wrongScans.every((id) => scansOf(entry).includes(id))) throw invalidField('wrongScans', 'form.choiceUnknown')
@@ -41,7 +47,10 @@ async function correctedScans(tx: Tx, deps: Deps, entry: PaperRecordTable, input
 
 type Correction = Paper & WrongScans & {version: number}
 
-/** Corrects day, number, signer or scans. Only adding a scan needs no reason. @throws Refusal invalid; conflict */
+/**
+ * Corrects an entry's date, document number, signer or scans. A reason is required unless the user only adds a scan.
+ * @throws Refusal invalid; conflict
+ */
 export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
   const {entry, act} = await lockForUpdate(tx, deps, id, input.version)
   const {doneOn, paperNumber, signer, reason, scans} = input
@@ -61,7 +70,8 @@ export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correc
   const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesGuardedScan
   const shown = {fileIds, facts: losesGuardedScan ? [{label: 'paperComparison.scanRemoved', value: reason ?? ''}] : []}
   const signature = isSignedAnew && (await guardSignature(tx, deps, {...entry, ...facts}, shown))
-  // Otherwise an act could be moved back, or put into another name, without getting to the top of the auditors' list.
+  // An earlier date or another signer counts as newly recorded. Otherwise the change would not move the entry to the
+  // top of the auditors' list.
   const typed = (doneOn < entry.doneOn || signer !== entry.signer) && {
     recordedOn: tx.today,
     recordedAt: tx.now,
@@ -75,7 +85,10 @@ export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correc
   })
 }
 
-/** Withdraws an act that was entered by mistake. @throws Refusal not-found: its kind has no withdrawal; conflict */
+/**
+ * Withdraws an act that was recorded by mistake.
+ * @throws Refusal not-found if this type of act cannot be withdrawn; conflict
+ */
 export async function withdrawEntry(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
   const {entry, act} = await lockForUpdate(tx, deps, id, input.version)
   if (!act.withdraw) throw notFound()

@@ -1,4 +1,5 @@
-// Acts that were done on paper before anybody typed them: their true day, number, signer and scans.
+// Records acts that were done on paper before being entered in Mukda, with their actual date, document number, signer
+// and scans.
 
 import {canSome, hasRole, type Module} from '#core'
 import {keepForComparison, requireComparison} from './comparison.actions.ts'
@@ -47,7 +48,7 @@ export const fromPaper: Module = {
     allow('list', 'PaperRecord', {
       provinceId: {$in: provinces('chief-auditor', 'auditor', 'governor', 'head-of-office')},
     })
-    // no program learns of a docket
+    // Only signed-in users get the permissions below, so that no API client learns that a complaint case exists.
     if (actor.kind !== 'account' || actor.token) return
     allow('inspect', 'PaperRecord', {provinceId: {$in: provinces('chief-auditor', 'auditor')}})
     allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...comparers)}})

@@ -1,4 +1,5 @@
-// What was recorded after its day or in somebody's name: the auditors' list, and each signer's own.
+// Lists entries that were recorded late or in a signer's name: one list for auditors, and a personal list for each
+// signer.
 
 import {type Ability, canSome, type Deps, recordKinds, type Translate} from '#core'
 import {type Disclosed, disclosedNames, eventText, withDisclosure} from '#services/history'
@@ -13,12 +14,15 @@ type Range = {offset: number; limit: number; over: number; query: ReturnType<typ
 
 const batchSize = 500
 
-/** The list can be narrowed to gaps of more than so many days. */
+/** The filter choices: the list can be limited to entries recorded more than this many days late. */
 const gaps = [0, 7, 30]
 const chosenGap = (ctx: Ctx): number => gaps.find((days) => String(days) === queryOf(ctx).over) ?? 0
 const gapOf = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
-/** Hidden entries are left out before the list is cut into pages, since a short page would give them away. */
+/**
+ * Loads one page of the entries that the user may see. Hidden entries are removed before pagination, because a short
+ * page would reveal that they exist.
+ */
 async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over, query}: Range) {
   const found: Disclosed<PaperRecordTable>[] = []
   for (let read = 0; ; read += batchSize) {
@@ -33,7 +37,10 @@ async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over, qu
 const actText = async (deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string> =>
   deps.modules.some(({paperActs}) => paperActs?.[entry.act]) ? t(await actLabel(deps, entry)) : eventText(entry.act, t)
 
-/** Of a record that the auditor may not read he learns the kind, the days, who signed and who typed it, but not which it is. */
+/**
+ * Builds the rows of the list. For a record that the auditor may not read, a row shows the record type, the dates, the
+ * signer and the recording user, but does not identify the record.
+ */
 async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
   const entries = await entriesFor(deps, ability, range)
   const names = await disclosedNames(deps, entries, lang)
@@ -60,7 +67,7 @@ async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) 
       ...days,
       recordedBy: entry.recordedByName,
       signer: [entry.signer, signerNote(entry, t)].filter(Boolean).join(' · ') || null,
-      // the scan of any other late entry is with its record
+      // Unknown for other late entries, whose scans are stored with their own record.
       hasScan: entry.fromPaper ? entry.scans !== '[]' : null,
     }
   })

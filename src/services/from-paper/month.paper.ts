@@ -1,4 +1,5 @@
-// A month on one sheet, for a governor who never signs in: what was recorded as signed, and what one person did alone.
+// A printable monthly summary for a governor who never signs in. It lists the signatures recorded from paper and the
+// actions taken without a second person.
 
 import {type Ability, canSome, type Deps, recordKinds, translator} from '#core'
 import {notFound} from '#lib'
@@ -17,7 +18,10 @@ import {signerNote} from './signer.page.ts'
 const t = translator('th')
 const short = (day: Day) => formatDay(day, 'th', 'numeric')
 
-/** The sheet passes through many hands, so it names no secret record, even if whoever prints it may read that. */
+/**
+ * Marks the rows about secret records so that they are printed without details. Many people handle the sheet, so this
+ * applies even if the user who prints it may read those records.
+ */
 async function withoutSecrets<Row extends {subject: string; subjectId: string}>(deps: Deps, rows: Disclosed<Row>[]) {
   for (const row of rows)
     if (await recordKinds(deps).get(row.subject)?.isSecret?.(deps, row.subjectId)) row.access = 'secret'
@@ -42,7 +46,7 @@ async function signatureRow(deps: Deps, entry: Disclosed<PaperRecordTable>, name
   return [marked(act), short(doneOn), entry.recordedByName]
 }
 
-/** One for each signer, those who signed as the governor first. */
+/** Builds one section for each signer, starting with the people who signed as the governor. */
 async function signatureSections(deps: Deps, entries: Disclosed<PaperRecordTable>[]) {
   if (entries.length === 0) return [section('paperRecord.month.none', heads, [])]
   const names = await disclosedNames(deps, entries, 'th')
@@ -57,14 +61,17 @@ async function signatureSections(deps: Deps, entries: Disclosed<PaperRecordTable
   })
 }
 
-/** The same for whoever prints, so that a typist cannot hide one by taking its record from the second person. */
+/**
+ * Builds the rows for the month's signatures that no second person has confirmed. The rows do not depend on who prints,
+ * so that the recording user cannot hide one by denying the second person access to its record.
+ */
 async function uncountedRows(deps: Deps, ability: Ability, month: string): Promise<string[][]> {
   const rows = await allComparisons(deps.db)
     .where('state', '<>', 'confirmed')
     .where('unitId', 'in', overseenUnits(deps.db, ability))
     .where((where) => where('recordedOn', 'like', `${month}-%`).or('closedOn', 'like', `${month}-%`))
     .execute()
-  // a secret result has no kind of record that could say whom it concerns
+  // A secret result is omitted, because it has no record type that could determine whom it concerns.
   const known = (await withDisclosure(deps, ability, rows)).filter(
     ({secret, access}) => !secret || access !== 'nameless',
   )
@@ -99,7 +106,8 @@ export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
     .where('signer', 'is not', null)
     .where('recordedOn', 'like', `${month}-%`)
   const all = await withoutSecrets(deps, await withDisclosure(deps, ability, await signed.execute()))
-  // another office signs a secret paper where it concerns the governor
+  // Secret documents signed by another office are omitted, because another office signs when the document concerns the
+  // governor.
   const shown = all.filter(({signerOffice: office, access}) =>
     access === 'secret' ? office === 'governor' || office === null : office !== 'unit-head',
   )

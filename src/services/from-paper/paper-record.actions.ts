@@ -16,14 +16,20 @@ import {
 } from './paper-record.ts'
 import {guardSignature, type SignerOptions} from './signature.actions.ts'
 
-/** Under names of their own, because the history is that of a record which may have a `signer` itself. */
+/**
+ * Converts a document's details to audit event fields. The fields are prefixed, because the event appears in the
+ * history of a record that may have its own `signer`.
+ */
 export const logged = ({doneOn, paperNumber, signer}: PaperFacts) => ({
   paperDay: doneOn,
   paperNumber,
   paperSigner: signer,
 })
 
-/** @throws Refusal invalid at `doneOn` */
+/**
+ * Asserts that the date of an act is today or earlier.
+ * @throws Refusal invalid at `doneOn`
+ */
 export function assertPast(tx: Tx, doneOn: Day): void {
   if (doneOn > tx.today) throw invalidField('doneOn', 'paperRecord.problem.notYet')
 }
@@ -53,7 +59,10 @@ function newEntry(tx: Tx, act: string, on: ActedOn & {subject: string}, facts: P
   }
 }
 
-/** @returns the ids of the new files */
+/**
+ * Stores uploaded scans as files of the entry's record, encrypted if the record is secret.
+ * @returns the ids of the new files
+ */
 export async function storeScans(
   tx: Tx,
   deps: Deps,
@@ -69,9 +78,10 @@ export async function storeScans(
 }
 
 /**
- * Marks an act as recorded from paper and stores its scans. The module checks the permission and writes the true day
- * into its own record, in the same transaction. A paper that is about several records keeps its scans with the first.
- * @throws Refusal invalid: a day to come, somebody who could not sign, or a file that is no scan
+ * Marks an act as recorded from paper and stores its scans. The calling module checks the permission and writes the
+ * actual date into its own record, in the same transaction. If a document concerns several records, the scans are
+ * attached to the first record.
+ * @throws Refusal invalid for a future date, an unauthorised signer, or a file that is not a scan
  */
 export async function markFromPaper(
   tx: Tx,
@@ -94,8 +104,9 @@ export async function markFromPaper(
 }
 
 /**
- * For a record that stores its signer and its scan itself. The signature passes the same guards and gets into the same
- * lists, but the record's page is not marked. @throws Refusal invalid: somebody who could not sign
+ * Registers a signature for a record that stores its own signer and scan. The signature is validated and listed as in
+ * `markFromPaper`, but the record's page is not marked.
+ * @throws Refusal invalid for an unauthorised signer
  */
 export async function noteSignature(
   tx: Tx,
@@ -114,8 +125,9 @@ export async function noteSignature(
 type Again = {label: string; reason: string; facts: NonNullable<SignerOptions['facts']>; alert: Alert | undefined}
 
 /**
- * For a signed text that was corrected. Its entry is withdrawn and made again with the same scans, so that the guards
- * and the auditors' list treat it as if that had been done by hand. @throws Refusal conflict; invalid
+ * Withdraws an entry and records it again with the same scans, after its signed text was corrected. The signature
+ * checks and the auditors' list then treat the correction like a manual withdrawal and re-entry.
+ * @throws Refusal conflict; invalid
  */
 export async function recordAgain(tx: Tx, deps: Deps, entry: PaperRecordTable, again: Again) {
   const {label, reason, facts, alert} = again
@@ -128,7 +140,7 @@ export async function recordAgain(tx: Tx, deps: Deps, entry: PaperRecordTable, a
   tx.record({...eventOf('corrected', next), after: logged(next), reason, ...(alert && {alert})})
 }
 
-/** Marks what `noteSignature` listed as withdrawn, when the record takes that signature back or corrects it. */
+/** Withdraws the entries that `noteSignature` created. Called when a record's signature is retracted or corrected. */
 export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<ActedOn, 'unitId'>): Promise<void> {
   for (const entry of await signaturesOf(tx.db, [subjectId]))
     if (!entry.fromPaper && (partId === undefined || entry.partId === partId))
@@ -136,8 +148,8 @@ export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<Acted
 }
 
 /**
- * For the day of an act that is no `field.actDay`, as in an import. If that day has passed, the act gets into the
- * auditors' list; the record's page is not marked.
+ * Adds an act with a past date to the auditors' list of late entries, without marking the record's page. Needed when
+ * the date does not come from a `field.actDay`, as in an import.
  */
 export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: ActedOn, doneOn: Day): Promise<void> {
   if (doneOn >= tx.today) return
@@ -147,11 +159,14 @@ export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: ActedOn
   tx.record({...eventOf('late', entry), after: {paperDay: doneOn}})
 }
 
-/** Lists the past days of a form, each for the records whose events name it, or else for those of its first event. */
+/**
+ * Adds each past date entered in a form to the auditors' list of late entries. A date is attributed to the records
+ * whose events contain it, or else to the records of the form's first event type.
+ */
 export async function notePastDays(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void> {
   const acts = events.filter(({type}) => !/^(files|paper|trail)\./.test(type))
   for (const doneOn of days) {
-    // the action has listed it itself
+    // Skip a date that the action has already added to the list.
     if (events.some(({after}) => after?.paperDay === doneOn)) continue
     const first = acts.find(({after = {}}) => Object.values(after).includes(doneOn)) ?? acts[0]
     const byRecord = new Map(acts.filter(({type}) => type === first?.type).map((event) => [event.subjectId, event]))
@@ -180,14 +195,20 @@ export async function markWithdrawn(tx: Tx, entry: PaperRecordTable, reason: str
 
 type Withdrawn = {act?: string; subject: string; id: string; partId?: string}
 
-/** Takes the marks off a record, or off one of its parts, that the module itself withdraws as a mistake. */
+/**
+ * Withdraws the entries recorded from paper for a record or one of its parts. A module calls this when it withdraws
+ * that record or part as a mistake.
+ */
 export async function withdrawMarks(tx: Tx, {subject, id, partId, act}: Withdrawn, reason: string): Promise<void> {
   for (const entry of await paperEntriesOf(tx.db, {subject, id}))
     if ((partId === undefined || entry.partId === partId) && (!act || entry.act === act))
       await markWithdrawn(tx, entry, reason)
 }
 
-/** Puts the latest mark back on a record that the module reinstates. Earlier ones were replaced by corrections. */
+/**
+ * Restores the latest entry recorded from paper when a module reinstates the record. Earlier entries stay withdrawn,
+ * because corrections replaced them.
+ */
 export async function restoreMark(tx: Tx, record: {subject: string; id: string}, reason: string): Promise<void> {
   const entry = await latestEntryOf(tx.db, record)
   if (!entry?.withdrawnOn) return

@@ -4,12 +4,15 @@ import {scanKinds} from '#services/documents'
 import {field, type Upload} from '#web'
 import {anyTicked} from '#web/fields'
 
-/** The kinds of file accepted for a scanned or photographed paper. */
+/** The upload field for scans or photographs of a document. */
 export {scanKinds}
 
 const scans = field.files({label: 'paperRecord.field.scans', accept: acceptedFiles(scanKinds)})
 
-/** The fields of every form that records from paper. More than a year ago, the year is likely mistyped. */
+/**
+ * The fields shared by all forms that record an act from paper. A date about a year old or older is questioned, because
+ * its year is probably mistyped.
+ */
 export const paperFields = {
   doneOn: field.date({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn', usualWithin: 330}),
   paperNumber: field.text(100, {label: 'paperRecord.field.paperNumber', optional: true, width: 'medium'}),
@@ -17,13 +20,16 @@ export const paperFields = {
   scans: field.custom({...scans.widget, help: 'paperRecord.help.scans'}, scans.schema),
 }
 
-/** For `scans` where the scan is all that shows that somebody else decided, as with an approval. */
+/**
+ * A required variant of the `scans` field, for acts such as approvals where the scan is the only evidence of someone
+ * else's decision.
+ */
 export const requiredScans = field.custom(
   {...scans.widget, optional: false},
   z.custom<Upload[]>((uploads) => (uploads as Upload[]).length > 0, 'paperRecord.problem.scan'),
 )
 
-/** The ids of scans that were attached by mistake. `scanChoice` gives its widget. */
+/** The field that selects scans attached by mistake. `buildScanOptions` supplies its options. */
 export const wrongScans = field.custom(
   {kind: 'checkboxes', label: 'paperRecord.field.wrongScans', help: 'paperRecord.help.wrongScans', optional: true},
   anyTicked(),

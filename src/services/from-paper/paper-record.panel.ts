@@ -1,4 +1,4 @@
-// The mark on a record's page: what was recorded from paper, when and by whom, with its scans.
+// The panel on a record's page that shows which acts were recorded from paper, when and by whom, with their scans.
 
 import {translator} from '#core'
 import {filesSeenBy} from '#services/files'
@@ -12,7 +12,7 @@ export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
   const {db} = deps
   const all = await paperEntriesOf(db, {subject: record.subject, id: record.id})
   const entries = all.filter(({act}) => !record.paperAct || act === record.paperAct)
-  // some pages show a record in part to people who may not read its history and files
+  // Access is checked here, because some pages show part of a record to users who may not read its history and files.
   if (entries.length === 0 || (await readableRecords(deps, ability, entries)).size === 0) return []
   const t = translator(lang)
   const files = await filesSeenBy(deps, ability, {subject: record.subject, id: record.id}, t)

@@ -1,4 +1,4 @@
-// The forms that put an entry from paper right.
+// Routes for entries recorded from paper: the lists, the monthly sheet, and the correction and withdrawal forms.
 
 import {type Deps, recordKinds, type Translate} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'

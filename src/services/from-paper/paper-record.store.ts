@@ -12,7 +12,7 @@ export const entryById = (db: Reader, id: string) => withId(db, id).executeTakeF
 
 export const lockedEntry = (db: Writer, id: string) => lockRow(db, withId(db, id)).executeTakeFirst()
 
-/** What is recorded from paper of one record and not withdrawn, the earliest act first. */
+/** Lists a record's entries from paper that are not withdrawn, the earliest act first. */
 export const paperEntriesOf = cachedQuery((db, {subject, id}: {subject: string; id: string}) =>
   db
     .selectFrom('paperRecord')
@@ -33,7 +33,7 @@ export const latestEntryOf = (db: Reader, {subject, id}: {subject: string; id: s
     .orderBy('id', 'desc')
     .executeTakeFirst()
 
-/** The entries that show this scan: one paper can be about several records. */
+/** Lists the entries that share a scan. One document can concern several records. */
 export const entriesWithScan = (db: Reader, {act}: PaperRecordTable, fileId: string) =>
   db.selectFrom('paperRecord').selectAll().where('act', '=', act).where('scans', 'like', `%"${fileId}"%`).execute()
 
@@ -48,7 +48,10 @@ export const signaturesOf = (db: Reader, subjectIds: string[]) =>
     .orderBy('id')
     .execute()
 
-/** Withdrawn entries too, so that withdrawing one does not hide that it was made. */
+/**
+ * Selects all entries, the most recently recorded first. Withdrawn entries are included, so that a withdrawal does not
+ * hide that an entry was made.
+ */
 const lastTypedFirst = (db: Reader) =>
   db.selectFrom('paperRecord').selectAll().orderBy('recordedAt', 'desc').orderBy('id', 'desc')
 
@@ -58,7 +61,9 @@ export const overseenUnits = (db: Reader, ability: Ability) =>
     .select('unit.id')
     .where(visible(ability, 'list', 'PaperRecord', 'unit'))
 
-/** What the reader oversees: all that was typed late, or in somebody's name. */
+/**
+ * Selects the entries that were recorded late, from paper or in a signer's name, in the units that the user oversees.
+ */
 export function listedEntries(db: Reader, ability: Ability) {
   return lastTypedFirst(db)
     .where((where) => where('unitId', 'is', null).or('unitId', 'in', overseenUnits(db, ability)))
@@ -67,7 +72,7 @@ export function listedEntries(db: Reader, ability: Ability) {
     )
 }
 
-/** A signer who was not identified is found by his name. */
+/** Selects the entries that name the actor as signer. Entries without a signer id are matched by name. */
 export const entriesInNameOf = (db: Reader, {accountId, officialId, name}: Actor) =>
   lastTypedFirst(db).where((where) =>
     where('signerId', 'in', [accountId, officialId]).or(where('signerId', 'is', null).and('signer', '=', name)),
@@ -77,7 +82,10 @@ export async function hasEntryInNameOf(db: Reader, actor: Actor): Promise<boolea
   return (await entriesInNameOf(db, actor).clearOrderBy().limit(1).executeTakeFirst()) !== undefined
 }
 
-/** Most records have neither a mark nor an entry that waits, and their pages learn that in one query. */
+/**
+ * Returns a row if a record has any entry from paper or any scan comparison. Most records have neither, so their pages
+ * need only this query.
+ */
 export const anyPaperOf = cachedQuery((db, {id}: {id: string}) =>
   db
     .selectFrom('paperRecord')

@@ -1,4 +1,4 @@
-// An act that is recorded after its day: what a module declares of it, and what is stored.
+// Types for acts that are recorded after they happened: the definition that a module declares, and the stored entry.
 import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
 import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'
@@ -6,9 +6,10 @@ import type {Consequence, Upload} from '#web'
 import type {Power, Typing} from './signer.ts'
 
 /**
- * `act`: a name in `paperActs`, or the type of the event of an ordinary form. `scans`: the ids of its files, as JSON.
- * `fromPaper` is 0 for an entry that is only listed, and puts no mark on its record. `signerId`: of his account or his
- * file. `unverified` is null where an earlier version did not check the signer.
+ * An act recorded from paper or after its date. `act` is a key of `paperActs`, or the event type of an ordinary form.
+ * `scans` holds file ids as JSON. `fromPaper` is 0 for an entry that appears in lists but not on its record's page.
+ * `signerId` is the signer's account id or official id. `unverified` is null if an earlier release did not check the
+ * signer.
  */
 export type PaperRecordTable = {
   id: string
@@ -38,39 +39,59 @@ declare module '#core' {
     paperRecord: PaperRecordTable
   }
   interface Permissions {
-    /** `inspect`: to see the gaps of secret records too. `compare`: to be the second person for a scan. */
+    /**
+     * `inspect` also allows seeing how late secret records were entered. `compare` allows verifying a scan as the
+     * second person.
+     */
     PaperRecord: 'list' | 'inspect' | 'compare'
   }
   interface Module {
-    /** What it records after its day, by a name that is stored: `agreement-signed`. */
+    /**
+     * The acts that the module can record after their date. The keys, such as `agreement-signed`, are stored in the
+     * database.
+     */
     paperActs?: Record<string, () => Promise<PaperAct>>
   }
 }
 
-/** What a paper says of itself. */
+/** The date, number and signer written on a document. */
 export type PaperFacts = Pick<PaperRecordTable, 'doneOn' | 'paperNumber' | 'signer'>
 
 export type Paper = PaperFacts & {scans: readonly Upload[]}
 
-/** The record on whose page an act is shown. `partId`: the row within it, such as a step of a docket. */
+/**
+ * The record on whose page an act is shown. `partId` identifies a row within the record, such as a step of a docket.
+ */
 export type ActedOn = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
 
 export type PaperAct = {
-  /** The message that says what was done: 'Signed by both sides'. */
+  /** The message key that describes the act, such as 'Signed by both sides'. */
   label: string
-  /** The subject of the record. Whoever may read that record sees the mark and the scans. */
+  /** The record's subject type. Anyone who may read the record also sees the entry and its scans. */
   subject: string
-  /** A more exact `label` for one record, which tells nothing of its content. */
+  /** Returns a more specific `label` for one record. The label must not reveal the record's content. */
   labelOf?(deps: Pick<Typing, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
-  /** By what its signer knows the paper again, for his monthly sheet. Whoever prints that need not read the record. */
+  /**
+   * Returns a title by which the signer can recognise the document on the monthly sheet. The user who prints the sheet
+   * may have no access to the record.
+   */
   titleOf?(deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string | undefined>
-  /** Who may sign it, and who has an interest in it. Every act with a signer has one, here or where it is recorded. */
+  /**
+   * Returns who may sign the act and who has an interest in it. Every act with a signer needs this policy, declared
+   * here or passed when the act is recorded.
+   */
   power?(typing: Typing, on: ActedOn): Promise<Power>
-  /** Whether he reads what the power's `about` names, if that is no kind of record. */
+  /**
+   * Returns whether the caller may read the item named in the signing policy's `about`, when that item is not a
+   * registered record type.
+   */
   readsAbout?(deps: Deps, caller: Caller, id: string): Promise<boolean>
-  /** Whether the reader keeps the record, and so may put this entry right. Without it, the module has its own forms. */
+  /**
+   * Returns whether the user maintains the record and so may correct or withdraw this entry. Omitted if the module has
+   * its own forms for that.
+   */
   mayKeep?(db: Reader, ability: Ability, entry: PaperRecordTable): Promise<boolean>
-  /** What a person is asked once before corrected facts are saved. */
+  /** Returns the questions that the user must confirm before the corrected details are saved. */
   questions?(db: Reader, entry: PaperRecordTable, facts: PaperFacts): Promise<Message[]>
   /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
   correct?(tx: Tx, entry: PaperRecordTable, facts: PaperFacts, deps: Deps): Promise<void>
@@ -78,7 +99,9 @@ export type PaperAct = {
   withdraw?(tx: Tx, entry: PaperRecordTable, reason: string, deps: Deps): Promise<void>
   /** The parts of the signed text, each with the form that corrects a copying error in it. */
   parts?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<{label: string; href: string}[]>
-  /** What depends on the act. Whatever a correction or a withdrawal would change of it is shown before saving. */
+  /**
+   * Lists the values that depend on the act. Any that a correction or withdrawal would change are shown before saving.
+   */
   follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<Consequence[]>
 }
 

@@ -1,4 +1,4 @@
-// The guards that every signature from paper passes, whichever form, import or correction brings it.
+// The checks applied to every signature recorded from paper, whether it comes from a form, an import or a correction.
 
 import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
@@ -10,17 +10,20 @@ import {type Holder, identifySigner, isOwnMatter, type Power, type Typing} from 
 export const typingIn = ({db, actor}: Tx, deps: Deps): Typing => ({...deps, db, actor})
 
 export type SignerOptions = {
-  /** In place of the act's own, where it depends on more than the record. */
+  /** Overrides the act's own signing policy, when the policy depends on more than the record. */
   power?: Power | undefined
   /** The form's field for the signer, if it is not `signer`. */
   field?: string
-  /** A signer who was chosen among the holders and checked already, since two of them may share a name. */
+  /**
+   * A signer who was already selected and validated. This avoids a lookup by name, which two authorised signers may
+   * share.
+   */
   holder?: Holder | undefined
   /** Scans that are stored already, for a second person to compare. */
   fileIds?: string[]
-  /** What he is shown beside the facts of the power. */
+  /** Extra details shown to the second person, in addition to the signing policy's `facts`. */
   facts?: Power['facts']
-  /** The message that titles his comparison, in place of the act's. */
+  /** The message key for the title of the scan comparison, in place of the act's label. */
   label?: string
 }
 
@@ -28,7 +31,10 @@ const unknownPower: Power = {holders: async () => []}
 
 const raisedAlerts = new WeakMap<Tx['db'], Set<string>>()
 
-/** One paper may be about many records, such as a letter that answers several findings. It raises each alert once. */
+/**
+ * Records an alert unless the transaction has already raised an identical alert. One document may concern many records,
+ * such as a letter that answers several findings.
+ */
 function recordAlertOnce(tx: Tx, event: NewEvent): void {
   const raised = raisedAlerts.get(tx.db) ?? new Set<string>()
   const sentence = JSON.stringify({...event.alert, concerns: null})
@@ -37,8 +43,10 @@ function recordAlertOnce(tx: Tx, event: NewEvent): void {
 }
 
 /**
- * Checks the signer of an entry. An own matter makes the whole form wait for a second person. An unverified name raises
- * an alert, and so does a power that has one. @returns the columns that say so @throws Refusal invalid at the signer's field
+ * Validates the signer of an entry. If the recording user has an interest in the document, the whole form waits for a
+ * second person. Otherwise an unverified signer raises an alert, as does a signing policy with an `alert`.
+ * @returns the entry's signer and verification columns
+ * @throws Refusal invalid at the signer's field
  */
 export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable, options: SignerOptions = {}) {
   const {act, subject, subjectId, unitId, signer, doneOn, paperNumber} = entry
@@ -62,7 +70,7 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
       recordAlertOnce(tx, {...eventOf('unverified', entry), after: {paperSigner: signer}, alert: {...alert, concerns}})
     }
     if (!power.alert) return {...columns, comparedByName: null}
-    // an entry that an earlier release left waiting is still compared
+    // An entry that an earlier release left waiting is still verified by a second person.
     const comparedByName = comparerOf(tx)
     const record = {...entry, ...power.about}
     if (!comparedByName) recordAlertOnce(tx, {...eventOf('uncompared', record), alert: power.alert})

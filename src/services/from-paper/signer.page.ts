@@ -1,4 +1,4 @@
-// What forms and pages say of a signer on paper.
+// Form widgets and page notes about the signer of a document recorded from paper.
 import type {Deps, Reader, Translate} from '#core'
 import {addDays, type Day} from '#thai'
 import type {Ctx} from '#web'
@@ -7,7 +7,10 @@ import {signaturesOf} from './paper-record.store.ts'
 import {type PaperRecordTable, paperAct} from './paper-record.ts'
 import {barOf, isSamePerson, type Power, type Typing} from './signer.ts'
 
-/** The widget of a signer's name. Until a day is typed, it offers the holders of today and of the past year. */
+/**
+ * Builds the widget that suggests signer names. Until a date is entered, it suggests the authorised signers of today
+ * and of the past year.
+ */
 export async function signerWidget({actor, clock}: Typing, power: Power, typedDay?: unknown) {
   if (power.isOutside) return {}
   const day = thaiDate().safeParse(typedDay).data
@@ -21,7 +24,10 @@ export async function signerWidget({actor, clock}: Typing, power: Power, typedDa
   return {suggestions, initial, help: 'paperRecord.signer.offered', values: {names: suggestions.join(', ')}}
 }
 
-/** The `widgets` of a form with `paperFields`, for an act that declares its `power`. Without an id, the record is new. */
+/**
+ * Creates the `widgets` callback that suggests signers in a form with `paperFields`. The act must declare `power`. A
+ * record without an id is new.
+ */
 export const offerSigners =
   (deps: Deps, act: string, dayField = 'doneOn') =>
   async ({id = '', unitId}: {id?: string; unitId: string | null}, _: Translate, {state}: Ctx) => {
@@ -30,13 +36,16 @@ export const offerSigners =
     return {signer: power && (await signerWidget(typing, power, state.body[dayField]))}
   }
 
-/** What is known of a signature beyond the typist's word. Null if there is nothing to say. */
+/** Returns a note saying that the signer is unverified, or who verified the scan. Returns null if neither applies. */
 export const signerNote = ({unverified, comparedByName: name}: PaperRecordTable, t: Translate): string | null =>
   [unverified ? t('paperRecord.signer.unverified') : null, name && t('paperRecord.signer.comparedBy', {name})]
     .filter(Boolean)
     .join(' · ') || null
 
-/** For a page that shows the signers of these records itself. @returns the note for a name and a day */
+/**
+ * Loads verification notes for a page that displays the signers of these records itself.
+ * @returns a function that finds the note for a signer's name and date
+ */
 export async function signerNotes(db: Reader, subjectIds: string[], t: Translate) {
   const entries = subjectIds.length === 0 ? [] : await signaturesOf(db, subjectIds)
   return (name: string | null, day: Day | null): string | null => {

@@ -2,7 +2,10 @@ import {type SqlBool, sql} from 'kysely'
 import {offices, type Reader} from '#core'
 import {type Day, fullName, mentionsName, nameLetters, namesBorne} from '#thai'
 
-/** The officials and the owners of accounts whose name stands in a text. `unitIds`: his unit and the one above it. */
+/**
+ * Finds the officials and account owners whose name appears in a text. `unitIds` holds an official's unit and its
+ * parent unit.
+ */
 export async function peopleNamedIn(db: Reader, text: string, day: Day) {
   const officials = await db
     .selectFrom('official')
@@ -12,7 +15,7 @@ export async function peopleNamedIn(db: Reader, text: string, day: Day) {
       sql<SqlBool>`(former_names is not null or instr(${nameLetters(text)}, lower(replace(first_name, ' ', ''))) > 0)`,
     )
     .execute()
-  // a role that was revoked at once was still held for a part of that day
+  // A role revoked with immediate effect was still held for part of that day.
   const formerHolders = db
     .selectFrom('roleGrant')
     .select('accountId')

@@ -1,4 +1,4 @@
-// Whose signature may be recorded from paper. Every form that takes a signer's name asks here.
+// Determines whose signature may be recorded from paper. Every form that accepts a signer's name uses these checks.
 import type {Actor, Alert, AlertValue, Deps, Office, Reader} from '#core'
 import type {Message} from '#lib'
 import {withoutDeparted} from '#services/accounts'
@@ -8,25 +8,38 @@ import {peopleNamedIn} from './signer.store.ts'
 export type Person = {name: string; accountId?: string | null; officialId?: string | null}
 
 /**
- * `id`: that of his account, or else of his file. `mandate`: present if he only acts for the office.
- * `isByConcernedUnits`: the mandate covers only some agencies, so it does not show who held the office.
+ * A person who may sign. `id` is the account id, or else the official id. `mandate` is set if the person signs on
+ * behalf of the post holder. `isByConcernedUnits` means that the mandate covers only some agencies, so it does not show
+ * who held the office.
  */
 export type Holder = Person & {id: string | null; office?: Office; mandate?: object | null; isByConcernedUnits?: true}
 
-/** Who types, and what he reads through: inside a transaction `db` is the transaction's. */
+/**
+ * The user who records a document, and the dependencies needed to check its signer. Inside a transaction, `db` is the
+ * transaction's connection.
+ */
 export type Typing = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader; actor: Actor}
 
-/** Who has an interest in a paper, and what a second person needs to compare it. */
+/** The people who have an interest in a document, and the details that a second person needs to verify its scan. */
 export type Stake = {
-  /** They neither sign nor compare it, and what they type waits for a second person. */
+  /**
+   * The people whom the document concerns. They may neither sign nor verify it, and if they record it, a second person
+   * must verify it.
+   */
   concerned?: readonly Person[]
-  /** The people of a list. The same holds for them, but they may compare it: a salary round lists every overseer. */
+  /**
+   * The people listed in the document. They are restricted like `concerned`, but may verify the scan, because a salary
+   * round lists every oversight officer.
+   */
   listed?: readonly Person[]
-  /** It is about the typist's pay or his own unit's duty, so it waits for a second person. */
+  /**
+   * True if the document concerns the recording user's pay or their own unit's duty, so that a second person must
+   * verify it.
+   */
   isOwnMatter?: boolean
-  /** Raised on the record if the paper counts without a second person. */
+  /** The alert raised on the record if the document takes effect without a second person. */
   alert?: Alert | undefined
-  /** What was typed beside signer and day. */
+  /** The details entered in addition to the signer and date. */
   facts?: {
     /** A message key. */
     label: string
@@ -36,22 +49,28 @@ export type Stake = {
     /** The fact only repeats a part of `document`, so a release may add it without invalidating waiting comparisons. */
     repeatsDocument?: boolean
   }[]
-  /** The text that is said to be signed, as the model of `partials/paper/document`. */
+  /** The text that the user claims was signed, as the view model of `partials/paper/document`. */
   document?: object
-  /** Where the form creates the signed record: one that exists without it. Its files are as secret as the scan. */
+  /**
+   * An existing record to attach the comparison to, when the form itself creates the signed record. The existing
+   * record's files must be as secret as the scan.
+   */
   about?: {subject: string; subjectId: string; href: string}
 }
 
 export type Power = Stake & {
-  /** Those who could sign on a day, the usual signer first. */
+  /** Lists the people authorised to sign on a date, the usual signer first. */
   holders(day: Day): Promise<Holder[]>
-  /** While none of them is known, any official of this agency may have been its head. */
+  /** If the head of this agency on that date is unknown, any of its officials is accepted as an unverified signer. */
   agencyId?: string | undefined
-  /** The typist may record his own signature, if he has the power: he decides nothing for anybody else by it. */
+  /** Lets an authorised signer record their own signature, for acts that decide nothing for anyone else. */
   allowsTypist?: boolean
-  /** An official without the power is not refused, but unverified. */
+  /** Accepts an official without signing authority as an unverified signer, instead of rejecting the name. */
   allowsPowerless?: boolean
-  /** An authority beyond the province signs, so a name that the register lacks raises no alert. */
+  /**
+   * True if an authority outside the province signs, so that a name missing from the personnel register raises no
+   * alert.
+   */
   isOutside?: boolean
 }
 
@@ -65,16 +84,22 @@ const interested = ({concerned = [], listed = []}: Stake) => [...concerned, ...l
 export const isOwnMatter = (actor: Person, stake: Stake): boolean =>
   stake.isOwnMatter === true || interested(stake).some((each) => isSamePerson(each, actor))
 
-/** Why somebody cannot be the signer, whatever power he has. `isHe` says whether the signer is that person. */
+/**
+ * Returns an error if the signer is the recording user or an interested person, regardless of signing authority.
+ * `isSigner` tests whether a person is the signer.
+ */
 export function barOf(actor: Actor, power: Omit<Power, 'holders'>, isHe: (person: Person) => boolean): Message | null {
   if (!power.allowsTypist && isHe(actor)) return {key: 'paperRecord.signer.typist'}
   return interested(power).some(isHe) ? {key: 'paperRecord.signer.concerned'} : null
 }
 
-/** Without a `holder` and without a `problem`, the name is accepted as unverified. `isOutsider`: as expected. */
+/**
+ * The result of looking up a signer. With neither `holder` nor `problem`, the name is accepted as unverified.
+ * `isOutsider` means that an unknown name was expected, because an outside authority signs.
+ */
 export type Identified = {holder?: Holder; problem?: Message; isOutsider?: boolean}
 
-/** Finds out who a typed name is, and whether he could sign on that day. */
+/** Identifies the person behind an entered name, and checks that they were authorised to sign on that date. */
 export async function identifySigner(typing: Typing, power: Power, typed: string, day: Day): Promise<Identified> {
   if (nameLetters(typed) === '') return {problem: {key: 'paperRecord.signer.noName'}}
   const {actor, db, clock} = typing
@@ -82,12 +107,13 @@ export async function identifySigner(typing: Typing, power: Power, typed: string
   const holders = await power.holders(day)
   const exact = holders.find(({name}) => isSameName(name, typed))
   const known = exact ? [] : await peopleNamedIn(db, typed, day)
-  // the paper may bear a name that he has changed since
+  // The document may show a former name of the signer.
   const renamed = known.length === 1 ? holders.find((each) => isSamePerson(each, known[0]!)) : undefined
   const holder = exact ?? holders.find(isNamed) ?? renamed
   const meant: Person[] = holder ? [holder, ...known] : known
   const isHe = (person: Person) => (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
-  // records that begin after that day cannot say that today's holder was not in office then
+  // If the records of the office begin after that date, they cannot rule out that today's post holder was already in
+  // office.
   const tookOfficeUnseen =
     holders.every((each) => each.isByConcernedUnits) && (await power.holders(clock.today())).some(isNamed)
   const problem = barOf(actor, {...power, ...(!holder && !tookOfficeUnseen && {allowsTypist: false})}, isHe)

@@ -1,60 +1,84 @@
 import type {Ability, Deps, Reader, Translate, Tx} from '#core'
 import type {Day} from '#thai'
 
-/** An official, with his account if he has one. */
+/** An official who hands over or receives responsibilities, with their account if they have one. */
 export type Holder = {officialId: string; accountId: string | null; name: string}
 
-/** One open thing that rests with a person. */
+/** One open item for which a person is responsible. */
 export type Responsibility = {
   id: string
   label: string
-  /** For a thing that gets a new id when it passes: whether it is what remains of the one with this Thai label. */
+  /**
+   * Returns whether this item continues the earlier item with the given Thai label. Needed for items that get a new id
+   * when handed over.
+   */
   continues?(label: string): boolean
   href: string
-  /** Other readers of the handover see only its kind. */
+  /** Returns whether the user may read the item. Other readers of the handover see only the item's type. */
   mayRead(ability: Ability): boolean
-  /** Whether he could give it to somebody else on its own page. Others can only propose a successor. */
+  /**
+   * Returns whether the user could reassign the item on the item's own page. Other users can only propose a successor.
+   */
   mayPass(ability: Ability): boolean
-  /** Only those who may pass it learn that it exists, and no paper names or counts it. */
+  /** A secret item is visible only to users who may reassign it, and no document names or counts it. */
   secret?: boolean
 }
 
-/** `day` is the successor's first. `to` is null only for a kind that `mayLapse`. */
+/**
+ * The transfer of one responsibility. `day` is the successor's start date. `to` is null only for a type with
+ * `mayLapse`.
+ */
 export type Passing = {id: string; from: Holder; to: Holder | null; day: Day; reason: string}
 
-/** `waiting`: for its second person. */
+/** Why a transfer is not in effect. `waiting` means that a second person has not confirmed it yet. */
 export type Setback = 'waiting' | 'refused' | 'revoked'
 
 export type ResponsibilityKind = {
-  /** The message of its heading. */
+  /** The message key of the heading for this type of responsibility. */
   label: string
-  /** The columns that name the responsible person, as `table.column`. A test looks for those that no kind has. */
+  /**
+   * The columns that name the responsible person, as `table.column`. A test looks for such columns that no
+   * responsibility type covers.
+   */
   columns: readonly string[]
-  /** Its records carry days, so it is passed at once with effect from the day. Other kinds wait for that day. */
+  /**
+   * Set if the records have effective dates, so that a transfer is written immediately and applies from the handover
+   * date. Other types are transferred when that date arrives.
+   */
   dated?: true
-  /** It can end without a successor. */
+  /** Set if the responsibility can end without a successor. */
   mayLapse?: true
-  /** What would still rest with him on `day` or later, also if he has left. It checks no permission. */
+  /**
+   * Lists the responsibilities that the holder would still have on or after `day`, even after leaving. Checks no
+   * permission.
+   */
   of(db: Reader, holder: Holder, day: Day, t: Translate, deps: Deps): Promise<Responsibility[]>
   /**
-   * Calls the action of the record's own form, with all its guards. Left out where more is needed than a name, such as
-   * an order: the handover then leads to `href`. @throws Refusal
+   * Transfers a responsibility through the action of the record's own form, with all its checks. Omitted if a transfer
+   * needs more than a name, such as an order; the handover then links to `href`.
+   * @throws Refusal
    */
   pass?(tx: Tx, passing: Passing, deps: Deps): Promise<unknown>
-  /** For a kind that the successor's own handover cannot return. */
+  /** Reverses a transfer, for types that the successor cannot return through a handover of their own. */
   back?: {
-    /** All that he ever held. It checks no permission. */
+    /** Lists every responsibility of this type that the holder ever had. Checks no permission. */
     of(db: Reader, holder: Holder, t: Translate): Promise<Responsibility[]>
-    /** Undoes this passing for the days to come, by the actions of the record's own forms. @throws Refusal */
+    /**
+     * Reverses the transfer for future dates, through the actions of the record's own forms.
+     * @throws Refusal
+     */
     pass(tx: Tx, passing: Passing, deps: Deps): Promise<unknown>
   }
-  /** What `to` would not hold although it was passed to him from that day, by the id that it had with `from`. */
+  /**
+   * Lists the responsibilities transferred to `to` from `day` that are not in effect, each under the id it had with
+   * `from`.
+   */
   setbacks?(db: Reader, from: Holder, to: Holder, day: Day): Promise<{id: string; setback: Setback}[]>
 }
 
 declare module '#core' {
   interface Module {
-    /** What a person can hold in it. The names of the kinds are stored. */
+    /** The types of responsibility that a person can have in this module. The keys are stored in the database. */
     responsibilities?(): Promise<Record<string, ResponsibilityKind>>
   }
 }

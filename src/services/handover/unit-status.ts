@@ -1,4 +1,4 @@
-// Where a unit's duties of several years stand. Handovers and annual reports state this.
+// The status of a unit's multi-year duties, as stated in handovers and annual reports.
 import type {Deps, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 
@@ -8,7 +8,10 @@ type Question = {unitId: string; day: Day; t: Translate}
 
 declare module '#core' {
   interface Module {
-    /** Describes the unit at the end of the day. It checks no permission, so it gives only dates and counts. */
+    /**
+     * Describes the status of the unit's duties at the end of the given date. Checks no permission, so it returns only
+     * dates and counts.
+     */
     unitStatus?(deps: Deps, db: Reader, question: Question): Promise<UnitStatus[]>
   }
 }

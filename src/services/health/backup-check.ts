@@ -9,7 +9,10 @@ import {bangkokDay, type Lang} from '#thai'
 import {type Answer, answer, type HealthCheck} from './check.ts'
 import {folderTrouble} from './folders.ts'
 
-/** A command runs outside the server's sandbox and may write where that cannot, so the last job is asked too. */
+/**
+ * Returns a fault in the nightly backup, or null. The last job is checked as well as the folder, because a command runs
+ * outside the server's sandbox and may be able to write where the server cannot.
+ */
 async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Answer | null> {
   const job = await lastAttempt(db, makeBackupJob)
   const why = (await folderTrouble('BACKUP_DIR', folder, lang)) ?? (job && causeText(job, translator(lang)))
@@ -34,7 +37,8 @@ export const checkLastBackup: HealthCheck = async (deps, lang) => {
   const last = await lastBackup(db)
   const since = last ?? (await firstInstant(db)) ?? clock.now()
   const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? oldAfter.nightly : oldAfter.byHand)
-  // a backup of an earlier version's data leaves no event in it
+  // A backup taken before migrating an earlier version's data records no event, so the date of the last backup is
+  // unknown.
   if (isOld && (await pendingMigrations(db)).length > 0) return {...answer(false, 'health.afterUpgrade'), pending: true}
   const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
   if (last) return answer(!isOld, isOld ? 'health.backup.old' : 'health.backup.ok', {...how, day: bangkokDay(last)})

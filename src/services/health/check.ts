@@ -9,7 +9,10 @@ import type {Lang} from '#thai'
  */
 type Caveat = 'warning' | 'unchecked'
 
-/** A `pending` check is about something that has not happened yet and is not overdue: neither OK nor a fault. */
+/**
+ * The named and translated result of a health check. `pending` means that something has not happened yet but is not
+ * overdue, which is neither OK nor a fault.
+ */
 export type Check = {name: string; ok: boolean; pending: boolean; caveat: Caveat | null; message: string}
 
 export const needsAttention = ({ok, pending}: Check): boolean => !ok && !pending

@@ -23,8 +23,9 @@ import {folderTroubles} from './folders.ts'
 import {hasSentMail, mailDueBefore} from './health.store.ts'
 
 /**
- * `readers`: for each secret record, those who may read it. The administrator may be the accused, so the sentence is
- * the same for one record, for many, and for one that has yet to come.
+ * Reports whether every secret record has a reader who has signed in. `readers` lists the permitted readers of each
+ * record. The administrator may be the accused, so the message does not reveal whether there are any such records, or
+ * how many.
  */
 export function readersAnswer(readers: readonly {lastSignInAt?: string | null}[][], key: string): Answer {
   if (readers.every((some) => some.some(({lastSignInAt}) => lastSignInAt))) return answer(true, 'health.hasReaders')
@@ -46,7 +47,8 @@ const migrations: HealthCheck = async ({db}) => {
 }
 
 /**
- * On a server with a binary log only a privileged user may create triggers; without them the trail could be rewritten.
+ * Checks that the triggers exist that stop the audit trail from being rewritten. They may be missing, because on a
+ * server with a binary log only a privileged user may create triggers.
  */
 const guard: HealthCheck = async ({db}) => {
   const guarded =
@@ -78,7 +80,10 @@ const folders: HealthCheck = async ({config}, lang) => {
   return troubles.length > 0 ? {ok: false, message: troubles.join(' · ')} : answer(true, 'health.folders.ok')
 }
 
-/** That no mail was refused says nothing while none was tried. */
+/**
+ * Checks email delivery. The result stays pending until an email has been sent, because the absence of failures proves
+ * nothing before then.
+ */
 const mail: HealthCheck = async (deps) => {
   const found = await mailCheck(deps)
   if (!found.ok || !deps.config.mail) return found
@@ -89,7 +94,10 @@ const mail: HealthCheck = async (deps) => {
 
 const tolerated = 60_000
 
-/** Even a little behind matters, because events are ordered by time. */
+/**
+ * Checks that the system clock has not jumped or gone back. Even a small step back matters, because events are ordered
+ * by time.
+ */
 const clock: HealthCheck = async (deps) => {
   const trouble = clockTrouble()
   if (trouble) return {ok: false, message: trouble}
@@ -121,7 +129,7 @@ const checks = {
   folders,
 }
 
-/** All checks with their answers in words. A check that cannot be made counts as failed. */
+/** Runs all health checks and translates their messages. A check that throws counts as failed. */
 export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
   const t = translator(lang)
   const all = [checks, ...deps.modules.map(({healthChecks = {}}) => healthChecks)].flatMap((some) =>

@@ -5,8 +5,9 @@ import {storeTime} from './clock.store.ts'
 import {buddhistYearTrouble, clockReadings, judgeClock} from './clock.ts'
 
 /**
- * Believes the clock after a leap. `day` is typed from a calendar, so that a wrong clock is not confirmed in passing.
- * @throws Refusal forbidden; invalid if the machine has another day
+ * Accepts the system clock after a time jump. The user enters `day` from a calendar, so that a wrong clock is not
+ * confirmed by a careless click.
+ * @throws Refusal forbidden; invalid if `day` differs from the system date
  */
 export async function confirmDate(deps: Deps, caller: Caller, day: Day): Promise<void> {
   if (!can(caller.ability, 'confirm', 'Health', {})) throw forbidden()
@@ -15,7 +16,7 @@ export async function confirmDate(deps: Deps, caller: Caller, day: Day): Promise
   if (era) throw invalidField('day', era.key, era.values)
   if (day !== bangkokDay(now)) throw invalidField('day', 'health.clock.otherDay', {now})
   if (!hasClockLeapt()) return
-  // first, so that the event bears the new time
+  // Trust the new time first, so that the event is stamped with it.
   trustTime(Date.parse(now))
   await transact(deps, caller, async (tx) => {
     await storeTime(tx.db, now)

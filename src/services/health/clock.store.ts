@@ -9,7 +9,10 @@ declare module '#core' {
 
 const name = 'clock'
 
-/** Null for a new installation, a restored backup, and the data of a version that did not store it. */
+/**
+ * Reads the last trusted time. Returns null for a new installation, a restored backup, or data from a version that did
+ * not store the time.
+ */
 export const storedTime = (db: Reader): Promise<string | null> =>
   db
     .selectFrom('trustedTime')
@@ -20,7 +23,7 @@ export const storedTime = (db: Reader): Promise<string | null> =>
       (error) => (isNoTable(error) ? null : Promise.reject(error)),
     )
 
-/** Leaves a time that another program has stored since `from` was read. */
+/** Updates the trusted time, unless another process has changed it since `from` was read. */
 export const advanceTime = (db: Kysely<Database>, from: string | null, at: string): Promise<unknown> =>
   from === null
     ? db.insertInto('trustedTime').values({name, at}).execute()

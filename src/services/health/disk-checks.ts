@@ -24,7 +24,8 @@ export const checkDataDisk: HealthCheck = async ({config: {dataDir: folder}}) =>
 /** Checks that the backup disk has room for two more backups, and that it is not the database's disk. */
 export const checkBackupDisk: HealthCheck = async (deps, lang) => {
   const folder = deps.config.backupDir
-  // The check of the last backup reports both cases. Asking a network share that hangs would block this check.
+  // `checkLastBackup` already reports an unset or unwritable folder. Querying a network share that hangs would block
+  // this check.
   if (folder === null || (await folderTrouble('BACKUP_DIR', folder, lang)))
     return {...answer(true, 'health.backupDisk.unchecked'), caveat: 'unchecked'}
   const disk = await findDisk(folder)
@@ -43,7 +44,7 @@ async function estimateBackupBytes({db}: Deps): Promise<number> {
   return (last ?? (await databaseSize(db))).bytes
 }
 
-/** Finds the file system of a path. For a path that does not exist yet, the nearest folder above the path answers. */
+/** Finds the file system of a path, or of its nearest existing ancestor if the path does not exist yet. */
 async function findDisk(path: string): Promise<{path: string; device: number}> {
   try {
     return {path, device: (await stat(path)).dev}

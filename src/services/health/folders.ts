@@ -1,4 +1,4 @@
-// Tries the folders that the program writes to. Permissions alone do not tell of a full disk or a share that is gone.
+// Tests Mukda's folders by writing a file. Permissions alone do not reveal a full disk or a disconnected network share.
 import {access, constants, rm, stat, writeFile} from 'node:fs/promises'
 import {dirname, join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
@@ -11,11 +11,14 @@ type Fault = NodeJS.ErrnoException
 
 const isFile = async (path: string) => (await stat(path).catch(() => null))?.isFile()
 
-/** A folder that is not there is made when it is needed, if the nearest one above it allows that. */
+/**
+ * Rethrows a write error unless the folder is merely missing and its nearest existing ancestor is writable. Such a
+ * folder is created on demand.
+ */
 async function unlessMakeable(folder: string, error: Fault): Promise<void> {
   const above = dirname(folder)
   if (error.code !== 'ENOENT' || above === folder) throw error
-  // Windows says ENOENT also where a file is in the way
+  // Windows also reports ENOENT when part of the path is a file.
   if ((await isFile(folder)) || (await isFile(above))) throw Object.assign(error, {code: 'ENOTDIR'})
   await access(above, constants.W_OK).catch((next) => unlessMakeable(above, next))
 }
@@ -29,7 +32,10 @@ function tryWriting(folder: string): Promise<void> {
 
 const patienceMs = 5000
 
-/** A share that hangs holds one of Node's four threads for files with each attempt, so only one is made at a time. */
+/**
+ * The write test in progress for each folder. Only one runs at a time, because each attempt on a hanging network share
+ * blocks one of Node's four file system threads.
+ */
 const underWay = new Map<string, Promise<string | null>>()
 
 /** Why a folder cannot be written to; null if it can. */

@@ -10,7 +10,10 @@ import {doctor} from './checks.ts'
 import {confirmDate} from './clock.actions.ts'
 import {buddhistYearTrouble, clockPath, clockReadings} from './clock.ts'
 
-/** `/health` with a session: the administrator's page. Without one, `web/http/health.ts` has answered already. */
+/**
+ * Registers the administrator's `/health` page and the clock confirmation form. Requests without a session are answered
+ * earlier, by `web/http/health.ts`.
+ */
 export function healthRoutes(router: Routes, deps: Deps): void {
   router.get('/health', (ctx) => showHealth(ctx, deps))
   const form = formGroup(router, deps, {
@@ -66,9 +69,9 @@ type Health = {
   dataDir: string
   /** Whether there is a folder for backups. */
   backsUp: boolean
-  /** The key file, until somebody has copied it. */
+  /** The path of the key file, or null once someone has made a copy of the file. */
   key: string | null
-  /** Seconds. */
+  /** The process uptime in seconds. */
   uptime: number
 }
 

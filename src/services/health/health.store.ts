@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 
-/** Leaves out secret mail, of which the administrator learns nothing. */
+/** Selects all emails except secret ones, which must stay hidden from the administrator. */
 const openMail = (db: Reader) => db.selectFrom('mail').where('secret', '=', 0)
 
 export const hasSentMail = async (db: Reader): Promise<boolean> =>

@@ -10,7 +10,7 @@ import {failedBackupTasks} from './failed-backup.tasks.ts'
 
 declare module '#core' {
   interface Module {
-    /** By their names; each has a label under `health.check`. */
+    /** The module's health checks by name. Each name needs a label under `health.check`. */
     healthChecks?: Record<string, HealthCheck>
   }
   interface Permissions {
@@ -24,7 +24,7 @@ export {confirmDate} from './clock.actions.ts'
 export {followClock, judgeClock, refuseBuddhistClock, watchClock} from './clock.ts'
 export {folderTroubles} from './folders.ts'
 
-/** prom-client is loaded only where metrics are switched on. */
+/** Creates the metrics middleware lazily, so that prom-client is loaded only if metrics are enabled. */
 export function metrics(deps: Deps, token: string): Middleware {
   const middleware = once(async () => (await import('./metrics.ts')).measure(deps, token))
   return async (ctx, next) => (await middleware())(ctx, next)

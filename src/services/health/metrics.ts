@@ -1,4 +1,5 @@
-// `/metrics` for Prometheus. No label names a person, a record or a page: the use of a page can betray a secret matter.
+// Serves `/metrics` for Prometheus. No label names a person, record or page, because page usage could reveal a secret
+// matter.
 import {hash, timingSafeEqual} from 'node:crypto'
 import {setTimeout as pause} from 'node:timers/promises'
 import {collectDefaultMetrics, Gauge, Histogram, Registry} from 'prom-client'
@@ -11,7 +12,7 @@ import {mailDueBefore} from './health.store.ts'
 
 const digest = (text: string) => hash('sha256', text, 'buffer')
 
-/** Times every request, and answers `/metrics` to whoever has the token. */
+/** Creates middleware that times every request and serves `/metrics` to clients with the bearer token. */
 export function measure(deps: Deps, token: string): Middleware {
   const own = new Registry()
   collectDefaultMetrics({register: own})
@@ -36,15 +37,18 @@ export function measure(deps: Deps, token: string): Middleware {
     if (ctx.path === '/metrics' && ctx.method === 'GET') return scrape(ctx as Ctx)
     const end = requests.startTimer()
     await next()
-    // a portal request has no id, and is not counted: the minute of a complaint could point to its sender
+    // Public portal requests have no id and are not counted, because the time of a complaint could identify its sender.
     if (ctx.state.requestId) end({kind: ['GET', 'HEAD'].includes(ctx.method) ? 'read' : 'write', status: ctx.status})
   }
 }
 
-/** Prometheus gives up after ten seconds, and should hear of a database that hangs. */
+/** Shorter than Prometheus's ten-second timeout, so that a hanging database is still reported. */
 const patienceMs = 8000
 
-/** Read anew for each scrape, so that what cannot be read is absent instead of stale. */
+/**
+ * Collects the database, health, job, backup and mail metrics. They are rebuilt for each scrape, so that unreadable
+ * values are absent instead of stale.
+ */
 async function ofInstallation(deps: Deps): Promise<string> {
   const {db, clock} = deps
   const registry = new Registry()

@@ -1,10 +1,13 @@
-// Finds the tasks of the guides: by the page on which somebody stands, or by his words.
+// Finds tasks in the help guides, by the user's current page or by search terms.
 import type {Actor} from '#core'
 import {cacheFor} from '#lib'
 import {type Lang, searchText, splitWords} from '#thai'
 import {guideNames, type ManualPage, manualPage, type Section, sectionPath} from './manual.ts'
 
-/** A guide or task that names no role is for everybody. */
+/**
+ * Returns whether a guide or task is meant for one of the actor's roles. If it lists no roles, it is meant for
+ * everyone.
+ */
 export const isFor = ({grants}: Actor, {roles}: ManualPage | Section): boolean =>
   roles.length === 0 || grants.some(({role}) => roles.includes(role))
 
@@ -13,14 +16,19 @@ export const guidesIn = (lang: Lang): ManualPage[] =>
 
 const tasksIn = (lang: Lang) => guidesIn(lang).flatMap((guide) => guide.sections.map((task) => ({guide, task})))
 
-/** How nearly a pattern names a path or one above it; 0 if it does not. */
+/**
+ * Returns the number of segments in `pattern` if the pattern matches the path or one of its ancestors, and 0 otherwise.
+ */
 function closeness(pattern: string, path: readonly string[]): number {
   const segments = pattern.split('/')
   const fits = segments.every((segment, at) => segment === path[at])
   return fits ? segments.length : 0
 }
 
-/** The tasks nearest to a path, which has `:id` for its ids. Those of other people's guides only if the reader's have none. */
+/**
+ * Finds the help tasks that best match a URL path, in which ids are written as `:id`. Guides for other roles are used
+ * only if the user's own guides have no best match.
+ */
 export function tasksAt(path: string, actor: Actor, lang: Lang) {
   const segments = path.split('/')
   const all = tasksIn(lang).map((each) => ({
@@ -44,9 +52,12 @@ const keysOf = (task: Section) =>
 const hasAll = (key: string, readings: string[][]) =>
   readings.some((words) => words.every((word) => key.includes(word)))
 
-/** Tasks with all words of one reading, in either language: first by title, and the reader's own before others. */
+/**
+ * Searches the help tasks in both languages. A task matches if it contains all words of one interpretation of the
+ * query. Title matches rank first, then the user's own guides.
+ */
 export function tasksWith(readings: string[][], actor: Actor, lang: Lang) {
-  // Thai is typed without spaces, and seldom in the very order of a title
+  // Split the query into words, because Thai is typed without spaces and seldom in the word order of a title.
   const split = readings.map((words) => words.flatMap(splitWords))
   const twins = tasksIn(lang === 'th' ? 'en' : 'th')
   return tasksIn(lang)
@@ -60,6 +71,9 @@ export function tasksWith(readings: string[][], actor: Actor, lang: Lang) {
     .map(({guide, task, inTitle}) => ({href: sectionPath(guide, task), title: task.title, under: guide.title, inTitle}))
 }
 
-/** The paths that are named by the tasks which have all words of one reading in their title or keywords. */
+/**
+ * Returns the page paths of the help tasks whose title or keywords contain all words of one interpretation of the
+ * query.
+ */
 export const pathsOfTasks = (readings: string[][]): string[] =>
   [...tasksIn('th'), ...tasksIn('en')].flatMap(({task}) => (hasAll(keysOf(task).title, readings) ? task.pages : []))

@@ -36,7 +36,7 @@ function heading(ctx: Ctx, title: string) {
   return {title, crumbs}
 }
 
-/** The tasks of the page that `?page=` names, or else all guides. */
+/** Shows the help tasks for the page named by `?page=`, or the list of all guides if no task matches. */
 function showHelp(ctx: Ctx, deps: Deps): void {
   const {caller, lang} = ctx.state
   const tasks = tasksAt(queryOf(ctx).page ?? '', caller.actor, lang)

@@ -1,4 +1,4 @@
-// The manual under `docs/`, as pages of the program.
+// Serves the manual under `docs/` as help pages inside Mukda.
 import type {Module} from '#core'
 
 export {pathsOfTasks, tasksWith} from './find-tasks.ts'

@@ -19,7 +19,10 @@ export const guideNames = [
   'administrator',
 ]
 
-/** `pages`: the paths whose '?' opens it. `roles`: who alone does it. `keywords`: other words for it. */
+/**
+ * A section of a manual page. `pages` lists the paths whose help button opens the section, `roles` the roles it is
+ * limited to, and `keywords` extra search terms.
+ */
 export type Section = {
   id: string
   title: string
@@ -29,26 +32,34 @@ export type Section = {
   keywords: string[]
 }
 
-/** `file` is below `docs/`. `roles`: for whom it is written. */
+/**
+ * A parsed page of the manual. `file` is relative to `docs/`, and `roles` lists the roles that the page is written for.
+ */
 export type ManualPage = {file: string; lang: Lang; title: string; lead: string; roles: string[]; sections: Section[]}
 
-/** Those of the English pages; the few Thai ones lie together. A page's address does not name its folder. */
+/**
+ * The folders of the English pages; the few Thai pages are directly under `th/`. A page's URL does not include its
+ * folder.
+ */
 const folders = ['reference/', 'operating/', 'developing/']
 
-/** All that may be served. A name from a request is only ever looked up here. */
+/** The allowlist of manual files that may be served. A name from a request is only ever looked up in this set. */
 export const manualFiles = once(() => {
   const files = globSync(['{,th/}{*.md,help/*.md,help/images/*.webp}', `{${folders}}*.md`], {cwd: docsFolder})
   return new Set(files.map((file) => file.replaceAll('\\', '/')))
 })
 
-/** As GitHub makes it, so that the same links work there. */
+/** Converts a heading to an anchor as GitHub does, so that the same links work there. */
 export const anchorOf = (heading: string): string =>
   heading
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N} _-]/gu, '')
     .replaceAll(' ', '-')
 
-/** A comment, or the link to a page's twin: in the program the top bar switches the language. */
+/**
+ * Matches lines that are not displayed: HTML comments, and the link to the page's translation, which the top bar's
+ * language switch replaces.
+ */
 const hiddenLine = /^<!--|^\[(English|ภาษาไทย)\]\(\S+\)$/
 
 function parseSection(text: string): Section {
@@ -74,7 +85,7 @@ function parsePage(file: string): ManualPage {
 
 const cachedPages = new Map<string, ManualPage>()
 
-/** A page such as `help/hr` or `install`, in the other language where it has no twin. */
+/** Loads a manual page such as `help/hr` or `install`, falling back to the other language if it has no translation. */
 export function manualPage(name: string, lang: Lang): ManualPage | null {
   const file = [`${lang}/`, '', ...folders, 'th/']
     .map((folder) => `${folder}${name}.md`)

@@ -27,7 +27,7 @@ function adaptInline(page: ManualPage, tokens: Token[]): void {
       isServed = path !== null
       token.attrSet('href', path ?? '')
     }
-    // a link to the source keeps only its words
+    // A link to a file that is not served, such as source code, is shown as plain text.
     if (token.tag === 'a') token.hidden = !isServed
   }
 }
@@ -38,11 +38,11 @@ const isRepeated = ({sections}: ManualPage, heading: string): boolean =>
 function render(page: ManualPage, markdown: string): string {
   const tokens = parser.parse(markdown, {})
   for (const [at, token] of tokens.entries()) {
-    // the content security policy allows no style attribute, which is how cells are aligned
+    // Drop the style attribute that aligns table cells, because the content security policy forbids it.
     if (token.tag === 'td' || token.tag === 'th') token.attrs = token.type === 'th_open' ? [['scope', 'col']] : null
     const heading = token.type === 'heading_open' && tokens[at + 1]?.content
     if (heading && !isRepeated(page, heading)) token.attrSet('id', anchorOf(heading))
-    // a wide table scrolls, which a keyboard must be able to do
+    // Make tables focusable, so that a wide table can be scrolled with the keyboard.
     if (token.type === 'table_open') token.attrSet('tabindex', '0')
     adaptInline(page, token.children ?? [])
   }

@@ -1,4 +1,4 @@
-// The changes of an event, field by field, as far as this reader may see them.
+// Lists the field changes of an audit event, limited to those that the reader may see.
 import {
   type Ability,
   cached,
@@ -39,7 +39,10 @@ export function changesOf(
   })
 }
 
-/** The reason of an event, shown only to those who may see all its changes, because it may mention any of them. */
+/**
+ * Returns an event's reason only if the reader may see all of the event's changed fields, because the reason may
+ * mention any of them.
+ */
 export function reasonFor({event, payload}: EventWithPayload, kind: RecordKind, ability: Ability): string | null {
   const may = kind.fields?.(ability, event) ?? (() => true)
   const fields = [...Object.keys(payload?.before ?? {}), ...Object.keys(payload?.after ?? {})]
@@ -47,14 +50,14 @@ export function reasonFor({event, payload}: EventWithPayload, kind: RecordKind, 
   return payload?.reason && fields.every(may) ? payload.reason : null
 }
 
-/** Ids and names of records, whoever may read them. */
+/** Loads the names of records by id, with caching and without a permission check. */
 export const recordNames = cached(
   async (db, kind: RecordKind | undefined, ids: string[], lang: Lang) => (await kind?.names?.(db, ids, lang)) ?? [],
 )
 
 /**
- * The names of the records mentioned in these payloads, where the reader may see them: one query for all, and one for
- * each kind.
+ * Loads the names of the readable records that these payloads refer to. Uses one query to check access, and one per
+ * record type for the names.
  */
 export async function namesIn(
   db: Reader,
@@ -82,7 +85,10 @@ export async function namesIn(
   return (subject, id) => names.get(`${subject} ${id}`) ?? null
 }
 
-/** The fields that an event changes, in Thai and whoever reads them. The caller decides who does. */
+/**
+ * Lists the fields that an event changes, formatted in Thai. Checks no permission, so the caller must decide who sees
+ * the result.
+ */
 export async function changedFields(
   db: Reader,
   kinds: Map<string, RecordKind>,

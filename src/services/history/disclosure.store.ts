@@ -1,4 +1,4 @@
-// How much an overseer learns of a record when a list across all modules points to it.
+// Decides how much of a record is disclosed to an oversight officer in lists that span all modules.
 import {sql} from 'kysely'
 import {type Ability, canSome, type Deps, inBatches, type Reader, recordKinds} from '#core'
 import type {Lang} from '#thai'
@@ -6,7 +6,7 @@ import {readableOf} from './reach.store.ts'
 
 declare module '#core' {
   interface RecordKind {
-    /** Whether this secret record concerns the reader, who must then not even learn that there is one. */
+    /** Returns whether this secret record concerns the reader, who must then not even learn that the record exists. */
     isBarred?(deps: DisclosureDeps, ability: Ability, id: string): Promise<boolean>
   }
 }
@@ -15,10 +15,13 @@ type RecordDeps = Pick<Deps, 'db' | 'modules'>
 type DisclosureDeps = Pick<Deps, 'db' | 'modules' | 'clock'>
 type RecordRef = {subject: string; subjectId: string}
 
-/** `nameless`: he learns its kind, but not which it is. Of a `secret` one he gets only days, so that all look alike. */
+/**
+ * A row with the reader's level of access to its record. `nameless` reveals the record's type but not its identity.
+ * `secret` reveals only dates, so that all secret rows look alike.
+ */
 export type Disclosed<Row> = Row & {access: 'open' | 'nameless' | 'secret'}
 
-/** The ids of those of these records that the reader may read. */
+/** Returns the ids of the given records that the reader may read. */
 export async function readableRecords(
   deps: Pick<Deps, 'modules'> & {db: Reader},
   ability: Ability,
@@ -36,7 +39,10 @@ export async function readableRecords(
   return found
 }
 
-/** A complaint counts as secret if he reads others, since it would stand out. Null if he must not learn of it. */
+/**
+ * Returns the access level for a record that the reader may not read, or null if its existence must be hidden. A
+ * complaint counts as secret if the reader may read other complaints, because it would stand out.
+ */
 async function accessToClosed(deps: DisclosureDeps, ability: Ability, {subject, subjectId}: RecordRef) {
   const kind = recordKinds(deps).get(subject)
   const isDiscreet = deps.modules.some(({discreet, records}) => discreet && records?.[subject])
@@ -46,7 +52,7 @@ async function accessToClosed(deps: DisclosureDeps, ability: Ability, {subject, 
   return (await kind?.isBarred?.(deps, ability, subjectId)) ? null : 'secret'
 }
 
-/** Leaves out the rows of whose record the reader must not learn. */
+/** Adds the reader's access level to each row, and removes the rows whose record must stay unknown to the reader. */
 export async function withDisclosure<Row extends RecordRef>(
   deps: DisclosureDeps,
   ability: Ability,

@@ -1,14 +1,15 @@
-// The trail cannot be changed, so the plain names of files that were encrypted later are left out when it is read.
+// Hides the names of files that were encrypted after their audit events were written. The trail is immutable, so the
+// names are removed when it is read.
 import {type SqlBool, sql} from 'kysely'
 import type {Ability, Deps, Payload, RecordKind} from '#core'
 import {readJson} from '#lib'
 
-/** Whether the files of an event's record were encrypted after it. */
+/** An SQL condition that is true if the files of an event's record were encrypted after the event. */
 export const isSealedSince = sql<SqlBool>`exists (select 1 from event as later
   where later.subject = event.subject and later.subject_id = event.subject_id
   and coalesce(later.type, '') = 'files.file.sealed' and later.id > event.id)`
 
-/** A column that is 1 for events which name such a file. */
+/** An SQL column that is 1 for events about a file that was encrypted later. */
 export const namesSealedFile =
   sql<number>`case when event.type not like 'files.%' then 0 when ${isSealedSince} then 1 else 0 end`.as('isSealed')
 
@@ -19,7 +20,7 @@ function dropNames(payload: Payload | null): void {
   }
 }
 
-/** The payload of an event as its readers get it. */
+/** Parses an event's payload, and removes file names if the files were encrypted later. */
 export function payloadOf(body: string | null, isSealed: number): Payload | null {
   if (body === null) return null
   const payload = readJson<Payload>(body)
@@ -27,7 +28,7 @@ export function payloadOf(body: string | null, isSealed: number): Payload | null
   return payload
 }
 
-/** Takes the names of files out of these events of one record, if its files are withheld from the reader. */
+/** Removes file names from the events of one record, if the reader may not see the record's files. */
 export async function dropWithheldNames(
   deps: Pick<Deps, 'db' | 'modules'>,
   ability: Ability,

@@ -43,7 +43,7 @@ export function readFilter(query: Record<string, unknown>): {
   return {filter: filter.data ?? schema.parse({}), problems, mistyped}
 }
 
-/** The filter as query parameters, without some of them. */
+/** Converts the filter to query parameters, omitting empty values and the names in `without`. */
 export const filterFields = (filter: TrailFilter, ...without: FilterName[]): [FilterName, string][] =>
   names.flatMap((name): [FilterName, string][] => {
     const value = filter[name]

@@ -1,4 +1,4 @@
-// What a reader may see of the trail: the events of every record he may read.
+// Determines which part of the audit trail a reader may see: the events of every record that they may read.
 
 import type {Expression} from 'kysely'
 import {
@@ -14,17 +14,23 @@ import {
   type SqlCondition,
 } from '#core'
 
-/** A kind of record of which this reader may read some: their ids as a subquery, and as a list when they are few. */
+/**
+ * The records of one type that a reader may read. `readable` is a subquery of their ids, and `few` lists the ids if
+ * there are at most `maxListedIds`.
+ */
 export type Reached = {subject: string; kind: RecordKind; readable: Expression<string>; few: string[] | null}
 
 const fewAre = 300
 
-/** The ids of one kind that an ability may read, or null when it may read none. */
+/** Returns a subquery of the ids of one record type that the user may read, or null if the user may read none. */
 export function readableOf(db: Reader, ability: Ability, kind: RecordKind | undefined): Expression<string> | null {
   return (kind?.readable(db, ability) as Expression<string> | null | undefined) ?? null
 }
 
-/** Readers of few records are answered from these records' events, readers of many from the newest events. */
+/**
+ * Loads the readable records of each type. Small sets are listed by id so that their events can be looked up directly;
+ * large sets are matched against the newest events.
+ */
 export async function reachOf(
   deps: Pick<Deps, 'modules' | 'db'>,
   ability: Ability,
@@ -43,12 +49,18 @@ export async function reachOf(
   return reached.map((each, at) => ({...each, few: few.get(queries[at]) ?? null}))
 }
 
-/** A join may go through all officials to find a few records. The other queries would only crowd the cache. */
+/**
+ * Returns whether a query is worth caching: a join on `official` may scan all officials to find a few records. Other
+ * queries would only crowd the cache.
+ */
 const isCostly = ({text}: SqlCondition) => / join .official. /.test(text)
 
 const maxValues = 2000
 
-/** On a server each statement is costly. The embedded database is quicker with short ones, which readers share. */
+/**
+ * Groups queries into batches for a database server, where each statement is costly. The embedded database is faster
+ * with short statements, which different readers share.
+ */
 function batchesOf(db: Reader, queries: SqlCondition[]): Iterable<SqlCondition[]> {
   if (!isServer(db)) return queries.map((query) => [query])
   let values = 0
@@ -58,7 +70,7 @@ function batchesOf(db: Reader, queries: SqlCondition[]): Iterable<SqlCondition[]
   }).values()
 }
 
-/** The ids of each query, or null where they are many. */
+/** Returns the ids that each query selects, or null for a query with more than `maxListedIds` results. */
 async function fewIds(db: Reader, queries: SqlCondition[]): Promise<(string[] | null)[]> {
   const selects = queries.map(
     ({text}, at) => `select ${at} as place, id from (select id from ${text} as readable limit ${fewAre + 1}) as few`,

@@ -36,13 +36,13 @@ export function eventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'
 const readingVerbs =
   /[.-](viewed|revealed|downloaded|exported|printed|found-by-person|complainant-opened)$|(paper\.|answers-|file-)read$/
 
-/** The event types which say that somebody looked at something or took a copy of it. */
+/** The event types that record someone viewing or copying data. */
 export const readingTypes = once(() => [...known().types].filter((type) => readingVerbs.test(type)))
 
-/** These verbs apply to any kind of record, so they need only the record's message `one`. */
+/** Event verbs that apply to any record type. Their text needs only the type's singular name (the message `one`). */
 const everyday = ['added', 'changed', 'removed']
 
-/** What happened, by the event's type. */
+/** Returns the translated description of an event type. */
 export function eventText(type: string, t: Translate): string {
   if (known().types.has(type)) return t(`event.${type}`)
   const [, noun = '', verb = ''] = type.split('.')
@@ -52,12 +52,12 @@ export function eventText(type: string, t: Translate): string {
     : t('event.other')
 }
 
-/** A field that is stored encrypted: its name says so, or it always is. */
+/** Returns whether a field is stored encrypted: its name ends in `Sealed`, or it is the national ID. */
 const isSealed = (field: string) => field.endsWith('Sealed') || field === 'nationalId'
 
 const stemOf = (field: string) => field.replace(/Sealed$/, '')
 
-/** Whether this kind of record has a label for it in its own message file: `field.title`, `state.open`. */
+/** Returns whether a record type's own message file has a label, such as `field.title` or `state.open`. */
 function hasOwn({messages: text}: Worded, group: string, name: unknown): boolean {
   const own = text === undefined ? undefined : (known().areas[text] as Tree | undefined)?.[group]
   return typeof own === 'object' && typeof (own as Tree)[String(name)] === 'string'
@@ -66,7 +66,10 @@ function hasOwn({messages: text}: Worded, group: string, name: unknown): boolean
 type Tree = Record<string, unknown>
 type Worded = Pick<RecordKind, 'messages'>
 
-/** The name of a field: the one for its subject, the one on its pages, or else the one that all subjects share. */
+/**
+ * Returns a field's label for the trail. Tries the trail label specific to the subject, then the label on the record's
+ * pages, then the shared trail label.
+ */
 export function fieldLabel(subject: string, field: string, t: Translate, kind: Worded = {}): string | null {
   const stem = stemOf(field)
   if (known().fields.has(`fieldOf.${subject}.${stem}`)) return t(`trail.fieldOf.${subject}.${stem}`)
@@ -76,7 +79,7 @@ export function fieldLabel(subject: string, field: string, t: Translate, kind: W
 
 const moneyFields =
   /(^|[a-z])(salary|amount|amountLimit|budget|ceiling|cost|returned|disbursed)$|^(base|calculated|raised|specialPay)$/i
-/** The database keeps yes and no as 1 and 0. */
+/** Boolean fields, which the database stores as 1 and 0. */
 const yesOrNo = new Set([
   'closureVerified',
   'coversAllStandards',
@@ -104,7 +107,7 @@ const instantForm = /^\d{4}-\d\d-\d\dT/
 const unitFields = new Set(['agencyId', 'parentId', 'reportsToId', 'mergedIntoId'])
 const matterFields = new Set(['joinedToId', 'aboutId'])
 
-/** Gives the name of a record by subject and id, for fields that hold an id: `unitId` names a Unit. */
+/** Looks up a record's name by subject and id. Used to display fields that hold an id, such as `unitId`. */
 export type RecordNames = (subject: string, id: string) => string | null
 
 export const subjectOfField = (field: string): string | null => {
@@ -122,11 +125,16 @@ export function idsIn(fields: Record<string, unknown>): [subject: string, id: st
   })
 }
 
-/** Some stored events hold an empty list as its JSON. */
+/**
+ * Returns whether a value is empty. This includes the text `[]`, because some stored events hold an empty list as JSON.
+ */
 const isNothing = (value: unknown): boolean =>
   Array.isArray(value) ? value.length === 0 : value === null || value === undefined || value === '' || value === '[]'
 
-/** A value as people read it: undefined when it cannot be shown as text, null when there is no value. */
+/**
+ * Formats an event's field value for display. Returns undefined if the value cannot be shown as text, and null if it is
+ * empty.
+ */
 export function describeValue(
   field: string,
   value: unknown,

@@ -29,18 +29,18 @@ type TimelineEvent = {
 
 export type History = {events: TimelineEvent[]; all: string | null}
 
-/** A history under the names that it has in the view model of a record's page. */
+/** Converts a timeline to the `history` and `allHistory` properties of a record page's view model. */
 export const historyModel = ({events, all}: History) => ({history: events, allHistory: all})
 
 const shown = mostOfRecord - 1
 const cachedEvents = cacheFor<Ability, ReturnType<typeof eventsOfRecords> | null>(200)
 
-/** Distinguishes looking at a record from changing it. */
+/** Returns the display tone of an event: `info` for viewing or copying a record, and `neutral` for changes. */
 export const toneOf = (type: string) => (/\.(viewed|revealed|downloaded|exported)$/.test(type) ? 'info' : 'neutral')
 
 /**
- * The `most` newest events of a record for the partial `timeline`, in words and as far as the reader may see them.
- * `all` links to the rest, if there is more. Empty for a record that the reader may not see.
+ * Loads a record's newest `limit` events for the `timeline` partial, translated and restricted to what the reader may
+ * see. `all` links to any further events. Empty if the reader may not see the record.
  */
 export async function timelineFor(
   deps: Pick<Deps, 'db' | 'modules'>,
@@ -67,10 +67,12 @@ export async function timelineFor(
   }
 }
 
-/** No list of the trail leads to the events of a removed record, so its page has room for many. */
+/** The event limit for a removed record. It is high, because the trail's lists do not show that record's events. */
 const mostOfRemoved = 500
 
-/** The events of a record that was removed, for those who may read the record of the kind `readAs` that has its id now. */
+/**
+ * Loads the timeline of a removed record. Access is checked on the record of type `readAs` that now has the same id.
+ */
 export async function timelineOfRemoved(
   deps: Pick<Deps, 'db' | 'modules'>,
   {ability}: Pick<Caller, 'ability'>,
@@ -107,7 +109,7 @@ async function inWords(
 
 const longest = 4
 
-/** Fields that only prove something: shown in the trail, but not in a record's history. */
+/** Matches hash fields, which are shown in the trail but not in a record's timeline. */
 const proof = /(hash|sha256)$/i
 
 function noteOf(all: Change[], reason: string | null, t: Translate): string | null {

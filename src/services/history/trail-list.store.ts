@@ -1,4 +1,4 @@
-// Finds the newest events that a reader may see, without going through everybody else's.
+// Finds the newest audit events that a reader may see, without scanning the whole trail.
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
@@ -16,14 +16,13 @@ import {namesSealedFile, payloadOf} from './file-names.store.ts'
 import {type Reached, readableOf} from './reach.store.ts'
 import {readingTypes} from './text.ts'
 
-// Events of viewing or copying a record are shown only to their actor and to those responsible for the record.
-
+/** The event types for viewing or copying a record, as an SQL list. */
 const readingList = once(() => sql.raw(`'${readingTypes().join("', '")}'`))
 
 /**
- * The events that this reader may see of a record that he may read. Modules name those responsible for their records
- * with `allow('read', 'Reading', …)`, a condition on the columns of the event. For an approval request they are those
- * who may recall it, and its author.
+ * Builds a condition that shows events of viewing or copying a record only to their actor and to the people responsible
+ * for the record. Modules name those people with `allow('read', 'Reading', …)`, a condition on the event's columns. For
+ * an approval request, they are its author and anyone who may recall it.
  */
 const unlessOthersReading = (ability: Ability): Expression<SqlBool> =>
   sql<SqlBool>`(case when event.type not in (${readingList()}) then 1
@@ -44,8 +43,9 @@ export type EventFilter = {
 type Events = SelectQueryBuilder<Database, 'event', object>
 
 /**
- * At most `limit` events below the id `before`, newest first. Events of kinds of which the reader may see few records
- * are found by these records; the others by going back through time, or through the events of one type or account.
+ * Lists up to `limit` readable events older than the id `before`, newest first. For record types with few readable
+ * records, events are looked up by record id. For the other types, the trail is scanned backwards, within one event
+ * type or account if filtered.
  */
 export async function eventsReached(
   db: Reader,
@@ -60,19 +60,19 @@ export async function eventsReached(
   const events = narrowed(db, filter, before).where(unlessOthersReading(ability))
   const ofFew = few.length > 0 ? await byRecords(events, filter, few, limit) : []
   if (many.length === 0) return ofFew
-  // no event older than a full page can be on it, and the search for one might go through the whole trail
+  // Once a page is full, older events cannot appear on it, and searching for them might scan the whole trail.
   const oldest = ofFew[limit - 1]
   const newer = oldest ? events.where('event.id', '>', oldest.id) : events
   const ofMany = await backThroughTime(ofType(newer, filter), many, limit)
   return [...ofFew, ...ofMany].sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit)
 }
 
-/** So many pages of everybody's events are tried. */
+/** How many pages of the newest events `findPageAmongNewest` examines. */
 const newestPages = 4
 
 /**
- * A full page from the newest events alone, or null if too few of them are the reader's. They are about few kinds of
- * record, so whoever reads much is spared finding his records of all the others.
+ * Tries to fill a page from the newest events only, and returns null if too few of them are readable. These events
+ * involve few record types, so this avoids resolving a user's access to all the other types.
  */
 export async function amongNewest(
   db: Reader,
@@ -108,7 +108,10 @@ export async function amongNewest(
 
 const ofType = (query: Events, {type}: EventFilter) => (type === undefined ? query : query.where('type', '=', type))
 
-/** An event's id is made after its instant, so no event of a day has an id from before that day. */
+/**
+ * Selects events by cursor, account and period. The period also limits the id range, because an event's id is generated
+ * after its timestamp.
+ */
 function narrowed(db: Reader, {accountId, from, until}: EventFilter, before: string | null): Events {
   return db
     .selectFrom('event')
@@ -124,7 +127,10 @@ function narrowed(db: Reader, {accountId, from, until}: EventFilter, before: str
 
 const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
-/** The smallest id possible at an instant: ids begin with their milliseconds in ten characters. */
+/**
+ * Returns the smallest id that can be generated at an instant. An id's first ten characters encode its time in
+ * milliseconds.
+ */
 export function firstIdAt(instant: string): string {
   let left = Math.max(0, Date.parse(instant))
   let text = ''
@@ -135,12 +141,12 @@ export function firstIdAt(instant: string): string {
   return text.padEnd(26, '0')
 }
 
-/** A transaction may take long before its events get their ids. */
+/** Adds a day's margin to an instant, because a long transaction generates its event ids well after their timestamp. */
 const dayLater = (instant: string) => new Date(Date.parse(instant) + 86_400_000).toISOString()
 
 /**
- * These events are sorted after they are found. Ordered by id in the database, the query would go through all events of
- * all records; filtered by type there, through all events of that type.
+ * Lists the newest events of the given records. `coalesce` stops the database from using the id index or the type
+ * index, which would scan all events or all events of that type.
  */
 const byRecords = (
   events: Events,
@@ -159,8 +165,8 @@ const byRecords = (
     .execute()
 
 /**
- * Written as a CASE, the condition leaves the database only the index by time, and only the records of the events that it
- * passes are looked up.
+ * Scans events from the newest backwards and keeps those of readable records. The CASE condition forces the database to
+ * use the chronological index and to look up only the records of the scanned events.
  */
 function backThroughTime(
   query: Events,
@@ -190,7 +196,9 @@ export async function eventReached(db: Reader, ability: Ability, id: string, rea
   return {event, payload: payloadOf(body, isSealed)}
 }
 
-/** Returns `Payload.storyAt` by event id. Only the events of the example province have one. */
+/**
+ * Returns the fictional time (`Payload.storyAt`) of each event by id. Only the demo province's events have such a time.
+ */
 export async function readStoryInstants(db: Reader, events: EventTable[]): Promise<Map<string, string | undefined>> {
   if (events.length === 0) return new Map()
   const ids = events.map(({id}) => id)
@@ -204,7 +212,10 @@ export const subjectOfEvent = (db: Reader, id: string) =>
 /** One more event than a record's page shows. */
 export const mostOfRecord = 21
 
-/** Finds the newest events of a record with their payloads, if it is readable. `but`: types to leave out. */
+/**
+ * Creates a query for the newest events of a readable record, with their payloads. Events of `excludedTypes` are
+ * omitted.
+ */
 export function eventsOfRecords(
   ability: Ability,
   subject: string,

@@ -39,16 +39,16 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Transl
 
 export type TrailList = {
   events: EventTable[]
-  /** `Payload.storyAt` by event id. Null outside the demo. */
+  /** The fictional time (`Payload.storyAt`) of each demo event by id. Null outside the demo. */
   storyInstants: Map<string, string | undefined> | null
-  /** The id below which the next page begins. */
+  /** The cursor for the next page, which lists events with smaller ids. */
   onFrom: string | null
   before: string | null
   filter: TrailFilter
   problems: Problem[]
   mistyped: Record<string, string>
   kinds: Kinds
-  /** Subjects of which this reader may see something. Null leaves the filters to be fetched when they are opened. */
+  /** The record types that the reader may see, for the filter. If null, the filter form is fetched only when opened. */
   subjects: string[] | null
   names: RecordNames
   accountId: string | null
@@ -105,7 +105,7 @@ type Option = {value: string; label: string}
 const optionsOf = (values: string[], textOf: (value: string) => string, lang: Lang): Option[] =>
   values.map((value) => ({value, label: textOf(value)})).sort((a, b) => a.label.localeCompare(b.label, lang))
 
-/** Many hundred types of events, the same for everybody. */
+/** Caches the filter options for the hundreds of event types, which are the same for every user. */
 const cachedTypes = cacheFor<Kinds, Option[]>(2)
 const cachedSubjects = cacheFor<Kinds, Option[]>(2)
 
@@ -147,7 +147,7 @@ function filtersOf({filter, kinds, subjects, problems, mistyped, lang}: TrailLis
 type OneEvent = {
   event: EventTable
   payload: Payload | null
-  /** Null also for those who may not see all changes of the event. */
+  /** The event's reason. Null if there is none, or if the reader may not see all of the event's changes. */
   reason: string | null
   changes: Change[]
   kinds: Kinds

@@ -40,7 +40,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const before = readBefore(ctx.query.before)
   const kinds = recordKinds(deps)
   const page = [eventFilter(filter), before, pageSize + 1] as const
-  // without a role one reads little but one's own records, which hardly fill a page of the newest events
+  // Users without a role skip the shortcut through the newest events, because their own records rarely fill a page.
   const readsMuch = caller.actor.grants.length > 0 && filter.subject === null && filter.id === null
   const found =
     (readsMuch && (await amongNewest(deps.db, caller.ability, kinds, ...page))) ||
@@ -73,7 +73,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   }
 }
 
-/** Limits the trail to one record, if one is asked for and may be read. */
+/** Loads the readable record sets for the filter, narrowed to a single record if the filter names one. */
 async function reachFor(deps: Deps, ctx: Ctx, {subject, id}: TrailFilter): Promise<Reached[]> {
   const reached = await reachOf(deps, ctx.state.caller.ability, subject)
   const [only] = reached
@@ -88,7 +88,10 @@ async function reachFor(deps: Deps, ctx: Ctx, {subject, id}: TrailFilter): Promi
   ]
 }
 
-/** The names of the records of these events, with one query for each kind. The reader may read all of them. */
+/**
+ * Loads the names of the events' records, with one query per record type. The events must already be limited to
+ * readable records.
+ */
 async function namesOf(
   deps: Deps,
   kinds: Map<string, RecordKind>,

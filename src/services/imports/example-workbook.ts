@@ -1,13 +1,19 @@
-// The table that an upload form offers for download: its headings, and perhaps a row to imitate.
+// The template workbook that an upload form offers for download, with the headings and an optional example row.
 import {langs, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
 import {type Column, periodSheetName, type Target} from '#lib/tables'
 import {type Ctx, sendWorkbook, translatorFor} from '#web'
 
-/** The headings that an export writes for a message, in every language. Give them as a column's `fallback`. */
+/**
+ * Returns a heading's translation in every language. Use the result as a column's `fallback`, so that an exported file
+ * can be imported.
+ */
 export const exportedAs = (key: string): string[] => langs.map((lang) => translator(lang)(key))
 
-/** `title` is the key of the message that names the file. The caller must check the permission. */
+/**
+ * Sends a template workbook as a download. `title` is the message key of the file name. The caller must check the
+ * permission.
+ */
 export async function sendExample(
   ctx: Ctx,
   title: string,

@@ -1,4 +1,4 @@
-// Imports uploaded tables: asks the sender about unclear columns and words, and remembers the answers.
+// Imports uploaded tables, asks the user about unrecognised columns and values, and saves the answers.
 import type {Module} from '#core'
 import {tableAnswers} from './answer/answer.ts'
 import {sentTables} from './sent/sent.ts'

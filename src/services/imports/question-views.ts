@@ -1,8 +1,11 @@
-// Questions and answers as the command line and other programs exchange them.
+// Import questions and answers in the format used by the command line and API clients.
 import type {Translate} from '#core'
 import {type Answers, chosen, message, openQuestions, type Question, type Reading} from '#lib/tables'
 
-/** Each of the `choices` may be given as the answer; `rows` is how many wait for it. */
+/**
+ * An open import question. `choices` lists the accepted answers, and `rows` is the number of rows that depend on the
+ * answer.
+ */
 export type QuestionView = {
   id: string
   question: string
@@ -12,7 +15,7 @@ export type QuestionView = {
   rows: number
 }
 
-/** The questions that are still open. */
+/** Returns the unanswered questions of an import, translated. */
 export const questionViews = (reading: Reading, t: Translate): QuestionView[] =>
   openQuestions(reading).map(({id, asks, column, value, choices, rows}) => ({
     id,
@@ -23,7 +26,10 @@ export const questionViews = (reading: Reading, t: Translate): QuestionView[] =>
     rows,
   }))
 
-/** The questions that these answers settle. An answer that settles none gets a remark. */
+/**
+ * Returns the questions that the supplied answers resolve. Adds a remark to the parse result for each answer that
+ * matches no question.
+ */
 export const answeredBy = (answers: Answers, {questions, remarks}: Reading): Question[] =>
   Object.entries(answers).flatMap(([id, answer]) => {
     const question = questions.find((each) => each.id === id && chosen(each.choices, answer))

@@ -4,14 +4,17 @@ import {type Ctx, done, type Submission, translatorFor, wantsJson} from '#web'
 import {noteViews, unreadColumns} from './row-notes.ts'
 import {type Received, receiveTable} from './sent/sent.actions.ts'
 
-/** The part of a form that calls `receiveTable` itself. */
+/** Form options for an upload form whose own handler calls `receiveTable`. */
 export const previewing = {
-  // makes the rendered form say that a person sent it, who gets the preview
+  // Declaring `questions` marks the rendered form as submitted by a person, who then gets a preview.
   questions: () => [],
   respond,
 }
 
-/** The part of a form that hands its table to the import of this kind, which decides where it leads. */
+/**
+ * Builds form options that pass the uploaded table to the import of the given type. The import decides where to
+ * redirect.
+ */
 export const receiving = <R, I>(
   deps: Deps,
   kind: string,
@@ -21,7 +24,10 @@ export const receiving = <R, I>(
   handle: (record: R, input: I, {ctx}: Submission) => receiveTable(ctx, deps, kind, about?.(record, input)),
 })
 
-/** Whoever saw no preview is told afterwards what was not read. */
+/**
+ * Responds to an upload. If the table was imported without a preview, the response also reports the columns that were
+ * not read.
+ */
 async function respond({location, flash, created, reading}: Received, _: unknown, ctx: Ctx): Promise<void> {
   if (!reading) return done(ctx, location, flash, created)
   const t = translatorFor(ctx)

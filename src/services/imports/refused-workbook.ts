@@ -1,5 +1,5 @@
-// Writes the refused rows to a workbook, to be corrected and sent again: the cells as they were, with the reasons
-// beside them.
+// Writes the rejected rows of an import to a workbook with their errors, so that the user can correct and upload them
+// again.
 
 import {langs, type Translate, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
@@ -8,18 +8,18 @@ import type {Lang} from '#thai'
 
 type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
 
-/** `row` is the row's place in the table, which also identifies its sheet. */
+/** A rejected row and its errors. `row` is the row's position in the table, which also identifies its sheet. */
 export type RefusedRow = {row: number; problems: readonly Reason[]}
 
 const reasonWidth = 48
 const cellWidth = 18
 
-/** A column to write: one from the file, or the reasons for one of them. */
+/** An output column: either a column of the uploaded file, or the errors for such a column. */
 type Written = {heading: string; width: number; cell(row: RefusedRow): WrittenCell}
 
 /**
- * The bytes of an `.xlsx`. Every cell is text, so that formulas and scripts in it are never run. The headings are
- * those of the file, so that it can be sent again after correction; the columns with reasons are ignored then.
+ * Builds an `.xlsx` file of the rejected rows. Every cell is text, so that formulas and scripts never run. The original
+ * headings are kept so that the corrected file can be uploaded again; the error columns are then ignored.
  */
 export function refusedWorkbook(table: PlainTable, refused: readonly RefusedRow[], lang: Lang): Promise<Uint8Array> {
   const t = translator(lang)
@@ -65,7 +65,7 @@ const reasonsAt = (problems: readonly Reason[], column: string, t: Translate): W
     .map(({problem, hint}) => [problem, hint].flatMap((each) => (each ? [t(each.key, each.values)] : [])).join('\n'))
     .join('\n') || null
 
-/** Whether an earlier workbook of refused rows added this column. These are written anew. */
+/** Returns whether a column was added by an earlier export of rejected rows. Such columns are regenerated. */
 const isOurs = (heading: string): boolean =>
   langs.some((lang) => {
     const t = translator(lang)

@@ -1,11 +1,11 @@
-// What an import tells of the rows and columns that it does not simply take, to people and to programs.
+// Notes for users and API clients about rows and columns that an import skipped or flagged.
 import type {Translate} from '#core'
 import {type Column, type NoteKind, noteKinds, type Reading, type RowNote, rowsNamed, shown} from '#lib/tables'
 import {sameText} from '#thai'
 
 const maxListed = 200
 
-/** The note is stored with the reading, and `readingPanel` shows it. */
+/** Adds a note about a row to the parse result, for `buildImportPanel` to display. */
 export function noteRow(reading: Reading, kind: NoteKind, {place, name, message}: RowNote): void {
   reading.notes ??= {}
   reading.notes[kind] ??= {count: 0, rows: []}
@@ -14,13 +14,13 @@ export function noteRow(reading: Reading, kind: NoteKind, {place, name, message}
   if (notes.count <= maxListed) notes.rows.push({place, name: shown(name), message})
 }
 
-/** The fields in which a row says something else than its record. An empty cell says nothing. */
+/** Lists the fields in which an imported row differs from the stored record. Empty cells are ignored. */
 export const differingFields = (row: object, stored: object): string[] =>
   Object.entries(row).flatMap(([field, value = null]) =>
     value !== null && value !== '' && field in stored && !sameText(value, Reflect.get(stored, field)) ? field : [],
   )
 
-/** For a row that is skipped because its record exists. */
+/** Notes that a row was skipped because its record already exists, naming any columns that differ. */
 export function noteKnown(reading: Reading, row: RowNote, columns: readonly Column[], differing: string[]): void {
   const names = columns.flatMap(({field, heading}) => (differing.includes(field) ? heading : [])).join(', ')
   if (names) noteRow(reading, 'differs', {...row, message: {key: 'table.notes.differsIn', values: {names}}})

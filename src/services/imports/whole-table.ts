@@ -1,26 +1,32 @@
-// For a table of which nothing is taken while a cell is wrong.
+// All-or-nothing imports, in which one invalid cell rejects the whole table.
 import {type Translate, translator} from '#core'
 import {invalid, type Message, type Problem, Refusal} from '#lib'
 import {type Column, cleanCell, type NoteKind, rowsNamed, type Table, type TableRow} from '#lib/tables'
 import {field, parseFields, type State} from '#web'
 import {noteKnown, noteRow} from './row-notes.ts'
 
-/** What became of a row; see `noteKinds`. Where nobody sees a preview, `unmatched` and `skipped` refuse the table. */
+/**
+ * The outcome of checking one imported row; see `noteKinds`. In an import without a preview, `unmatched` and `skipped`
+ * reject the whole table.
+ */
 export type Checked<T> = {
   data?: T | undefined
   problems?: readonly Problem[]
   unmatched?: Problem
   skipped?: Problem
-  /** Its record exists. Give the `differingFields`, unless the row is known to be equal. */
+  /**
+   * Set if the row's record already exists: the result of `differingFields`, or true if the row is known to equal the
+   * record.
+   */
   known?: boolean | string[]
   outside?: Message | undefined
   noted?: Message | Message[] | undefined
 }
 
 /**
- * The rows as `read` gives them, one after the other. It returns a row's problems or throws them as invalid. It may
- * write, since a refusal or a preview rolls its transaction back.
- * @throws Refusal invalid at `file`, with every wrong cell
+ * Passes each row to `read` in turn and returns the collected data. `read` returns a row's errors or throws them as an
+ * invalid refusal. `read` may write, because a refusal or a preview rolls the transaction back.
+ * @throws Refusal invalid at `file`, listing every invalid cell
  */
 export async function wholeTable<T>(
   {rows, reading}: Table,
@@ -61,11 +67,13 @@ export async function wholeTable<T>(
 const nameOf = ({written}: TableRow, keys: readonly Column[]): string =>
   keys.flatMap(({field}) => cleanCell(written[field]) || []).join(' · ')
 
-// Helpers for import previews that validate each row as the form of a single record would.
-
+/** A validation error in one column of an imported row. */
 export type AtColumn = {column: string; message: Message; hint?: Message | null}
 
-/** The problems of a row's cells, then those that were found at its fields. No column gets a second one. */
+/**
+ * Combines a row's cell errors with the field validation errors in `found`, keeping only the first error for each
+ * column.
+ */
 export function atColumns(
   row: Pick<TableRow, 'problems'>,
   columns: readonly Pick<Column, 'field' | 'heading'>[],
@@ -86,5 +94,5 @@ export const problemText = ({column, message, hint}: AtColumn, t: Translate): st
 
 const seen = {version: field.integer(0, 1_000_000, {optional: true})}
 
-/** The version of the preview whose button was pressed. A program need not send one. */
+/** Reads the version of the preview that the user confirmed. API clients may omit the version. */
 export const versionSeen = (body: State['body']): number | null => parseFields(seen, body).version

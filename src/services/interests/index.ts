@@ -1,11 +1,15 @@
-// Conflicts of interest: asks the modules who has a private tie to a matter that he is to judge or to audit.
+// Finds possible conflicts of interest by asking the modules who has a private interest in a matter that they are to
+// decide or audit.
 import type {Deps} from '#core'
 
 type Person = {id: string; officialId: string | null; accountId?: string | null}
 
 type Matter = {names?: string[]; words?: string; agencyId?: string}
 
-/** The ids of those people who have a private tie to somebody named, in a list or in a text, or to an agency. */
+/**
+ * Returns the ids of the people who have a private interest in the matter's agency, or in a party named in its list of
+ * names or its text.
+ */
 export type TiedTo = (deps: Deps, people: readonly Person[], matter: Matter) => Promise<string[]>
 
 declare module '#core' {
@@ -14,6 +18,9 @@ declare module '#core' {
   }
 }
 
-/** Show the answer only to whoever decides who takes part, and to the person himself. */
+/**
+ * Returns the ids of the people with a possible conflict of interest in a matter. Show the result only to the person
+ * concerned and to the user who decides who takes part.
+ */
 export const tiedTo = async (deps: Deps, people: readonly Person[], matter: Matter) =>
   new Set((await Promise.all(deps.modules.map((module) => module.tiedTo?.(deps, people, matter) ?? []))).flat())

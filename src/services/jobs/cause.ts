@@ -1,9 +1,13 @@
-// Why work failed, as far as the administrator may know it: the text of an error can quote a record, and he reads none.
+// Explains job failures to the administrator without the raw error text, which could quote a record that the
+// administrator may not read.
 import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import type {JobTable} from './tables.ts'
 
-/** What `job.error` holds: the message for whoever asked, and after a fault its cause. */
+/**
+ * The content of `job.error`: a message for the user who requested the job, and the technical cause if the error was
+ * unexpected.
+ */
 export type JobError = Message & {cause?: Message}
 
 const explained: Record<string, string> = {

@@ -1,4 +1,4 @@
-// Holds a job while it runs: renews its lease and stores its progress outside the job's own transaction.
+// Keeps a running job's lease alive and stores its progress, outside the job's own transaction.
 
 import type {Deps} from '#core'
 import type {Message} from '#lib'
@@ -12,7 +12,7 @@ export type Progress = {thousandths: number; said: Message | null}
  */
 const underWay = new Map<string, Progress>()
 
-/** The progress of a job of this process; null for one that runs elsewhere, or not at all. */
+/** Returns the progress of a job running in this process, or null for any other job. */
 export const progressHere = (id: string): Progress | null => underWay.get(id) ?? null
 
 export type Hold = {
@@ -24,7 +24,10 @@ export type Hold = {
 
 const beat = 1000
 
-/** Progress is stored at most once a second; the lease is renewed when a third of it has passed. */
+/**
+ * Starts a heartbeat that stores a job's progress at most once a second, and renews the lease when a third of it has
+ * elapsed.
+ */
 export function holdJob(deps: Deps, lease: Lease, leaseMs: number, closing: AbortSignal): Hold {
   const lost = new AbortController()
   let latest: Progress = {thousandths: 0, said: null}

@@ -22,7 +22,7 @@ export {planNightNow, runJobs, startJobs} from './start-jobs.ts'
 
 const retentionDays = 90
 
-/** A job's payload and result may name people, so they are not kept for ever. */
+/** Deletes finished jobs after the retention period, because their payloads and results may name people. */
 const forgetOldJobs: JobRunner = async (deps) => {
   const before = addMs(deps.clock.now(), -retentionDays * dayMs)
   return {forgotten: await forgetJobs(deps.db, before)}

@@ -1,10 +1,12 @@
-// What pages and the health checks read of the jobs.
+// Job queries for pages and health checks.
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 
 const shown = ['id', 'kind', 'state', 'accountId', 'progress', 'createdAt', 'runAt', 'finishedAt'] as const
 
-/** A job, if this reader may see it; its payload, result and messages only for the person who asked. */
+/**
+ * Finds a job that the reader requested or oversees. Show its result and messages only to the user who requested it.
+ */
 export const jobForReader = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('job')
@@ -13,7 +15,7 @@ export const jobForReader = (db: Reader, ability: Ability, id: string) =>
     .where((where) => where.or([visible(ability, 'read', 'Job', 'job'), visible(ability, 'oversee', 'Job', 'job')]))
     .executeTakeFirst()
 
-/** The state of a job, whoever asked for it. */
+/** Reads a job's status and progress without a permission check. */
 export const jobStanding = (db: Reader, id: string) =>
   db.selectFrom('job').select(['id', 'state', 'progress', 'said', 'error']).where('id', '=', id).executeTakeFirst()
 
@@ -28,14 +30,17 @@ const latestJobs = cachedQuery(
       .limit(limit),
 )
 
-/** One's own jobs, newest first, from below the id `before`. */
+/** Lists the user's own jobs that are older than the id `before`, newest first. */
 export const jobsOf = (db: Reader, ability: Ability, before: string | null, limit: number) =>
   latestJobs(db, {rows: visible(ability, 'read', 'Job', 'job'), before: before ?? undefined, limit})
 
 /** Hides `-secret` jobs from the administrator, because they would reveal that a secret record has changed. */
 const openJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
 
-/** Jobs that nobody has taken or held since `late`, and jobs that failed since an instant or are being tried again. */
+/**
+ * Counts overdue jobs (due, or with a lease that expired, before `late`) and failed jobs (failed since `since`, or
+ * being retried).
+ */
 export async function jobsInTrouble(db: Reader, {late, since}: {late: string; since: string}) {
   const counted = openJobs(db)
     .select((select) => select.fn.countAll<number | string>().as('count'))
@@ -52,7 +57,10 @@ export async function jobsInTrouble(db: Reader, {late, since}: {late: string; si
   return {overdue: Number(overdue.count), failed: Number(failed.count)}
 }
 
-/** The newest jobs that are not done, for the administrator. Failures come first: the night's plan alone fills a page. */
+/**
+ * Lists the newest unfinished jobs for the administrator. Failures come first, because the scheduled nightly jobs alone
+ * would fill the page.
+ */
 export const unfinishedJobs = (db: Reader) =>
   openJobs(db)
     .select([...shown, 'error'])

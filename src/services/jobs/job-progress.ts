@@ -7,7 +7,7 @@ import {jobStanding} from './job-list.store.ts'
 export type JobProgress = {state: JobState; percent: number; said: Message | null; error: Message | null}
 
 /**
- * A job's progress, for the page of the record it works on. Whether the reader may see it is for that page to check.
+ * Loads a job's progress for the page of the record that the job works on. The calling page must check the permission.
  */
 export async function jobProgress(db: Reader, id: string): Promise<JobProgress | null> {
   const job = await jobStanding(db, id)

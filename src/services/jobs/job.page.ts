@@ -19,10 +19,10 @@ const read = <T>(json: string | null): T | null => (json === null ? null : readJ
 const formatMessage = (message: Message | null | undefined, t: Translate) =>
   message ? t(message.key, message.values) : null
 
-/** Links lead only to addresses of this installation. */
+/** Returns a location only if it is a path within this installation, so that links never lead elsewhere. */
 const ownPath = (location: string | undefined) => (location && /^\/(?!\/)/.test(location) ? location : null)
 
-/** A job in a list. */
+/** Builds the view model of a job's row in a list. */
 export const jobRow = (job: SeenJob, t: Translate) => ({
   id: job.id,
   href: `/jobs/${job.id}`,
@@ -38,7 +38,9 @@ export const jobRow = (job: SeenJob, t: Translate) => ({
 const percentOf = ({id, state, progress}: SeenJob) =>
   Math.floor((state === 'running' ? (progressHere(id)?.thousandths ?? progress) : progress) / 10)
 
-/** The page of a job. People who did not ask for it see its kind and state, but nothing it holds. */
+/**
+ * Builds a job's page. Users other than the requester see the job's type and status, but not its result or messages.
+ */
 export function jobPage(job: Whole, {mine, oversees}: {mine: boolean; oversees: boolean}, lang: Lang) {
   const t = translator(lang)
   const instantFact = (name: string, at: string) => fact(t(`job.${name}`), formatInstant(at, lang))

@@ -7,7 +7,7 @@ import {jobForReader, jobsOf} from './job-list.store.ts'
 
 const pageSize = 50
 
-/** `/jobs`, one's own jobs; `/jobs/<id>`, which updates itself until the job has ended. */
+/** Registers `/jobs`, which lists the user's own jobs, and `/jobs/<id>`, which refreshes until the job has ended. */
 export function jobRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: '/jobs', view: 'jobs/job/index', page: (ctx) => loadJobs(ctx, deps)})
   router.get('/jobs/:id', (ctx) => showJob(ctx, deps))

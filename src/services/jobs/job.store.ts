@@ -1,4 +1,4 @@
-// The queue. A worker takes a job by a conditional update, so only one holds it at a time.
+// The job queue. A worker claims a job with a conditional update, so only one worker holds a job at a time.
 import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
@@ -10,11 +10,11 @@ import type {JobTable} from './tables.ts'
 type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable' | 'isTransaction'>
 
 /**
- * Plans a job, which starts after the transaction is committed. If a job with the same slot is waiting, its id is
- * returned, and it runs at the earlier of the two instants.
+ * Queues a job, which starts after the transaction commits. If a job with the same `slot` is already waiting, returns
+ * that job's id, and that job runs at the earlier of the two times.
  */
 export const planJob = (db: Planner, plan: JobPlan): Promise<string> =>
-  // a transaction is repeated as a whole; outside one, the slot makes it safe
+  // Retry only outside a transaction, where the slot prevents duplicates. A transaction is retried as a whole.
   plan.slot && !db.isTransaction ? tryAgain(() => insertJob(db, plan)) : insertJob(db, plan)
 
 async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
@@ -31,7 +31,7 @@ async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
   }
 }
 
-/** An id contains the instant at which it was made. */
+/** Returns the creation time encoded in an id. */
 const instantOf = (id: string): string => new Date(decodeTime(id)).toISOString()
 
 const rowOf = (id: string, {kind, payload = {}, accountId = null, slot, runAt}: JobPlan): JobTable => ({
@@ -84,7 +84,8 @@ export async function takeJob(
         .updateTable('job')
         .set({state: 'running', leasedBy: lease.holder, leaseUntil: lease.until, attempts, slot: null})
         .where('id', '=', next.id)
-        // the second: an earlier try was stored, but its node failed before it said so
+        // The second condition matches if an earlier try was committed but the database node failed before confirming
+        // it.
         .where(({or, and}) =>
           or([and({state: next.state, attempts: next.attempts}), and({leasedBy: lease.holder, attempts})]),
         )
@@ -110,7 +111,7 @@ const nextJob = cachedQuery((db: Reader, {kinds, now}: {kinds: string[]; now: st
     .limit(sql.lit(1)),
 )
 
-/** Updates a job under this lease; false when another worker has taken it, or when it is over. */
+/** Updates a job under this lease. Returns false if another worker has claimed the job or the job has ended. */
 async function update(
   db: Pick<Writer, 'updateTable'>,
   {id, attempts, holder}: Lease,
@@ -159,7 +160,10 @@ export const failJob = (db: Db, lease: Lease, error: Message, now: string) =>
 export const returnJob = (db: Db, lease: Lease, runAt: string, attempts: number, error?: Message) =>
   update(db, lease, {...over, state: 'waiting', runAt, attempts, ...(error && {error: JSON.stringify(error)})})
 
-/** Jobs that were planned or taken under a clock that was ahead would wait until that time has really come. */
+/**
+ * Requeues jobs that were scheduled or claimed while the clock was ahead. They would otherwise wait until that time
+ * really arrives.
+ */
 export function reclaimFutureJobs(db: Db) {
   const now = new Date().toISOString()
   const ahead = addMs(now, clockDriftMs)

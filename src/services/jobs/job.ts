@@ -1,5 +1,5 @@
-// A job is a row with a lease: any process may run it, the job of a process that died is taken over, and its progress
-// is visible from all of them.
+// A job is a database row with a lease. Any process can run a job, read its progress, or take it over from a process
+// that died.
 
 import type {Caller, Deps, Tx} from '#core'
 import {addMs, dayMs, type Message} from '#lib'
@@ -8,19 +8,19 @@ const jobStates = ['waiting', 'running', 'done', 'failed'] as const
 export type JobState = (typeof jobStates)[number]
 
 /**
- * `location` (a path of this installation, with `open` as the text of the link) and `said` are shown on the job's page;
- * the rest is for the job itself.
+ * The stored result of a job. The job's page shows the message `said` and a link to the local path `location`, labelled
+ * `open`. Other properties are for the job's own use.
  */
 export type JobResult = {location?: string; open?: Message; said?: Message; [more: string]: unknown}
 
 /**
- * What a runner is given. `progress` is 0..1; it may be reported as often as one likes and is stored at most once a
- * second.
+ * The context passed to a job runner. `progress` takes a value from 0 to 1; it can be called at any rate and is stored
+ * at most once a second.
  */
 export type JobRun = {
   id: string
   payload: Record<string, unknown>
-  /** The account that asked, with its ability of today; the system for work that nobody asked for. */
+  /** The account that requested the job, with its current permissions, or the system for automatic jobs. */
   caller: Caller
   progress(done: number, message?: Message): void
   /**
@@ -34,21 +34,21 @@ export type JobRun = {
 }
 
 /**
- * Does the work of one job. What it returns is stored as the job's result; null means that it stopped early and wants
- * to run again. It must tolerate being run again after a crash. A refusal fails the job with its own message; after any
- * other error the job is tried again, three times in all.
+ * Runs one job and returns its result, or null if it stopped early and must run again. A runner must be safe to repeat
+ * after a crash. A refusal fails the job with the refusal's message; other errors are retried, for three attempts in
+ * total.
  */
 export type JobRunner = (deps: Deps, run: JobRun) => Promise<JobResult | null>
 
-/** What `planJob` is given. The name of each kind is the message `job.kind.<kind>`. */
+/** The input of `scheduleJob`. Each job type needs a label in the message `job.kind.<kind>`. */
 export type JobPlan = {
   kind: string
   payload?: Record<string, unknown>
-  /** The account that asked; absent for work that nobody asked for. */
+  /** The account that requested the job. Absent for automatic jobs. */
   accountId?: string | null
-  /** Only one job waits in each slot; whoever plans another gets the id of the waiting one. */
+  /** A deduplication key. If a job with this key is already waiting, scheduling returns that job's id. */
   slot?: string
-  /** Not before this instant. */
+  /** The earliest time at which the job may run. */
   runAt?: string
 }
 
@@ -57,7 +57,10 @@ export const mostAttempts = 3
 /** How long a job waits before it is tried again after a fault, in milliseconds. */
 export const pauseAfter = (attempts: number): number => attempts * 30_000
 
-/** Planned each night, in this order: what changes records comes before the check of all of them. */
+/**
+ * The jobs scheduled each night, in running order. Jobs that change records come before the compliance check of all
+ * records.
+ */
 export const nightly = [
   'identity.forget',
   'files.forget',
@@ -93,7 +96,7 @@ export function nextNight(now: string): string {
 
 declare module '#core' {
   interface Module {
-    /** By job name, which is stored with each planned job. */
+    /** The module's job runners by job type. The keys are stored with each scheduled job. */
     jobs?: Record<string, JobRunner>
   }
 }

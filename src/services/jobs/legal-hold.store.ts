@@ -1,4 +1,4 @@
-// Legal holds, as far as the nightly jobs have to know them.
+// The legal hold queries that nightly jobs need before deleting data.
 import type {Reader} from '#core'
 import type {Day} from '#thai'
 import type {JobRunner} from './job.ts'
@@ -9,7 +9,10 @@ declare module '#core' {
   }
 }
 
-/** A hold on a `person` has no kind; one on a `record` has its id and number too. */
+/**
+ * A legal hold. With the scope `person`, `kind` is null. With the scope `record`, `recordId` and `reference` identify
+ * the record.
+ */
 export type HoldTable = {
   id: string
   unitId: string

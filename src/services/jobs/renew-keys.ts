@@ -1,4 +1,4 @@
-// Calculates stored keys for searching and sorting anew, after a version has changed how they are made.
+// Recalculates stored search and sort keys after a release has changed how they are generated.
 import {anyTable, changeMany, type Deps, differs, lockRow, type RowOf, type Table, type Tx, transact} from '#core'
 import type {JobRun} from './job.ts'
 
@@ -7,8 +7,9 @@ const atOnce = 500
 type Renewed<T extends Table> = {row: RowOf<T>; next: RowOf<T>}
 
 /**
- * Row versions stay, because nothing that people entered changes. It is safe to stop and run again.
- * @returns how many rows it wrote
+ * Recalculates the search and sort keys of a table's rows in batches. Row versions are unchanged, because no user data
+ * changes. Safe to stop and run again.
+ * @returns the number of rows updated
  */
 export async function renewKeys<T extends Table>(
   deps: Deps,

@@ -1,4 +1,4 @@
-// Runs one job, from taking it to whatever its end is.
+// Claims one job, runs it and records its success, failure or retry.
 import {type Caller, type Deps, modulesFor, system, tryAgain} from '#core'
 import {addMs, believedInstant, hasClockLeapt, type Message, Refusal, readJson} from '#lib'
 import {actorOfAccount} from '#services/accounts'
@@ -13,7 +13,7 @@ export type Runners = Map<string, JobRunner>
 export const runnersOf = (deps: Pick<Deps, 'modules'>): Runners =>
   new Map(deps.modules.flatMap((module) => Object.entries(module.jobs ?? {})))
 
-/** Who takes jobs and for how long at a time; `closing` tells when to stop. */
+/** A worker that claims jobs: its id, its lease duration, and the signal that stops it. */
 export type Taker = {holder: string; leaseMs: number; closing: AbortSignal}
 
 /** Takes one due job and runs it. Returns its id and kind, or null when none is due. */
@@ -25,7 +25,7 @@ export async function runNext(deps: Deps, runners: Runners, taker: Taker): Promi
   const runner = job && runners.get(job.kind)
   if (!job || !runner) return null
   const lease: Lease = {id: job.id, attempts: job.attempts, holder: taker.holder}
-  // Every attempt ended with its process dying, so one more would only crash this one too.
+  // Every earlier attempt ended with its process dying, so another attempt would crash this process too.
   if (job.attempts > mostAttempts) await fail(deps, lease, {key: 'job.error.interrupted'})
   else await run(deps, job, lease, runner, taker)
   return {id: job.id, kind: job.kind}
@@ -51,11 +51,17 @@ async function run(deps: Deps, job: TakenJob, lease: Lease, runner: JobRunner, t
   }
 }
 
-/** A module that is off does no nightly work. Its other jobs, such as renewing keys, keep its data readable. */
+/**
+ * Returns whether a job is the nightly job of a disabled module. The module's other jobs, such as rebuilding keys,
+ * still run to keep its data readable.
+ */
 const isSwitchedOff = (deps: Deps, {kind}: TakenJob, caller: Caller): boolean =>
   nightly.includes(kind) && !modulesFor(deps, caller).some(({jobs}) => jobs?.[kind])
 
-/** The account that asked, as it is today; null when it has been closed. */
+/**
+ * Builds the caller for a job, with the requesting account's current permissions. Returns null if the account is
+ * closed.
+ */
 async function callerOf(deps: Deps, {id, accountId}: TakenJob): Promise<Caller | null> {
   const origin = {address: null, requestId: id}
   const actor = accountId ? await actorOfAccount(deps.db, accountId, deps.clock.today()) : system
@@ -72,7 +78,7 @@ const concludeWith =
 const busyMs = 10_000
 
 async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
-  // The database was busy with another writer, or the clock has leapt, so this attempt does not count.
+  // The database was busy with another writer, or the clock has jumped, so this attempt does not count.
   if (hasClockLeapt() || (error instanceof Refusal && error.kind === 'busy')) {
     const soon = believedInstant() ?? addMs(deps.clock.now(), busyMs)
     await tryAgain(() => returnJob(deps.db, lease, soon, lease.attempts - 1))

@@ -65,7 +65,10 @@ async function planNights(deps: Deps, runners: Runners): Promise<void> {
   for (const kind of nightly) if (runners.has(kind)) await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
 }
 
-/** Makes the work of a night due at once, in its order. Not the backup, which would push an older one out. */
+/**
+ * Schedules the nightly jobs to run now, in their usual order. The backup is skipped, because it would displace an
+ * older backup.
+ */
 export async function planNightNow(deps: Deps): Promise<void> {
   const runners = runnersOf(deps)
   const kinds = nightly.filter((kind) => runners.has(kind) && kind !== 'backup.make')

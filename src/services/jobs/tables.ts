@@ -7,7 +7,10 @@ declare module '#core' {
   }
 }
 
-/** `progress` in thousandths; `payload`, `result`, `error` and `said` as JSON. */
+/**
+ * A background job. `progress` is in thousandths. `payload`, `result`, `error` and the progress message `said` are
+ * JSON.
+ */
 export type JobTable = {
   id: string
   kind: string

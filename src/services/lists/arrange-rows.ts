@@ -6,15 +6,19 @@ import {groupKey, hiddenValue, isKnownKey, type ListColumn, sortValues} from './
 export type ListSource<Row> = {
   columns: readonly ListColumn<Row>[]
   /**
-   * Reads all rows that pass the list's own filters, in the list's usual order. Only an arranged list calls it.
-   * `columnNames` are the columns whose values will be read, so data for other columns need not be loaded.
+   * Reads all rows that pass the list's own filters, in the default order. Called only when rows are sorted, counted or
+   * selected in memory. `columnNames` lists the columns needed, so data for other columns can be skipped.
    */
   readAll(columnNames: string[]): Promise<readonly Row[]> | readonly Row[]
-  /** A filter is in use that only `readAll` applies, so the rows come from there even if nothing is arranged. */
+  /**
+   * True if an active filter is applied only by `readAll`, so that `readAll` is used even without sorting or counting.
+   */
   filtersInMemory?: boolean
 }
 
-/** Returns the selected rows in the order asked for, or null if the reader has not arranged the list. */
+/**
+ * Returns the selected rows in the requested order, or null if the user requested no sorting, counting or selection.
+ */
 export async function readArrangedRows<Row>(source: ListSource<Row>, arrangement: Arrangement<Row>) {
   const {sort, countBy, selections} = arrangement
   const inUse = columnsInUse(arrangement)

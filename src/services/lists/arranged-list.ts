@@ -7,14 +7,17 @@ import {type Arrangement, arrangementParameters, isArrangementParameter, readArr
 type Paging = {
   /** The number of rows on a page. Without it, all rows are on one page. */
   pageSize?: number | undefined
-  /** The list's own paging parameters, which mean nothing in another order. The default is `after` and `before`. */
+  /** The list's own paging parameters, which are dropped when the order changes. Defaults to `after` and `before`. */
   pagingParameters?: readonly string[]
 }
 
 type Link = {href: string}
 type HiddenField = {name: string; value: string}
 
-/** The parts of a page that must keep the arrangement, in the shapes of the partials in `views/partials/list`. */
+/**
+ * The parts of a list page whose links and forms must preserve the sorting and counting, as the partials in
+ * `views/partials/list` expect them.
+ */
 type ListModel = {
   lead?: string | null
   chips?: readonly (Link & {label: string})[]
@@ -31,8 +34,8 @@ type ListModel = {
 const skipParameter = 'skip'
 
 /**
- * Reads the arrangement that the address asks for. `rows` is the page to show, or null if nothing was asked for: the
- * list then reads its page as usual. In both cases the finished view model must pass through `complete`.
+ * Applies the sorting, counting and selection requested in the URL. `rows` is the page to show, or null if nothing was
+ * requested and the list should load its page as usual. In both cases, pass the finished view model through `complete`.
  */
 export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging: Paging = {}) {
   const {pageSize = Number.POSITIVE_INFINITY, pagingParameters = ['after', 'before']} = paging
@@ -69,14 +72,20 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
     rows: all?.slice(skipped, skipped + pageSize) ?? null,
     /** The number of rows on all pages, or null if the list reads its page as usual. */
     total: all?.length ?? null,
-    /** The arrangement as parameters of an address, for a link that `complete` does not know. */
+    /** The current sorting and counting as query parameters, for links that `complete` does not update. */
     parameters: arrangementParameters(arrangement),
-    /** Adds the arrangement to links that `complete` does not know, such as years or a menu of filters. */
+    /**
+     * Adds the current sorting and counting to links that `complete` does not update, such as year links or a filter
+     * menu.
+     */
     keptIn: <Part extends Link>(links: readonly Part[]): readonly Part[] =>
       all
         ? links.map((link) => ({...link, href: withArrangement(link.href, arrangementParameters(arrangement))}))
         : links,
-    /** Adds `arrangement` and `counts` to the page. An arranged list also gets another pager, and more chips. */
+    /**
+     * Adds `arrangement` and `counts` to the view model. If the list is sorted or counted, also replaces the pager and
+     * adds filter chips.
+     */
     complete<Page extends ListModel>(page: Page) {
       const model = arrangementModel(view)
       const {columns} = page

@@ -1,4 +1,4 @@
-// Gives the export of a list the arrangement that its page has.
+// Applies a list page's sorting, counting and selection to its export.
 import {type Translate, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import {type CountedGroup, countRows, type ListSource, readArrangedRows, summedColumns} from './arrange-rows.ts'
@@ -7,8 +7,9 @@ import {groupLabel, type ListColumn} from './list-column.ts'
 import type {Sheet, SheetQuery} from './sheet.ts'
 
 /**
- * `build` makes the list's own sheet from the arranged rows, or from its usual query if it is given null. The export of
- * a counted list holds the counts instead of the rows, under the name and the event of that sheet.
+ * Builds a list's export with the requested sorting or counting. `build` creates the sheet from the arranged rows, or
+ * from the list's usual query if passed null. A counted list exports the counts instead of the rows, with that sheet's
+ * name and audit event.
  */
 export async function arrangeSheet<Row>(
   source: ListSource<Row>,
@@ -37,7 +38,7 @@ export async function arrangeSheet<Row>(
   }
 }
 
-/** Divides arranged rows, for a sheet that reads further data for each batch. */
+/** Splits rows into batches, for an export that loads further data for each batch. */
 export function* batchesOf<Row>(rows: readonly Row[], size: number) {
   for (let start = 0; start < rows.length; start += size) yield rows.slice(start, start + size)
 }

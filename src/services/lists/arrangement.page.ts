@@ -1,11 +1,14 @@
-// The view model of an arrangement: its menus, the links in the headings, its chips and its table of counts.
+// View models for sorting and counting a list: the menus, heading links, chips and table of counts.
 import type {Translate} from '#core'
 import {grouped} from '#thai'
 import {type CountedGroup, countRows, type ListSource, summedColumns} from './arrange-rows.ts'
 import {type Arrangement, maxCountedColumns} from './arrangement.ts'
 import {formatSum, groupLabel, type ListColumn} from './list-column.ts'
 
-/** `linkTo` returns the address of the list's first page with a part of the arrangement changed. */
+/**
+ * The context for rendering a sorted or counted list. `linkTo` returns the URL of the list's first page with part of
+ * the arrangement changed.
+ */
 export type ArrangedView<Row> = {
   source: ListSource<Row>
   arrangement: Arrangement<Row>
@@ -22,7 +25,10 @@ function sortLink<Row>({arrangement: {sort}, linkTo}: ArrangedView<Row>, column:
   return {label: column.label, href: linkTo({sort: {column, isDescending}, countBy: []}), direction}
 }
 
-/** The model of `partials/list/arrange`. Each of `headings` is the `sort` of a `{{#column}}`. */
+/**
+ * Builds the sort and count menus for `partials/list/arrange`. Each entry of `headings` is passed as `sort` to a
+ * `{{#column}}` helper.
+ */
 export function arrangementModel<Row>(view: ArrangedView<Row>) {
   const {source, arrangement, linkTo, t} = view
   const {countBy} = arrangement

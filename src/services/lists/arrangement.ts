@@ -17,7 +17,9 @@ export const maxCountedColumns = 2
 export const isArrangementParameter = (name: string): boolean =>
   name === 'sort' || name === 'countBy' || name.startsWith(selectionPrefix)
 
-/** Reads the arrangement from an address. A name that is not among the reader's columns is ignored. */
+/**
+ * Parses the sorting, counting and selection from a query string. Column names not available to the reader are ignored.
+ */
 export function readArrangement<Row>(query: Query, columns: readonly ListColumn<Row>[]): Arrangement<Row> {
   const {sort = '', countBy = ''} = query
   const isDescending = sort.startsWith('-')
@@ -35,7 +37,7 @@ export function readArrangement<Row>(query: Query, columns: readonly ListColumn<
   }
 }
 
-/** Returns the parameters that put an arrangement into an address. */
+/** Converts an arrangement to query parameters. */
 export function arrangementParameters<Row>({sort, countBy, selections}: Arrangement<Row>): [string, string][] {
   const parameters = selections.map(({column, key}): [string, string] => [selectionPrefix + column.name, key])
   if (sort) parameters.push(['sort', `${sort.isDescending ? '-' : ''}${sort.column.name}`])

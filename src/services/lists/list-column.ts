@@ -7,7 +7,7 @@ export const hiddenValue = Symbol('hidden')
 export type ColumnValue = string | number | null | typeof hiddenValue
 
 export type ListColumn<Row> = {
-  /** The column's name in addresses. Once released, the name must stay. */
+  /** The column's name in URLs. It must not change after release. */
   name: string
   /** The heading, in the reader's language. */
   label: string

@@ -17,22 +17,31 @@ import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 
-/** For a page that is shown in place of the list, such as 'no round yet', or with another status than 200. */
+/** A response that replaces the list with another view, such as 'no round yet', or has a status other than 200. */
 type Answer = {model: Page; view?: string; status?: number}
 
-/** Each function refuses whoever may not have what it gives. @throws Refusal not-found, forbidden */
+/**
+ * Defines a list's page, filters and export. Each function must check the user's permission itself.
+ * @throws Refusal not-found, forbidden
+ */
 export type List = {
   path: string
   /** The template, if it is not `list`. */
   view?: string
   page(ctx: Ctx): Awaitable<Page | Answer>
-  /** Served at `<path>/filters`. */
+  /** Builds the filter form, served at `<path>/filters`. */
   filters?(ctx: Ctx): Awaitable<Omit<FiltersPlace, 'action' | 'fetched'> & {filters: readonly Filtered[]}>
-  /** Served at `<path>/export.xlsx`. A list that can be too long to send at once has `exportRoutes` instead. */
+  /**
+   * Builds the export, served at `<path>/export.xlsx`. A list that can be too long to send directly uses `exportRoutes`
+   * instead.
+   */
   sheet?(ctx: Ctx): Awaitable<Sheet>
 }
 
-/** Add it before `<path>/:id`, which would match its other paths too. */
+/**
+ * Registers a list's page, filter and export routes. Call this before registering `<path>/:id`, which would also match
+ * those paths.
+ */
 export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', page, filters, sheet}: List): void {
   router.get(path, async (ctx) => {
     const shown = await page(ctx)
@@ -50,7 +59,10 @@ export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', pag
   if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSheet(ctx, deps, await sheet(ctx)))
 }
 
-/** The whole file, recorded in the trail; null, and nothing recorded, when it has more than `most` rows. */
+/**
+ * Builds an export file and records the export in the trail. Returns null and records nothing if the sheet has more
+ * than `most` rows.
+ */
 export async function takeSheet(
   deps: Pick<Deps, 'db' | 'clock' | 'keys' | 'listeners'>,
   caller: Caller,

@@ -24,7 +24,10 @@ import {arrangeSheet} from './arranged-sheet.ts'
 import type {List} from './list.routes.ts'
 import type {ListColumn} from './list-column.ts'
 
-/** `isDay`: `of` gives a stored day, which the page writes out and the workbook keeps as a date. */
+/**
+ * A column of a plain list. With `isDay`, `of` returns a stored date, which the page formats and the workbook writes as
+ * a date cell.
+ */
 type PlainColumn<Item> = Omit<Column<Item>, 'of' | 'name'> & {
   of(item: Item, reader: PageReader): ReturnType<Column<Item>['of']>
   isDay?: true
@@ -34,29 +37,32 @@ type PlainColumn<Item> = Omit<Column<Item>, 'of' | 'name'> & {
 
 type PlainList<Item extends Named> = {
   path: string
-  /** The prefix of its messages `many` (the title), `one` (over the names) and `none` (when it is empty). */
+  /**
+   * The key prefix of the list's messages: `many` (the title), `one` (the heading of the name column) and `none` (the
+   * empty state).
+   */
   messages: string
-  /** The message of its title, if it is not `many`. */
+  /** The message key of the title. Defaults to `<messages>.many`. */
   title?: string
   /** The message under the title. */
   lead?: string
-  /** The message that says what to do when it is empty. */
+  /** The message key of the advice shown when the list is empty. */
   todo?: string
-  /** For all others the list does not exist. */
+  /** Returns whether the user may open the list. Other users get 'not found'. */
   allows(ability: Ability): boolean
-  /** What the reader may see. A list with `perPage` reads only those of `range`. */
+  /** Loads the items that the reader may see. A list with `perPage` loads only the items in `range`. */
   items(reader: PageReader, range: {offset: number; limit: number}, ctx: Ctx): Promise<Item[]>
-  /** The message over the names, if it is not `one`. */
+  /** The message key of the name column's heading. Defaults to `<messages>.one`. */
   head?: string
   columns: readonly PlainColumn<NoInfer<Item>>[]
   perPage?: number
-  /** The pages above it. */
+  /** Returns the breadcrumbs of the parent pages. */
   above?(t: Translate): Crumb[]
   /** The button for a new record, with the key of its label. */
   add?: {path: string; label: string; allows(ability: Ability): boolean}
-  /** Adds to what the messages give, or replaces it: tabs, for instance. */
+  /** Adds or overrides parts of the page around the table, such as tabs. */
   place?(reader: PageReader, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPlace>
-  /** Offers the list as a workbook. Each download is this event in the trail. */
+  /** Enables the workbook export, and names the audit event recorded for each download. */
   exportEvent?: {type: string; subject: string}
 }
 

@@ -4,7 +4,7 @@ import type {Caller, Deps, Tx} from '#core'
 import {csvPieces, type WrittenCell, workbookPieces} from '#lib/sheets'
 import type {Lang} from '#thai'
 
-/** The most rows that a page sends at once; longer lists are written by a job. */
+/** The maximum number of rows exported within a request. Longer lists are exported by a background job. */
 export const mostDirect = 20_000
 
 export type SheetForm = 'xlsx' | 'csv'
@@ -24,10 +24,13 @@ export type Sheet = {
   eventOf(count: number): Parameters<Tx['record']>[0]
 }
 
-/** `query`: the query of the list as it was shown. */
+/** The parameters of an export. `query` is the query string of the list as it was displayed. */
 export type SheetQuery = {query: Record<string, string>; lang: Lang}
 
-/** The rows this caller may export now. @throws Refusal forbidden */
+/**
+ * Loads a sheet with the rows that the caller may export now.
+ * @throws Refusal forbidden
+ */
 export type SheetOf = (deps: Deps, caller: Caller, query: SheetQuery) => Promise<Sheet>
 
 export const mediaTypes: Record<SheetForm, string> = {
@@ -35,7 +38,7 @@ export const mediaTypes: Record<SheetForm, string> = {
   csv: 'text/csv; charset=utf-8',
 }
 
-/** The content of the file, piece by piece. */
+/** Generates the CSV or XLSX file in chunks. */
 export const piecesOf = (
   {sheet, headings, widths, wrap, rows}: Pick<Sheet, 'sheet' | 'headings' | 'widths' | 'wrap' | 'rows'>,
   form: SheetForm,

@@ -4,7 +4,9 @@ import type {Deps, Reader, Translate} from '#core'
 import {type RecordSource, unrecordedOf} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 
-/** A heading, a text, a table, or several of them in this order. All is written out, in Thai. */
+/**
+ * A part of a live page: an optional heading, text and table, shown in that order. All content is formatted Thai text.
+ */
 export type Block = {
   heading?: string
   text?: string
@@ -13,7 +15,10 @@ export type Block = {
   missingBecause?: 'unrecorded' | 'identifying'
 }
 
-/** `on` is today; a page about a past year shows how things stood at its end, where that is known. */
+/**
+ * The input for building a live page. `on` is today. A page about a past year shows the state at the end of that year,
+ * where known.
+ */
 export type LivePageRequest = {
   deps: Deps
   db: Reader
@@ -26,17 +31,20 @@ export type LivePageRequest = {
 }
 
 /**
- * It is built without a permission check, for all who work in the province and perhaps for the public: it holds counts
- * and what was issued to all, never a person's data or a secret. Null where there is nothing to report for that year
- * yet. Its title is the message `live.<name>`.
+ * Builds a module's report on a year, or returns null if there is nothing to report yet. No permission is checked and
+ * the page may be published, so it must contain only counts and generally issued information, never personal data or
+ * secrets. The title is the message `live.<name>`.
  */
 export type LivePage = ((context: LivePageRequest) => Promise<Block[] | null>) & {
   counts?: RecordSource
-  /** In place of `counts`, for a page that also states what is true without records, and so writes its own note. */
+  /**
+   * The records counted by a page that also has content independent of them. Used instead of `counts`; the page adds
+   * its own note about unrecorded periods.
+   */
   alsoCounts?: RecordSource
 }
 
-/** Wraps a page that counts records: for a year before they begin, it shows a note in place of its figures. */
+/** Wraps a page that counts records, so that a year before the records begin shows a note instead of figures. */
 export const counting = (counts: RecordSource, page: LivePage): LivePage =>
   Object.assign(
     async (context: LivePageRequest) => {
@@ -46,7 +54,10 @@ export const counting = (counts: RecordSource, page: LivePage): LivePage =>
     {counts},
   )
 
-/** Adds a note when the records begin after the year's first day; for a year without any, only the note stays. */
+/**
+ * Adds a note if the records begin after the first day of the year. If the whole year is unrecorded, returns only the
+ * note.
+ */
 export async function asFarAsRecorded(
   {db, fiscalYear, on, t}: Pick<LivePageRequest, 'db' | 'fiscalYear' | 'on' | 't'>,
   counts: RecordSource,
@@ -62,13 +73,13 @@ export async function asFarAsRecorded(
 export const livePagesOf = ({modules}: Pick<Deps, 'modules'>): Map<string, LivePage> =>
   new Map(modules.flatMap(({livePages: live = {}}) => Object.entries(live)))
 
-/** For the partial `paper/blocks`. */
+/** Converts blocks to the view model of the partial `paper/blocks`. */
 export const blocksModel = (blocks: readonly Block[]) =>
   blocks.map(({heading = null, text = null, table = null}) => ({heading, text, table}))
 
 declare module '#core' {
   interface Module {
-    /** By names such as `hr-report`. */
+    /** The module's live pages, keyed by names such as `hr-report`. */
     livePages?: Record<string, LivePage>
   }
 }

@@ -1,4 +1,5 @@
-// Only its owner sets an account's address: he asks for a link, and opens it while he is signed in.
+// Changes an account's email address. Only the owner can do so, by requesting a confirmation link and opening it while
+// signed in.
 
 import {type Deps, type Translate, type Tx, translator} from '#core'
 import {addMs, conflict, dayMs, hashToken, hinted, invalidField, newToken, orNotFound, Refusal} from '#lib'
@@ -15,7 +16,10 @@ export const aboutWish = (accountId: string) => ({subject: 'MailConfirmation', i
 export const openWish = async (db: Parameters<typeof wishesSince>[0], accountId: string, now: string) =>
   (await wishesSince(db, accountId, addMs(now, -dayMs))).find(({tokenHash}) => tokenHash !== null) ?? null
 
-/** @throws Refusal conflict: used, replaced, too old, or another account's */
+/**
+ * Returns the pending address change that a confirmation token belongs to.
+ * @throws Refusal conflict if the token is used, replaced, expired or another account's
+ */
 export async function wishOfToken(
   db: Parameters<typeof wishesSince>[0],
   accountId: string,
@@ -47,7 +51,10 @@ async function endWish(tx: Tx, accountId: string): Promise<void> {
   await forgetMailAbout(tx.db, aboutWish(accountId).subject, [accountId])
 }
 
-/** Until the link is used, mail goes to the address he has. @throws Refusal invalid; too-many */
+/**
+ * Sends a confirmation link to a new email address. Email goes to the current address until the link is used.
+ * @throws Refusal invalid; too-many
+ */
 export async function askForAddress(tx: Tx, deps: Deps, address: string): Promise<void> {
   const {id, address: present, t} = await own(tx)
   if (address === present) throw invalidField('email', 'mail.problem.same')
@@ -77,7 +84,7 @@ export async function confirmAddress(tx: Tx, deps: Deps, token: string): Promise
   await tryAgainFor(tx.db, tx.now, account.id)
 }
 
-/** Also cancels a confirmation link that is not used yet. */
+/** Removes the account's email address and cancels any unused confirmation link. */
 export const removeAddress = async (tx: Tx, deps: Deps) => change(tx, deps, await own(tx), null)
 
 async function change(tx: Tx, deps: Deps, {id, address: old, t}: Own, address: string | null): Promise<void> {
@@ -87,6 +94,6 @@ async function change(tx: Tx, deps: Deps, {id, address: old, t}: Own, address: s
   tx.record({type, subject: 'Account', subjectId: id, before: {email: old}, after: {email: address}})
   if (!old) return
   const values = {at: tx.now, address: hinted(address ?? old), link: mailLink(deps, '/account/mail')}
-  // This goes to the address, not the account, so that closing the account does not stop it.
+  // The notice is queued for the old address, not for the account, so that closing the account does not stop it.
   await queueMail(tx, deps, {to: {address: old}, ...letter(t, address ? 'changed' : 'removed', values)})
 }

@@ -1,4 +1,4 @@
-// A person's address, as he sees it on the page of his account.
+// The card that shows a user's email address on their account page.
 
 import {type Deps, translator} from '#core'
 import {isMailAddress} from '#lib'

@@ -9,7 +9,10 @@ import {hasMail} from './mail.ts'
 
 const path = '/account/mail'
 
-/** @throws Refusal not-found where the office has no mail */
+/**
+ * Returns the signed-in account's id for the email pages.
+ * @throws Refusal not-found if email is not configured or no one is signed in
+ */
 export function ownId(ctx: Ctx, deps: Deps): string {
   if (!hasMail(deps) || !ctx.state.account) throw notFound()
   return ctx.state.account.id
@@ -49,7 +52,7 @@ export function addressRoutes(router: Routes, deps: Deps): void {
     run: (tx, _, {email}) => askForAddress(tx, deps, email),
     flash: 'mail.said.asked',
   })
-  // opening the link changes nothing: mail scanners open links too
+  // Opening the link only shows a confirmation form, because email scanners open links too.
   form('link', {
     path: confirmationPath,
     fields: {token: field.hidden(z.coerce.string())},

@@ -1,4 +1,4 @@
-// The addresses that people have confirmed, and those they have asked for.
+// Stores confirmed email addresses and pending requests to change them.
 import {cachedQuery, type Database, inBatches, lockRow, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 
@@ -42,7 +42,7 @@ export async function addressOnFile(db: Reader, accountId: string): Promise<stri
   return (await file.select('official.email').where('account.id', '=', accountId).executeTakeFirst())?.email ?? null
 }
 
-/** Oldest first. */
+/** Lists an account's address change requests made after `since`, oldest first. */
 export const wishesSince = (db: Reader, accountId: string, since: string) =>
   db
     .selectFrom('mailConfirmation')
@@ -61,7 +61,7 @@ export const addWish = (db: Writer, wish: Omit<Database['mailConfirmation'], 'id
 export const endWishes = (db: Writer, accountId: string) =>
   db.updateTable('mailConfirmation').set({tokenHash: null}).where('accountId', '=', accountId).execute()
 
-/** Open accounts without an address, by account name. */
+/** Returns one page of the open accounts without an email address, ordered by username, and their total count. */
 export async function withoutAddress(db: Reader, afterName: string, most: number) {
   const all = db
     .selectFrom('account')

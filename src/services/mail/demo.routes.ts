@@ -1,4 +1,4 @@
-// In the demo nothing is sent: each person reads here what he would have got.
+// The demo's inbox. The demo sends no email, so each user reads here the emails they would have received.
 
 import type {Deps} from '#core'
 import {notFound, orNotFound} from '#lib'

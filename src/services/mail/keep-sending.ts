@@ -5,10 +5,10 @@ import {hasClockLeapt} from '#lib'
 import {dueMail} from './outbox.store.ts'
 import {sendDue} from './send.ts'
 
-/** Throttles sending so that pages stay fast: 5,000 mails take four minutes. */
+/** The minimum interval between emails, which keeps pages responsive. Sending 5,000 emails takes four minutes. */
 export const apartMs = 48
 
-/** Returns a function that stops the loop. */
+/** Starts a loop that polls the outbox and sends due emails. Returns a function that stops the loop. */
 export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> {
   const stop = new AbortController()
   const closing = stop.signal

@@ -1,10 +1,14 @@
-// One program sends at a time, because the mail server counts the connections and mails of all of them together.
+// A lease that lets only one process send email at a time, because the mail server's connection and rate limits apply
+// to all processes together.
 import {type Deps, isDuplicate, tryAgain} from '#core'
 import {addMs, newId} from '#lib'
 
 const leaseMs = 30_000
 
-/** Null while another program sends, or while sending rests. The lease renews itself until it is released. */
+/**
+ * Acquires the lease for sending email, which renews itself until released. Returns null while another process holds
+ * the lease or sending is paused.
+ */
 export async function takeLease({db, clock}: Deps) {
   const heldBy = newId()
   const ending = (ms: number) => ({endsAt: addMs(clock.now(), ms)})
@@ -25,7 +29,7 @@ export async function takeLease({db, clock}: Deps) {
   }, leaseMs / 3)
   return {
     lost: lost.signal,
-    /** No program sends for the next `restMs`. */
+    /** Releases the lease. No process can send for the next `restMs` milliseconds. */
     async release(restMs: number): Promise<void> {
       clearInterval(renewing)
       if (restMs > 0) await extend(restMs)

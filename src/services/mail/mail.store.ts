@@ -7,7 +7,7 @@ import {type Content, hasMail, type Mail, triedForMs} from './mail.ts'
 
 export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
 
-/** Null for none, and for one that was sealed with another key. */
+/** Decrypts a stored email address. Returns null if there is no address or it was encrypted with another key. */
 export function unsealAddress(keys: Keys, sealed: string | null): string | null {
   try {
     return sealed === null ? null : unseal(keys, 'mail.address', sealed)
@@ -16,7 +16,10 @@ export function unsealAddress(keys: Keys, sealed: string | null): string | null 
   }
 }
 
-/** Returns its id; null where the office has no mail, or where it was queued `once` before. */
+/**
+ * Queues an email in the caller's transaction and returns its id. Returns null if email is not configured, or if the
+ * same `once` key was already queued for the recipient.
+ */
 export async function queueMail(
   {db, now}: Pick<Tx, 'db' | 'now'>,
   deps: Pick<Deps, 'config' | 'keys'>,
@@ -50,7 +53,10 @@ export async function queueMail(
   return id
 }
 
-/** What became of the mail about a record, oldest first. Ask only for records that the reader may read. */
+/**
+ * Lists the delivery status of the emails about a record, oldest first. The caller must check that the user may read
+ * the record.
+ */
 export async function mailAbout(db: Reader, keys: Keys, about: {subject: string; id: string}) {
   const rows = await db
     .selectFrom('mail')
@@ -62,7 +68,7 @@ export async function mailAbout(db: Reader, keys: Keys, about: {subject: string;
   return rows.map(({sentTo, ...row}) => ({...row, address: unsealAddress(keys, sentTo ?? row.address)}))
 }
 
-/** For records that are destroyed or hidden: mail that is still queued is never sent. */
+/** Deletes the emails about records that are being destroyed or hidden, so that queued emails are never sent. */
 export async function forgetMailAbout(db: Writer, subject: string, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return
   const rows = db.selectFrom('mail').select('id').where('aboutId', 'in', ids).where('aboutSubject', '=', subject)
@@ -70,7 +76,7 @@ export async function forgetMailAbout(db: Writer, subject: string, ids: readonly
   await db.deleteFrom('mail').where('aboutId', 'in', ids).where('aboutSubject', '=', subject).execute()
 }
 
-/** The newest mail sent to an account. */
+/** Lists the 50 newest emails sent to an account. */
 export const sentTo = (db: Reader, accountId: string) =>
   db
     .selectFrom('mail')
@@ -81,7 +87,7 @@ export const sentTo = (db: Reader, accountId: string) =>
     .limit(50)
     .execute()
 
-/** Gives up a mail that has not gone. False if it has, or if it is being handed to the server at this moment. */
+/** Cancels an unsent email. Returns false if the email was already sent or dropped, or is being sent right now. */
 export async function stopMail({db, now}: Pick<Tx, 'db' | 'now'>, id: string): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('mail')
@@ -95,8 +101,7 @@ export async function stopMail({db, now}: Pick<Tx, 'db' | 'now'>, id: string): P
   return true
 }
 
-// A mail's content is encrypted, and stored only as long as the mail may still be sent.
-
+/** The chunk size for an email's encrypted content, which is stored only while the email may still be sent. */
 const pieceBytes = 512 * 1024
 
 async function saveContent(db: Writer, keys: Keys, mailId: string, content: Content): Promise<void> {
@@ -107,7 +112,7 @@ async function saveContent(db: Writer, keys: Keys, mailId: string, content: Cont
   }
 }
 
-/** Null when the content was deleted, or sealed with another key. */
+/** Loads and decrypts an email's content. Returns null if the content was deleted or encrypted with another key. */
 export async function contentOf(db: Reader, keys: Keys, id: string): Promise<Content | null> {
   const pieces = await db.selectFrom('mailPiece').select('bytes').where('mailId', '=', id).orderBy('place').execute()
   try {

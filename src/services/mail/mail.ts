@@ -6,24 +6,30 @@ export type Content = {
   subject: string
   text: string
   attachments?: {name: string; type: string; bytes: Uint8Array}[]
-  /** An entry that mail programs offer to put into the calendar; `method` as in its text. */
+  /** An iCalendar entry that email clients offer to add to the calendar. `method` must match the METHOD in `text`. */
   calendar?: {method: 'PUBLISH' | 'REQUEST' | 'CANCEL'; text: string}
 }
 
 export type Mail = Content & {
-  /** An account's address is looked up when the mail is sent, unless another is named with it. */
+  /** The recipient. With only `accountId`, the account's address is looked up at sending time. */
   to: {accountId: string; address?: string} | {accountId?: undefined; address: string}
-  /** A second mail with this key to the same addressee is not queued. */
+  /** A deduplication key. A second email with the same key and recipient is not queued. */
   once?: string
-  /** The record whose page shows the mail's state. Such rows stay until `forgetMailAbout`, others 90 days. */
+  /**
+   * The record whose page shows the email's status. Such emails are kept until `deleteMailForRecords` is called; others
+   * are kept for 90 days.
+   */
   about?: {subject: string; id: string}
-  /** Even that it exists is secret: the administrator's pages neither show nor count it. */
+  /** Hides the email's existence: the administrator's pages neither show nor count it. */
   secret?: boolean
   /** The instant after which the mail is useless and is dropped. */
   until?: string
 }
 
-/** `sent`: the server accepted it. `failed` can be retried; `dropped` is never sent. */
+/**
+ * An email's delivery status. `sent` means that the server accepted it. A `failed` email can be retried, and a
+ * `dropped` email is never sent.
+ */
 export type MailState = 'waiting' | 'sent' | 'failed' | 'dropped'
 
 /** Server failures, which hold up all mail. */
@@ -32,13 +38,13 @@ export const serverWhys = ['down', 'silent', 'tls', 'signIn', 'token', 'sender',
 /** Why a mail was not sent; its text is the message `mail.why.<why>`. */
 export type Why =
   | (typeof serverWhys)[number]
-  // A server that does not relay still takes mail for its own domain, so this holds up no other mail.
+  // `policy` is not a server failure, because a server that refuses to relay still accepts email for its own domain.
   | 'policy'
   | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
 
 export const isOfServer = (why: Why | null): boolean => serverWhys.some((one) => one === why)
 
-/** In the demo mail is shown on a page instead of being sent. */
+/** Returns whether email is enabled: a mail server is configured, or this is the demo, which shows emails on a page. */
 export const hasMail = ({config}: {config: Config}): boolean => config.mail !== null || config.demo
 
 /** The absolute URL of a page, for a mail. */
@@ -48,10 +54,10 @@ export const mailLink = ({config}: {config: Config}, path: string): string =>
 /** The limit for all attachments of one mail together; few servers accept more. */
 export const mostMailBytes = 15 * 1024 * 1024
 
-/** Outlasts a long weekend. */
+/** How long delivery is retried. Five days outlast a long weekend. */
 export const triedForMs = 5 * dayMs
 
-/** One minute, two, four, up to an hour. */
+/** Returns the delay before the next delivery attempt: one minute, doubling each time up to an hour. */
 export const pauseAfter = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minuteMs
 
 /** Drops the unsent mail of a restored backup, as it has probably been sent since. `row` has SQL column names. */

@@ -6,7 +6,10 @@ import {minuteMs} from '#lib'
 type Client = NonNullable<MailConfig['oauth']>
 type Token = {value: string; expires: number}
 
-/** `answer` is the provider's error code. Its description is dropped, because it may quote what was sent. */
+/**
+ * Thrown when no OAuth access token could be obtained. `answer` is the provider's error code. The error description is
+ * discarded, because it may quote the request.
+ */
 export class NoToken extends Error {
   answer: string | null = null
 }
@@ -18,7 +21,7 @@ const tokens = new WeakMap<Client, Promise<Token | null>>()
 
 export const forgetToken = (client: Client) => tokens.delete(client)
 
-/** Connections share a token until a minute before it expires. */
+/** Returns an OAuth access token, which is cached for all connections until a minute before it expires. */
 export function accessToken(client: Client, patienceMs: number): Promise<Token> {
   const signal = AbortSignal.timeout(patienceMs)
   const token = Promise.resolve(tokens.get(client)).then((last) =>

@@ -1,4 +1,5 @@
-// The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
+// The administrator's email page, which lists unreachable recipients and accounts without an address. It never shows an
+// email's content.
 
 import {can, type Deps, type Translate} from '#core'
 import {addMs, forbidden, hinted, minuteMs, newId} from '#lib'

@@ -1,4 +1,4 @@
-// The sender's queries on the outbox. A process takes a mail by a conditional update, so only one holds it.
+// Outbox queries for the sending process. An email is claimed with a conditional update, so only one process sends it.
 import type {Kysely} from 'kysely'
 import {cachedQuery, type Database, type Reader, tryAgain} from '#core'
 import {addMs, dayMs} from '#lib'
@@ -23,9 +23,9 @@ export type Due = Awaited<ReturnType<typeof dueMail>>[number]
 
 const waiting = (db: Db) => db.updateTable('mail').where('state', '=', 'waiting')
 
-/** False when another program was first. */
+/** Claims an email for sending until the given time. Returns false if another process claimed it first. */
 export async function holdMail(db: Db, {id, dueAt}: Due, heldBy: string, until: string): Promise<boolean> {
-  // `heldBy`: an earlier try was stored, but its node failed before it said so
+  // Also match `heldBy`, in case an earlier try was committed but the database node failed before confirming it.
   const hold = waiting(db)
     .set({heldBy, dueAt: until})
     .where('id', '=', id)
@@ -38,7 +38,7 @@ export async function releaseMail(db: Db, id: string, heldBy: string, changes: P
   await tryAgain(() => release.where('id', '=', id).where('heldBy', '=', heldBy).execute())
 }
 
-/** The account as it is now. */
+/** Reads a recipient account's current email address and whether the account is closed. */
 export const addressee = (db: Reader, accountId: string) =>
   db
     .selectFrom('account')
@@ -57,7 +57,10 @@ export async function putOff(db: Db, now: string, trouble: {why: Why; answer: st
   }
 }
 
-/** A mail that timed out may have arrived, so it is not retried early. */
+/**
+ * The server failures after which email is retried as soon as the server is back. Timeouts are excluded, because such
+ * an email may have arrived.
+ */
 const quick = serverWhys.filter((why) => why !== 'silent')
 
 /** Makes the mail that waited for the server due at once, now that the server is back. */

@@ -9,10 +9,15 @@ import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseM
 import type {Trouble} from './smtp.ts'
 import {openConnection, type SmtpConnection} from './smtp.ts'
 
-/** `apartMs`: the least time from one mail to the next. */
+/**
+ * Options for sending. `closing` signals shutdown, `patienceMs` is the server timeout, and `apartMs` is the minimum
+ * interval between emails.
+ */
 export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
 
-/** An attempt is broken off well before another program may take the mail over. */
+/**
+ * The timeout for one delivery attempt. It is well below the lease, after which another process may claim the email.
+ */
 const attemptMs = 3 * minuteMs
 const leaseMs = 5 * minuteMs
 
@@ -21,7 +26,7 @@ const graceMs = 5000
 
 const nowhere: SmtpConnection = {send: async () => null, close() {}}
 
-/** Returns how many mails the server accepted. */
+/** Sends all due emails and returns how many the server accepted. */
 export async function sendDue(
   deps: Deps,
   {closing, patienceMs = minuteMs, apartMs = 0}: Sending = {},
@@ -30,7 +35,7 @@ export async function sendDue(
   if (!lease) return 0
   const {db, clock, config} = deps
   const {perMinute, connections = 1} = config.mail ?? {}
-  // A twentieth slower than allowed, because mails do not arrive as evenly as they leave.
+  // Send 5% slower than the rate limit, because emails do not arrive as evenly as they leave.
   let restMs = perMinute ? (1.05 * minuteMs) / perMinute : 0
   const stop = AbortSignal.any([lease.lost, closing ?? lease.lost])
   const pace = {stop, connections, apartMs: Math.max(apartMs, restMs), turn: -Infinity}
@@ -49,7 +54,7 @@ export async function sendDue(
       if (!trouble || sent.length > 0) continue
       deps.log.warn(trouble, 'the mail server takes nothing')
       if (trouble.why === 'busy') {
-        // Such a limit is counted by the minute, so growing pauses would only waste time.
+        // The server's rate limit is per minute, so wait one minute instead of backing off exponentially.
         restMs = minuteMs
         break
       }
@@ -63,7 +68,7 @@ export async function sendDue(
   }
 }
 
-/** `turn`: when the latest mail may begin. */
+/** The throttling state shared by all connections. `turn` is the start time assigned to the most recent email. */
 type Pace = {stop: AbortSignal; connections: number; apartMs: number; turn: number}
 
 /** Sends several mails at a time, and stops when the server itself fails. */

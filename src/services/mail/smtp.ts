@@ -5,18 +5,21 @@ import type {Content, Why} from './mail.ts'
 import {accessToken, forgetToken, NoToken} from './oauth.ts'
 
 export type SmtpConnection = {
-  /** Null when the server accepted the mail. */
+  /** Sends one email. Returns null if the server accepted it, and otherwise the failure. */
   send(mail: Content & {to: string; key: string; date: string}, signal: AbortSignal): Promise<Trouble | null>
   close(): void
 }
 
 const contexts = new Map<string, SecureContext>()
 
-/** Made once, because reading all authorities' certificates would hold up the pages at every connection. */
+/**
+ * Returns a TLS context that also trusts `ca`. Cached, because loading all CA certificates for every connection would
+ * block page requests.
+ */
 const trusting = (ca: string) =>
   contexts.getOrInsertComputed(ca, () => createSecureContext({ca: [...getCACertificates(), ca]}))
 
-/** Opens a pool of SMTP connections. `patienceMs` is the timeout for a silent server. */
+/** Opens a pool of SMTP connections. `timeoutMs` limits the wait for an unresponsive server. */
 export async function openConnection(
   {host, port, tls, auth, oauth, ca, from, site, connections}: MailConfig,
   patienceMs: number,
@@ -40,7 +43,8 @@ export async function openConnection(
         user: oauth.user,
         provisionCallback(_: string, renew: boolean, done: (error: Error | null, token?: string, at?: number) => void) {
           if (renew) forgetToken(oauth)
-          // The token server must time out before the waiting connection does, or the wrong one is blamed.
+          // The token request must time out before the SMTP connection does, or the failure would be attributed to the
+          // mail server.
           accessToken(oauth, Math.ceil(patienceMs / 2)).then(({value, expires}) => done(null, value, expires), done)
         },
       },
@@ -53,7 +57,7 @@ export async function openConnection(
   })
   const failed = (error: Error) => {
     const trouble = troubleOf(error)
-    // A token does not gain a permission that is granted later.
+    // Discard the cached token, because it would not include a permission that is granted later.
     if (oauth && trouble.why === 'signIn') forgetToken(oauth)
     return trouble
   }
@@ -82,16 +86,19 @@ export async function openConnection(
   }
 }
 
-// Whether a failure is about the server, the sender, the recipient or the mail.
 
-/** Only the status codes of the server's reply are stored, because its text may quote address and subject. */
+/**
+ * A delivery failure. `answer` holds only the status codes of the server's reply, because the reply's text may quote
+ * the address and subject.
+ */
 export type Trouble = {why: Why; answer: string | null}
 
 type SmtpError = Error & {code?: string; command?: string; response?: string; responseCode?: number}
 
 /**
- * Servers refuse a sender as late as after the recipient or the text, so the enhanced code (RFC 3463) counts before
- * the command. Words count where the code is vague (Microsoft's 5.2.0) or missing. The first match decides.
+ * Maps SMTP replies to failure reasons; the first match wins. The enhanced status code (RFC 3463) takes precedence over
+ * the failed command, because servers may reject a sender only after the recipient or the body. The reply's text is
+ * matched if the code is vague (Microsoft's 5.2.0) or missing.
  */
 const replies: [RegExp, Why][] = [
   [/^(421|432) 4\.(3\.2|4\.[25]|7\.\d+)\b|^4.*(submission rate|too much mail)/i, 'busy'],
@@ -109,7 +116,7 @@ function troubleOf(error: SmtpError): Trouble {
   if (error instanceof NoToken) return {why: 'token', answer: error.answer}
   const reply = (error.response ?? '').replace(/^(\d{3})-/, '$1 ')
   const why = replies.find(([pattern]) => pattern.test(reply))?.[1]
-  // What is refused before a recipient is named holds for all mail.
+  // A rejection that comes before any recipient is named applies to all email.
   const isEarly = why === 'policy' && error.command !== 'RCPT TO' && error.command !== 'DATA'
   return {
     why: why && !isEarly ? why : byCommand(error),

@@ -3,19 +3,20 @@ import type {MailState, Why} from './mail.ts'
 declare module '#core' {
   interface Database {
     mail: MailTable
-    /** A mail's content, sealed and cut into pieces. */
+    /** An email's encrypted content, split into chunks. */
     mailPiece: {mailId: string; place: number; bytes: Uint8Array}
-    /** At most one row: the program that sends. */
+    /** The lease of the process that is sending email. Has at most one row. */
     mailLease: {name: string; heldBy: string; endsAt: string}
     mailAddress: {accountId: string; address: string; confirmedAt: string}
-    /** An address that somebody asked for; without a token once it is used or replaced. */
+    /** A request to change an account's email address. `tokenHash` is null once the link is used or replaced. */
     mailConfirmation: {id: string; accountId: string; address: string; tokenHash: string | null; askedAt: string}
   }
 }
 
 /**
- * `address` and `sentTo` are sealed; without an `address` the account's is looked up. While a process holds a mail,
- * `dueAt` is the end of its lease. After `giveUpAt` it has failed; after `usefulUntil` it is dropped.
+ * An email in the outbox. `address` and `sentTo` are encrypted; if `address` is null, the account's address is used.
+ * While a process has claimed the email, `dueAt` is the end of the lease. An unsent email fails after `giveUpAt` and is
+ * dropped after `usefulUntil`.
  */
 export type MailTable = {
   id: string

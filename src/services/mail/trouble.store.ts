@@ -8,7 +8,10 @@ const unsent = (db: Reader) =>
 
 const open = (db: Reader) => unsent(db).where('mail.secret', '=', 0)
 
-/** One row for an account and a reason, however many mails it is about; those that failed for good come first. */
+/**
+ * Lists the recipients of undelivered email, with one row per recipient and failure reason. Permanent failures come
+ * first.
+ */
 export const unreached = (db: Reader, most: number) =>
   open(db)
     .leftJoin('account', 'account.id', 'mail.accountId')
@@ -22,7 +25,7 @@ export const unreached = (db: Reader, most: number) =>
     .limit(most)
     .execute()
 
-/** Why mail waits, or has failed within a day. */
+/** Lists the distinct failure reasons of emails that are waiting or that failed within the last day. */
 export async function presentWhys(db: Reader, now: string) {
   const rows = await open(db)
     .select('mail.why')
@@ -32,7 +35,7 @@ export async function presentWhys(db: Reader, now: string) {
   return rows.map(({why}) => why)
 }
 
-/** Why the newest mail that was tried for an account has not gone; for its owner. */
+/** Returns why the latest attempted email to an account was not delivered, or null. Shown to the account's owner. */
 export async function ownTrouble(db: Reader, accountId: string) {
   const last = await db
     .selectFrom('mail')

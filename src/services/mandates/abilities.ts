@@ -11,10 +11,10 @@ const confirming = ['governor', 'deputy-governor', 'head-of-office'] as const
 const recording = ['governor', 'front-office', 'head-of-office'] as const
 
 /**
- * The front office records orders; they take effect when the governor, a deputy or the Chief of the Provincial Office
- * has confirmed them. What the holder of an office records about his own authority needs no confirmation. The Chief
- * also manages the orders of the province, because somebody must while the governor is away. Nobody records or confirms
- * authority for himself.
+ * Defines the permissions for mandates. The front office records orders, which take effect once the governor, a deputy
+ * or the Chief of the Provincial Office confirms them. A post holder who delegates their own authority needs no
+ * confirmation. The Chief also manages the province's orders, because someone must while the governor is away. No one
+ * may record or confirm a mandate for themselves.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces}) => {
   if (actor.kind !== 'account') return

@@ -1,4 +1,5 @@
-// Orders by which people decide in another's place: delegated, acting for, acting in; and orders that give roles.
+// Mandates, which are orders that let someone decide on another's behalf (by delegation, acting for a head or acting in
+// a position), and orders that assign roles.
 
 import {canSome, hasRole, type Module} from '#core'
 import {signersOffice} from '#services/accounts'

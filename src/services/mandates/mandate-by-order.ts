@@ -23,15 +23,17 @@ export type OrderedMandate = Pick<
 > & {orderId: string}
 
 /**
- * Creates the mandate that an order gives, from its first day to its last. `awaitsSecond`: only one person has
- * confirmed the order so far.
+ * Creates the mandate that an order grants. `awaitsSecond` is set if only one person has confirmed the order so far.
  */
 export async function giveByOrder(tx: Tx, input: OrderedMandate): Promise<void> {
   await mandates.add(tx, null, {...input, recordedBy: tx.actor.accountId}, 'recorded')
   await invalidateAbility(tx.db, input.accountId)
 }
 
-/** For the early end of acting for the governor, a deputy or the Chief. */
+/**
+ * Builds the alert for the early end of a mandate to act for the governor, a deputy or the Chief of the Provincial
+ * Office.
+ */
 export async function endAlert(tx: Tx, {office, accountId, orderNumber: order}: MandateTable) {
   if (office === 'unit-head') return undefined
   return accountAlert(tx, accountId, 'mandate.alert.ended', {office: {key: `role.${office}`}, order})
@@ -46,12 +48,12 @@ async function end(tx: Tx, row: MandateTable, on: Day, lost?: LostDuty): Promise
   await invalidateAbility(tx.db, row.accountId)
 }
 
-/** Ends what an order gave on a day. What was signed before remains valid. */
+/** Ends all mandates granted by an order, on the given date. Earlier signatures remain valid. */
 export async function endByOrder(tx: Tx, orderId: string, on: Day): Promise<void> {
   for (const row of await givenBy(tx.db, orderId, on)) await end(tx, row, on)
 }
 
-/** Ends today what an order gave to some of its people. */
+/** Ends, as of today, the mandates that an order granted to the given officials. */
 export async function endByLines(tx: Tx, orderId: string, officialIds: readonly string[]): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, tx.today))
     if (row.orderId === orderId) await end(tx, row, tx.today)
@@ -70,16 +72,19 @@ export async function citeAnew(
   }
 }
 
-/** Ends the mandates of officials who go on a day, whatever order gave them. */
+/** Ends all mandates of officials who leave on the given date, whichever order granted them. */
 export async function endOfOfficials(tx: Tx, officialIds: readonly string[], on: Day, lost?: LostDuty): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, on))
     if (!lost?.stays(row.fromDay, row.recordedAt)) await end(tx, row, on, lost)
 }
 
-/** Undoes the end that a lost duty of this official gave it, unless its order has been touched since. */
+/**
+ * Restores a mandate that was ended because the official stopped being on duty, unless the mandate's order has changed
+ * since.
+ */
 export async function restoreMandate(tx: Tx, row: MandateTable, officialId: string): Promise<void> {
   const history = await historyOf(tx.db, 'Mandate', row.id)
-  // a corrected day may have ended it more than once
+  // Find the first of the end events, because correcting the date may have ended the mandate more than once.
   const ending = history[history.findIndex(({payload}) => payload?.after?.officialId !== officialId) - 1]
   const [ofOrder] = row.orderId ? await historyOf(tx.db, 'Order', row.orderId, 1) : []
   if (!ending || (ofOrder && ofOrder.id > ending.id) || !(await secureAccount(tx, row.accountId, ending.id))) return

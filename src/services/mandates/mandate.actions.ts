@@ -8,9 +8,10 @@ import {mandates} from './mandate.store.ts'
 import {endAlert} from './mandate-by-order.ts'
 
 /**
- * Records an order. It takes effect at once when the holder of the office records it himself, otherwise when a second
- * person confirms it.
- * @throws Refusal invalid: an unknown or closed account, oneself, or agencies beyond the office; forbidden
+ * Records a mandate. It takes effect immediately if the post holder records it, and otherwise when a second person
+ * confirms it.
+ * @throws Refusal invalid for an unknown, closed or the user's own account, or for agencies outside the office's
+ * authority; forbidden
  */
 export async function recordMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandate): Promise<string> {
   await assertKnown(tx, deps, input)
@@ -38,7 +39,8 @@ async function assertKnown(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandat
   const reached = await reachOf(tx, deps, input.unitId)
   if (input.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
   if (input.accountId === tx.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
-  // the holder of a lower office may have issued the order from a book of his own
+  // Only the governor's orders are checked against the register, because a lower office may have its own number
+  // register.
   if (input.office === 'governor') {
     const typed = {text: input.orderNumber, on: input.orderedOn, cited: true} as const
     const message = await typedNumberProblem(tx.db, {provinceId: input.unitId, code: orderRegister}, typed)
@@ -70,7 +72,7 @@ export async function confirmMandate(tx: Tx, id: string, {version}: {version: nu
   await invalidateAbility(tx.db, row.accountId)
 }
 
-/** Revokes the order, at once or with a last day. What was signed under it remains valid. */
+/** Revokes a mandate, immediately or with an end date. Signatures made under the mandate remain valid. */
 export async function endMandate(
   tx: Tx,
   id: string,
@@ -80,9 +82,10 @@ export async function endMandate(
   if (row.orderId !== null) throw conflict('mandate.problem.endedByOrder')
   if (lastDay && (lastDay < row.fromDay || lastDay > (row.toDay ?? lastDay)))
     throw invalidField('lastDay', 'mandate.problem.lastDay')
-  // until a coming last day it can still be ended at once
+  // An end date that has not passed only shortens the period, so the mandate can still be revoked immediately until
+  // then.
   const end = lastDay && lastDay >= tx.today ? {toDay: lastDay} : {endedOn: lastDay ? addDays(lastDay, 1) : tx.today}
-  // the holder of an office takes back his own power as he likes
+  // No alert is raised when post holders revoke authority that is their own.
   const alert = can(tx.ability, 'give', 'Mandate', row) ? undefined : await endAlert(tx, row)
   await mandates.change(tx, row, end, 'ended', {alert, ...(reason !== null && {reason})})
   await invalidateAbility(tx.db, row.accountId)

@@ -10,7 +10,10 @@ export const scans = ['pdf', 'png', 'jpg'] as const
 
 const texts = (name: string) => ({label: `mandate.${name}`, help: `mandate.${name}Help`})
 
-/** `matters` are the kinds of approval request to choose from; none ticked means all. */
+/**
+ * Builds the fields of the mandate form. `matters` lists the selectable types of approval request; selecting none means
+ * all.
+ */
 export const mandateFields = (matters: readonly string[]) => ({
   kind: field.radios(mandateKinds, 'decision.capacity', {
     label: 'mandate.kind',

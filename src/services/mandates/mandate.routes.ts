@@ -45,7 +45,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
       const options = units.map(({id, label}) => ({value: id, label}))
       const isOther = ({id}: {id: string}) => id !== ctx.state.caller.actor.accountId
       const accounts = (await likelySigners(deps.db)).filter(isOther)
-      // people type a name; programs choose among the ids
+      // Only API clients get the full list of account ids. In the browser, the user enters a name.
       const all = wantsJson(ctx) ? (await openAccounts(deps.db).execute()).filter(isOther) : []
       return {
         unitId: {options},
@@ -111,7 +111,7 @@ async function signerProblems({db}: Deps, name: string | undefined) {
 async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
   const {caller, lang} = ctx.state
   const today = deps.clock.today()
-  // closed units too, because an older order may name them
+  // The early date includes closed units, which an older order may name.
   const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
   return {caller, lang, today, units, kinds: await approvalKinds(deps.modules), t: translatorFor(ctx)}
 }

@@ -10,7 +10,8 @@ export const mandates = entity('mandate', {
   page: {label: 'mandate.one', table: 'mandate', href: mandatePath},
   as: {kind: 'mandateKind', agencies: 'agencyId', endedOn: 'day'},
   lists: ['agencies'],
-  // The events already say who recorded and confirmed it; its matters never change and are shown on its page.
+  // These columns are not logged: events already show who recorded and confirmed a mandate, and its `matters` never
+  // change and appear on its page.
   unlogged: ['matters', 'orderId', 'awaitsSecond', 'recordedBy', 'confirmedBy', 'confirmedByName', 'confirmedAt'],
 })
 
@@ -36,7 +37,7 @@ const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   withName(db).where(rows).orderBy('mandate.fromDay', 'desc').orderBy('mandate.id', 'desc'),
 )
 
-/** The latest first. */
+/** Lists the mandates that the user may read, latest first. */
 export const visibleMandates = (db: Reader, ability: Ability): Promise<MandateRow[]> =>
   latestFirst(db, {rows: visible(ability, 'read', 'Mandate', 'mandate')})
 
@@ -69,7 +70,7 @@ export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]
 export const openAccounts = (db: Reader) =>
   db.selectFrom('account').select(['id', 'name', 'accountName']).where('closedAt', 'is', null).orderBy('accountName')
 
-/** Those who usually sign for another: the holders of an office, and whoever has had a mandate. */
+/** Lists the accounts likely to sign on another's behalf: post holders, and anyone who has had a mandate. */
 export function likelySigners(db: Reader) {
   const holders = db
     .selectFrom('roleGrant')
@@ -82,8 +83,8 @@ export function likelySigners(db: Reader) {
 }
 
 /**
- * `meant` is the open account with this id or account name, which may stand in brackets after a name, or the only one
- * with this name. `found` are some whose names contain the text.
+ * Looks up an open account by id, username, 'Name (username)' or a unique full name. `meant` is the account if exactly
+ * identified. `found` lists up to ten accounts whose names contain the text.
  */
 export async function findAccount(db: Reader, text: string) {
   const key = /(?:^|\()([\w.-]+)\)?$/.exec(text)?.[1] ?? ''

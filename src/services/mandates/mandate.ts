@@ -14,7 +14,9 @@ export function mandateState(row: MandateTable, day: string): MandateState {
   return row.fromDay > day ? 'coming' : 'in-force'
 }
 
-/** The last day on which it is in force, null without an end: an order may have ended it before the day first named. */
+/**
+ * Returns the last date on which a mandate is in force, allowing for an early end. Returns null if it is open-ended.
+ */
 export function lastDayOf({fromDay, toDay, endedOn}: MandateTable): Day | null {
   const ended = endedOn === null || endedOn <= fromDay ? null : addDays(endedOn, -1)
   return ended !== null && (toDay === null || ended < toDay) ? ended : toDay

@@ -3,7 +3,9 @@ import type {ResponsibilityKind} from '#services/handover'
 import {mandatesOf} from './mandate.store.ts'
 import {mandatePath, mandateState} from './mandate.ts'
 
-/** Only a new order gives the power to a successor. */
+/**
+ * Mandates as a responsibility in a handover. There is no `pass`, because only a new order can authorise a successor.
+ */
 const mandate: ResponsibilityKind = {
   label: 'mandate.nav',
   columns: ['mandate.account_id'],

@@ -1,4 +1,4 @@
-// Roles that are confirmed from the order by which they were given, because its signer does not sign in.
+// Confirms role assignments from a signed paper order, for signers who do not sign in to Mukda.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {confirmGrant, grantRows, grantsByOrder, grantsToConfirm, twoHoldersWarnings} from '#services/accounts'

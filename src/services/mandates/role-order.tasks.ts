@@ -6,7 +6,10 @@ import {orderedPath} from './role-order.ts'
 
 const shownDays = 14
 
-/** HR is asked for the signed order where nobody confirms on screen; the signer's office is told what was recorded. */
+/**
+ * Builds the tasks that ask HR to record the signed order for unconfirmed roles, and that notify the signer's office of
+ * recently recorded orders.
+ */
 export async function roleOrderTasks(
   {db, clock}: Deps,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,

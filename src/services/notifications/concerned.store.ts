@@ -1,5 +1,5 @@
-// Finds whom changes may concern. A rough answer is safe, because each person is then checked with his own permissions:
-// too many only cost time, and anybody missed is notified in the morning.
+// Finds the accounts that recent changes may concern. An approximate result is safe, because each account is then
+// checked with its own permissions: extra accounts only cost time, and anyone missed is notified in the morning.
 
 import {anyTable, columnsOfTable, type Deps, historyOf, inBatches, type Reader, type Role, recordKinds} from '#core'
 import {idsOf} from '#lib'
@@ -25,7 +25,10 @@ const rolesOfMany: readonly Role[] = [
 /** Beyond this many records it is cheaper to check everybody who has a role. */
 const mostRecords = 500
 
-/** Those whom the records or their last events name, or whose role reaches a unit or committee that they name. */
+/**
+ * Returns the accounts that the changes may concern: people referenced by the changed records or their latest events,
+ * and people whose role covers a referenced unit or committee.
+ */
 export async function concernedBy(deps: Deps, changes: readonly Change[]): Promise<string[]> {
   const {db} = deps
   const today = deps.clock.today()

@@ -1,4 +1,4 @@
-// Notifications: a person's tasks reach him by mail, or as two lines to paste into LINE.
+// Notifies users of their tasks by email, or with a two-line message to paste into the LINE chat app.
 
 import type {Module} from '#core'
 import {hasMail} from '#services/mail'

@@ -43,7 +43,10 @@ export function noticeRoutes(router: Routes, deps: Deps): void {
   router.get(linesPath, (ctx) => showLines(ctx, deps))
 }
 
-/** Built from the query string alone, without reading a record: whoever gets the lines must still sign in. */
+/**
+ * Builds a LINE message item from the query string alone. No record is read, and the recipient must still sign in to
+ * open the link.
+ */
 function requestedItem(query: Record<string, string>): NoticeItem {
   const {to: href = '', on: day = null} = query
   const occasion = occasions.find((it) => it === query.for)
@@ -53,7 +56,9 @@ function requestedItem(query: Record<string, string>): NoticeItem {
 
 const mostLines = 30
 
-/** Many people have the same links, and drawing them takes longer than the rest of the page. */
+/**
+ * Caches QR codes, because many users have the same links and drawing the codes takes longer than the rest of the page.
+ */
 const cachedPicture = cacheFor<Deps, string>(100)
 
 async function showLines(ctx: Ctx, deps: Deps): Promise<void> {

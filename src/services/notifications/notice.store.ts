@@ -51,7 +51,10 @@ export const withoutDigest = (db: Reader, day: Day, most: number) =>
 export const lockNotified = (db: Writer, accountIds: string[]): Promise<NoticeToldTable[]> =>
   lockRow(db, db.selectFrom('noticeTold').selectAll().where('accountId', 'in', accountIds)).execute()
 
-/** When two processes notify somebody for the first time, one insert fails and its mail is rolled back. */
+/**
+ * Saves which items an account has been notified of. If two processes both insert the account's first row, one insert
+ * fails and its email is rolled back.
+ */
 export const saveNotified = (db: Writer, row: NoticeToldTable, isThere: boolean) =>
   isThere
     ? db.updateTable('noticeTold').set(row).where('accountId', '=', row.accountId).execute()

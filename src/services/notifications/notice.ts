@@ -1,4 +1,4 @@
-// Decides what to notify somebody of, and when, by comparing what waits for him with what he was already sent.
+// Decides what to notify a user of and when, by comparing their pending tasks with the notifications already sent.
 import type {Day} from '#thai'
 import {withQuery} from '#web'
 
@@ -22,10 +22,12 @@ export const usual: Choices = {
 /** All that a notification may reveal of a waiting item. `label` is a message key, and null for a secret. */
 export type NoticeItem = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
 
-/** `key` is an opaque id that distinguishes it from the reader's other items. */
+/** A pending task, reduced to what notifications need. `key` is an opaque id that is unique among the user's items. */
 export type Waiting = NoticeItem & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
 
-/** By key: how many there were, and when the latest came. */
+/**
+ * The items that a user was already notified of, by key, with each item's count and latest arrival time at that point.
+ */
 export type Known = Record<string, [count: number, latest: string]>
 
 function isNews({key, count, latest}: Waiting, known: Known): boolean {
@@ -34,9 +36,10 @@ function isNews({key, count, latest}: Waiting, known: Known): boolean {
 }
 
 /**
- * What a mail says now, if there is any news, and what the reader knows afterwards. A digest also lists what still
- * waits. The first mail (`before` is null) sums up everything, so that a backlog is one mail.
- * @param due the paces whose time it is
+ * Selects the items to email now (`news`) and returns the updated notification state (`known`). A digest also lists
+ * older pending items (`still`). The first email (`before` is null) includes everything, so that a backlog causes only
+ * one email.
+ * @param due the notification frequencies that are due now
  */
 export function toNotify(all: readonly Waiting[], before: Known | null, choices: Choices, due: readonly Pace[]) {
   const known = before ?? {}
@@ -62,9 +65,12 @@ export function toNotify(all: readonly Waiting[], before: Known | null, choices:
 export const noticesPath = '/account/notices'
 export const linesPath = '/line'
 
-/** What somebody may wait for from another. The labels are the messages `notice.for.<occasion>`. */
+/**
+ * The things that a LINE message can ask another person to attend to. The labels are the messages
+ * `notice.for.<occasion>`.
+ */
 export const occasions = ['request', 'meeting', 'paper', 'something'] as const
 
-/** The page with two lines that send another person to `href`. */
+/** Returns the path of the page that prepares a LINE message directing another person to `href`. */
 export const linePath = (occasion: (typeof occasions)[number], href: string, day: Day | null = null): string =>
   withQuery(linesPath, {for: occasion, to: href, on: day})

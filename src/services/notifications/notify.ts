@@ -29,7 +29,7 @@ export const notifyOfChanges: JobRunner = async (deps, run) => {
   return {}
 }
 
-/** After this long the digests let other jobs have their turn. */
+/** The longest that the digest job runs before yielding to other jobs. */
 const turnMs = 3000
 
 export const sendDigests: JobRunner = async (deps, run) => {
@@ -45,14 +45,20 @@ export const sendDigests: JobRunner = async (deps, run) => {
   return null
 }
 
-/** The week's digest goes on Monday, or on the first morning after it. */
+/**
+ * Returns the notification frequencies that are due. The weekly digest is due on Monday, or on the first morning run
+ * after it.
+ */
 function pacesDue(morning: Day | null, last: Day | null): Pace[] {
   if (morning === null) return ['now']
   const monday = addDays(morning, -((weekdayOf(morning) + 6) % 7))
   return (last ?? addDays(morning, -1)) < monday ? ['now', 'day', 'week'] : ['now', 'day']
 }
 
-/** The mail is queued in the transaction that records what it reports, so nobody is notified twice. */
+/**
+ * Emails each person their new tasks. The email is queued in the transaction that marks the tasks as notified, so no
+ * one is notified twice.
+ */
 async function notify(deps: Deps, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
   if (people.length === 0) return
   const ids = people.map(({id}) => id)
@@ -77,10 +83,15 @@ async function notify(deps: Deps, {caller}: JobRun, people: readonly Addressee[]
   })
 }
 
-/** The longest wait for page requests, per person, so that the digests finish even under constant load. */
+/**
+ * The longest time per person that the job yields to page requests, so that digests finish even under constant load.
+ */
 const mostWaitMs = 40
 
-/** Null when a module throws, so that one failure does not stop other people's notifications. */
+/**
+ * Loads a person's pending items with that person's permissions. Returns null if a module throws, so that one failure
+ * does not stop other people's notifications.
+ */
 async function lookAt(deps: Deps, person: Addressee): Promise<Waiting[] | null> {
   const between = pagesFirst(mostWaitMs)
   try {

@@ -5,7 +5,10 @@ import {dayBegan, idPattern, newId} from '#lib'
 import {planJob} from '#services/jobs'
 import {hasMail} from '#services/mail'
 
-/** A secret change plans this job too, so its `-secret` suffix hides it from the administrator. */
+/**
+ * The job that notifies users after a change. Secret changes schedule it too, so its `-secret` suffix hides it from the
+ * administrator.
+ */
 export const lookJob = 'notice.look-secret'
 export const digestJob = 'notice.digest'
 
@@ -15,7 +18,10 @@ const instant = (ms: number) => new Date(ms).toISOString()
 /** Changes made within this time are gathered into one mail. */
 const gatherMs = 30_000
 
-/** What a change of more records brings to people without a role in the office is notified the next morning. */
+/**
+ * The maximum number of changed records noted per transaction. For further records, people without a role in the office
+ * are notified the next morning.
+ */
 const mostRecords = 100
 
 const changesNothing = /\.(viewed|read|revealed|exported|printed|downloaded)$/

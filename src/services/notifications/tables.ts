@@ -9,5 +9,8 @@ declare module '#core' {
   }
 }
 
-/** `known` is `Known` as JSON, and null before the first mail. `digestOn`: the last morning he was checked. */
+/**
+ * An account's notification state. `known` is `NotifiedItems` as JSON, or null before the first email. `digestOn` is
+ * the date of the account's last digest check.
+ */
 export type NoticeToldTable = {accountId: string; known: string | null; digestOn: string | null}

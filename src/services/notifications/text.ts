@@ -26,8 +26,8 @@ function textOf({label, day, when}: Omit<NoticeItem, 'href'>, lang: Lang): strin
 }
 
 /**
- * The earliest day first. Items with the same text become one line, as do all secrets; if their links differ, it leads
- * to the home page.
+ * Formats items as lines of text with links, earliest date first. Items with the same text share one line, as do all
+ * secret items. If their links differ, the line links to the home page.
  */
 export function linesOf(all: readonly NoticeItem[], lang: Lang): {words: string; href: string}[] {
   const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
@@ -40,7 +40,10 @@ export function linesOf(all: readonly NoticeItem[], lang: Lang): {words: string;
 
 const mostLines = 12
 
-/** @param link turns a path into an absolute URL */
+/**
+ * Builds the subject and body of a notification email.
+ * @param link turns a path into an absolute URL
+ */
 export function letterOf(
   notice: {news: NoticeItem[]; still: NoticeItem[]},
   lang: Lang,

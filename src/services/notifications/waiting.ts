@@ -8,8 +8,8 @@ import {addWorkingDays, type Day} from '#thai'
 import type {Waiting} from './notice.ts'
 
 /**
- * `between` is awaited before each module is asked.
- * @throws what a module throws, because items missing from a partial result would count as new later
+ * Collects a user's pending tasks from all modules, without personal data. `between` is awaited before each module.
+ * @throws any error of a module, because items missing from a partial result would later count as new
  */
 export async function waitingFor(deps: Deps, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
   const found = new Map<string, Waiting>()
@@ -25,7 +25,10 @@ export async function waitingFor(deps: Deps, caller: Caller, between?: () => Pro
   return [...found.values()]
 }
 
-/** A deadline is notified on the last working day before it. A year without a holiday table has only weekends. */
+/**
+ * Returns the next working day, so that a deadline can be notified on the last working day before it. In a year without
+ * a holiday table, only weekends are skipped.
+ */
 const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
@@ -39,7 +42,8 @@ function stripped({keys, clock}: Deps, module: Module, it: Task, near: Day): Wai
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
   const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
-  // without a session `/health` answers monitoring programs, and does not ask to sign in
+  // Link to the home page instead, because without a session `/health` answers monitoring tools and does not redirect
+  // to sign-in.
   const href = it.href.startsWith('/health') ? '/' : it.href
   const payload = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
   const unlisted = payload.label === null || it.unlisted === true

@@ -1,17 +1,17 @@
-// An in-memory rate limiter: each key may do a burst at once, and then one more from time to time.
+// An in-memory token bucket rate limiter: each key is allowed a burst, and then refills at a fixed rate.
 
-/** `most` at once; one more after every `seconds`. */
+/** A rate limit that allows a burst of `most` units and refills one unit every `seconds`. */
 export type Rate = {most: number; seconds: number}
 
 const maxSenders = 20_000
 
-/** Instants are in milliseconds. */
+/** Creates a rate limiter with a separate allowance for each key. Times are passed in milliseconds. */
 export function allowance({most, seconds}: Rate) {
   /** When each key will have its whole allowance again. */
   const wholeAt = new Map<string, number>()
   const after = (key: string, now: number, cost: number) => Math.max(wholeAt.get(key) ?? 0, now) + cost * seconds * 1000
   return {
-    /** The seconds until there is room for this much; 0 if there is now. */
+    /** Returns the seconds until the key can spend `cost`, or 0 if it can now. */
     wait: (key: string, now: number, cost = 1): number =>
       Math.max(0, Math.ceil((after(key, now, cost) - now) / 1000 - most * seconds)),
     take(key: string, now: number, cost = 1): void {
@@ -27,7 +27,7 @@ export function allowance({most, seconds}: Rate) {
   }
 }
 
-/** An allowance for each sender, and one for all of them together. */
+/** Creates a rate limiter with one limit for each sender and another for all senders together. */
 export function limit(each: Rate, together: Rate) {
   const own = allowance(each)
   const all = allowance(together)

@@ -1,5 +1,5 @@
-// Rate-limits public submissions. A person opens the form and takes time to write; a flood does not. Each kind has a
-// limit of its own, so that a flood does not use up what people need.
+// Rate-limits public submissions. A person opens the form and takes time to write, while an automated flood does not.
+// Slow and fast submissions have separate limits, so that a flood cannot use up the allowance for real people.
 import {randomUUID} from 'node:crypto'
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Deps} from '#core'
@@ -11,7 +11,10 @@ const writingMs = 20_000
 const longestRestMs = 300
 const validMs = 86_400_000
 
-/** @throws Refusal too-many, unless there is nothing to wait for */
+/**
+ * Rejects the request with a `Retry-After` header unless `seconds` is 0.
+ * @throws Refusal too-many
+ */
 export function refuseFor(ctx: Ctx, seconds: number): void {
   if (seconds === 0) return
   ctx.set('Retry-After', String(seconds))
@@ -61,19 +64,28 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
   }
 
   return {
-    /** A ticket for the form, with only a random id and the time of opening. A form shown again keeps its own. */
+    /**
+     * Returns an encrypted ticket for the form, holding only a random id and the time the form was opened. A
+     * redisplayed form keeps its ticket.
+     */
     ticketFor: (ctx: Ctx): string =>
       standing(ctx).ticket
         ? String(ctx.state.body.ticket)
         : seal(keys, 'door ticket', `${randomUUID()} ${Date.parse(clock.now())}`),
 
-    /** The seconds to wait for a request without a valid ticket, which has no form to show again; otherwise 0. */
+    /**
+     * Returns the seconds that a request without a valid ticket must wait, so that it can be rejected without rendering
+     * the form. Returns 0 for a valid ticket.
+     */
     turnsAway(ctx: Ctx): number {
       const {ticket, wait} = standing(ctx)
       return ticket ? 0 : wait
     },
 
-    /** Counts a submission, and runs `keep` to store it when its turn comes. @throws Refusal too-many */
+    /**
+     * Counts a submission against its rate limit, and queues `save` to store it.
+     * @throws Refusal too-many
+     */
     pass<T>(ctx: Ctx, save: () => Promise<T>): Promise<T> {
       const {now, ticket, lane, wait} = standing(ctx)
       refuseFor(ctx, ticket && lane === hasty ? Math.min(wait, writingMs / 1000) : wait)

@@ -5,14 +5,17 @@ import {type Clock, dayBegan} from '#lib'
 import {holidayCalendar, readSettings} from '#services/settings'
 import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#thai'
 
-/** Times are `HH:MM`. In a year without a holiday table every weekday counts, so that no deadline starts too late. */
+/**
+ * Returns the date on which a submission counts as received. Times are `HH:MM`. In a year without a holiday table every
+ * weekday is a working day, so that no deadline starts too late.
+ */
 export function dayOfReceipt(day: Day, time: string, closesAt: string, calendar: Calendar): Day {
   let count = dayNumber(day) + (time >= closesAt ? 1 : 0)
   while (isWorkingDay(numberedDay(count), calendar) === false) count += 1
   return numberedDay(count)
 }
 
-/** The day of receipt of what arrives now. */
+/** Returns the official date of receipt for a submission that arrives now. */
 export async function receivedNow(db: Reader, clock: Clock): Promise<Day> {
   const now = clock.now()
   const today = clock.today()

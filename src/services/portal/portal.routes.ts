@@ -1,4 +1,5 @@
-// What every portal has: a form that gives a receipt code, and a progress page for whoever returns with the code.
+// Routes shared by all public portals: a submission form that issues a receipt code, and a progress page opened with
+// that code.
 
 import {type Deps, type Reader, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
@@ -35,7 +36,9 @@ type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
 export type PortalHandlers<S extends Sender> = {
   portal: Omit<Portal, 'read'>
-  /** Its file of messages, with `title`, `follow`, `another`, `lost.signed` and `lost.anonymous`. */
+  /**
+   * The portal's message namespace, which must define `title`, `follow`, `another`, `lost.signed` and `lost.anonymous`.
+   */
   area: string
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
   showProgress(ctx: Ctx, following: Following<S>, sent: Sent): Promise<void>
@@ -44,11 +47,11 @@ export type PortalHandlers<S extends Sender> = {
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
 
-/** The form that gives a receipt code. */
+/** A portal's submission form, which issues a receipt code. */
 type Letter<F extends Fields> = Pick<Form<unknown, NoInfer<F>, unknown>, 'adapt' | 'widgets' | 'values' | 'check'> & {
   fields: F
   view: string
-  /** What its template needs beside the form. */
+  /** Loads the data that the template needs in addition to the form. */
   details(): Promise<object>
   send(tx: Tx, input: Input<NoInfer<F>>): Promise<{code: string}>
 }
@@ -159,7 +162,11 @@ function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visi
   })
 }
 
-/** Codes look alike, and people do not know which page gave theirs. @throws Refusal invalid if no open portal knows it */
+/**
+ * Redirects to the portal that issued a receipt code, because codes look alike and people may enter theirs on the wrong
+ * portal.
+ * @throws Refusal invalid if no open portal knows the code
+ */
 async function leadToOwnPortal(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   for (const {under, senderOf, isOpen} of portalsOf(deps)) {
     if (!(await isOpen(deps)) || !(await senderOf?.(deps.db, receiptHash(deps.keys, visit.code)))) continue
@@ -179,7 +186,10 @@ function addingRoutes<S extends Sender>(
   const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
   const takeFiles = strangersFiles(deps)
 
-  /** A form for whoever has entered a receipt code. Not in `formGroup`: it is counted before its body is read. */
+  /**
+   * Registers a form for a sender who has entered a receipt code. It does not use `formGroup`, because the request is
+   * rate-limited before its body is read.
+   */
   const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<void>) =>
     formRoute(router, {
       path: `${path}/${form}`,
@@ -196,7 +206,7 @@ function addingRoutes<S extends Sender>(
     })
 
   async function add(ctx: Ctx, {sender, visit}: Following<S>, {keep, flash}: Addition) {
-    // another tab may have given another code since this page was shown
+    // The sender may have entered a different receipt code in another tab since this page was shown.
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
     await transact(deps, asSender(callerOf(ctx)), async (tx) => {
       await keep(tx)
@@ -214,7 +224,10 @@ function addingRoutes<S extends Sender>(
   )
 }
 
-/** @throws Refusal invalid */
+/**
+ * Validates and cleans the files uploaded with the request.
+ * @throws Refusal invalid
+ */
 async function filesIn({state}: Ctx, megabytes: number): Promise<CleanedUpload[]> {
   const uploads = uploadsOf(state.uploads)
   if (uploads.length === 0) throw invalidField('files', 'door.problem.noFile')

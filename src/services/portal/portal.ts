@@ -1,4 +1,4 @@
-// Somebody without an account who follows what he sent.
+// Types and forms for a member of the public who tracks a submission without an account.
 import {z} from 'zod'
 import {type Caller, nobody, type Translate} from '#core'
 import {newId} from '#lib'
@@ -10,7 +10,7 @@ import {fromThaiKeyboard} from './receipt-code.ts'
 import {mostAtOnce} from './strangers-files.ts'
 import type {Visit} from './visit.ts'
 
-/** `reference`: the number under which he knows what he sent. */
+/** The sender of a portal submission. `reference` is the submission's number as shown to the sender. */
 export type Sender = {id: string; reference: string}
 
 export type Following<S extends Sender> = {sender: S; visit: Visit; megabytes: number}
@@ -21,7 +21,7 @@ export type Sent = {form: string | null; formState: FormState}
 /** The trail records a sender only as 'the complainant'. */
 export const asSender = (caller: Caller): Caller => ({...caller, actor: {...nobody, name: 'ผู้ร้อง'}})
 
-/** One of the forms on the progress page. `messages` is the prefix of its labels. */
+/** Builds the view model of a form on the progress page. `messages` is the key prefix of its labels. */
 export function addingForm(name: string, fields: Fields, messages: string, {form, formState}: Sent, t: Translate) {
   const own = form === name ? formState : null
   const {visible} = widgetsOf(fields, messages, t)
@@ -30,7 +30,10 @@ export function addingForm(name: string, fields: Fields, messages: string, {form
 
 const showsWriterField = field.checkbox({label: 'publicReport.field.showsWriter', optional: true})
 
-/** `isSecret`: the sender must stay unknown. */
+/**
+ * Builds the portal's file upload fields. If the sender's identity is secret, adds a checkbox for declaring that the
+ * files identify the sender.
+ */
 export const fileFields = (megabytes: number, isSecret: boolean): Fields => ({
   files: field.files({
     label: 'door.files',
@@ -42,7 +45,10 @@ export const fileFields = (megabytes: number, isSecret: boolean): Fields => ({
   ...(isSecret && {showsWriter: showsWriterField}),
 })
 
-/** The files of a sender who must stay unknown, with the flash message. If he says they show him, none is clean. */
+/**
+ * Prepares the uploads of a sender whose identity is secret, and the flash message. If the sender declares that the
+ * files identify them, no file is marked `isClean`.
+ */
 export function secretFiles(body: State['body'], sent: readonly CleanedUpload[]) {
   const {showsWriter} = parseFields({showsWriter: showsWriterField}, body)
   const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
@@ -52,7 +58,10 @@ export function secretFiles(body: State['body'], sent: readonly CleanedUpload[])
 
 const codeText = field.text(60, {label: 'door.code.one', autocomplete: 'off'})
 
-/** The keys are read before the text is cleaned, which would reorder and merge Thai marks. */
+/**
+ * Converts a code typed on the Thai keyboard layout before the text is normalised, because normalising would reorder
+ * and merge Thai marks.
+ */
 const typedCode = z.preprocess(
   (typed) => (typeof typed === 'string' ? fromThaiKeyboard(typed) : typed),
   codeText.schema,

@@ -1,36 +1,36 @@
-// The code with which somebody without an account follows what he sent. Only its keyed hash is stored.
+// The receipt code with which someone without an account tracks a submission. Only the code's keyed hash is stored.
 import {randomInt} from 'node:crypto'
 import {blindIndex, type Keys} from '#lib'
 import {arabicDigits} from '#thai'
 
-/** Without characters that are mistaken for each other. */
+/** The characters used in codes. Easily confused characters are left out. */
 const signs = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 export const randomCode = (count: number): string =>
   Array.from({length: count}, () => signs[randomInt(signs.length)]).join('')
 
-/** Twenty characters: 98 bits. */
+/** Generates a receipt code of twenty random characters (98 bits), in groups of four. */
 export const newReceiptCode = (): string => Array.from({length: 5}, () => randomCode(4)).join('-')
 
-/** Whether a code that was made elsewhere has the length and the characters of one made here. */
+/** Returns whether a code generated elsewhere has the format of `newReceiptCode`. */
 export const isReceiptCode = (code: string): boolean => new RegExp(`^[${signs}]{4}(-[${signs}]{4}){4}$`).test(code)
 
-/** What the keys of `signs` give on the Thai (Kedmanee) keyboard, without Shift and with it. */
+/** The characters that the keys of `codeAlphabet` produce on the Thai (Kedmanee) keyboard, without and with Shift. */
 const thaiKeys = [
   '/ - ภ ถ ุ ึ ค ต ฟ ิ แ ก ำ ด เ ้ ่ า ท ื ย ๆ พ ห ะ อ ไ ป ั ผ',
   '๑ ๒ ๓ ๔ ู ฿ ๕ ๖ ฤ ฺ ฉ ฏ ฎ โ ฌ ็ ๋ ษ ? ์ ญ ๐ ฑ ฆ ธ ฮ " ) ํ (',
 ]
 const signOfKey = new Map(thaiKeys.flatMap((row) => row.split(' ').map((key, at) => [key, signs[at]] as const)))
 
-/** The code that was meant, if it was typed with the Thai keyboard on; any other text as it is. */
+/** Converts a code typed with the Thai keyboard layout to the intended characters. Other text is returned unchanged. */
 export function fromThaiKeyboard(typed: string): string {
   if (/[a-z]/i.test(typed) || !/[ก-์]/.test(typed)) return typed
   const read = (text: string) => text.replace(/\D/g, (key) => signOfKey.get(key) ?? '')
-  // A dash is the key of 3, unless it comes from the number pad.
+  // The Thai layout's 3 key produces a dash, but a dash from the number pad is a separator, so both are tried.
   return [typed, typed.replaceAll('-', '')].map(read).find(({length}) => length === 20) ?? typed
 }
 
-/** The same however the code was typed: in small letters, in Thai digits, with or without its dashes. */
+/** Returns the keyed hash of a receipt code, ignoring case and dashes and accepting Thai digits. */
 export const receiptHash = (keys: Pick<Keys, 'index'>, typed: string): string =>
   blindIndex(
     keys,

@@ -10,15 +10,18 @@ const megabyte = 1024 * 1024
 const capacityMegabytes = 128
 const silentMs = 60_000
 
-/** The most megabytes in one upload, where one file may have `megabytes`. */
+/** Returns the total size limit of one upload in megabytes, given the limit per file. */
 export const mostAtOnce = (megabytes: number): number => Math.max(megabytes, 40)
 
 export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
-  // in megabytes: about 300 a day from one network, and 2,000 from all
+  // The quota is in megabytes: about 300 a day per network, and 2,000 a day in total.
   const quota = limit({most: 300, seconds: 288}, {most: 2000, seconds: 43})
   const travelling = new Map<Ctx, {sender: string; size: number}>()
 
-  /** Aborts a sender's earlier upload: if he sends again, that connection broke, perhaps unnoticed by the server. */
+  /**
+   * Aborts a sender's unfinished earlier upload. A new upload means that the earlier connection broke, perhaps
+   * unnoticed by the server.
+   */
   function cutEarlier(sender: string): void {
     for (const [ctx, earlier] of travelling)
       if (earlier.sender === sender && !ctx.req.complete) {
@@ -28,8 +31,8 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
   }
 
   /**
-   * Reads the files of a request into `state.uploads`, and counts their memory until `keep` has stored them.
-   * @throws Refusal invalid: too large; too-many; bad-request: the connection broke
+   * Reads the files of a request into `state.uploads`, and counts their memory until `save` has stored them.
+   * @throws Refusal invalid if too large; too-many; bad-request if the connection broke
    */
   return async function take<T>(ctx: Ctx, sender: string, megabytes: number, save: () => Promise<T>): Promise<T> {
     const size = ctx.request.length / megabyte

@@ -1,4 +1,4 @@
-// A sealed cookie remembers a sender's receipt code for a while. The server stores nothing about the visit.
+// An encrypted cookie remembers a sender's receipt code for a while. The server stores nothing about the visit.
 
 import type {Deps} from '#core'
 import {readJson, seal, unseal} from '#lib'
@@ -7,10 +7,13 @@ import {type Ctx, cookieOf} from '#web'
 const name = 'mukda_visit'
 const idleMs = 30 * 60_000
 
-/** `isNew`: the code was made in this visit, and is still shown. */
+/**
+ * A sender's session on a portal. `isNew` means that the receipt code was issued during this visit and is still
+ * displayed.
+ */
 export type Visit = {code: string; isNew: boolean}
 
-/** Visits to the pages under `path`. */
+/** Returns functions that set, clear and read the visit cookie of the portal under `path`. */
 export function visitsAt({keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'config'>, path: string) {
   const secure = config.tls || config.publicUrl?.startsWith('https:') ? '; Secure' : ''
   const set = (ctx: Ctx, value: string) =>

@@ -2,7 +2,7 @@ import type {DefineAbilities, Role} from '#core'
 
 declare module '#core' {
   interface Permissions {
-    /** `open`: to enter the last number given on paper, when the office is set up. */
+    /** `open` allows entering the last number issued on paper, when the office is set up. */
     Register: 'read' | 'edit' | 'open'
   }
 }

@@ -1,4 +1,4 @@
-// Puts right what was typed into a register by hand. A number that a record holds is corrected on that record.
+// Corrects manual entries in a document number register. A number that belongs to a record is corrected on that record.
 import {assertUnchanged, type Reader, type Tx} from '#core'
 import {invalidField, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
@@ -7,7 +7,10 @@ import {assertDayOf, registerFor} from './register.actions.ts'
 import {kindsOf, numberIn, updateKind, updateNumber, updateRegister} from './register.store.ts'
 import {writtenNumber} from './register.ts'
 
-/** @throws Refusal not-found, unless the number was given to a document outside this program */
+/**
+ * Loads a register entry that was made manually for a document outside Mukda.
+ * @throws Refusal not-found for any other number
+ */
 export async function typedEntry(db: Reader, registerId: string, number: number) {
   const entry = Number.isSafeInteger(number) ? await numberIn(db, registerId, number) : undefined
   if (entry?.state !== 'taken' || entry.subject !== null) throw notFound()
@@ -16,7 +19,11 @@ export async function typedEntry(db: Reader, registerId: string, number: number)
 
 type Correction = {label: string; takenOn: Day; withdraw: boolean; reason: string; version: number}
 
-/** A withdrawn entry frees its number, which can then be given late. @throws Refusal invalid; conflict */
+/**
+ * Corrects or withdraws a manual register entry. A withdrawal releases the number, which can then be issued as a
+ * skipped number.
+ * @throws Refusal invalid; conflict
+ */
 export async function correctNumber(tx: Tx, registerId: string, number: number, input: Correction): Promise<void> {
   const {label, takenOn, withdraw, reason, version} = input
   const register = await registerFor(tx, registerId)

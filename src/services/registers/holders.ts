@@ -1,4 +1,4 @@
-// Which document has a number, shown only to those who may read that document.
+// Links register numbers to their documents, for users who may read those documents.
 
 import type {Ability, Deps, Reader} from '#core'
 import {recordKinds} from '#core'

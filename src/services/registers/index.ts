@@ -1,4 +1,5 @@
-// Registers of numbers, shared by all modules that issue documents or record the numbers of other offices.
+// Document number registers, shared by all modules that issue documents or record the document numbers of other
+// offices.
 import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'

@@ -1,4 +1,5 @@
-// A number is given in its document's transaction, so that no number lacks a document and no document has two.
+// Issues document numbers. A number is issued in its document's transaction, so that no number lacks a document and no
+// document has two numbers.
 import {type Deps, isDuplicate, type Tx} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
@@ -8,12 +9,15 @@ import {insertNumbers, lockRegister, numberIn, settledKind, updateNumber, update
 import {firstKinds, orderRegister, registerYear, writtenNumber} from './register.ts'
 import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
-/** What has a number: a record, or a document outside this program (`subject` is null). */
+/** The document that receives a number: a record in Mukda, or an outside document (`subject` is null). */
 export type Holder = {subject: string | null; subjectId: string | null; label: string; on: Day}
 
 export type NumberInput = {number: number; year: number}
 
-/** Which number is wanted: the next one, a reserved one, one that was skipped, or one that e-saraban gave. */
+/**
+ * The number to issue: the next number, a reserved number, a skipped number, or a number from e-saraban (the
+ * government's correspondence system).
+ */
 export type WantedNumber =
   | {manner: 'next'}
   | {manner: 'reserved' | 'back-filled' | 'external'; number: number; reason: string | null}
@@ -28,9 +32,10 @@ export const eventOf = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | '
 })
 
 /**
- * Gives a number from the province's register for the calendar year of the holder's day. The document's own module must
- * check the permission.
- * @throws Refusal invalid at `number`: it is taken (naming the document to those who may see it), or was never skipped
+ * Issues a number from the province's register for the calendar year of the document's date. The document's own module
+ * must check the permission.
+ * @throws Refusal invalid at `number` if it is in use (naming the document to users who may see it) or was never
+ * skipped
  */
 export async function takeNumber(
   tx: Tx,
@@ -44,14 +49,14 @@ export async function takeNumber(
   return takeFrom(tx, deps, register, wanted, holder)
 }
 
-/** The kind with this code, created if the province does not have it yet. */
+/** Returns the register type with this code, and creates it if the province does not have it yet. */
 export async function kindOf(tx: Tx, {provinceId, code}: Which): Promise<RegisterKindTable> {
   const first = firstKinds.find((kind) => kind.code === code)
   const named = first ?? {code, nameTh: code, nameEn: code}
   return settledKind(tx.db, {...named, unitId: provinceId, recordedAt: tx.now})
 }
 
-/** Like `takeNumber`, from a register whose row is already locked. */
+/** Issues a number like `issueRegisterNumber`, from a register that is already locked. */
 export async function takeFrom(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
@@ -96,7 +101,7 @@ export const numberRow = ({id, unitId}: RegisterTable, number: number, manner: N
   version: 1,
 })
 
-/** A number can be given late only if it was skipped after this program took over the register. */
+/** Asserts that a number can be issued late, which requires that it was skipped after Mukda took over the register. */
 function assertPassedOver(register: RegisterTable, number: number): void {
   if (number > register.lastNumber)
     throw invalidField('number', 'register.problem.notPassed', {number, last: register.lastNumber})
@@ -156,7 +161,7 @@ export async function recordOutsideNumber(
   if (input?.subject) throw await usedBy(tx, deps, input, place.year)
 }
 
-/** Releases another office's number when its document was never put in force, or has another one. */
+/** Releases the outside number recorded for a document that never took effect or that now has a different number. */
 export async function freeOutsideNumber(tx: Tx, subject: string, subjectId: string): Promise<void> {
   await deleteOutside(tx.db, subject, subjectId)
 }

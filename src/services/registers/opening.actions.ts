@@ -1,4 +1,4 @@
-// The last numbers that the office gave on paper, entered for all registers at once when it begins.
+// During setup, records the last number that the office issued on paper in each register.
 import type {Reader, Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
@@ -7,7 +7,7 @@ import {beginAfter} from './register.actions.ts'
 import {hasNumbers, lockRegister, registerOf} from './register.store.ts'
 import {firstKinds, registerYear} from './register.ts'
 
-/** This year's registers of the usual kinds that have given no number yet. */
+/** Lists this year's default registers that have not issued a number yet. */
 export async function unusedRegisters(db: Reader, provinceId: string | null, today: Day) {
   const unused = []
   for (const kind of firstKinds) {
@@ -18,7 +18,10 @@ export async function unusedRegisters(db: Reader, provinceId: string | null, tod
   return unused
 }
 
-/** @throws Refusal invalid at `field` when the register has given numbers, or a higher one is recorded */
+/**
+ * Sets the last number issued on paper for one of this year's registers.
+ * @throws Refusal invalid at `field` if the register has already issued numbers, or a higher number is recorded
+ */
 export async function openRegister(
   tx: Tx,
   provinceId: string,

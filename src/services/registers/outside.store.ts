@@ -1,5 +1,5 @@
-// Numbers typed from documents. Orders that the province itself issued on paper count in its register of orders. That
-// is worked out when the register is read, so that a mistyped number blocks nothing once it is corrected.
+// Numbers copied from documents issued outside Mukda. The province's own paper orders also count as used in its order
+// register. This is calculated when the register is read, so that a mistyped number blocks nothing once corrected.
 import type {Reader, Writer} from '#core'
 import {numberKey} from '#thai'
 import {orderRegister, sameIssuer, writtenNumber} from './register.ts'
@@ -7,7 +7,7 @@ import type {RegisterOutsideTable, RegisterTable} from './tables.ts'
 
 type Place = Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>
 
-/** The document with this number, however issuer and number were written. */
+/** Finds the outside document with this issuer and number, ignoring differences in how they are written. */
 export async function outsideNumber(db: Reader, place: Place): Promise<RegisterOutsideTable | undefined> {
   const rows = await db
     .selectFrom('registerOutside')
@@ -24,7 +24,7 @@ export const insertOutside = (db: Writer, row: RegisterOutsideTable) => db.inser
 export const deleteOutside = (db: Writer, subject: string, subjectId: string) =>
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
 
-/** The province's own documents of a year, by their running number. */
+/** Loads the documents that the province itself issued outside Mukda in a year, by running number. */
 export async function outsideDocuments(
   db: Reader,
   unitId: string,
@@ -48,7 +48,7 @@ export async function outsideDocuments(
 
 type Register = RegisterTable & {code?: string}
 
-/** The typed numbers that count in this register; only the register of orders has any. */
+/** Loads the outside documents whose numbers count as used in this register. Only the order register has any. */
 export async function outsideDocumentsIn(
   db: Reader,
   {kindId, code, unitId, year}: Register,
@@ -58,7 +58,10 @@ export async function outsideDocumentsIn(
   return kind === orderRegister ? outsideDocuments(db, unitId, year) : new Map()
 }
 
-/** Raises `lastNumber` to the highest typed number. A register that has given no number yet begins after it. */
+/**
+ * Returns the register with `lastNumber` raised to the highest outside document number. A register that has issued no
+ * number yet starts after that number.
+ */
 export async function withOutsideDocuments<R extends Register>(db: Reader, register: R): Promise<R> {
   const lastNumber = Math.max(register.lastNumber, ...(await outsideDocumentsIn(db, register)).keys())
   return {...register, lastNumber, ...(register.lastNumber === register.begunAfter && {begunAfter: lastNumber})}

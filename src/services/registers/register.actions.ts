@@ -18,7 +18,7 @@ import {
 import {firstKinds, registerYear, writtenNumber} from './register.ts'
 import type {RegisterTable} from './tables.ts'
 
-/** Starts the registers of a year that do not exist yet. */
+/** Creates any of a year's registers that do not exist yet. */
 export async function beginYear(tx: Tx, provinceId: string, year: number): Promise<void> {
   tx.require('edit', 'Register', {unitId: provinceId})
   for (const {code} of firstKinds) await kindOf(tx, {provinceId, code})
@@ -79,7 +79,7 @@ export async function enterOutsideDocument(
 }
 
 /**
- * Sets the last number given before this program began to keep the register. Numbers given since then stay.
+ * Sets the last number issued before Mukda took over the register. Numbers issued since then are kept.
  * @throws Refusal conflict, invalid
  */
 export async function settleStanding(
@@ -92,7 +92,7 @@ export async function settleStanding(
   await beginAfter(tx, register, lastNumber, 'lastNumber', reason)
 }
 
-/** Lets a locked register go on after this number. A refusal is shown at `field`. */
+/** Makes a locked register continue after `lastNumber`. A validation error is reported at `field`. */
 export async function beginAfter(
   tx: Tx,
   register: RegisterTable,

@@ -13,7 +13,10 @@ const withKind = (db: Reader) =>
     .selectAll('register')
     .select(['registerKind.code', 'registerKind.nameTh', 'registerKind.nameEn'])
 
-/** The next numbers that have no entry. Entries lie ahead only after a start that was too high has been corrected. */
+/**
+ * Returns the next `count` unused numbers. Entries above `lastNumber` exist only if a starting number that was too high
+ * has been corrected.
+ */
 export async function freeNumbers(db: Reader, {id, lastNumber}: RegisterTable, count: number): Promise<number[]> {
   const rows = await db
     .selectFrom('registerNumber')
@@ -27,7 +30,7 @@ export async function freeNumbers(db: Reader, {id, lastNumber}: RegisterTable, c
   return free
 }
 
-/** Raises `lastNumber` until the number after it is free. */
+/** Returns the register with `lastNumber` raised until the next number is unused. */
 async function asItStands<R extends RegisterTable>(db: Reader, row: R): Promise<R> {
   const register = await withOutsideDocuments(db, row)
   const [next = 1] = await freeNumbers(db, register, 1)
@@ -64,10 +67,7 @@ export const kindsOf = (db: Reader, unitId: string): Promise<RegisterKindTable[]
 
 export const insertKind = (db: Writer, row: RegisterKindTable) => db.insertInto('registerKind').values(row)
 
-/**
- * The kind with this code, created if the province has none yet. When two people create it at once, one finds the
- * other's.
- */
+/** Returns the register type with this code, and creates it if missing. Concurrent calls return the same row. */
 export async function settledKind(
   db: Writer,
   row: Omit<RegisterKindTable, 'id' | 'closed' | 'version'>,
@@ -127,7 +127,7 @@ export const updateNumber = (db: Writer, row: RegisterNumberTable, changes: Part
 
 type Wanted = {state: NumberState | null; below: number | null; limit: number}
 
-/** Numbers below `below`, highest first. */
+/** Lists a register's entries, highest number first, optionally limited to one status and to numbers under `below`. */
 export function numbersOf(db: Reader, registerId: string, {state, below, limit}: Wanted) {
   let query = db.selectFrom('registerNumber').selectAll().where('registerId', '=', registerId)
   if (state !== null) query = query.where('state', '=', state)

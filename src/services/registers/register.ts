@@ -42,7 +42,7 @@ export function readPaperNumber(text: string): {number: string; year: number | n
     .replace(/^(?:เลข)?ที่ ?(?=.)/, '')
     .replace(/ ?\/ ?/g, '/')
   const [, number = '', end = ''] = /^(.+)\/(?:พ\.ศ\. ?)?(\d{4}|\d{2})$/.exec(typed) ?? []
-  // after a plain number, a year may also have two digits or be of the Christian era
+  // After a purely numeric number, the year may also have two digits or be in the Christian era.
   const offsets = /^\d+$/.test(number) ? [0, buddhistOffset, 2500] : [0]
   const year = offsets
     .map((offset) => Number(end) + offset)
@@ -52,5 +52,5 @@ export function readPaperNumber(text: string): {number: string; year: number | n
 
 const bareIssuer = (name: string): string => searchText(name).replace(/^(คำสั่ง)?(ผู้ว่าราชการ)?(จังหวัด|จ\.)?/, '')
 
-/** Whether two issuers are the same office. The governor counts as his province. */
+/** Returns whether two issuer names mean the same office. A governor and their province count as the same issuer. */
 export const sameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)

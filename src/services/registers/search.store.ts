@@ -1,4 +1,5 @@
-// Numbers that were entered or reserved by hand. One that a record of the program holds is found as that record.
+// Indexes manually entered and reserved register numbers for search. A number that belongs to a record is found through
+// that record.
 import {canSome, type Reader, visible} from '#core'
 import {indexed} from '#services/search'
 import {registerPath, writtenNumber} from './register.ts'

@@ -9,7 +9,10 @@ declare module '#core' {
   }
 }
 
-/** A kind of numbered document of one province: คำสั่งจังหวัด, ประกาศ, หนังสือ. */
+/**
+ * A type of numbered document in one province, such as orders (คำสั่งจังหวัด), announcements (ประกาศ) or letters
+ * (หนังสือ).
+ */
 export type RegisterKindTable = {
   id: string
   unitId: string
@@ -35,7 +38,10 @@ export type RegisterTable = {
   version: number
 }
 
-/** `released`: it was reserved, or entered by mistake, and is free again; it may be given later, with a reason. */
+/**
+ * The status of a register number. A `released` number was reserved or entered by mistake, and may be issued later with
+ * a reason.
+ */
 export type NumberState = 'taken' | 'reserved' | 'released'
 
 /** How a number was given: as the next one, from a reservation, after it had been skipped, or by e-saraban. */
@@ -44,7 +50,7 @@ export type NumberManner = 'next' | 'reserved' | 'back-filled' | 'external'
 type Taken = {
   subject: string | null
   subjectId: string | null
-  /** What has the number, in words: the subject of the document, or the purpose of the reservation. */
+  /** The subject of the numbered document, or the purpose of the reservation. */
   label: string
   takenOn: Day
   recordedAt: string

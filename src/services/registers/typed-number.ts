@@ -1,4 +1,5 @@
-// A number that somebody types must agree with the register. One with letters before it belongs to another book.
+// Checks manually entered document numbers against the register. A number with a letter prefix belongs to another
+// register and is not checked.
 import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
@@ -7,7 +8,10 @@ import {outsideDocumentsIn} from './outside.store.ts'
 import {hasNumbers, numberIn, provinceName, registerOf} from './register.store.ts'
 import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
 
-/** `cited`: the document was issued outside the program, so the register may have it already, under its day. */
+/**
+ * A manually entered document number and date. `cited` means that the document was issued outside Mukda, so the
+ * register may already list it under that date.
+ */
 type TypedNumber = {text: string; on: Day; cited?: true}
 
 function runningNumber({text, on}: TypedNumber) {
@@ -15,10 +19,16 @@ function runningNumber({text, on}: TypedNumber) {
   return /^\d{1,6}$/.test(number) ? {number: Number(number), year: year ?? registerYear(on)} : null
 }
 
-/** Other units take numbers from e-saraban too, so gaps are normal. A larger gap is probably a typing error. */
+/**
+ * The largest jump in numbering accepted without confirmation. Gaps are normal, because other units also take numbers
+ * from e-saraban, but a larger gap is probably a typing error.
+ */
 const maxUsualGap = 500
 
-/** For a form's `questions`: asks back a number far beyond the register's last, because the register continues after it. */
+/**
+ * Returns a confirmation question if a number is far above the register's last number, because numbering would continue
+ * from there.
+ */
 export async function numberGapQuestions(db: Reader, which: Which, number: number, on: Day): Promise<Message[]> {
   const last = (await registerOf(db, which, registerYear(on)))?.lastNumber ?? 0
   return number > last + maxUsualGap ? [{key: 'register.farAhead', values: {number, last}}] : []
@@ -38,12 +48,12 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
   return {key: typed.cited ? 'register.problem.givenCited' : 'register.problem.givenTyped', values}
 }
 
-/** For a form's `questions`: asks back a typed number that is far beyond the last number of a register in use. */
+/** Returns a confirmation question if an entered number is far above the last number of a register that is in use. */
 export async function typedNumberQuestions(db: Reader, which: Which, typed: TypedNumber): Promise<Message[]> {
   const running = runningNumber(typed)
   const register = running && (await registerOf(db, which, running.year))
   if (!running || !register || running.number <= register.lastNumber + maxUsualGap) return []
-  // A register that has given no number yet does not know where the office's book stands.
+  // A register without entries cannot know how far the office's own numbering has reached.
   if (!(await hasNumbers(db, register.id))) return []
   const values = {number: running.number, last: register.lastNumber}
   return [{key: typed.cited ? 'register.farAheadCited' : 'register.farAhead', values}]

@@ -1,4 +1,4 @@
-// Seals of the audit trail: making them, handing them out, and verifying the trail by them.
+// Creates and distributes seals (signed checkpoints) of the audit trail, and verifies the trail against them.
 import type {Deps, Module} from '#core'
 import {keepSealing} from './seal.actions.ts'
 import {mailSeal, verifyNow} from './seal.jobs.ts'
@@ -7,7 +7,7 @@ import {readableIds, recipients, sealsPath, verifyJob} from './seal.store.ts'
 declare module '#core' {
   interface Permissions {
     Seal: 'read'
-    /** `name`: without citing the governor's order. */
+    /** `name` allows designating a recipient without citing an order of the governor. */
     SealRecipient: 'read' | 'edit' | 'name'
   }
 }

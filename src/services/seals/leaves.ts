@@ -1,4 +1,4 @@
-// What a seal knows of each event: its id and a digest that gives nothing away.
+// The leaves of a seal's Merkle tree: each event's id and a digest that reveals nothing about the event.
 import {hash} from 'node:crypto'
 import {type Database, eventContent, eventMac} from '#core'
 import {type Keys, openBytes, readJson, sealBytes} from '#lib'
@@ -8,7 +8,10 @@ export type StoredEvent = Database['event']
 
 export type Leaf = {id: string; digest: string}
 
-/** The MAC is in the digest as a salt, so an outsider cannot confirm a guess. */
+/**
+ * Builds an event's leaf. The event's MAC salts the digest, so that an outsider cannot confirm a guess about the
+ * content.
+ */
 export const leafOf = (event: StoredEvent): Leaf => ({
   id: event.id,
   digest: hash('sha256', `${eventContent(event)}\0${event.mac ?? '\x01'}`),
@@ -21,7 +24,10 @@ export const leafText = ({id, digest}: Leaf): string => `${id} ${digest}`
 
 export const rootOf = (leaves: readonly Leaf[]): string => merkleRoot(leaves.map(leafText))
 
-/** The root proves that something differs; this much is enough to tell what. */
+/**
+ * Truncates a digest for storage. The Merkle root proves that the trail changed; the short digest only has to locate
+ * the change.
+ */
 const shortened = (digest: string) => digest.slice(0, 16)
 
 export const encryptLeaves = (keys: Keys, number: number, leaves: readonly Leaf[]): Buffer =>
@@ -31,7 +37,10 @@ export const encryptLeaves = (keys: Keys, number: number, leaves: readonly Leaf[
     Buffer.from(JSON.stringify(leaves.map(({id, digest}) => [id, shortened(digest)]))),
   )
 
-/** Short digests by id. Null if they were damaged, or the keys were renewed since. */
+/**
+ * Decrypts a seal's short digests, keyed by event id. Returns null if the data is damaged or the keys have been rotated
+ * since.
+ */
 export function decryptLeaves(keys: Keys, number: number, encrypted: Uint8Array): Map<string, string> | null {
   try {
     return new Map(readJson<[string, string][]>(openBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
@@ -42,7 +51,10 @@ export function decryptLeaves(keys: Keys, number: number, encrypted: Uint8Array)
 
 export type Difference = {event: string; problem: 'altered' | 'removed' | 'inserted' | 'reordered'}
 
-/** An event is reordered if it was sealed under another id, and is no longer there. */
+/**
+ * Compares the current leaves with the sealed digests. An event counts as reordered if its digest was sealed under
+ * another id, which no longer has that digest.
+ */
 export function differences(sealed: ReadonlyMap<string, string>, leaves: readonly Leaf[]): Difference[] {
   const present = new Map(leaves.map(({id, digest}) => [id, shortened(digest)]))
   const displaced = new Set([...sealed].flatMap(([id, digest]) => (present.get(id) === digest ? [] : digest)))

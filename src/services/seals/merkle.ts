@@ -3,7 +3,10 @@ import {hash} from 'node:crypto'
 
 const node = Buffer.alloc(65, 1)
 
-/** Inside the tree a hash is a string of 32 bytes: a Buffer for each, or hexadecimal, costs nearly as much as hashing. */
+/**
+ * Returns a SHA-256 hash as a 32-byte binary string. Creating a Buffer or hexadecimal text for each tree node would
+ * cost nearly as much as the hashing.
+ */
 const sha256 = (data: string | Buffer): string => hash('sha256', data, 'binary')
 
 function nodeHash(left: string, right: string): string {
@@ -14,7 +17,10 @@ function nodeHash(left: string, right: string): string {
   return sha256(node)
 }
 
-/** In hexadecimal. Pairing from the left and carrying an odd node up gives the tree that the RFC defines from the top. */
+/**
+ * Returns the Merkle root in hexadecimal. Pairing nodes from the left and carrying an odd node up produces the tree
+ * that RFC 6962 defines top-down.
+ */
 export function merkleRoot(entries: readonly string[]): string {
   let level = entries.map((entry) => sha256(`\0${entry}`))
   while (level.length > 1) {

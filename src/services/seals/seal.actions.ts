@@ -1,4 +1,4 @@
-// Seals are made apart from the transactions that write events, so no writer waits for one.
+// Creates seals of the audit trail, outside the transactions that write events, so that no writer waits for a seal.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, type Tx, tryAgain} from '#core'
@@ -21,10 +21,13 @@ import type {SealRow} from './tables.ts'
 
 type SealDeps = Pick<Deps, 'db' | 'keys'>
 
-/** @returns false if another program made the next seal first */
+/**
+ * Signs and stores the next seal, covering `events`.
+ * @returns false if another process stored the next seal first
+ */
 async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, events: StoredEvent[], isLate = false) {
   requireTrustedClock()
-  // like the time in an event's id, this is the machine's, whatever day the program is told to assume
+  // Use the real system time, as event ids do, even if Mukda is configured to assume another date.
   const sealedAt = new Date().toISOString()
   const leaves = events.map(leafOf)
   const seal = signSeal(keys, {
@@ -51,9 +54,9 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
   }
 }
 
-/** Seals the events up to a time in milliseconds. Several programs may do so at once. */
+/** Seals the events up to a timestamp in milliseconds. Safe to run in several processes at once. */
 export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
-  // a restore brings its own seals, after the events
+  // Do not seal during a restore, which inserts the backup's own seals after its events.
   while (!signal?.aborted && !hasClockLeapt() && !(await isRestoring(deps.db))) {
     const last = await newestSeal(deps.db)
     const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), batchSize)
@@ -63,7 +66,10 @@ export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSign
   }
 }
 
-/** Seals all that is committed, even an empty trail. @returns the newest seal */
+/**
+ * Seals all committed events. An empty trail also gets a seal.
+ * @returns the newest seal
+ */
 export async function sealTrail(deps: SealDeps): Promise<Seal> {
   requireTrustedClock()
   await sealUntil(deps, Date.now())
@@ -86,7 +92,10 @@ export async function sealLate(deps: SealDeps, ids: readonly string[]): Promise<
   }
 }
 
-/** For a paper: the first seal that reaches this id. None is made within a transaction or after a leap of the clock. */
+/**
+ * Returns the printable short form of the first seal that covers this id, creating the seal if needed. Returns null
+ * instead of creating a seal inside a transaction or after a clock jump.
+ */
 export async function sealLineAfter(deps: SealDeps, id: string): Promise<string | null> {
   const known = await firstSealAfter(deps.db, id)
   if (known) return sealLine(known)
@@ -95,17 +104,23 @@ export async function sealLineAfter(deps: SealDeps, id: string): Promise<string 
   return sealLine((await firstSealAfter(deps.db, id)) ?? newest)
 }
 
-/** After the keys were lost: the new ones vouch, by these events' MACs, for those that signed until now. */
+/**
+ * Records an event for each earlier signing key, after the keys were lost and replaced. The events' MACs use the new
+ * keys, so the earlier signatures remain trusted.
+ */
 export async function retireSigningKeys(tx: Tx, {keys}: SealDeps): Promise<void> {
   for (const {publicKey} of await signingKeys(tx.db))
     if (publicKey !== publicKeyOf(keys)) tx.record({type: keyRetired, subject: 'Seal', subjectId: publicKey})
 }
 
 const everyMs = 10 * 60_000
-/** The newest events are left for the next time, since older ones may still be in open transactions. */
+/** Events younger than this are left for the next seal, because earlier events may still be in open transactions. */
 const settledMs = 30_000
 
-/** Seals soon after the start, and then on the clock's tenth minutes, so that several programs make no more seals than one. */
+/**
+ * Seals the trail soon after startup and then every ten minutes, aligned to the clock so that several processes create
+ * no extra seals. Returns a function that stops the timer.
+ */
 export function keepSealing(deps: Deps): () => Promise<void> {
   const closing = new AbortController()
   let running = Promise.resolve()

@@ -7,12 +7,15 @@ import {allRecipients, newestSeal, sealsPath, verifications} from './seal.store.
 import {sealFileName, sealText} from './seal.ts'
 import {verifyTrail} from './verify.ts'
 
-/** What the event of a verification holds. Each of `differences` is a problem's name and what it is about. */
+/**
+ * The result of a trail verification, as stored in its audit event. Each entry of `differences` is a problem name
+ * followed by the affected id or seal number.
+ */
 export type Verified = {events: number; problems: number; differences: string[]}
 
 const mostRecorded = 50
 
-/** Null if the program is closing. */
+/** Verifies the trail and records the result as an event. Returns null if the job is aborted, as at shutdown. */
 async function verifyOnRecord(deps: Deps, {caller, progress, signal}: JobRun): Promise<Verified | null> {
   const total = (await newestSeal(deps.db))?.events || 1
   try {
@@ -45,7 +48,10 @@ export const verifyNow: JobRunner = async (deps, run) => {
   return {said: verdictOf(verified), location: sealsPath, open: {key: 'seal.title'}}
 }
 
-/** Each night. It fails when the trail does not hold, so that the page of the system's health says so. */
+/**
+ * The nightly job that verifies the trail and emails the newest seal to its recipients. The job fails if verification
+ * fails, so that the system status page reports it.
+ */
 export const mailSeal: JobRunner = async (deps, run) => {
   const verified = await verifyOnRecord(deps, run)
   if (!verified) return null

@@ -57,7 +57,8 @@ const recipientWithdrawal = recipients.withdrawal({
   version: 'none',
   async apply(tx, recipient, {reason}: Reasoned, {deps}) {
     await recipients.remove(tx, recipient, 'removed', {reason})
-    // whoever wants to rewrite the trail would first stop the seals from going out
+    // Notify the removed recipient, because anyone planning to rewrite the trail would first stop the seals from being
+    // sent.
     const t = translator('th')
     const text = t('seal.mail.removed', {name: tx.actor.name})
     if (hasMail(deps))

@@ -7,10 +7,13 @@ export const verifyJob = 'trail.verify'
 export const batchSize = 1000
 export const keyRetired = 'trail.key.retired'
 
-/** The record in whose history the verifications stand. */
+/** The audit trail subject under which verification results are recorded. */
 export const verifications = {subject: 'Seal', subjectId: 'verification'}
 
-/** Taken from the events, so that a removed recipient stays in the trail. */
+/**
+ * Builds the query for a subject's readable ids. The ids come from the events, so that a removed recipient's history
+ * stays visible in the trail.
+ */
 export const readableIds =
   (subject: string): RecordKind['readable'] =>
   (db, ability) =>
@@ -67,7 +70,10 @@ export async function* sealsUpTo(db: Reader, last: number): AsyncGenerator<SealR
 export const leavesOfSeal = async (db: Reader, number: number): Promise<Uint8Array> =>
   (await db.selectFrom('trailSeal').select('leaves').where('number', '=', number).executeTakeFirstOrThrow()).leaves
 
-/** Not parsed as JSON, because a verification must get through whatever was written there. */
+/**
+ * Extracts the ids of a seal's late events. Avoids `JSON.parse`, because verification must continue even if the column
+ * is corrupt.
+ */
 export const lateIdsOf = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] =>
   lateIds?.match(/\w{26}/g)?.slice(0, batchSize) ?? []
 
@@ -82,7 +88,10 @@ export async function sealedLate(db: Reader, last: number): Promise<Set<string>>
   return new Set(rows.flatMap(lateIdsOf))
 }
 
-/** @throws when another program made this seal first */
+/**
+ * Inserts a seal.
+ * @throws a duplicate error if another process stored a seal with this number first
+ */
 export const insertSeal = (db: Deps['db'], row: SealTable) => db.insertInto('trailSeal').values(row).execute()
 
 export const eventsBetween = (db: Reader, after: string, before: string, limit: number) =>

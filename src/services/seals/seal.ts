@@ -5,10 +5,10 @@ import {arabicDigits} from '#thai'
 
 export type Seal = {
   number: number
-  /** In this seal and all before it. */
+  /** The total number of events in this seal and all earlier seals. */
   events: number
   sealedAt: string
-  /** When the first seal was made. Older events are sealed as they were then. */
+  /** When the first seal was created. Older events are protected only in the state they had at that time. */
   since: string
   root: string
   /** The hash of the seal before it. */
@@ -17,7 +17,7 @@ export type Seal = {
   signature: string
 }
 
-/** Enough to recognise a seal, and through its chain all before it. */
+/** Identifies a seal and, through the hash chain, all earlier seals. */
 export type SealReference = {number: number; hash: string}
 
 export const noPrevious = '0'.repeat(64)
@@ -37,7 +37,7 @@ export const sealHash = (seal: Seal): string => hash('sha256', sealText(seal))
 
 export const sealMac = (keys: Keys, seal: Seal): string => blindIndex(keys, 'trail seal', sealText(seal))
 
-/** The short form for paper, which a person can type. */
+/** Formats a seal as one short line that can be printed on a document and typed back in. */
 export const sealLine = (seal: Seal): string => `mukda-seal ${seal.number} ${sealHash(seal).match(/.{8}/g)?.join(' ')}`
 
 export const sealFileName = ({number}: Seal): string => `mukda-seal-${number}.txt`
@@ -49,10 +49,10 @@ const whole =
 const short = /mukda-seal[\s>]+(\d{1,9})\s((?:[\s>]*[\da-f]){64})(?![\da-f])/i
 const withoutLayout = (text: string) => text.replace(/[\s>]/g, '')
 
-/** Finds a seal of either form, also in a mail that was quoted or wrapped. */
+/** Parses a seal in its full or short form, even from a quoted or line-wrapped email. */
 export function readSeal(input: string): SealReference | null {
   if (input.length > longestSealText) return null
-  // Notepad's UTF-16, read as UTF-8, has a NUL beside each letter
+  // Remove the NUL characters that appear when a UTF-16 file from Notepad is read as UTF-8.
   const text = arabicDigits(input).replace(/[\0\p{Cf}]/gu, '')
   const found = whole.exec(withoutLayout(text))
   if (found) {
@@ -84,7 +84,7 @@ export function signSeal(keys: Keys, content: Omit<Seal, 'publicKey' | 'signatur
   }
 }
 
-/** Whether it was signed with the key that it names. */
+/** Returns whether a seal's signature is valid for the public key stated in the seal. */
 export function isSigned(seal: Seal): boolean {
   try {
     const key = createPublicKey({key: {kty: 'OKP', crv: 'Ed25519', x: seal.publicKey}, format: 'jwk'})

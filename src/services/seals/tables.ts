@@ -8,7 +8,7 @@ declare module '#core' {
       id: string
       name: string
       address: string
-      /** The governor's order or memorandum, if he named the recipient on paper. */
+      /** The governor's order or memorandum, if the recipient was designated on paper. */
       namedIn: string | null
       namedOn: Day
       recordedAt: string
@@ -19,13 +19,25 @@ declare module '#core' {
 }
 
 export type SealTable = Seal & {
-  /** Its batch is the events after the previous seal's last, up to this one, apart from late ones. */
+  /**
+   * The end of the seal's range. The seal covers the events after the previous seal's `lastEventId` up to this id,
+   * except late events.
+   */
   lastEventId: string
-  /** As JSON, in a seal of events that were committed only after their place in the order had been sealed. */
+  /**
+   * The event ids as JSON, if this seal covers late events: events committed after their id range had already been
+   * sealed.
+   */
   lateIds: string | null
-  /** Its events' ids and digests, encrypted so that nobody can work them out anew. They serve to name what differs. */
+  /**
+   * The ids and digests of the sealed events, used to identify which events changed. They are encrypted so that no one
+   * can regenerate them.
+   */
   leaves: Uint8Array
-  /** Given if all its events had true MACs. A verification then checks this one in place of theirs and the signature. */
+  /**
+   * The seal's MAC, set if all its events had valid MACs. Verification then checks this MAC instead of each event's MAC
+   * and the signature.
+   */
   mac: string | null
 }
 

@@ -1,4 +1,4 @@
-// What can be told from events and records alone, without a seal.
+// Integrity checks of the audit trail that need only events and records, not seals.
 
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {type Deps, hashPayload, isNoTable, type Reader, recordKinds} from '#core'
@@ -6,19 +6,22 @@ import {idPattern} from '#lib'
 import type {Difference} from './leaves.ts'
 import {atOnce, disposedAmong, unloggedRows, type VerifiedEvent} from './verify.store.ts'
 
-/** The texts are the messages `trail.problem.<problem>`. */
+/** The types of problem that verification can find. Their labels are the messages `trail.problem.<problem>`. */
 export type TrailProblem =
   | ('payload-changed' | 'payload-added' | 'payload-gone' | 'time' | 'untold' | 'forged')
   | Difference['problem']
   | ('seal-unsigned' | 'seal-unchained' | 'seal-differs' | 'seal-unknown')
 
-/** `event` is an event's id or, with `record`, that of a record without an event, or a seal's number. */
+/**
+ * A problem found in the trail. `event` is normally an event id. If `record` is set, `event` is a seal number or the id
+ * of a record that has no event.
+ */
 export type Problem = {event: string; problem: TrailProblem; record?: string}
 
-/** Milliseconds by which an event's id may differ from its instant; the same clock gives both. */
+/** How far an event's timestamp may be ahead of the time encoded in its id. Both come from the same clock. */
 const tolerated = 1000
 
-/** Records that no event tells of, a batch at a time. */
+/** Yields, in batches, the records that have no audit event. */
 export async function* unloggedRecords(
   {db, modules}: Pick<Deps, 'db' | 'modules'>,
   mayLackTables: boolean,
@@ -38,7 +41,10 @@ export async function* unloggedRecords(
     }
 }
 
-/** Payloads that differ from their hash or are missing without a logged disposal, and instants that contradict an id. */
+/**
+ * Finds events whose payload differs from its hash or is missing without a logged disposal, and events whose timestamp
+ * contradicts their id.
+ */
 export async function verifyEvents(
   db: Reader,
   events: VerifiedEvent[],
@@ -55,13 +61,13 @@ export async function verifyEvents(
 
 function problemsOf({id, at, payloadHash, salt, body, actingFor, address, requestId}: VerifiedEvent): TrailProblem[] {
   const problems: TrailProblem[] = []
-  // digest and MAC take this for null
+  // The digest and the MAC encode null as `\x01`, so they would not detect a null replaced by that value.
   if (actingFor === '\x01' || address === '\x01' || requestId === '\x01') problems.push('altered')
   if (body === null && payloadHash !== null) problems.push('payload-gone')
   if (body !== null && payloadHash === null) problems.push('payload-added')
   if (body !== null && payloadHash !== null && hashPayload(salt ?? '', body) !== payloadHash)
     problems.push('payload-changed')
-  // an unreadable instant contradicts every id
+  // The comparison is negated so that an unparsable timestamp also counts as a problem.
   if (!(Date.parse(at) <= madeAt(id) + tolerated)) problems.push('time')
   return problems
 }
@@ -69,7 +75,9 @@ function problemsOf({id, at, payloadHash, salt, body, actingFor, address, reques
 const base32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const digitByCode = Array.from({length: 128}, (_, code) => base32.indexOf(String.fromCharCode(code)))
 
-/** The time in an id. The library's `decodeTime` takes as long as hashing the event. */
+/**
+ * Decodes the timestamp in an id. Implemented here because the library's `decodeTime` is as slow as hashing the event.
+ */
 function madeAt(id: string): number {
   let time = idPattern.test(id) ? 0 : Number.NaN
   for (let at = 0; at < 10; at++) time = time * 32 + digitByCode[id.charCodeAt(at)]!

@@ -21,7 +21,10 @@ const eventsAfter = cachedQuery((db: Reader, {after, last}: {after: string; last
 export const nextEvents = (db: Reader, after: string, last?: string): Promise<VerifiedEvent[]> =>
   eventsAfter(db, {after, last})
 
-/** The next batch of `table` after an id: the rows that have no event, though each must have one, and the last id. */
+/**
+ * Checks the next batch of `table` after an id. Returns the ids of rows that lack an audit event (`untold`) and the
+ * batch's last id.
+ */
 export async function unloggedRows(
   db: Reader,
   {table, subject}: {table: string; subject: string},
@@ -48,5 +51,8 @@ export async function disposedAmong(db: Reader, ids: string[]): Promise<Set<stri
   return new Set(rows.map(({subjectId}) => subjectId))
 }
 
-/** Events that `nextEvents` never reaches: MariaDB sorts an id that begins with a control character before ''. */
+/**
+ * Lists the events that `loadNextEventBatch` would miss, because MariaDB sorts an id that begins with a control
+ * character before the empty string.
+ */
 export const eventsBeforeAll = (db: Reader) => db.selectFrom('event').select('id').where('id', '<=', '').execute()

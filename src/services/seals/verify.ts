@@ -1,4 +1,5 @@
-// Checks that the trail is as it was written and sealed. It is read once from end to end, a seal at a time.
+// Verifies that the audit trail has not been altered since it was written and sealed. The trail is read once, one seal
+// at a time.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, pendingMigrations, type Reader} from '#core'
@@ -21,25 +22,25 @@ import {type Problem, type TrailProblem, unloggedRecords, verifyEvents} from './
 export type Verification = {
   events: number
   ok: boolean
-  /** The first hundred thousand. */
+  /** The problems found, limited to the first 100,000. */
   problems: Problem[]
-  /** Payloads that were deleted by a logged disposal. */
+  /** The number of payloads deleted by a logged disposal. */
   disposed: number
   seals: number
   sealedEvents: number
   sealedSince: string | null
-  /** Genuine events that were committed after their place had been sealed, and are in no seal yet. */
+  /** The ids of genuine events that were committed after their id range was sealed, and are not in any seal yet. */
   late: string[]
-  /** The same, if they have been sealed since, but only after the seal that was given. */
+  /** The ids of late events that have been sealed, but only after the seal passed as `against`. */
   sealedLate: string[]
 }
 
 type Options = {
   /** A seal that was kept outside the database. */
   against?: SealReference
-  /** Each record of these must have an event. */
+  /** The modules whose records are checked for having an audit event. */
   modules?: Deps['modules']
-  /** Is given each seal, with the leaves of its events as they are now. */
+  /** Called for each seal, with the leaves calculated from the current state of its events. */
   onSeal?(seal: Seal, leaves: readonly Leaf[]): Promise<void> | void
 }
 
@@ -48,9 +49,15 @@ type VerifyDeps = Pick<Deps, 'db' | 'keys'>
 type Walk = VerifyDeps & {
   found: Verification
   trustedKeys: string[]
-  /** Events need a true MAC from the first seal on. Until then a program of an earlier release may still have written. */
+  /**
+   * The event id from which a valid MAC is required, based on the time of the first seal. Before that, a process of an
+   * earlier release may still have written events.
+   */
   macsFrom: string | null
-  /** Events before the first true MAC are of a release without MACs, or of keys that were lost. */
+  /**
+   * Whether an event with a valid MAC has been seen yet. Earlier events come from a release without MACs or were
+   * written with keys that were lost.
+   */
   hasSeenMac: boolean
 }
 
@@ -66,7 +73,7 @@ export async function verifyTrail(
   {against, modules = [], onSeal}: Options = {},
 ): Promise<Verification> {
   const {db, keys} = deps
-  // the data of an earlier version is verified as it is
+  // Data from an earlier version is verified without migrating it.
   const pending = await pendingMigrations(db)
   const newest = pending.includes('0144-trail-seals') ? undefined : await newestSeal(db)
   const found: Verification = {
@@ -84,7 +91,7 @@ export async function verifyTrail(
   const walk: Walk = {db, keys, found, trustedKeys: await trustedKeys(deps), macsFrom, hasSeenMac: false}
   if (against && !(newest && (await isKnownSeal(db, against)))) {
     report(walk, [ofSeal(against, 'seal-unknown')])
-    // the stored seals were made anew, so they cannot be believed about when sealing began
+    // The stored seals were regenerated, so their claim about when sealing began cannot be trusted.
     walk.macsFrom = ''
   }
   for await (const problems of unloggedRecords({db, modules}, pending.length > 0)) report(walk, problems)
@@ -100,7 +107,7 @@ export async function verifyTrail(
       events.push(...(late.size === 0 ? some : some.filter(({id}) => !late.has(id))))
     const known = found.problems.length
     const leaves = await verifySeal(walk, seal, events)
-    // where a batch ends is not signed; moved ahead, it would keep all new events from being sealed
+    // Check `lastEventId`, which is not signed. If it were moved forward, no new events would be sealed.
     const end = (seal.lateIds === null && leaves.at(-1)?.id) || after
     if (found.problems.length === known && seal.lastEventId !== end) report(walk, [ofSeal(seal, 'seal-differs')])
     if (against && seal.number > against.number) found.sealedLate.push(...lateIdsOf(seal))
@@ -125,7 +132,7 @@ async function trustedKeys({db, keys}: VerifyDeps): Promise<string[]> {
   return [publicKeyOf(keys), ...retired.map(({subjectId}) => subjectId)]
 }
 
-/** Reads a stretch of the trail, and reports what is wrong with its events in themselves. */
+/** Yields a range of the trail in batches, and reports the problems that can be found in each event without a seal. */
 async function* checkedEvents(walk: Walk, from: string, last?: string): AsyncGenerator<StoredEvent[]> {
   const {db, found} = walk
   for (let after: string | undefined = from; after !== undefined; ) {
@@ -136,12 +143,15 @@ async function* checkedEvents(walk: Walk, from: string, last?: string): AsyncGen
     report(walk, problems)
     yield events
     after = events[atOnce - 1]?.id
-    // the embedded database is synchronous: let others have a turn
+    // Yield to the event loop, because the embedded database is synchronous.
     await nextTurn()
   }
 }
 
-/** @returns the leaves without those of events that were merely committed late */
+/**
+ * Verifies one seal against its events and reports any problems.
+ * @returns the events' leaves, without those of events that were merely committed late
+ */
 async function verifySeal(walk: Walk, seal: SealRow, events: StoredEvent[]): Promise<Leaf[]> {
   const leaves = events.map(leafOf)
   const hasItsRoot = rootOf(leaves) === seal.root
@@ -152,7 +162,8 @@ async function verifySeal(walk: Walk, seal: SealRow, events: StoredEvent[]): Pro
   const isTrusted = walk.trustedKeys.includes(seal.publicKey) && isSigned(seal)
   if (!isTrusted) report(walk, [ofSeal(seal, 'seal-unsigned')])
   if (!isTrusted || !hasItsRoot) return nameDifferences(walk, seal, events)
-  // only its MAC tells a late event from an inserted one, however old it claims to be
+  // Late events always need a valid MAC, whatever their age, because only the MAC distinguishes them from inserted
+  // events.
   report(walk, forgedAmong(walk, events, seal.lateIds === null ? walk.macsFrom : ''))
   return leaves
 }
@@ -166,7 +177,7 @@ async function nameDifferences(walk: Walk, seal: SealRow, events: StoredEvent[])
     else leaves.push(leafOf(event))
   const named = sealed ? differences(sealed, leaves) : []
   const ids = new Set(named.map(({event}) => event))
-  // without the list of leaves, the MACs still tell which events are not as they were written
+  // If the stored leaves cannot be decrypted, the MACs still show which events were altered.
   const forged = forgedAmong(walk, events, sealed ? walk.macsFrom : '')
   report(walk, [...named, ...forged.filter(({event}) => !ids.has(event))])
   if (named.length === 0 && rootOf(leaves) !== seal.root) report(walk, [ofSeal(seal, 'seal-differs')])

@@ -1,12 +1,12 @@
-// Entries are grouped into buckets by their day, sixteen for each. The latest day has the lowest numbers, so that a
-// search unpacks no more of a trigram's list than its page needs.
+// Groups search entries into sixteen buckets per date. The latest date has the lowest bucket numbers, so that a search
+// decodes only as much of a trigram's bucket list as one page needs.
 import {type Buckets, bytesOf} from '#core'
 import {type Day, dayNumber, endOfTime} from '#thai'
 
 /** The bucket of entries whose trigrams are not indexed yet. */
 export const loose = 0
 
-/** The day of records that have none. */
+/** The placeholder date under which records without a date are indexed. */
 export const firstDay: Day = '1800-01-01'
 
 const ofOneDay = 16
@@ -24,7 +24,10 @@ type Reading = {bytes: Uint8Array; at: number; shelf: number}
 
 const ended = 2 ** 30 - 1
 
-/** Reads on to `until`, and adds a mark to each bucket on the way that has `had` marks. */
+/**
+ * Advances a cursor to the bucket `until`, incrementing the match count of each bucket that has exactly `had` matches
+ * so far. Returns how many counts were incremented.
+ */
 function mark(reading: Reading, marks: Uint8Array, begin: number, until: number, had: number): number {
   let {bytes, at, shelf: bucket} = reading
   let count = 0
@@ -45,11 +48,14 @@ function mark(reading: Reading, marks: Uint8Array, begin: number, until: number,
   return count
 }
 
-/** Besides each word's rarest trigram, this many of the others are read. */
+/** How many trigram lists are read in addition to each word's rarest trigram. */
 const furtherLists = 3
 const widest = 2 ** 16
 
-/** The buckets from `first` to before `last` that all trigrams name, in growing stretches of whole days. */
+/**
+ * Yields the buckets from `first` up to but excluding `last` that appear in all selected trigram lists, in growing
+ * ranges of whole days.
+ */
 function* stretchesOf(words: Uint8Array[][][], first: number, last: number): Generator<number[]> {
   const rarest = (lists: Uint8Array[][]) => lists.sort((a, b) => bytesOf(a) - bytesOf(b))
   const further = rarest(words.flatMap((lists) => lists.slice(1))).slice(0, furtherLists)
@@ -76,8 +82,9 @@ function* stretchesOf(words: Uint8Array[][][], first: number, last: number): Gen
 const sizes = [16, 64, 256, 1024]
 
 /**
- * The buckets between two days that may have all words, given as the lists of their trigrams: in growing batches of
- * whole days, the latest first. A batch is padded by repeating a bucket, so that there are few different statements.
+ * Yields the buckets between two dates that may contain all words, each word passed as its trigram lists. Batches cover
+ * whole days, latest first, and grow in size. A batch is padded with a repeated bucket, so that few distinct SQL
+ * statements are needed.
  */
 export function* lotsOf(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
   let lot = 0

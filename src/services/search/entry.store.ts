@@ -1,6 +1,6 @@
-// The index for records that have none of their own. A record's entry is written in its transaction into the `loose`
-// bucket, which every search reads, until a job moves it to a bucket of its day. So a write costs one row, not one in
-// the list of every trigram.
+// The shared search index, for records without an index of their own. An entry is written in its record's transaction
+// to `unindexedBucket`, which every search scans, and a job later moves it to a bucket for its date. A write therefore
+// costs one row, not one per trigram.
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
@@ -33,28 +33,33 @@ type Rows<R> = SelectQueryBuilder<any, any, R>
 
 export type Indexed<R> = {
   kind: Kind
-  /** Its part of the index, from 1 to 127. It is stored, so it never changes and no other source has it. */
+  /**
+   * The source's partition of the index, from 1 to 127. The number is stored, so it must be unique and never change.
+   */
   part: number
   table: string
-  /** The records that can be found at all, with what is searched and shown. */
+  /** Selects all searchable records, with the columns needed for searching and display. */
   rows(db: Reader): Rows<R>
-  /** By the subject of an event, the column that holds its id in the rows that may have changed. */
+  /** Maps an event's subject to the column that holds the subject's id, to find the rows to reindex. */
   follows: Record<string, string>
-  /** Where an event is about very many rows: the column with the instant at which each was written. */
+  /**
+   * The column with each row's write time. Set it if one event relates to very many rows, so that only the rows just
+   * written are reindexed.
+   */
   writtenAt?: string
-  /** Only fields that everybody who may read the record may read. */
+  /** Returns the texts to index. Include only fields that every reader of the record may see. */
   texts(row: R): (string | null)[]
   /** A column in which the record has a search key already. It is searched there, and not copied. */
   key?: string
-  /** What excerpts are taken from, if not from `texts`. */
+  /** Returns the texts from which excerpts are taken. Defaults to `texts`. */
   passages?(row: R): (string | null)[]
-  /** Whether its texts can be hidden or destroyed. */
+  /** Set if the records' texts can be redacted or destroyed. */
   erasable?: true
   day(row: R): Day | null
   may(ability: Ability): boolean
   readable(ability: Ability): Expression<SqlBool>
   show(row: R, ability: Ability, lang: Lang): Pick<Hit, 'href' | 'title' | 'under'>
-  /** What is shown instead, where the words can be found within a long record. */
+  /** Locates the match within a long record, and returns hit properties that override those from `show`. */
   locate?(db: Reader, row: R, question: Question): Promise<Partial<Hit>>
 }
 
@@ -80,7 +85,8 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
       const params = {...startOf(question), from: question.from ?? '', number, limit, ...numbered('word', words)}
       const query = cache(ability, '', () => queryFor(ability))
       const on = (lot: Iterable<number>) => query(db, {...params, ...numbered('shelf', lot)})
-      // Loose entries are read first, so that one moved to its bucket meanwhile is seen twice rather than never.
+      // Unindexed entries are read first, so that an entry moved to its bucket in the meantime is seen twice rather
+      // than missed.
       const fresh = await on([loose])
       const bucketed: Entry[] = []
       const lists = await Promise.all(leadingOf(words).map((word) => buckets.listsOf(db, word)))
@@ -155,7 +161,7 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
 function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<typeof bucketsIn>): Index {
   const {part, table, rows, key, writtenAt} = about
   const id = `${table}.id`
-  // keys have no spaces, so no word is found across two fields
+  // Search keys contain no spaces, so joining with a space prevents a match across two fields.
   const textOf = (row: R) =>
     about
       .texts(row)

@@ -1,4 +1,4 @@
-// Finds the pages and forms that the reader may open, and tasks of the help.
+// Searches the pages and forms that the user may open, and the help tasks.
 import {type Ability, type Actor, type Caller, type Deps, langs, modulesFor, type Translate, translator} from '#core'
 import {cacheFor} from '#lib'
 import {pathsOfTasks, tasksWith} from '#services/help'
@@ -8,11 +8,11 @@ import type {Reading} from './query.ts'
 
 /** A page or form that the search offers although it has no entry in the navigation. */
 export type SearchPage = {
-  /** The message key of its name. */
+  /** The message key of the page's name. */
   label: string
   /** `:own` stands for the id of the reader's personnel file. A reader without a file is not offered such a page. */
   href: string
-  /** Other words by which people look for it, in both languages. */
+  /** Extra search terms for the page, in both languages. */
   keywords?: string
   shows(ability: Ability, actor: Actor): boolean
 }
@@ -25,10 +25,13 @@ declare module '#core' {
 
 export type PageHit = {href: string; title: string; under: string}
 
-/** `under` is a message key. `names` are the search keys of the label in both languages; `text` adds the keywords. */
+/**
+ * A page that the user may open. `under` is the message key of its subtitle. `names` holds the label's search keys in
+ * both languages, and `text` adds the keywords.
+ */
 type OpenPage = {label: string; href: string; under: string; names: string[]; text: string}
 
-/** People type abbreviations with or without their dots. */
+/** Builds a search key without dots, because people type abbreviations with or without them. */
 const keyOf = (text: string): string => searchText(text).replaceAll('.', '')
 
 async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
@@ -77,8 +80,8 @@ const hasAll = (text: string, readings: string[][]): boolean =>
   readings.some((words) => words.length > 0 && words.every((word) => text.includes(word)))
 
 /**
- * Finds pages by their Thai or English name, then by their keywords, then by the single words of a Thai phrase. A
- * shorter name is nearer to what was typed, and comes first. If none matches, the pages of matching help tasks do.
+ * Finds pages by their Thai or English name, then by keywords, then by the individual words of a Thai phrase. Shorter
+ * names are closer matches and come first. Falls back to the pages of matching help tasks.
  */
 export async function findPages(
   deps: Deps,
@@ -88,7 +91,7 @@ export async function findPages(
 ): Promise<PageHit[]> {
   const pages = await cachedPages(caller.ability, '', () => readOpenPages(deps, caller))
   const typed = readings.map(({words}) => words.map(keyOf).filter(Boolean))
-  // a single letter is in nearly every name
+  // Discard splits that produce a single letter, which would match nearly every name.
   const split = typed.map((words) => words.flatMap(splitWords)).filter((words) => words.every(({length}) => length > 1))
   const shortestFirst = pages.toSorted((a, b) => t(a.label).length - t(b.label).length)
   const named = [

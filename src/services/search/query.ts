@@ -1,9 +1,12 @@
-// Reads a search query as people type and say it: phrases in quotes, numbers with their labels, short forms.
+// Parses a search query, including quoted phrases, labelled document numbers and abbreviations.
 import {arabicDigits, cleanText, searchText} from '#thai'
 import type {ShortForms} from './short-forms.ts'
 import type {Kind} from './source.ts'
 
-/** `words`: search keys, the longest first. `spaced`: the same words with the spaces that a phrase has. */
+/**
+ * One interpretation of a query. `words` holds the search keys, longest first. `spaced` holds the same words with the
+ * spaces inside phrases preserved.
+ */
 export type Reading = {words: string[]; spaced: string[]}
 
 /**
@@ -12,11 +15,11 @@ export type Reading = {words: string[]; spaced: string[]}
  */
 export type ParsedQuery = {readings: [Reading, ...Reading[]]; named: {kind: Kind; number: string} | null}
 
-/** A single quote counts only at the edge of a word, because it is also the apostrophe. */
+/** Matches a quoted phrase. A single quote counts only at the edge of a word, because it is also an apostrophe. */
 const quoted = /["“”„«]([^"“”„«»]*)["“”»]|(?<!\S)['‘]([^'‘’]*)['’](?!\S)/g
 const strayQuote = /["“”„«»]/g
 
-/** What people call a record before its number. Records store the number alone. */
+/** Maps the words that people type before a record's number to the record type. Records store only the number. */
 const nouns = new Map<string, Kind>([
   ['เรื่อง', 'matters'],
   ['matter', 'matters'],
@@ -42,10 +45,16 @@ const numberLabel = new RegExp(
   'g',
 )
 
-/** The number of a circular, as in 'มห 0017/ว 10', stays with what precedes it. */
+/**
+ * Matches one search word. A circular's number, such as the '0017/ว 10' in 'มห 0017/ว 10', stays one word despite its
+ * space.
+ */
 const word = /\S*\/ว \d\S*|\S+/g
 
-/** How else a word may stand in a record: '75/70' with the whole year, 'อกพ' with dots, 'ส.ต.ง.' with only the last. */
+/**
+ * Returns another way a word may be written in a record: '75/70' with the full year, 'อกพ' with dots, or 'ส.ต.ง.' with
+ * only the last dot.
+ */
 function otherWriting(text: string): string {
   return text
     .replace(/^([1-9]\d*)\/(\d\d)$/, '$1/25$2')
@@ -55,7 +64,10 @@ function otherWriting(text: string): string {
     })
 }
 
-/** Each other writing of a word multiplies the readings, and each reading is a search of its own. */
+/**
+ * Limits the variants of a query, because each alternative spelling multiplies them and each variant is a separate
+ * search.
+ */
 const mostReadings = 8
 
 function readingOf(texts: string[]): Reading {

@@ -23,7 +23,10 @@ const resultsPath = ({q, from, to}: Typed, more: Typed = {}) => withQuery(search
 const mostSuggested = 8
 const mostPagesSuggested = 3
 
-/** Pages come first, help last. Every kind of record gets its first hit before any gets a second. */
+/**
+ * Builds the suggestions shown while typing, with pages first and help last. Every record type gets one hit before any
+ * type gets a second.
+ */
 export function suggestions({pages, help, groups, similar}: Found, typed: Typed, t: Translate) {
   const all = groups.flatMap(({kind, hits}) =>
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),

@@ -22,7 +22,8 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
   const read = searchForm.safeParse({...typed})
   const sources = await sourcesOf(deps)
   const offered = kinds.filter((kind) => sources.some((source) => source.kind === kind && source.may(caller.ability)))
-  // Suggestions use the page's own URL, so that somebody who was signed out meanwhile returns to his results.
+  // Suggestions use the search page's own URL, so that a user whose session has expired returns to the results after
+  // signing in.
   ctx.vary('HX-Request')
   if (ctx.get('HX-Request')) {
     const found = read.success ? await find(ctx, deps, offered, read.data, shown.suggested) : null
@@ -43,7 +44,7 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-/** Null when too little was typed. */
+/** Searches records, pages and help. Returns null if the query is too short. */
 async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, most: number): Promise<Found | null> {
   const {q, kind: only, from, to} = params
   const {caller, lang} = ctx.state

@@ -9,10 +9,12 @@ export const searchPath = '/search'
 export const longestQuestion = 200
 const maxTextLength = 12
 
-/** A single letter is in nearly everything. */
+/**
+ * Returns whether the longest search word has at least two characters. A single letter would match nearly everything.
+ */
 export const isEnough = (words: readonly string[]): boolean => (words[0]?.length ?? 0) > 1
 
-/** The words by which buckets are looked up: those that hold a whole trigram, or else the longest. */
+/** Selects up to three words for the trigram lookup: the longest word, and others with at least three characters. */
 export const leadingOf = (words: readonly string[]): string[] =>
   words.filter((word, at) => at === 0 || word.length > 2).slice(0, 3)
 
@@ -47,7 +49,7 @@ export function startOf({after, to}: Pick<Question, 'after' | 'to'>): {day: Day;
 const around = 40
 const escaped = (letter: string) => letter.replace(/[$()*+.?[\\\]^{|}]/, '\\$&')
 
-/** The passage with the first word that the hit's own lines do not show. */
+/** Returns an excerpt around the first search word that the hit's title and subtitle do not contain. */
 export function excerptOf({title, under, texts = []}: Hit, readings: readonly Reading[]): string | null {
   const shown = searchText(title, under ?? '')
   const all = shown + searchText(...texts.map((text) => text ?? ''))

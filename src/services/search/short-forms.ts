@@ -3,7 +3,7 @@
 /** Full forms by their abbreviations, which are written without dots. */
 export type ShortForms = ReadonlyMap<string, string>
 
-/** A full form is the part of a name that is the same in every province. */
+/** The built-in abbreviations. Each expands to the part of the full name that is the same in every province. */
 export const usualShortForms: ShortForms = new Map([
   ['ผวจ', 'ผู้ว่าราชการจังหวัด'],
   ['ผู้ว่าฯ', 'ผู้ว่าราชการจังหวัด'],

@@ -1,8 +1,8 @@
-// What a module declares to the search about one kind of its records.
+// The interface through which a module makes one type of record searchable.
 import type {Ability, Deps, Reader, Recorded, Tx, Writer} from '#core'
 import type {Day, Lang} from '#thai'
 
-/** In the order in which they are shown. The labels are the messages `search.kind.<kind>`. */
+/** The searchable record types, in display order. The labels are the messages `search.kind.<kind>`. */
 export const kinds = [
   'units',
   'people',
@@ -21,15 +21,21 @@ export const kinds = [
 ] as const
 export type Kind = (typeof kinds)[number]
 
-/** These have no day, and are left out when days are asked for. */
+/** The record types without a date, which are omitted when the search has a date filter. */
 export const undated: readonly Kind[] = ['units', 'people', 'posts', 'rules']
 
-/** `words`: search keys, all of which must be found. `after`: the `place` of the last hit on the page before. */
+/**
+ * A search request to one source. All search keys in `words` must match. `after` is the `place` of the last hit on the
+ * previous page.
+ */
 export type Question = {
   words: string[]
-  /** The same words with the spaces of a phrase, for texts that have no search key. */
+  /** `words` with the spaces inside phrases preserved, for searching texts that have no search key. */
   spaced: string[]
-  /** The number of the record that was asked for, or empty: 'เรื่องที่ 4/2570' is not 14/2570. */
+  /**
+   * The record number in the query, or empty. It must match in full, so that a search for case 4/2570 does not find
+   * 14/2570.
+   */
   number: string
   from: Day | null
   to: Day | null
@@ -38,7 +44,10 @@ export type Question = {
   lang: Lang
 }
 
-/** `texts`: further fields that were searched, for an excerpt. `place`: printable ASCII; a day and an id, if it has a day. */
+/**
+ * A search result. `texts` holds further searched fields, for the excerpt. `place` is the paging cursor in printable
+ * ASCII; for a dated record it is the date followed by the id.
+ */
 export type Hit = {
   href: string
   title: string
@@ -54,27 +63,38 @@ export type Index = {
   follow(tx: Tx, events: readonly Pick<Recorded, 'subject' | 'subjectId'>[]): Promise<void>
   /** Empties the buckets of an `erasable` source, so that erased text leaves no trace in them. */
   forget(db: Writer): Promise<void>
-  /** Enters records that have no entry. @returns the last id; null when there was none */
+  /**
+   * Indexes one batch of records that have no entry yet.
+   * @returns the last indexed id, or null if no entry was missing
+   */
   enterMissing(db: Writer, after: string): Promise<string | null>
-  /** @returns how many loose entries were moved into buckets */
+  /**
+   * Moves one batch of new entries into their date buckets and indexes their trigrams.
+   * @returns the number of entries moved
+   */
   shelve(db: Writer): Promise<number>
 }
 
-/** Where several sources are of one kind, each gives the latest first. */
+/**
+ * A provider of search results for one record type. If several sources share a type, each must return the latest hits
+ * first.
+ */
 export type Source = {
   kind: Kind
   may(ability: Ability): boolean
   find(db: Reader, ability: Ability, question: Question, deps: Deps): Promise<Hit[]>
-  /** Records whose names are spelt nearly like the words. It is asked only when nothing of its kind was found. */
+  /**
+   * Finds records whose names are spelt almost like the search words. Called only if no record of this type was found.
+   */
   findSimilar?(db: Reader, ability: Ability, question: Question): Promise<Hit[]>
-  /** The abbreviations of its records, without dots, each with the words that it stands for. */
+  /** Lists the abbreviations of the source's records, without dots, each with its full form. */
   shortForms?(db: Reader): Promise<[short: string, full: string][]>
   index?: Index
 }
 
 declare module '#core' {
   interface Module {
-    /** What the search finds of it. `hears`: the record types whose events update the index. */
+    /** The module's search sources. `hears` lists the record types whose events update the index. */
     search?: {hears?: readonly string[]; sources(modules: readonly Module[]): Promise<Source[]>}
   }
 }

@@ -10,7 +10,7 @@ const cache = cacheFor<readonly Module[], Promise<Source[]>>(1)
 export const sourcesOf = ({modules}: Pick<Deps, 'modules'>): Promise<Source[]> =>
   cache(modules, '', async () => (await Promise.all(modules.map(({search}) => search?.sources(modules) ?? []))).flat())
 
-/** The first hits of one kind, for any of the questions. */
+/** Returns the first hits of one record type that match any of the search requests. */
 export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, questions: Question[]): Promise<Hit[]> {
   const sources = (await sourcesOf(deps)).filter((source) => source.kind === kind && source.may(ability))
   const lists = await Promise.all(
@@ -22,7 +22,7 @@ export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, questions
   return [...byPlace.values()].sort((a, b) => (a.place < b.place ? 1 : -1)).slice(0, questions[0]?.limit)
 }
 
-/** The near matches of names in these kinds. */
+/** Finds records of the given types whose names almost match the query. */
 export async function similarHitsOf(deps: Deps, ability: Ability, among: Kind[], question: Question): Promise<Hit[]> {
   const sources = (await sourcesOf(deps)).filter((source) => among.includes(source.kind) && source.may(ability))
   return (await Promise.all(sources.map(({findSimilar}) => findSimilar?.(deps.db, ability, question) ?? []))).flat()
@@ -36,8 +36,8 @@ export async function shortFormsFor(deps: Deps, ability: Ability): Promise<Short
 }
 
 /**
- * Indexes records from earlier versions and moves loose entries into buckets. It returns no count, because others can
- * open the job's page.
+ * Indexes records from earlier versions and moves new entries into their buckets. Returns no count, because other users
+ * can open the job's page.
  */
 export const indexAll: JobRunner = async (deps, {caller, signal}) => {
   for (const {index} of await sourcesOf(deps)) {

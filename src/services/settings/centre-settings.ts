@@ -1,4 +1,5 @@
-// The settings of the Damrongtham centre. Its lists begin as those that other provinces' centres use.
+// The settings of the Damrongtham (public complaints) centre. The default lists are those used by other provinces'
+// centres.
 export const centreSettings = {
   'centre.open': {kind: 'switch', default: 'off'},
   'centre.hrTopics': {kind: 'list', default: ['การใช้อำนาจของเจ้าหน้าที่รัฐ'] as string[], max: 60},
@@ -45,7 +46,7 @@ export const centreSettings = {
   'centre.outsideSystems': {kind: 'list', default: ['1567', 'e-CMIS'] as string[], max: 60},
   'centre.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
   'centre.letterPrefix': {kind: 'text', default: '', max: 40},
-  // the seven kinds of body that the governor cannot order (DT-04), by words in their names
+  // The seven types of body that the governor can only request, not order (DT-04), identified by words in their names.
   'centre.askedOnly': {
     kind: 'list',
     default: [

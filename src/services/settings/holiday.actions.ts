@@ -8,7 +8,10 @@ import {setBy} from './setting.actions.ts'
 import {holidayAlert} from './setting.alert.ts'
 import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
 
-/** Adds a holiday of the office's own. @throws Refusal invalid when that day is one already */
+/**
+ * Adds an office-defined holiday.
+ * @throws Refusal invalid if the date is already a holiday
+ */
 export async function addHoliday(tx: Tx, {day, name, reason}: NewHoliday): Promise<void> {
   tx.require('change', 'Holiday', {day})
   const known = await holidayEntryOf(tx, day)

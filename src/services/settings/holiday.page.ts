@@ -66,7 +66,7 @@ export function addingPage(titleKey: string, action: string, {form, state}: Show
   return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(state, t), action}
 }
 
-/** One holiday a line, as `readYear` reads them. */
+/** Formats holidays one per line, in the format that `parseHolidayYear` reads. */
 export const yearText = (rows: HolidayEntry[]): string =>
   rows
     .filter(({removed}) => !removed)
@@ -82,7 +82,7 @@ type DayPage = {
   lang: Lang
 }
 
-/** A single day: what it is, what the office said about it, and how to remove or restore it. */
+/** Builds the page of one holiday, with its change history and the form to remove or restore it. */
 export function holidayPage({line, changes, may, shown: {form, state}, t, lang}: DayPage) {
   const row = rowOf(line, t, lang)
   const title = row.name

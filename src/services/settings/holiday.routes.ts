@@ -62,7 +62,7 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
 
 const mayChange = (ctx: Ctx) => can(ctx.state.caller.ability, 'change', 'Holiday', {})
 
-/** A form is shown only to who may send it. */
+/** Requires the permission to change holidays, so that a form is shown only to users who may submit it. */
 function requireChange(ctx: Ctx): void {
   if (!mayChange(ctx)) throw forbidden()
 }

@@ -5,7 +5,7 @@ import {type Calendar, calendarOf, type Day, shippedHolidays, shippedYears, year
 import {type HolidayEntry, holidayEntries, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
-/** The office's changes for the days of one Gregorian year, or of all. */
+/** Loads the office's holiday changes for one Gregorian year, or for all years. */
 export async function officeHolidays(db: Reader, year?: number): Promise<OfficeHolidays> {
   const changes = await db
     .selectFrom('holidayChange')
@@ -22,19 +22,22 @@ export async function officeHolidays(db: Reader, year?: number): Promise<OfficeH
 export const changesOfDay = (db: Reader, day: Day): Promise<HolidayChangeTable[]> =>
   db.selectFrom('holidayChange').selectAll().where('day', '=', day).orderBy('version', 'desc').execute()
 
-/** The holidays of a Gregorian year as the office knows them. */
+/** Lists the holidays of a Gregorian year, with the office's changes applied. */
 export const holidaysOf = cached(async (db, year: number): Promise<HolidayEntry[]> => {
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
   return holidayEntries(shipped, await officeHolidays(db, year))
 })
 
-/** The Gregorian years with a table, shipped or the office's own. */
+/** Lists the Gregorian years that have a holiday table, either built in or entered by the office. */
 export const holidayYears = cached(async (db): Promise<number[]> => {
   const own = await db.selectFrom('holidayYear').select('year').distinct().execute()
   return [...new Set([...shippedYears(), ...own.map(({year}) => year)])].sort()
 })
 
-/** @throws a duplicate error when somebody else has changed one of these days meanwhile */
+/**
+ * Inserts holiday changes.
+ * @throws a duplicate error if someone else has changed one of these dates in the meantime
+ */
 export const addChanges = (db: Writer, rows: HolidayChangeTable[]) =>
   db.insertInto('holidayChange').values(rows).execute()
 
@@ -43,7 +46,10 @@ export const addYear = (
   row: {id: string; year: number} & Omit<HolidayChangeTable, 'day' | 'verb' | 'name' | 'version'>,
 ) => db.insertInto('holidayYear').values(row).execute()
 
-/** Rows are only ever added, so two tables with equally many rows and the same last one are equal. */
+/**
+ * Reads a version stamp of the holiday tables. Rows are only ever added, so the row count and the latest ids identify
+ * the content.
+ */
 const stampOf = cachedQuery((db: Reader) =>
   db
     .selectFrom('holidayChange')
@@ -51,13 +57,16 @@ const stampOf = cachedQuery((db: Reader) =>
     .select(sql<string | null>`(select max(id) from holiday_year)`.as('year')),
 )
 
-/** Not `cached`, because transactions ask for the calendar in loops. The stamp reads both its tables. */
+/**
+ * The cached calendar of each database, validated by a stamp of both holiday tables. It does not use `cached`, because
+ * transactions request the calendar in loops.
+ */
 const cache = new WeakMap<object, {stamp: string; calendar: Calendar}>()
 
 /** The office's calendar. One small query each time; the calendar is rebuilt only after a change. */
 export async function holidayCalendar(db: Reader): Promise<Calendar> {
   const stamp = JSON.stringify(await stampOf(db, {}))
-  // a database and all its transactions share one adapter
+  // The adapter is the cache key, because a database and all its transactions share one adapter.
   const key = db.getExecutor().adapter
   const known = cache.get(key)
   if (known?.stamp === stamp) return known.calendar

@@ -6,7 +6,10 @@ import {newHolidayYearPath} from './setting.ts'
 
 const monthsAhead = 2
 
-/** Working days cannot be counted into a year without a table, so those who can enter it are told in time. */
+/**
+ * Reminds users who may edit holidays to enter a missing year in time, because working days cannot be counted in a year
+ * without a holiday table.
+ */
 export const holidayTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'change', 'Holiday')) return []
   const needed = [clock.today(), addMonths(clock.today(), monthsAhead)].map(yearOf)

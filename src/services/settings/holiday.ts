@@ -40,7 +40,7 @@ function holidayEntryOf(
   return {day, nameTh, nameEn, source: 'shipped', certainty, removed: change?.verb === 'removed', change}
 }
 
-/** The Buddhist year in a URL or form, limited to years that somebody might mean. */
+/** A schema for a Buddhist Era year in a URL or form, limited to a plausible range. */
 export const buddhistYear = () => wholeNumber(2500, 2700)
 
 const longestName = 200

@@ -1,10 +1,13 @@
-// The modules that an office may do without.
+// The optional modules, which an office can disable.
 import type {Module, Reader} from '#core'
 import type {Day} from '#thai'
 import {readSetting} from './setting.store.ts'
 import {type OptionalModule, optionalModules} from './setting.ts'
 
-/** What a module cannot work without. The centre hands complaints against officials over to `integrity`. */
+/**
+ * The module that each optional module depends on. The Damrongtham centre needs `integrity`, to which it hands over
+ * complaints against officials.
+ */
 export const moduleNeeds: Partial<Record<OptionalModule, OptionalModule>> = {
   quality: 'audit',
   damrongtham: 'integrity',
@@ -13,7 +16,7 @@ export const moduleNeeds: Partial<Record<OptionalModule, OptionalModule>> = {
   privacy: 'duties',
 }
 
-/** The modules that are switched off on a day, with those that need them. */
+/** Lists the modules that are disabled on a date, including those that depend on a disabled module. */
 export async function modulesOff(db: Reader, day: Day): Promise<Module['name'][]> {
   const off = await readSetting(db, 'modules.off', day)
   return optionalModules.filter((name) => off.includes(name) || off.includes(moduleNeeds[name] ?? ''))

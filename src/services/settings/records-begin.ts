@@ -1,21 +1,28 @@
-// The day on which the records of a module begin. Before it, a count of nothing means 'not recorded', not 'none'.
+// Determines the date on which a module's records begin. Before that date, a count of zero means 'not recorded', not
+// 'none'.
 import type {Reader, Translate} from '#core'
 import {type Day, dayFrom, daysBetween, monthOf, yearOf} from '#thai'
 import {readSetting} from './setting.store.ts'
 import type {SettingKey} from './setting.ts'
 
-/** `firstDays`: the days of its earliest records, which count until the office sets the day. */
+/**
+ * Defines when a module's records begin: the date in `setting` or, until the office sets it, a date inferred from the
+ * earliest records (`firstDays`).
+ */
 export type RecordSource = {
   setting: SettingKey & `records.${string}`
   firstDays(db: Reader, today: Day): Promise<Day[]>
 }
 
-/** What is not recorded of a period: all of it, or the time before `beginsOn`. `text` says so. */
+/**
+ * The part of a period that has no records: the whole period (`isWhole`), or the time before `beginsOn`. `text` is the
+ * note for readers.
+ */
 export type Unrecorded = {beginsOn: Day | null; isWhole: boolean; text: string}
 
 /**
- * The month of the first record. A record more than a year before the next counts as entered afterwards and is skipped.
- * Only the month is given, because the day of a record may be secret.
+ * Returns the first day of the month in which the records begin. A record more than a year before the next is treated
+ * as entered retrospectively and skipped. Only the month is revealed, because a record's date may be secret.
  */
 export function beginningOf(days: readonly Day[]): Day | null {
   const sorted = days.toSorted()
@@ -23,7 +30,7 @@ export function beginningOf(days: readonly Day[]): Day | null {
   return first ? dayFrom(yearOf(first), monthOf(first), 1) : null
 }
 
-/** Null when the records reach back to the first day of the period. */
+/** Returns the part of a period before the records begin, or null if the records cover the whole period. */
 export async function unrecordedOf(
   db: Reader,
   source: RecordSource,

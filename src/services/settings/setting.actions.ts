@@ -6,9 +6,9 @@ import {addSetting, readSetting, settingRows} from './setting.store.ts'
 import {definitionOf, type SettingKey, type SettingValue, wrongDays} from './setting.ts'
 
 /**
- * Changes a setting from a day on (today by default), until another day or for good. Earlier values stay on record.
- * `isSetUp`: it is part of the office's first set-up, which raises no alert.
- * @throws Refusal invalid; conflict with the other person's row when it was changed meanwhile
+ * Changes a setting from a start date (today by default), until an end date or indefinitely. Earlier values are kept.
+ * `isSetUp` marks a change during initial setup, which raises no alert.
+ * @throws Refusal invalid; conflict, with the newer row, if someone else changed the setting in the meantime
  */
 export async function changeSetting(
   tx: Tx,
@@ -53,7 +53,7 @@ export async function changeSetting(
   })
 }
 
-/** Changes, from today on, those of several settings that differ from what is in force. */
+/** Changes several settings from today, skipping those that already have the requested value. */
 export async function changeSettings(
   tx: Tx,
   reason: string,

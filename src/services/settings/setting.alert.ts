@@ -1,4 +1,5 @@
-// One person changes settings and holidays, and most of them can hide a breach, close a channel or weaken a guard.
+// Alerts about changes to settings and holidays. One person can make these changes, and most of them can hide a breach,
+// close a complaint channel or weaken a safeguard.
 import type {Alert, Tx} from '#core'
 import {addDays, type Day} from '#thai'
 import {textOf, valueMessage} from './setting.page.ts'
@@ -6,7 +7,7 @@ import {hasStaff, readSetting} from './setting.store.ts'
 import type {SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
-/** Every other setting raises an alert, and so does a new one. */
+/** The settings that can change without an alert. All others, including any added later, raise an alert. */
 const harmless: readonly SettingKey[] = [
   'office.name',
   'office.address',
@@ -18,14 +19,16 @@ const harmless: readonly SettingKey[] = [
   'centre.services',
 ]
 
-/** To open these for good hides nothing. */
+/**
+ * The switches of the public complaint channels. Opening a channel permanently hides nothing, so it raises no alert.
+ */
 const channels: readonly SettingKey[] = ['report.open', 'centre.open']
 
 type Change = {before: unknown; value: unknown; from: Day; to: Day | null; earlier: readonly SettingTable[]}
 
 export async function settingAlert({db, today}: Tx, key: SettingKey, change: Change): Promise<Alert | undefined> {
   const {before, value, from, to, earlier} = change
-  // to save the present value again is a change too, if another was to follow it
+  // Saving the current value again also counts as a change if it overrides a scheduled future value.
   const wasToChange = earlier.some(({fromDay, toDay}) => fromDay > from || (toDay !== null && toDay >= from))
   if (harmless.includes(key) || (!wasToChange && JSON.stringify(before) === JSON.stringify(value))) return
   const opens = channels.includes(key) && value === 'on'
@@ -41,7 +44,10 @@ export async function settingAlert({db, today}: Tx, key: SettingKey, change: Cha
   return {key: 'setting.alert.changedUntil', values: {...values, to, next}}
 }
 
-/** Only a day that has come moves deadlines that have already passed. */
+/**
+ * Builds an alert for holidays added or removed on dates up to today, because only those changes move deadlines that
+ * have already passed.
+ */
 export async function holidayAlert({db, today}: Tx, added: Day[], removed: Day[]): Promise<Alert | undefined> {
   const past = (days: Day[], key: string) => days.filter((day) => day <= today).map((day) => ({key, values: {day}}))
   const days = [...past(added, 'setting.alert.holidayAdded'), ...past(removed, 'setting.alert.holidayRemoved')]

@@ -6,13 +6,13 @@ import {field, type Input} from '#web'
 import {choices, optionalText, optionalThaiDate, optionalWholeNumber, requiredText, words} from '#web/fields'
 import {definitionOf, optionalModules, type SettingKey, settingField, switched} from './setting.ts'
 
-/** The version a person saw; the form of a setting that was never changed sends none. */
+/** The hidden field with the version that the user saw. It defaults to 0 for a setting that was never changed. */
 export const seenVersion = field.hidden(
   optionalWholeNumber(0, Number.MAX_SAFE_INTEGER).transform((version) => version ?? 0),
 )
 
 export const settingFields = {
-  // each setting has its own: see `valueField`
+  // A placeholder, which `settingValueField` replaces with the field for the specific setting.
   value: field.hidden(z.custom<string | number | string[]>()),
   from: field.date({label: 'setting.from', help: 'setting.fromHelp', optional: true}),
   to: field.date({label: 'setting.to', help: 'setting.toHelp', optional: true}),
@@ -21,7 +21,9 @@ export const settingFields = {
 }
 export type SettingChange = Input<typeof settingFields>
 
-/** Five levels have four limits between them. */
+/**
+ * Returns whether the scores are four descending thresholds from 1 to 100, as needed to separate five rating levels.
+ */
 const areBands = (scores: number[]) =>
   scores.length === 4 && scores.every((score, at) => score >= 1 && score <= 100 && score < (scores[at - 1] ?? Infinity))
 

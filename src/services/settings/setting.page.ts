@@ -9,7 +9,7 @@ export const textOf = (key: SettingKey, part: string) => `setting.known.${key}.$
 
 type Part = string | {key: string; values?: Record<string, string | number>}
 
-/** A value as people read it, with its unit, before it is put into a language. */
+/** Describes a setting's value and unit as message parts that are translated later. */
 export function valueMessage(key: SettingKey, value: unknown): Part[] {
   const {kind} = definitionOf(key)
   const orElse = (parts: Part[], none: string) => (parts.length > 0 ? parts : [{key: none}])
@@ -29,7 +29,7 @@ const settingValue = (key: SettingKey, value: unknown, t: Translate): string =>
     .map((part) => (typeof part === 'string' ? part : t(part.key, part.values)))
     .join(' · ')
 
-/** A value as people type it. */
+/** Formats a setting's value for a form input. */
 function typedValue(key: SettingKey, value: string | number | string[]): string {
   if (Array.isArray(value)) return value.join('\n')
   return value && definitionOf(key).kind === 'day' ? formatDay(String(value), 'th', 'numeric') : String(value)
@@ -40,7 +40,7 @@ export const settingLabel = (key: SettingKey, t: Translate): string => t(textOf(
 const inForceOn = (rows: SettingTable[], day: Day) =>
   rows.find(({fromDay, toDay}) => fromDay <= day && (toDay === null || toDay >= day))
 
-/** `rows` of one setting, latest first. */
+/** Builds the view model of a setting's current and scheduled values. `rows` are the setting's rows, latest first. */
 export function standing(key: SettingKey, rows: SettingTable[], today: Day, t: Translate) {
   const row = inForceOn(rows, today)
   const value = row ? readJson(row.value) : definitionOf(key).default
@@ -86,6 +86,6 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {
   }
 }
 
-/** Why the change was refused, above the form that still holds it. */
+/** Builds the callout above a form that explains why the submitted change was rejected. */
 export const refusedCallout = ({refused}: FormState, t: Translate) =>
   refused && callout('attention', t(refused.key, refused.values))

@@ -48,15 +48,17 @@ async function loadSettings(ctx: Ctx, deps: Deps) {
   return settingsPage(await settingRows(deps.db), q, deps.clock.today(), translatorFor(ctx))
 }
 
-// `/settings`: all settings as of today, in groups, and those that a search finds.
 
-/** In the order in which they are shown. The labels are the messages `setting.group.<group>`. */
+/** The groups of the settings page, in display order. The labels are the messages `setting.group.<group>`. */
 const groups = ['office', 'security', 'people', 'audit', 'tort', 'complaints', 'centre', 'records'] as const
 type Group = (typeof groups)[number]
 
 type Area<Key> = Key extends `${infer First}.${string}` ? First : never
 
-/** By the first word of a key, so that a setting of a new area does not compile without a group. */
+/**
+ * Maps the first segment of a setting key to its group. The type makes a new key prefix without a group a compile
+ * error.
+ */
 const groupOfArea: Record<Area<SettingKey>, Group> = {
   office: 'office',
   modules: 'office',

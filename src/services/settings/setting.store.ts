@@ -1,4 +1,4 @@
-// Settings are rows that are only ever added. Of those in force on a day, the latest counts.
+// Stores settings as append-only rows. Among the rows in force on a date, the latest version applies.
 
 import {type SelectQueryBuilder, sql} from 'kysely'
 import {cachedQuery, type Reader, type Writer} from '#core'
@@ -14,28 +14,32 @@ const inForce = (db: Reader, day: Day) =>
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
 
-/**
- * The office's value of a setting on a day, as a query that may be part of another one; `settingFrom` reads the result.
- */
+/** Selects a setting's stored value on a date, usable as a subquery. Pass the result to `parseSettingValue`. */
 export const storedSetting = (db: Reader, key: SettingKey, day: Day) =>
   inForce(db, day).select('value').where('settingKey', '=', key).orderBy('version', 'desc').limit(sql.lit(1))
 
-/** A setting's value: the office's own, or the shipped one if there is none. */
+/** Parses a setting's stored JSON value, or returns the default if nothing is stored. */
 export const settingFrom = <K extends SettingKey>(key: K, text: string | null | undefined): SettingValue<K> =>
   (text == null ? knownSettings[key].default : readJson(text)) as SettingValue<K>
 
 const stored = cachedQuery((db: Reader, {key, day}: {key: SettingKey; day: Day}) => storedSetting(db, key, day))
 
-/** A setting's value on a day: the office's own, or else the shipped one. */
+/** Reads a setting's value on a date, or the default if the office has not set one. */
 export async function readSetting<K extends SettingKey>(db: Reader, key: K, day: Day): Promise<SettingValue<K>> {
   return settingFrom(key, (await stored(db, {key, day}))[0]?.value)
 }
 
-/** Whether the office has confirmed a source. A confirmation does not depend on the day, so the last value without an end counts. */
+/**
+ * Returns whether the office has confirmed that Mukda's text matches its official source. A confirmation does not
+ * depend on the date, so the latest open-ended value applies.
+ */
 export const isSourceConfirmed = async (db: Reader, key: Extract<SettingKey, `${string}Checked`>): Promise<boolean> =>
   (await readSetting(db, key, '9999-12-31')) === 'on'
 
-/** The beginning of a letter's number. @throws Refusal conflict while there is none, because a number is for good */
+/**
+ * Reads the prefix of the office's letter numbers.
+ * @throws Refusal conflict if no prefix is set, because an issued number is permanent
+ */
 export async function letterPrefix(db: Reader, day: Day): Promise<string> {
   const prefix = await readSetting(db, 'centre.letterPrefix', day)
   if (prefix === '') throw conflict('setting.problem.noLetterPrefix')
@@ -63,18 +67,27 @@ export const settingRows = (db: Reader, key?: SettingKey): Promise<SettingTable[
     .orderBy('version', 'desc')
     .execute()
 
-/** @throws a duplicate error when somebody else changed the setting meanwhile, because versions are consecutive */
+/**
+ * Inserts a new version of a setting.
+ * @throws a duplicate error if someone else changed the setting in the meantime, because versions are consecutive
+ */
 export const addSetting = (db: Writer, row: SettingTable) => db.insertInto('setting').values(row).execute()
 
-/** Whether the office has ever set it. */
+/** Returns whether the office has ever stored a value for the setting. */
 export const isSettingStored = async (db: Reader, key: SettingKey): Promise<boolean> =>
   (await settingRows(db, key)).length > 0
 
-/** Until somebody other than an administrator has been given a role, the office is still being set up. */
+/**
+ * Returns whether any role other than administrator has been assigned. Until then, the office counts as still being set
+ * up.
+ */
 export const hasStaff = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('roleGrant').select('id').where('role', '<>', 'administrator').limit(1).execute()).length > 0
 
-/** Enough to look past records that were entered one by one for earlier years. */
+/**
+ * How many of the earliest dates are read: enough to see past isolated records entered retrospectively for earlier
+ * years.
+ */
 const most = 30
 
 /** The earliest days in a column of these rows. */

@@ -27,7 +27,10 @@ type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
 type TextSetting = {kind: 'text'; default: string; max: number}
 /** Lines of text in order, of at most `max` characters each. */
 type ListSetting = {kind: 'list'; default: string[]; max: number}
-/** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. `day`: or empty. `bands`: falling scores with commas, or empty. */
+/**
+ * A setting stored as a formatted string. `switch` is `on` or `off`, `time` is `HH:MM`, `day` is a date or empty, and
+ * `bands` is comma-separated descending scores or empty.
+ */
 type WordSetting = {kind: 'switch' | 'time' | 'day' | 'bands'; default: string}
 type RolesSetting = {kind: 'roles'; default: Role[]}
 type ModulesSetting = {kind: 'modules'; default: OptionalModule[]}
@@ -38,7 +41,7 @@ export const knownSettings = {
   'office.name': {kind: 'text', default: 'สำนักงานจังหวัด', max: 120},
   'office.address': {kind: 'text', default: '', max: 200},
   'office.phone': {kind: 'text', default: '', max: 60},
-  // Word takes no longer name of a font
+  // Microsoft Word limits font names to 31 characters.
   'office.typeface': {kind: 'text', default: 'TH SarabunPSK', max: 31},
   'office.thaiDigits': {kind: 'switch', default: 'off'},
   'office.paperCode': {kind: 'switch', default: 'on'},
@@ -46,15 +49,17 @@ export const knownSettings = {
   'modules.off': {kind: 'modules', default: []},
   'report.open': {kind: 'switch', default: 'off'},
   ...centreSettings,
-  // targets from slides on individual plans, not checked against the law (DV-02)
+  // These targets come from presentation slides on individual development plans and were not checked against the law
+  // (DV-02).
   'development.daysPerPerson': {kind: 'number', default: 10, min: 1, max: 60},
   'development.budgetPercent': {kind: 'number', default: 3, min: 1, max: 20},
-  // no law sets these
+  // No law prescribes the next two values.
   'development.hoursPerDay': {kind: 'number', default: 6, min: 1, max: 12},
   'development.gapBelow': {kind: 'number', default: 3, min: 1, max: 5},
-  // before this day rules find no breach in what is merely not recorded; the days below take its place
+  // Before this date, compliance rules do not treat missing records as a breach. The per-module dates below override
+  // it.
   'records.office': {kind: 'day', default: ''},
-  // since when these records are complete; empty: since the first of them
+  // The dates from which each module's records are complete. Empty means from the first record.
   'records.personnel': {kind: 'day', default: ''},
   'records.audit': {kind: 'day', default: ''},
   'records.committee': {kind: 'day', default: ''},
@@ -67,15 +72,15 @@ export const knownSettings = {
   'files.megabytes': {kind: 'number', default: 25, min: 1, max: 60},
   'imports.keptDays': {kind: 'number', default: 30, min: 1, max: 365},
   'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},
-  // the number is known from practice only, not read in the law (PS-10)
+  // This default comes from practice and was not checked against the law (PS-10).
   'probation.firstMonths': {kind: 'number', default: 3, min: 1, max: 12},
-  // no text on them was read; empty: those of the appraisal round
+  // No source was consulted for employees' rating bands. Empty means that the appraisal round's bands apply.
   'appraisal.employeeBands': {kind: 'bands', default: ''},
-  // whether the office has compared Mukda's text with its source; until then the signer is warned
+  // Whether the office has compared Mukda's wording with its official source. Until then, the signer sees a warning.
   'appraisal.sourceChecked': {kind: 'switch', default: 'off'},
   'control.formsChecked': {kind: 'switch', default: 'off'},
   'exports.keptDays': {kind: 'number', default: 7, min: 1, max: 30},
-  // no fewer than the law asks (LG-01)
+  // The minimum is the retention period that the law requires (LG-01).
   'traffic.keptDays': {kind: 'number', default: 90, min: 90, max: 730},
   'backup.kept': {kind: 'number', default: 7, min: 1, max: 365},
   'backup.keptMonths': {kind: 'number', default: 12, min: 0, max: 120},
@@ -84,16 +89,16 @@ export const knownSettings = {
   'signOn.passwords': {kind: 'switch', default: 'on'},
   'factor.roles': {kind: 'roles', default: []},
   'audit.secondLookDays': {kind: 'number', default: 3, min: 1, max: 60},
-  // no law sets it
+  // No law prescribes this period.
   'audit.answerAnewDays': {kind: 'number', default: 15, min: 1, max: 90},
   'audit.qualityLevelsChecked': {kind: 'switch', default: 'off'},
-  // in baht, for tests of ledgers; the office's own number, not read in the law
+  // The procurement threshold for ledger tests, in baht. It is office-defined and was not checked against the law.
   'audit.procurementLimit': {kind: 'number', default: 500_000, min: 1, max: 1_000_000_000},
-  // the most serious first: a finding of that level is reported to the governor at once
+  // The severity levels, most serious first. A finding of the first level is reported to the governor immediately.
   'audit.severities': {kind: 'list', default: ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ'], max: 60},
-  // the overall ratings in a report, best first
+  // The overall ratings of an audit report, best first.
   'audit.ratings': {kind: 'list', default: ['ดี', 'พอใช้', 'ควรปรับปรุง', 'ต้องปรับปรุงโดยเร็ว'], max: 60},
-  // the usual recipients of each kind of document, which the office chooses itself
+  // The default recipients of each type of audit document, as chosen by the office.
   'audit.distribution.notice': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
   'audit.distribution.draft-report': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
   'audit.distribution.report': {
@@ -108,7 +113,7 @@ export const knownSettings = {
     max: 240,
   },
   'audit.distribution.follow-up-report': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
-  // tort liability: none of these was read in the law, so pages show them as the office's own
+  // The time limits for tort liability cases. None was checked against the law, so pages show them as office-defined.
   'audit.tort.reportDays': {kind: 'number', default: 7, min: 1, max: 730},
   'audit.tort.committeeDays': {kind: 'number', default: 15, min: 1, max: 730},
   'audit.tort.inquiryDays': {kind: 'number', default: 60, min: 1, max: 730},
@@ -120,16 +125,17 @@ export const knownSettings = {
   'audit.tort.rulingYears': {kind: 'number', default: 2, min: 1, max: 30},
   'audit.tort.opinionYears': {kind: 'number', default: 1, min: 1, max: 30},
   'audit.tort.occurredYears': {kind: 'number', default: 10, min: 1, max: 30},
-  // no number was found in the law; this is the length of one cycle of assessments
+  // No period was found in the law, so the default is the length of one assessment cycle.
   'quality.independenceYears': {kind: 'number', default: 5, min: 1, max: 20},
-  // no law sets it
+  // No law prescribes this value.
   'integrity.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
   'integrity.tieMonths': {kind: 'number', default: 12, min: 1, max: 120},
-  // the sections on offences were not read, so the office lists them
+  // The office lists the sections of the law on offences itself, because they were not consulted for a default.
   'integrity.offenceSections': {kind: 'list', default: [] as string[], max: 120},
-  // the notices of ป.ป.ช. that list the posts were not read
+  // This default was not checked against the notices of the National Anti-Corruption Commission (ป.ป.ช.) that list the
+  // positions.
   'integrity.declaringPosts': {kind: 'list', default: ['บริหาร', 'อำนวยการ'], max: 120},
-  // known from practice only (EC-03)
+  // This default is based on practice only (EC-03).
   'ethics.ownReport': {kind: 'switch', default: 'on'},
 } satisfies Record<string, SettingDefinition>
 

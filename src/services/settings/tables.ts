@@ -11,7 +11,10 @@ declare module '#core' {
 /** Who made the change, when and why. */
 type SetBy = {setBy: string | null; setByName: string; setAt: string; reason: string | null}
 
-/** `value` is JSON, in force between two days, both included. A row is never changed; a new version follows it. */
+/**
+ * One version of a setting. `value` is JSON and applies from `fromDay` to `toDay` inclusive. Rows are never updated; a
+ * change adds a new version.
+ */
 export type SettingTable = SetBy & {
   id: string
   settingKey: string

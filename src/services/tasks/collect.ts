@@ -3,15 +3,18 @@ import type {AccountCaller} from './source.ts'
 import type {Task} from './task.ts'
 
 type Options = {
-  /** By default all that the office uses. */
+  /** The modules to collect tasks from. Defaults to all enabled modules. */
   modules?: readonly Module[]
-  /** Answers in place of a source that fails. Without it the failure is thrown. */
+  /** Returns fallback tasks for a source that fails. If omitted, the error is thrown. */
   onError?: (error: unknown) => Task[]
 }
 
 const hasAccount = (caller: Caller): caller is AccountCaller => caller.actor.accountId !== null
 
-/** A person's tasks. The sources that concern him are asked at once, so that a server works on several queries. */
+/**
+ * Collects a user's tasks. All relevant sources are queried concurrently, so that a database server can work in
+ * parallel.
+ */
 export async function collectTasks(deps: Deps, caller: Caller, options: Options = {}): Promise<Task[]> {
   if (!hasAccount(caller)) return []
   const {modules = modulesFor(deps, caller), onError} = options
@@ -19,7 +22,10 @@ export async function collectTasks(deps: Deps, caller: Caller, options: Options 
   return (await Promise.all(sources.map(({read}) => read(deps, caller).catch(onError)))).flat()
 }
 
-/** For pages, which one failing source must not take from everybody. */
+/**
+ * Collects tasks for a page. A failing source is logged and sets `incomplete`, so that it does not break the page for
+ * everyone.
+ */
 export async function availableTasks(deps: Deps, caller: Caller): Promise<{tasks: Task[]; incomplete: boolean}> {
   let incomplete = false
   const tasks = await collectTasks(deps, caller, {

@@ -1,35 +1,44 @@
 // What a new office does first in each module. The steps are shown on Today until all are done.
 import {type Ability, type Caller, type Deps, modulesFor, type Reader, type Translate} from '#core'
 
-/** Its texts are the messages `<messages>.label` and `.about`. It is done once `doneBy` finds a row. */
+/**
+ * A setup step that is complete once `doneBy` finds a row. Its texts are the messages `<messages>.label` and
+ * `<messages>.about`.
+ */
 type RecordStep = {
   messages: string
   href: string
   doneBy(db: Reader): {limit(rows: 1): {execute(): Promise<unknown[]>}}
 }
 
-/** A step whose module knows already whether it is done. Its texts are message keys. It is shown in any office. */
+/**
+ * A setup step whose module determines `isDone` itself. `label` and `about` are message keys. The step is shown even if
+ * the office is not new.
+ */
 type KnownStep = {label: string; about: string; href: string; isDone: boolean}
 
 type FirstStep = RecordStep | KnownStep
 
-/** `title` is a message key. The steps are in the order in which they can be taken. */
+/** A module's setup checklist. `title` is a message key, and the steps are in the order in which they can be done. */
 export type FirstSteps = {title: string; steps: FirstStep[]}
 
 declare module '#core' {
   interface Module {
-    /** Null for somebody whose work they are not. */
+    /** Returns the module's setup checklist, or null if the user is not responsible for these steps. */
     firstSteps?(ability: Ability, deps: Deps): Promise<FirstSteps | null>
   }
 }
 
-/** A step that was done stays done, so each process asks only until then. */
+/** Caches the completed steps. A completed step stays complete, so the process does not query it again. */
 const doneSteps = new WeakMap<Deps, Set<string>>()
 
 const textsOf = (step: FirstStep) =>
   'isDone' in step ? step : {label: `${step.messages}.label`, about: `${step.messages}.about`}
 
-/** The lists that still have an open step. `isNewOffice` is asked only if there may be one. */
+/**
+ * Returns the setup checklists that still have an incomplete step. `isNewOffice` is called only if a step may be
+ * incomplete.
+ */
 export async function openFirstSteps(deps: Deps, caller: Caller, isNewOffice: () => Promise<boolean>, t: Translate) {
   const done = doneSteps.getOrInsertComputed(deps, () => new Set())
   const isOpen = (step: FirstStep) => ('isDone' in step ? !step.isDone : !done.has(step.messages))

@@ -1,4 +1,5 @@
-// What waits for a person. Modules offer tasks; Today, the navigation, briefing, calendar and notifications read them.
+// A user's pending tasks. Modules supply the tasks, and the Today page, navigation, briefing, calendar and
+// notifications read them.
 export {availableTasks, collectTasks} from './collect.ts'
 export {type FirstSteps, openFirstSteps} from './first-steps.ts'
 export {buildQueue, type QueuedTask, queueDays, type Section, splitIntoItems} from './queue.ts'

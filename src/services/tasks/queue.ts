@@ -1,11 +1,12 @@
-// Ranks the tasks of all modules as one queue. Today, the counts in the navigation and the offer of the next task read it.
+// Ranks the tasks of all modules in one queue, used by the Today page, the navigation counts and the next-task
+// suggestion.
 import {addDays, type Day} from '#thai'
 import {maxItems, type Task, toDo} from './task.ts'
 
 /** Work that is due after more days than this is not in the queue yet. */
 export const queueDays = 30
 
-/** Work without a last day ranks as if it were due after this many days. */
+/** A task without a due date is ranked as if it were due in this many days. */
 const undatedDays = 7
 
 /** The sections of the queue, in their order. `later` is not shown until the reader asks for it. */
@@ -16,7 +17,7 @@ export type Section = (typeof sections)[number]
 /** `isCounted`: the task is included in the count of its entry in the navigation. */
 export type QueuedTask = Task & {section: Section; isCounted: boolean}
 
-/** Replaces a count by one task for each of its records, if its source has named them. */
+/** Expands a summary task into one task per record, if its source listed the records in `items`. */
 export function splitIntoItems(task: Task): Task[] {
   const {items, count: _, ...shared} = task
   return items?.length && items.length <= maxItems ? items.map((item) => ({...shared, ...item})) : [task]
@@ -29,7 +30,7 @@ function sectionOf({isRunning, kind, dueOn, tone}: Task, today: Day): Section {
   return dueOn && dueOn > addDays(today, queueDays) ? 'later' : 'soon'
 }
 
-/** Returns everything that the reader has to act on, each thing once, the most urgent first. */
+/** Returns the tasks that the user must act on, without duplicates, most urgent first. */
 export function buildQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
   const work = new Set(toDo(tasks))
   const [nextMeeting] = tasks
@@ -50,7 +51,10 @@ export function buildQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
     .filter(isFirstForItsForm())
 }
 
-/** Two counts can include the same record, such as a referral that is both overdue and reminded. It gets one row. */
+/**
+ * Creates a filter that keeps one row per record when several summary tasks include it, such as a referral that is
+ * overdue and also has a reminder.
+ */
 function isFirstForItsForm() {
   const firstLabels = new Map<string, string>()
   return ({form, about, label}: QueuedTask): boolean =>

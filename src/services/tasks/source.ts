@@ -9,7 +9,10 @@ export type ReadTasks = (deps: Deps, caller: AccountCaller) => Promise<Task[]>
 
 type Concerns = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
 
-/** `concerns` spares all others the source's queries. It is no permission: `read` must find nothing for them. */
+/**
+ * A provider of tasks. `concerns` only avoids running `read` for users who cannot have such tasks. It is not a
+ * permission check: `read` itself must return nothing for those users.
+ */
 export type TaskSource = {concerns: Concerns; read: ReadTasks}
 
 export const tasksFor = (concerns: Concerns, read: ReadTasks): TaskSource => ({concerns, read})
@@ -28,9 +31,9 @@ export function anyOf(...groups: Concerns[]): Concerns {
 
 declare module '#core' {
   interface Module {
-    /** Tasks of equal rank appear in this order. */
+    /** The module's task sources. Tasks of equal rank appear in this order. */
     tasks?: TaskSource[]
-    /** Notifications say of its tasks only that something waits. */
+    /** Hides the details of the module's tasks in notifications, which then say only that something is waiting. */
     discreet?: true
     /** Panels in the JSON of everybody's home page. */
     firstPage?(deps: Deps, caller: Caller, lang: Lang): Promise<Panel[]>

@@ -1,25 +1,31 @@
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 
-/** `due` and `breached` wait for the reader. The others only inform him, and a count among them is not on Today. */
+/**
+ * A task's urgency. `due` and `breached` need the user's action. `info` and `neutral` only inform, and a task with such
+ * a tone and a `count` is not shown on the Today page.
+ */
 export type Tone = 'due' | 'breached' | 'info' | 'neutral'
 
-/** One of the records that a count stands for. */
+/** One of the records included in a task's `count`. */
 export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper'> & {about: Message; form: string}
 
-/** A count of more records than this stays one row, which opens their list. */
+/** A task that counts more records than this stays a single row, which links to their list. */
 export const maxItems = 20
 
-/** A row of somebody's Today. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
+/** A row on a user's Today page. A task without `dueOn` has been waiting since `cameOn`, or has no date. */
 export type Task = {
   /**
-   * Begins with a verb if it is something to do. Notifications and calendars know a task by this key, so it is a stored
-   * value: under a new key everybody would be mailed the task again.
+   * The task's title, which begins with a verb if action is needed. Notifications and calendars identify a task by this
+   * message key, so changing the key would email the task to everyone again.
    */
   label: Message
-  /** Its second line on Today. By default that is the name of its entry in the navigation. */
+  /** The task's second line on the Today page. Defaults to the name of the task's navigation entry. */
   about?: Message
-  /** The record or list that the task is about. Notifications and calendars know a task by this address too. */
+  /**
+   * The path of the record or list that the task is about. Notifications and calendars also use it to identify the
+   * task.
+   */
   href: string
   /** The form that finishes the task, if that is not at `href`. Today opens the form. */
   form?: string
@@ -28,50 +34,59 @@ export type Task = {
   /** The label of the row that many such tasks share on Today. Set it if `label` differs from task to task. */
   groupLabel?: Message
   /**
-   * Places the task on Today whatever its day and tone. A `request` comes from a person who waits for the answer. A `note`
-   * is a link below the queue. A `standing` task needs no action now, and is left out.
+   * Sets the task's position on the Today page regardless of its date and tone. A `request` comes from a person
+   * awaiting an answer. A `note` is a link below the queue. A `standing` task needs no action now and is omitted.
    */
   kind?: 'signature' | 'request' | 'meeting' | 'note' | 'standing'
-  /** All the records of a count. Today shows these in place of the count. */
+  /** All the records included in `count`. The Today page shows them instead of the count. */
   items?: TaskItem[]
   /** The task is to record what happened on paper, so 'Record from paper' lists it. */
   isFromPaper?: boolean
   /** `about` names no person and nothing secret, so a calendar on an outside server may show it. */
   isAboutPublic?: boolean
-  /** How many things it stands for, if it names none of them. `dueOn` is then the earliest of their days. */
+  /** The number of records that a summary task stands for. `dueOn` is then their earliest due date. */
   count?: number
   dueOn?: Day | null
   cameOn?: Day
-  /** By default `due`. */
+  /** The task's urgency. Defaults to `due`. */
   tone?: Tone
-  /** It is notified, but is only a note on Today: it repeats another task, or the work is somebody else's. */
+  /**
+   * Marks a task that triggers a notification but is only a note on the Today page, because it repeats another task or
+   * is someone else's work.
+   */
   isReminder?: true
-  /** Its kind of notification, by default `other`. `none`: other tasks cover it, so it is no work of its own. */
+  /**
+   * The notification category, `other` by default. `none` means that other tasks cover this task, so it is neither
+   * notified nor counted as work.
+   */
   notice?: 'meeting' | 'decide' | 'returned' | 'asked' | 'none'
-  /** Notifications show neither its label nor its link. */
+  /** Hides the task's label and link in notifications. */
   secret?: boolean
-  /** It is notified as usual, but the administrator must not see that mail. For a count, this is about its latest. */
+  /**
+   * Hides the task's notification email from the administrator. For a task with a `count`, this refers to its latest
+   * record.
+   */
   unlisted?: boolean
   /** When the newest item of a count arrived, so that a new one is notified even if the count stays the same. */
   latest?: string | null
-  /** Its module already puts this day into the reader's calendar, as it does for a meeting. */
+  /** True if the module already adds this date to the user's calendar, as it does for a meeting. */
   hasCalendarEntry?: boolean
-  /** It is going on at this moment, and stands above all else on Today. */
+  /** True if the activity is in progress now, which puts the task at the top of the Today page. */
   isRunning?: boolean
   /** After a change that leads to the page at `href`, this task is offered as the next task before any other. */
   isNextStep?: boolean
-  /** Of a note, in the JSON of Today. */
+  /** The icon of a `note` task, in the JSON of the Today page. */
   icon?: string
 }
 
-/** One task for `count` things, or none if there are none. */
+/** Returns one summary task for `count` records, or no task if the count is 0. */
 export const countTask = (key: string, count: number, href: string, more?: Partial<Task>): Task[] =>
   count > 0 ? [{label: {key}, count, href, ...more}] : []
 
 /** Adds the record to a task that counts exactly one record, so that Today can name the record and open its form. */
 export const soleItem = (count: number, item: TaskItem): Pick<Task, 'items'> => (count === 1 ? {items: [item]} : {})
 
-/** Reads the records of a count, but only if the count is small enough for Today to name them. */
+/** Loads the records of a summary task, but only if there are few enough to list on the Today page. */
 export async function readItems(count: number, read: () => Promise<TaskItem[]>): Promise<Pick<Task, 'items'>> {
   if (count === 0 || count > maxItems) return {}
   const items = await read()
@@ -81,6 +96,6 @@ export async function readItems(count: number, read: () => Promise<TaskItem[]>):
 
 export const waits = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0
 
-/** All that the reader has to do, each thing once. */
+/** Returns the tasks that need the user's action, without reminders and tasks covered by other tasks. */
 export const toDo = (tasks: readonly Task[]): Task[] =>
   tasks.filter((task) => waits(task) && task.notice !== 'none' && !task.isReminder)

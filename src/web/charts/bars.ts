@@ -1,4 +1,4 @@
-// A bar for each row of a table, which is the chart's numbers too.
+// Horizontal bar charts. Each is drawn as a table with one bar per row, so it also shows the numbers.
 import type {Translate} from '#core'
 import {formatNumber} from '#thai'
 import {percentScale} from './percent.ts'
@@ -6,20 +6,20 @@ import {percentScale} from './percent.ts'
 type Shade = 'strong' | 'mid' | 'pale' | 'hollow' | 'late' | 'rest'
 type Mark = {x: number; width: number; shade: Shade}
 
-/** `late`: how many of `count` are overdue. */
+/** The data of one bar. `late` is how many of `count` are overdue. */
 type Counted = {label: string; count: number; href?: string; late?: number; shade?: Shade}
 
-/** So few things are drawn as a block each. */
+/** Up to this total count, each item is drawn as a separate block instead of a continuous bar. */
 const mostBlocks = 19
 
-/** Keeps a single block from filling the row. */
+/** The minimum length of the scale, which keeps a single block from filling the row. */
 const fewestPlaces = 5
 
 export function bars(title: string, rows: readonly Counted[], t: Translate) {
   const counts = rows.map(({count}) => count)
   const areBlocks = counts.reduce((sum, count) => sum + count, 0) <= mostBlocks
   const x = percentScale(0, Math.max(fewestPlaces, ...counts))
-  // beside late ones the others are hollow, so that they differ without colour
+  // If any items are overdue, the others are drawn hollow, so that they can be told apart without colour.
   const usual = rows.some(({late}) => late) ? 'hollow' : 'mid'
   const marksOf = ({count, late = 0, shade = usual}: Counted): Mark[] =>
     areBlocks
@@ -42,7 +42,10 @@ export function bars(title: string, rows: readonly Counted[], t: Translate) {
   }
 }
 
-/** `width`: percent of the whole, or null if there is nothing to measure; `value` then says why. */
+/**
+ * The data of one gauge. `width` is a percentage, or null if there is nothing to measure, in which case `value` says
+ * why.
+ */
 type Measured = {label: string; href: string | null; value: string; width: number | null}
 
 /** Bars that each show a share of a whole. */

@@ -1,4 +1,4 @@
-// Charts along days. Each has its numbers as `rows`, for a table that only screen readers get.
+// Charts with a date axis. Each also provides its data as `rows`, for a table that only screen readers see.
 import {scaleBand, scaleLinear} from 'd3-scale'
 import {area, line} from 'd3-shape'
 import {type Day, dayNumber, formatDay, formatNumber, type Lang} from '#thai'
@@ -6,7 +6,10 @@ import {percentScale} from './percent.ts'
 
 type Point = {day: Day; count: number}
 
-/** The pixels between the axis and the highest value; the templates leave room around them for labels. */
+/**
+ * The y-coordinate of the axis in pixels. The highest value is drawn at `topY`, and templates leave room around both
+ * for labels.
+ */
 const axisY = 84
 const topY = 20
 
@@ -23,7 +26,10 @@ function dayScale(from: Day, to: Day): (day: Day) => number {
 const rowsOf = (points: readonly Point[], lang: Lang) =>
   points.map(({day, count}) => ({label: formatDay(day, lang, 'short'), value: formatNumber(count)}))
 
-/** A count of what is late, on days in order. Null with fewer than two days, which show no trend. */
+/**
+ * Builds a line chart of overdue counts from points in date order. Returns null for fewer than two points, which show
+ * no trend.
+ */
 export function trend(title: string, points: readonly Point[], lang: Lang) {
   const [first, ...later] = points
   const last = later.at(-1)
@@ -49,14 +55,14 @@ export function trend(title: string, points: readonly Point[], lang: Lang) {
   }
 }
 
-/** Every so many columns one has its day written below it. */
+/** The maximum number of date labels under a column chart. */
 const mostLabels = 4
 
-/** A column for each period, named by its first day. */
+/** Builds a chart with one column per period, labelled with the period's start date. */
 export function columns(title: string, points: readonly Point[], lang: Lang) {
   const days = points.map(({day}) => day)
   const every = Math.max(4, Math.ceil(points.length / mostLabels))
-  // a label begins at its column, so the last ones have no room for it
+  // A label starts at its column's left edge, so the last columns have no room for one.
   const hasLabel = (at: number) => at === 0 || (at % every === 0 && at + every / 2 < points.length)
   const band = scaleBand(days, [0, 1000]).paddingInner(0.25).round(true)
   const y = heightScale(points)
@@ -79,7 +85,7 @@ export function columns(title: string, points: readonly Point[], lang: Lang) {
 
 type Moment = {day: Day; label: string}
 
-/** The time from a beginning to a last day, with what happened on the way, and how far today has come. */
+/** Builds a timeline from a start date to a due date, with markers for events and for today. */
 export function timeline(title: string, moments: Record<'from' | 'now' | 'due', Moment>, events: Moment[], lang: Lang) {
   const {from, now, due} = moments
   const isLate = due.day < now.day

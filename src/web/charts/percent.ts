@@ -1,6 +1,6 @@
 import {scaleLinear} from 'd3-scale'
 
-/** Places the values between two ends from 0 to 100, with one decimal. */
+/** Returns a function that maps values between `from` and `to` to 0–100, rounded to one decimal. */
 export function percentScale(from: number, to: number): (value: number) => number {
   const scale = scaleLinear([from, to], [0, 1000]).clamp(true)
   return (value) => Math.round(scale(value)) / 10

@@ -3,8 +3,8 @@ import {z} from 'zod'
 import type {Problem} from '#lib'
 
 /**
- * Adds to a schema the problems that concern several fields. `problems` is given the fields that could be read (the
- * others are undefined), so that a person hears of everything at once.
+ * Adds cross-field validation to a schema. `problems` runs even if some fields are invalid (those are undefined), so
+ * that the user sees all errors at once.
  */
 export function withCrossChecks<S extends z.ZodType<object>>(
   schema: S,
@@ -17,12 +17,12 @@ export function withCrossChecks<S extends z.ZodType<object>>(
       if (!wrong.has(field))
         context.addIssue({code: 'custom', path: [field], message: message.key, params: message.values})
   })
-  // run it even when a single field is wrong
+  // Run the check even when an individual field is invalid.
   check._zod.def.when = () => true
   return schema.check(check as never)
 }
 
-/** A problem with one field, by the key of its message. */
+/** Builds a validation error for a field from a message key. */
 export const problemAt = (field: string, key: string, values?: Problem['message']['values']): Problem => ({
   field,
   message: values ? {key, values} : {key},

@@ -4,7 +4,7 @@ import {z} from 'zod'
 import type {Message} from '#lib'
 import {arabicDigits, cleanLines, cleanProse, plainNumber, readBaht, readThaiDate} from '#thai'
 
-/** What was typed, cleaned. A missing field counts as an empty one. */
+/** Builds a string schema that normalises its input with `clean`. A missing field counts as empty. */
 const cleanedBy = (clean: (text: string) => string) =>
   z
     .string('form.unreadable')
@@ -20,7 +20,7 @@ const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
   return z.NEVER
 }
 
-/** Text that must be there, at most `max` characters. */
+/** Required text of at most `max` characters. */
 export const requiredText = (max: number, input = typed) =>
   input.pipe(z.string().min(1, 'form.required').max(max, 'form.tooLong'))
 
@@ -28,13 +28,16 @@ export const requiredText = (max: number, input = typed) =>
 export const optionalText = (max: number, input = typed) =>
   input.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
 
-/** A number that is a name, such as that of a post. */
+/** A required identifying number that is stored as text, such as a position number. */
 export const numberText = (max: number) => requiredText(max).transform(plainNumber)
 
-/** The same, or null when nothing was typed. */
+/** An optional identifying number that is stored as text, such as a position number. Null if empty. */
 export const optionalNumberText = (max: number) => optionalText(max).transform((text) => text && plainNumber(text))
 
-/** Words typed one per line, in their order and without duplicates: at least one, each of at most `max` characters. */
+/**
+ * A list entered one item per line, in order and without duplicates. It needs at least one item, and each has at most
+ * `max` characters.
+ */
 export const words = (max: number) =>
   typed.transform((text, context) => {
     const lines = [...new Set(text.split('\n'))].filter(Boolean)
@@ -48,14 +51,14 @@ function readDay(text: string, context: z.RefinementCtx) {
   return read.ok ? read.day : refuse(context, read.problem)
 }
 
-/** A day in any form that Thai officials write, returned as `YYYY-MM-DD`. */
+/** A required date in any format that Thai officials use, parsed to `YYYY-MM-DD`. */
 export const thaiDate = () =>
   typed.transform((text, context) => (text ? readDay(text, context) : refuse(context, {key: 'form.required'})))
 
-/** The same, or null when nothing was typed. */
+/** An optional date in any format that Thai officials use, parsed to `YYYY-MM-DD`. Null if empty. */
 export const optionalThaiDate = () => typed.transform((text, context) => (text ? readDay(text, context) : null))
 
-/** `zero`: zero is allowed. */
+/** Options for a money field. Set `zero` to accept an amount of zero. */
 type Amount = {zero?: boolean}
 
 function readSatang(text: string, amount: Amount, context: z.RefinementCtx) {
@@ -67,7 +70,7 @@ function readSatang(text: string, amount: Amount, context: z.RefinementCtx) {
 export const baht = (amount: Amount = {}) =>
   typed.transform((text, context) => readSatang(text, amount, context) ?? refuse(context, {key: 'form.required'}))
 
-/** The same, or null when nothing was typed. */
+/** An optional amount entered in baht and returned in satang. Null if empty. */
 export const optionalBaht = (amount: Amount = {}) =>
   typed.transform((text, context) => readSatang(text, amount, context))
 
@@ -86,14 +89,14 @@ export const wholeNumber = (min: number, max: number) =>
     .transform((text, context) => (text ? readWhole(text, context) : refuse(context, {key: 'form.required'})))
     .pipe(between(min, max))
 
-/** The same, or null when nothing was typed. */
+/** An optional whole number in Arabic or Thai digits. Null if empty. */
 export const optionalWholeNumber = (min: number, max: number) =>
   written.transform((text, context) => (text ? readWhole(text, context) : null)).pipe(between(min, max).nullable())
 
 const chosen = <const V extends string>(values: readonly V[], text: string, context: z.RefinementCtx): V =>
   values.find((value) => value === text) ?? refuse(context, {key: text ? 'form.choiceUnknown' : 'form.choiceRequired'})
 
-/** One of the values. */
+/** A required choice of one of `values`. */
 export const choice = <const V extends string>(values: readonly V[]) =>
   typed.transform((text, context) => chosen(values, text, context))
 
@@ -108,17 +111,19 @@ export const choices = <const V extends string>(values: readonly V[]) =>
     .nullish()
     .transform((sent, context) => [sent ?? []].flat().map((text) => chosen(values, text, context)))
 
-/** Whatever was ticked, each once, for an action that checks the values itself. */
+/** The distinct values of the ticked checkboxes, unvalidated, for an action that validates them itself. */
 export const anyTicked = () =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()
     .transform((sent) => [...new Set([sent ?? []].flat().filter(Boolean))])
 
-/** No page offers more at once, and no database takes any number of values in one question. */
+/**
+ * The maximum number of ticked checkboxes. No page offers more, and databases limit the number of values in one query.
+ */
 const mostTicked = 1000
 
-/** Ids of what was ticked, each once; at least one. */
+/** The distinct IDs of the ticked checkboxes. At least one is required. */
 export const ticked = () =>
   z
     .union([z.string(), z.array(z.string())])

@@ -1,4 +1,4 @@
-// Turns zod's issues into problems at fields. Schemas name their messages by key.
+// Converts Zod issues to field errors. A schema's error messages are translation keys.
 import type {ZodError} from 'zod'
 import type {Message, Problem} from '#lib'
 

@@ -1,11 +1,15 @@
-// Finds the days in a form that say that something was done before today, and hands them on with the form's events.
+// Finds backdated entries in a form (dates of acts before today) and passes them, with the form's events, to each
+// module's `onPastDays`.
 import type {Deps, NewEvent, Tx} from '#core'
 import {type Day, isDay} from '#thai'
 import type {Present} from './field-set.ts'
 
 declare module '#core' {
   interface Module {
-    /** Runs in the transaction of a form in which these past days were typed, with the events that it recorded. */
+    /**
+     * Called within a form's transaction when the user entered past dates for acts. Receives those dates and the events
+     * that the form recorded.
+     */
     onPastDays?(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void>
   }
 }

@@ -1,4 +1,5 @@
-// Questions before a form is saved: a day far from today, rows that make no table, and what would follow from the change.
+// Asks the user to confirm before a form is saved: for a date far from today, for text rows that will not print as a
+// table, and for side effects of the change.
 import {hash} from 'node:crypto'
 import type {Translate} from '#core'
 import {conflict} from '#lib'
@@ -7,10 +8,13 @@ import type {Ctx} from '../http/context.ts'
 import {flattened, type Present} from './field-set.ts'
 import type {FormState} from './form-route.ts'
 
-/** Something that follows from a record, such as a last day, as people read it. Labels are unique in a list. */
+/** A value derived from a record, such as a deadline, formatted for display. Labels must be unique within a list. */
 export type Consequence = {label: string; value: string | null}
 
-/** The hidden field that says which questions were seen. A program that does not send it is never asked. */
+/**
+ * The hidden field that holds a hash of the confirmation questions the user has seen. An API client that omits it is
+ * never asked to confirm.
+ */
 const confirmedField = 'confirmed'
 
 export const hasUsualDays = (fields: Present): boolean =>
@@ -22,14 +26,20 @@ export const hasProse = (fields: Present): boolean => proseFields(fields).length
 
 export const canBeAsked = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
 
-/** Part of a form's model, so that every template sends it with `submission` and `version`. */
+/**
+ * Builds the hidden `confirmed` value of a form's model, which every template submits along with `submission` and
+ * `version`.
+ */
 export const confirmation = ({detail, values}: FormState) => ({
   confirmed: String(detail.digest ?? values?.[confirmedField] ?? 'none'),
 })
 
 type FarDays = {fields: Present; input: object; stored: object | null | undefined; messages: string; today: Day}
 
-/** A day that was stored before has been asked about already. */
+/**
+ * Builds a confirmation question for each date that is unusually far from today. Dates that are already stored are not
+ * questioned again.
+ */
 export function farDays({fields, input, stored, messages, today}: FarDays, t: Translate): string[] {
   const before = new Map(Object.entries(stored ?? {}))
   return Object.entries(input).flatMap(([name, day]) => {
@@ -70,7 +80,10 @@ export function differences(before: readonly Consequence[], after: readonly Cons
   })
 }
 
-/** @throws Refusal conflict, unless the person has seen exactly these questions and sent the form again */
+/**
+ * Requires the user to have confirmed exactly these questions by submitting the form again.
+ * @throws Refusal conflict, with the questions to show
+ */
 export function requireConfirmed({state}: Ctx, questions: string[]): void {
   if (questions.length === 0) return
   const digest = hash('sha256', questions.join('\n')).slice(0, 16)
@@ -78,7 +91,9 @@ export function requireConfirmed({state}: Ctx, questions: string[]): void {
   throw conflict('form.askBack.title', {questions, digest, hadFiles: state.uploads.length > 0})
 }
 
-/** The text and the items of the notice over a form that came back with questions; null for any other refusal. */
+/**
+ * Builds the notice above a form that is shown again with confirmation questions. Returns null for any other refusal.
+ */
 export function questionsNotice({detail}: FormState, t: Translate) {
   if (!Array.isArray(detail.questions)) return null
   return {

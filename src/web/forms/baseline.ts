@@ -1,5 +1,5 @@
-// The baseline of a versioned form: a short hash of each stored value that the page was drawn with. The page sends the
-// baseline back, which tells the fields that the person changed from those that somebody else changed meanwhile.
+// The baseline of a versioned form: a short hash of each stored value that the page was rendered with. The page submits
+// the baseline, so the server can distinguish the user's changes from concurrent changes by someone else.
 import {hash} from 'node:crypto'
 import {blindIndex, type Keys} from '#lib'
 import type {Ctx} from '../http/context.ts'
@@ -11,12 +11,18 @@ const entryPattern = new RegExp(`.{${2 * hashLength}}`, 'g')
 
 const shortHash = (text: string): string => hash('sha256', text, 'base64url').slice(0, hashLength)
 
-/** Browsers send line ends as CRLF, a single ticked box as a string, and nothing for an empty group of boxes. */
+/**
+ * Normalises a form value for comparison. Browsers send line ends as CRLF, a single ticked box as a string, and nothing
+ * for an empty group of boxes.
+ */
 const normalize = (value: unknown): string => [value ?? []].flat().sort().join('\n').replaceAll('\r\n', '\n').trim()
 
 export const isSameValue = (one: unknown, other: unknown): boolean => normalize(one) === normalize(other)
 
-/** The hashes of values depend on a key of the server and on the account, so nobody can test a guess against them. */
+/**
+ * Returns the function that hashes field values. The hashes depend on a server key and the account, so nobody can test
+ * a guess against them.
+ */
 function valueHasher(keys: Keys, {state}: Ctx) {
   const secret = blindIndex(keys, 'form baseline', state.caller.actor.accountId ?? '')
   return (name: string, value: unknown) => shortHash(`${secret}\n${name}\n${normalize(value)}`)

@@ -1,10 +1,16 @@
 // Fields that appear only while another field has a certain value. Each condition of a form gets a number. The field
 // carries that number, and so do the choices that meet the condition; `conditions.css` does the rest, without a script.
 
-/** `field` is a select, a group of radios or a checkbox. A ticked checkbox has the value `yes`. */
+/**
+ * Shows a field only while another `field` (a select, radio group or checkbox) has one of the values in `is`. A ticked
+ * checkbox has the value `yes`.
+ */
 export type Condition = {field: string; is: readonly string[]}
 
-/** `conditions.css` has one rule for each number. Fields with further conditions are always shown. */
+/**
+ * The maximum number of visibility conditions per form, because `conditions.css` has one rule for each. Fields with
+ * further conditions are always shown.
+ */
 const maxConditions = 8
 
 const keyOf = ({field, is}: Condition): string => JSON.stringify([field, is])

@@ -1,11 +1,11 @@
-// The part of a form that follows from a declared correction or withdrawal. The form adds its path and its `load`.
+// Builds the common parts of a form declaration for a correction or withdrawal. The caller adds `path` and `load`.
 import type {Declared, Deps, Reader, Tx} from '#core'
 import {notFound} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import * as field from './field.ts'
 import type {Submission} from './form-declaration.ts'
 
-/** Why something is corrected or withdrawn. It goes into the event. */
+/** The field for the reason of a correction or withdrawal, which is stored in the audit event. */
 export const correctionReason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})
 
 type Identified = {id: string; version?: number}
@@ -27,7 +27,10 @@ function declaredForm<Row extends Identified, Input, Result>(deps: Deps, declare
   }
 }
 
-/** Shows the row as it stands. The form names its `fields`, among them `reason: correctionReason`. */
+/**
+ * Builds the form options for a correction, prefilled with the row's current values. The caller adds `fields`,
+ * including `reason: correctionReason`.
+ */
 export const correctionForm = <Row extends Identified, Input, Result>(
   deps: Deps,
   correction: Declared<Row, Input, Result>,
@@ -37,7 +40,7 @@ export const correctionForm = <Row extends Identified, Input, Result>(
   merges: true,
 })
 
-/** Asks for the reason, unless the form names other `fields`. */
+/** Builds the form options for a withdrawal. The form asks only for a reason, unless the caller overrides `fields`. */
 export const withdrawalForm = <Row extends Identified, Input, Result>(
   deps: Deps,
   withdrawal: Declared<Row, Input, Result>,
@@ -47,8 +50,8 @@ export const withdrawalForm = <Row extends Identified, Input, Result>(
 })
 
 /**
- * A button on another page, which asks nothing. The part `param` of the path names the row, and `:id` its record.
- * The row need not be loaded, so a second click is no error.
+ * Builds the form options for a withdrawal button that has no page or fields of its own. The path parameter `param`
+ * identifies the row, and `:id` its parent record. The row is not loaded first, so a second click causes no error.
  */
 export const withdrawalButton = <Row, Result>(deps: Deps, withdrawal: Declared<Row, object, Result>, param = 'id') => ({
   run: (tx: Tx, _record: unknown, input: object, sent: Submission) =>
@@ -56,8 +59,8 @@ export const withdrawalButton = <Row, Result>(deps: Deps, withdrawal: Declared<R
 })
 
 /**
- * A `load` for a record with the one of its entries that the part `param` of the path names.
- * Give it a name before the form: called inside the declaration, its type is inferred too late.
+ * Builds a form's `load` for a parent record and its child entry, which the path parameter `param` identifies. Assign
+ * the result to a constant first: inside the form declaration, its type is inferred too late.
  */
 export const loadEntry =
   <Parent extends Identified, Entry extends Identified>(

@@ -1,4 +1,4 @@
-// What follows from the declared fields of a form: its widgets, its first values, its input and its JSON schema.
+// Derives a form's widgets, initial values, parsed input and JSON schema from its declared fields.
 import type {z} from 'zod'
 import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
@@ -10,23 +10,28 @@ import type {FieldDefinition, FormValues} from './form.ts'
 
 export type Fields = Record<string, Field>
 
-/** The values of valid fields, as an action takes them. */
+/** The validated values of a form's fields, as passed to an action. */
 export type Input<F extends Fields> = {[Name in keyof F]: z.output<F[Name]['schema']>}
 
-/** The same with the version that the form showed, for an action that compares it. */
+/**
+ * Validated form input with the record version that the form showed, for an action that checks for concurrent changes.
+ */
 export type Versioned<F extends Fields> = Input<F> & {version: number}
 
-/** Fields as one record needs them. Null leaves a field out, and its value is then null whatever was sent. */
+/**
+ * Overrides of a form's fields for one record. Null removes a field, whose value is then null regardless of what was
+ * submitted.
+ */
 export type Adapted<F extends Fields> = {
   [Name in keyof F]?: Field<Input<F>[Name]> | (null extends Input<F>[Name] ? null : never)
 }
 
 export type WidgetChanges<F extends Fields> = {[Name in keyof F]?: Partial<Widget> | null | undefined}
 
-/** The fields of one form for one record. */
+/** A form's fields after `adapt` has been applied for one record. Removed fields are null. */
 export type Present = Record<string, Field | null>
 
-/** By the names under which they are sent: repeated rows stand for the fields of each row. */
+/** Lists a form's fields under their submitted names, expanding repeated rows into the fields of each row. */
 export const flattened = (fields: Present): [string, Field][] =>
   Object.entries(fields).flatMap(([name, field]): [string, Field][] => {
     if (!field?.rows) return field ? [[name, field]] : []
@@ -67,7 +72,10 @@ export function widgetsOf(fields: Present, messages: string, t: Translate, chang
   return {visible, hidden}
 }
 
-/** Stored values as a person would type them. A text that is no stored value, as from a query, stays as it is. */
+/**
+ * Formats stored values, such as dates and money, for form inputs. Text that is not in the stored format, such as a
+ * query parameter, is left unchanged.
+ */
 export function typedValues(widgets: readonly FieldDefinition[], row: object, lang: Lang): FormValues {
   const stored = new Map<string, unknown>(Object.entries(row))
   const known = widgets.filter(({name}) => stored.has(name))
@@ -85,7 +93,10 @@ function typed(kind: FieldDefinition['kind'], value: unknown, lang: Lang): strin
 
 type Sent = {body: Readonly<Record<string, unknown>>; uploads?: State['uploads']}
 
-/** `partial` lacks the fields that are wrong. `problemsWith` gives theirs, and more for the other fields. */
+/**
+ * Parses a submitted form. `partial` holds the valid fields. `problemsWith(more)` returns the field errors, plus those
+ * errors in `more` whose fields have none yet.
+ */
 export function readInput<T extends object>(fields: Present, {body, uploads = []}: Sent) {
   const problems: Problem[] = []
   function readField(name: string, {widget, schema}: Field): unknown {
@@ -111,7 +122,10 @@ export function readInput<T extends object>(fields: Present, {body, uploads = []
   return {partial: Object.fromEntries(values) as Partial<T>, problemsWith}
 }
 
-/** Reads values by declared fields outside a form, as for a row of a workbook. @throws Refusal invalid */
+/**
+ * Validates values against declared fields outside a form, such as a workbook row.
+ * @throws Refusal invalid
+ */
 export function parseFields<F extends Fields>(
   fields: F,
   body: Sent['body'],
@@ -123,7 +137,7 @@ export function parseFields<F extends Fields>(
   return partial as Input<F>
 }
 
-/** The fields of repeated rows, by a regular expression for the names under which they are sent. */
+/** Pairs each field of repeated rows with a regular expression that matches its submitted names. */
 const rowPatterns = (fields: Fields) =>
   Object.values(fields).flatMap(({rows}) =>
     Object.entries(rows?.fieldsOf('') ?? {}).map(([part, each]): [string, Field] => {
@@ -134,7 +148,7 @@ const rowPatterns = (fields: Fields) =>
 
 const typedKinds = new Set<unknown>(['text', 'textarea', 'email', 'tel', 'number', 'money', 'date'])
 
-/** What was typed into these fields, in the order in which it was sent: no choice, hidden value or password. */
+/** Lists the text that the user typed, in submission order. Choices, hidden values and passwords are excluded. */
 export function typedTexts(fields: Fields, body: State['body']): string[] {
   const patterns = rowPatterns(fields)
   const fieldOf = (name: string) => fields[name] ?? patterns.find(([pattern]) => name.match(pattern))?.[1]
@@ -157,7 +171,10 @@ const jsonTypeOf = ({widget: {kind, max}}: Field) => ({
   ...(max && {maxLength: max}),
 })
 
-/** What a program may send. Choices and required fields can depend on the record, so only the form's page names them. */
+/**
+ * Builds the JSON schema of a form for API clients. It omits choices and required fields, which can depend on the
+ * record and appear only on the form's page.
+ */
 export function jsonSchemaOf(fields: Fields): object {
   const single = Object.entries(fields).filter(([, {rows}]) => !rows)
   const patterns = rowPatterns(fields).map(([pattern, each]) => [pattern, jsonTypeOf(each)])

@@ -1,4 +1,4 @@
-// The kinds of form field. One declaration gives a field its widget, its validation and its description for programs.
+// The types of form field. One declaration defines a field's widget, its validation and its API description.
 import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Day} from '#thai'
@@ -6,23 +6,29 @@ import * as parse from '#web/fields'
 import type {Upload} from '../http/context.ts'
 import type {FieldDefinition, Option} from './form.ts'
 
-/** The label is the message `<messages>.field.<name>` unless another is named; `help: true` is `<messages>.help.<name>`. */
+/**
+ * How a field is displayed. The default label is the message `<messages>.field.<name>`, and `help: true` uses
+ * `<messages>.help.<name>`.
+ */
 export type Widget = Omit<FieldDefinition, 'name' | 'kind' | 'label' | 'help' | 'options'> & {
   kind: FieldDefinition['kind'] | 'hidden'
   label?: string
   help?: string | true
   options?: readonly Option[] | ((t: Translate) => readonly Option[])
-  /** For a date: a day that is more than so many days from today is asked back once. */
+  /** For a date field: the user must confirm a date that is more than this many days from today. */
   usualWithin?: number
-  /** For a date: it says when something was done, so a day before today is a late entry. */
+  /** For a date field: it records when something was done, so a date before today counts as a backdated entry. */
   isActDay?: boolean
-  /** For a textarea: it keeps pasted tables, and rows whose columns are uncertain are asked back once. */
+  /** For a textarea: pasted tables are preserved, and the user must confirm rows whose columns are ambiguous. */
   keepsTables?: boolean
 }
 
 export type Field<T = unknown> = {widget: Widget; schema: z.ZodType<T>; rows?: Rows<Record<string, Field>>}
 
-/** `fieldsOf` gives the fields of the row with that key, and `nameOf` the name under which one of them is sent. */
+/**
+ * A group of fields that repeats for each key. `fieldsOf` returns the fields of one row, and `nameOf` the name under
+ * which a field is submitted.
+ */
 type Rows<F> = {keys: readonly string[]; fieldsOf(key: string): F; nameOf(field: string, key: string): string}
 
 type Extras = Partial<Widget>
@@ -30,13 +36,13 @@ type Extras = Partial<Widget>
 /** An optional field that is left empty has the value null. */
 type Value<T, E> = E extends {optional: true} ? T | null : T
 
-/** For a field that none of the kinds below fits. */
+/** Creates a field from any widget and schema, for cases that no standard field type covers. */
 export const custom = <T>(widget: Widget, schema: z.ZodType<T>): Field<T> => ({widget, schema})
 
-/** The same widget, read by another schema. */
+/** Returns a copy of a field that is validated by another schema. */
 export const parsedBy = <T>({widget}: Field, schema: z.ZodType<T>): Field<T> => ({widget, schema})
 
-/** A required field that `adapt` may leave out. */
+/** Types a required field as nullable, so that the form's `adapt` may remove it. */
 export const omissible = <T>(field: Field<T>): Field<T | null> => field
 
 function either<T, E extends Extras>(
@@ -54,7 +60,10 @@ export const text = <const E extends Extras>(max: number, extras?: E) =>
 export const textarea = <const E extends Extras>(max: number, extras?: E) =>
   either({kind: 'textarea', max}, parse.requiredText(max), parse.optionalText(max), extras)
 
-/** A textarea that keeps pasted tables. Show it by `partials/paper/typed`, and on paper by `typedBlocks`. */
+/**
+ * A textarea that preserves pasted tables. Render its value with `partials/paper/typed`, and in printed documents with
+ * `typedBlocks`.
+ */
 export const prose = <const E extends Extras>(max: number, extras?: E) =>
   either(
     {kind: 'textarea', max, keepsTables: true},
@@ -63,25 +72,25 @@ export const prose = <const E extends Extras>(max: number, extras?: E) =>
     extras,
   )
 
-/** Typed in any form that Thai officials write; its value is `YYYY-MM-DD`. */
+/** A date field that accepts any format that Thai officials use. Its value is `YYYY-MM-DD`. */
 export const date = <const E extends Extras>(extras?: E) =>
   either({kind: 'date'}, parse.thaiDate(), parse.optionalThaiDate(), extras)
 
 /**
- * The day on which something was sent, received, held or decided. A day before today is listed for the auditors, and
- * one about a year away is asked back, since its year is likely mistyped.
+ * A field for the date on which something was sent, received, held or decided. A date before today is listed for the
+ * auditors. A date about a year or more away must be confirmed, since its year is probably mistyped.
  */
 export const actDay = <const E extends Extras>(extras?: E) =>
   date({isActDay: true, usualWithin: 330, ...extras}) as Field<Value<Day, E>>
 
-/** A deadline or a day that is planned. One about a year away is asked back too. */
+/** A field for a deadline or planned date. The user must confirm a date about a year or more away. */
 export const plannedDay = <const E extends Extras>(extras?: E) =>
   date({usualWithin: 330, ...extras}) as Field<Value<Day, E>>
 
 export const integer = <const E extends Extras>(min: number, max: number, extras?: E) =>
   either({kind: 'number'}, parse.wholeNumber(min, max), parse.optionalWholeNumber(min, max), extras)
 
-/** Typed in baht; its value is in satang. `zero`: zero is allowed. */
+/** A money field, entered in baht, whose value is in satang. Set `zero` to accept an amount of zero. */
 export const money = <const E extends Extras>(amount: {zero?: boolean}, extras?: E) =>
   either({kind: 'money'}, parse.baht(amount), parse.optionalBaht(amount), extras)
 
@@ -90,7 +99,7 @@ export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras
 const labelled = (values: readonly string[], keyPrefix: string) => (t: Translate) =>
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
-/** One of the values, each labelled by the message `<keyPrefix>.<value>`. */
+/** Radio buttons for choosing one of `values`, each labelled by the message `<keyPrefix>.<value>`. */
 export const radios = <const V extends string, const E extends Extras>(
   values: readonly V[],
   keyPrefix: string,
@@ -103,29 +112,32 @@ export const radios = <const V extends string, const E extends Extras>(
     extras,
   )
 
-/** The same in a drop-down list. */
+/** A drop-down list for choosing one of `values`, each labelled by the message `<keyPrefix>.<value>`. */
 export const select = <const V extends string, const E extends Extras>(
   values: readonly V[],
   keyPrefix: string,
   extras?: E,
 ) => radios(values, keyPrefix, {...extras, kind: 'select'}) as Field<Value<V, E>>
 
-/** The id of a record, chosen among the options that the form's `widgets` gives. The action checks that it is one. */
+/**
+ * A drop-down list for a record's ID, with options supplied by the form's `widgets`. The action must check that the ID
+ * is a valid choice.
+ */
 export const reference = <const E extends Extras>(extras?: E) =>
   either({kind: 'select'}, parse.requiredText(26), parse.optionalText(26), extras)
 
-/** A value that the form carries along unseen. It comes from `values`, and is left out of the page when it is empty. */
+/** A hidden field. Its value comes from the form's `values`, and the field is omitted from the page when empty. */
 export const hidden = <T>(schema: z.ZodType<T>) => custom({kind: 'hidden'}, schema)
 
 /** Any number of the values, each labelled by the message `<keyPrefix>.<value>`. */
 export const checkboxes = <const V extends string>(values: readonly V[], keyPrefix: string, extras?: Extras) =>
   custom({kind: 'checkboxes', options: labelled(values, keyPrefix), ...extras}, parse.choices(values))
 
-/** Its value is the list of uploads. Their kind and size are checked where they are stored. */
+/** A field for uploading several files. Their type and size are validated when they are stored. */
 export const files = (extras?: Extras) =>
   custom({kind: 'file', multiple: true, optional: true, ...extras}, z.custom<Upload[]>())
 
-/** One upload. */
+/** A field for uploading one file. */
 export function file<const E extends Extras>(extras?: E) {
   const first = z.custom<Upload[]>().transform(([upload]) => upload ?? null)
   const required = first.pipe(z.custom<Upload>((upload) => upload !== null, 'form.required'))
@@ -136,8 +148,8 @@ export function file<const E extends Extras>(extras?: E) {
 export const rowField = (field: string, key: string | number): string => `${field}-${key}`
 
 /**
- * The same fields for each of several keys, as in the rows of a table. Its value lists the rows. Where the keys depend
- * on the record, the form declares it with none and gives them in `adapt`.
+ * Repeats a group of fields for each key, like the rows of a table. The value is the list of rows. If the keys depend
+ * on the record, declare the field without keys and supply them in `adapt`.
  */
 export const rows = <F extends Record<string, Field>>(
   rows: Omit<Rows<F>, 'nameOf'> & {nameOf?: Rows<F>['nameOf']},

@@ -1,4 +1,4 @@
-// What a module declares of its forms. `formGroup` serves them.
+// The types with which a module declares its forms. `formGroup` turns a declaration into routes.
 import type {Reader, Translate, Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import type {Ctx} from '../http/context.ts'
@@ -11,50 +11,65 @@ import type {FormState} from './form-route.ts'
 
 type Awaitable<T> = T | Promise<T>
 
-/** What the forms of one kind of record share. */
+/** The options shared by all forms of one record type. */
 export type Group<Base> = {
-  /** The prefix of its message keys. */
+  /** The prefix of the group's message keys. */
   messages: string
-  /** The prefix of a form's messages `title`, `lead`, `submit` and `said`, if it is not `<messages>.form.<name>`. */
+  /**
+   * Returns the key prefix of a form's messages `title`, `lead`, `submit` and `said` (the success message). The default
+   * is `<messages>.form.<name>`.
+   */
   keyOf?(name: string): string
-  /** The key of the message after saving, if it is not `said` under that prefix. */
+  /** Returns the key of a form's success message. The default is `said` under the form's key prefix. */
   flashOf?(name: string): string
-  /** For the forms that have no `load` of their own. */
+  /** Loads the record for forms that have no `load` of their own. */
   load?(ctx: Ctx): Awaitable<Base>
-  /** The pages above a form. */
+  /** Returns the breadcrumbs that lead to the form. */
   above?(record: Base, t: Translate): Crumb[]
-  /** Where cancelling and saving lead, if not to the last page above. */
+  /** Returns the path to go to after cancelling or saving. The default is the last breadcrumb. */
   back?(record: Base): string
 }
 
-/** What a change is given beside its input. `version` is 0 if none was sent; `param` reads a part of the path. */
+/**
+ * The request details passed to a form's `run` or `handle`. `version` is 0 if none was submitted, and `param` reads a
+ * path parameter.
+ */
 export type Submission = {version: number; param(name: string): string; ctx: Ctx}
 
-/** What a form's own template is made from. `page` is the view model that the form would have without it. */
+/** The data from which a form builds a custom view model. `page` returns the default view model. */
 export type ShownForm = {form: FormModel; state: FormState; page(): Promise<ReturnType<typeof formPage>>}
 
-/** A form has a `path`, and `postTo` if it is sent to another. A button on some other page has only `postTo`. */
+/**
+ * A form is shown at `path`, and needs `postTo` only if it is submitted to another path. A button without a page of its
+ * own has only `postTo`.
+ */
 type Paths = {path: string; postTo?: string} | {path?: undefined; postTo: string}
 
 type Change<R, I, Result> =
   | {
-      /** The change, in a transaction. It checks permission, state and version again, on the locked row. */
+      /** Performs the change in a transaction. It must check permission, status and version again on the locked row. */
       run(tx: Tx, record: R, input: I, submission: Submission): Promise<Result>
     }
   | {
-      /** In place of `run`, for a change that needs no transaction or opens its own, as after slow work on a file. */
+      /**
+       * Replaces `run` for a change that needs no transaction or opens its own, for example after slow file processing.
+       */
       handle(record: R, input: I, submission: Submission): Promise<Result>
     }
 
-/** The steps are in the order in which they run. */
+/** The options and hooks of a form, listed in the order in which they are used. */
 type Steps<Loaded, F extends Fields, Result, R> = {
-  /** Runs first, for GET and POST alike. @throws Refusal not-found, forbidden */
+  /**
+   * Loads the record and checks access. Runs first, for both GET and POST.
+   * @throws Refusal not-found, forbidden
+   */
   load?(ctx: Ctx): Awaitable<Loaded>
-  /** The path of a page that is shown in place of the form, if there is one for this reader now. */
+  /** Returns a path to redirect the user to instead of showing the form, or null to show the form. */
   elsewhere?(record: R, ctx: Ctx): Awaitable<string | {location: string; flash: Message} | null>
   /**
-   * Refuses to open the form while the record's state does not allow the change. It does not run for a refused POST,
-   * so that what was typed comes back. @throws Refusal conflict
+   * Prevents the form from opening if the record's status does not allow the change. It is skipped when a rejected POST
+   * is shown again, so that the user's input is not lost.
+   * @throws Refusal conflict
    */
   requireOpen?(record: R, ctx: Ctx): Awaitable<unknown>
   /** Every field that the form can have; none for a mere confirmation. */
@@ -65,46 +80,63 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   adapt?(record: R, ctx: Ctx): Awaitable<Adapted<NoInfer<F>>>
   /** Changes only how fields are shown, such as the choices that are read from the database. Null hides a field. */
   widgets?(record: R, t: Translate, ctx: Ctx, state: FormState): Awaitable<WidgetChanges<NoInfer<F>>>
-  /** What the form shows at first, as it is stored: days as `YYYY-MM-DD`, money in satang. */
+  /** Returns the form's initial values in their stored format: dates as `YYYY-MM-DD`, money in satang. */
   values?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
-  /** Suggestions in a new form, over `values`. A refused form does not list them as what somebody else has saved. */
+  /**
+   * Returns suggested values that override `values` when the form is first opened. After a conflict, they are not
+   * listed as another user's changes.
+   */
   suggest?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
-  /** The version that the form shows. The change is given the one that comes back, and compares it under its lock. */
+  /**
+   * Returns the record version to embed in the form. `run` receives the submitted version and compares it with the
+   * locked row.
+   */
   version?(record: R): Awaitable<number | undefined>
   /**
-   * Saves an outdated page without asking, if somebody else has changed only other fields than this person. It is for
-   * forms that edit a record, and never for an approval, a signature or another decision on the record as it was read.
+   * Merges concurrent edits without asking, if the two users changed different fields. Use it only for forms that edit
+   * a record, never for an approval, signature or other decision on the record as it was read.
    */
   merges?: boolean
-  /** A POST without a version is refused as invalid. Otherwise it counts as version 0. */
+  /** If set, a POST without a version is rejected as invalid. By default, a missing version counts as 0. */
   requireVersion?: true
   /** The prefix of the messages `title`, `lead`, `submit` and `said`, where forms of several groups share them. */
   wording?: string
   /** Values for the message `lead`. */
   lead?(record: R, t: Translate, ctx: Ctx): Awaitable<Message['values']>
-  /** Replaces what the messages and `above` give. */
+  /** Overrides the page's title, lead text, breadcrumbs and other options. */
   page?(record: R, t: Translate, ctx: Ctx): Awaitable<Partial<FormPlace>>
   /** The template, if it is not `form`. */
   view?: string | ((record: R) => Awaitable<string>)
   /** The view model, if it is not that of a plain form. */
   model?(record: R, shown: ShownForm, ctx: Ctx): Awaitable<Page>
-  /** A checkbox such as 'remove'. When it is ticked nothing is validated, so the change must use no other field. */
+  /**
+   * Names a checkbox, such as 'remove', that skips all validation when ticked. The change must then use no other field.
+   */
   uncheckedIf?: keyof NoInfer<F>
-  /** Rules over several fields. A field that is wrong in itself is undefined here. */
+  /** Validates rules that span several fields. A field that failed its own validation is undefined in `input`. */
   check?(input: Partial<Input<NoInfer<F>>>, record: R, ctx: Ctx): Awaitable<readonly Problem[]>
-  /** A field that a second button sends. The form is then validated and shown again as typed, and nothing is saved. */
+  /**
+   * Names the field that a preview button submits. The form is then validated and shown again with the input, and
+   * nothing is saved.
+   */
   previewIf?: keyof NoInfer<F>
-  /** What a person is asked once before valid input is saved. */
+  /** Returns questions that the user must confirm before valid input is saved. */
   questions?(record: R, input: Input<NoInfer<F>>, ctx: Ctx): Awaitable<readonly Message[]>
-  /** What depends on the record. It is read before and after `run`, and what differs is shown before anything is saved. */
+  /**
+   * Lists values derived from the record, such as deadlines. It is called before and after `run`, and the user must
+   * confirm any differences before the change is committed.
+   */
   follows?(db: Reader, record: R, t: Translate): Promise<readonly Consequence[]>
-  /** Where saving leads, if not back. */
+  /** Returns the path to redirect to after saving. The default is the group's `back`. */
   redirect?(result: NoInfer<Result>, record: R, ctx: Ctx): string
-  /** The message shown there, or its key, if it is not the group's. Null for none. */
+  /** The success message or its key, or null for none. The default is the group's message. */
   flash?: string | null | ((result: NoInfer<Result>, record: R) => Message | string | null)
-  /** A program is answered with 201. */
+  /** If set, API clients get the status 201 Created. */
   created?: true
-  /** Answers in place of the redirect, with a file or with what is shown only once. A repeated POST is redirected. */
+  /**
+   * Sends a custom response instead of the redirect, such as a file or content that is shown only once. A repeated POST
+   * is still redirected.
+   */
   respond?(result: NoInfer<Result>, record: R, ctx: Ctx): Awaitable<void>
 }
 

@@ -38,7 +38,10 @@ import {type CurrentForm, mergeChanges, namesIn, shownValuesOf} from './merge.ts
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
 
-/** 'Fill in this field' and its like help nobody who cannot see the field. */
+/**
+ * Replaces standard errors on hidden fields with a general message, because 'Fill in this field' does not help a user
+ * who cannot see the field.
+ */
 const rewordUnseen = (problems: Problem[], fields: Present, changes: WidgetChanges<Fields> = {}): Problem[] =>
   problems.map(({field, message}) => {
     const kind = changes[field]?.kind ?? fields[field]?.widget?.kind
@@ -47,8 +50,8 @@ const rewordUnseen = (problems: Problem[], fields: Present, changes: WidgetChang
   })
 
 /**
- * A form that comes back with field errors or questions has not told the person of a change that somebody else made
- * meanwhile. Such a form keeps the version that was sent, so that the next submission still meets the conflict.
+ * Chooses the record version to embed in a form. A form shown again with field errors or questions keeps the submitted
+ * version: the user has not been told of any concurrent change, so the next submission must still detect the conflict.
  */
 function versionToShow({values, problems, refused, detail}: FormState, current: number | undefined) {
   const isConflictUntold = (refused === null && problems.length > 0) || Array.isArray(detail.questions)
@@ -59,7 +62,10 @@ function versionToShow({values, problems, refused, detail}: FormState, current: 
 const filledIn = (path: string, {params}: Ctx) =>
   path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
 
-/** @returns a function that adds the routes of a form, given its name and its declaration */
+/**
+ * Creates a group of forms that share options.
+ * @returns a function that registers the routes of a form, given its name and declaration
+ */
 export const formGroup =
   <Base>(router: Routes, deps: Deps, group: Group<Base>) =>
   <R extends Base = Base, F extends Fields = Record<never, never>, Result = unknown>(
@@ -86,7 +92,10 @@ export const formGroup =
       }
     }
 
-    /** The form as it would be drawn now. The version is read first, so that it is never newer than the values. */
+    /**
+     * Loads the form's current version, fields and stored values. The version is read first, so that it is never newer
+     * than the values.
+     */
     async function currentForm(record: R, ctx: Ctx, state: FormState) {
       const version = await form.version?.(record)
       const t = translatorFor(ctx)
@@ -100,14 +109,19 @@ export const formGroup =
     const baselineFor = (ctx: Ctx, version: number, current: CurrentForm) =>
       createBaseline(deps.keys, ctx, version, namesIn(current), shownValuesOf(current))
 
-    /** A page that keeps an outdated version keeps that version's baseline too. */
+    /**
+     * Chooses the baseline (the hashes of the original values) to embed. A form that keeps an outdated version also
+     * keeps that version's baseline.
+     */
     function baselineToShow(ctx: Ctx, version: number | undefined, current: CurrentForm & {version: unknown}) {
       if (version === undefined || !form.values) return null
       if (version === current.version) return baselineFor(ctx, version, current)
       return readBaseline(deps.keys, ctx) && String(ctx.state.body.baseline)
     }
 
-    /** Merges the other person's changes into a form that comes back with a newer version than it sent. */
+    /**
+     * Merges another user's concurrent changes into a form that is shown again with a newer version than was submitted.
+     */
     function withOthersChanges(ctx: Ctx, state: FormState, version: number | undefined, current: CurrentForm) {
       const {values} = state
       const isOutdated = values !== null && version !== undefined && Number(values.version) !== version
@@ -122,7 +136,7 @@ export const formGroup =
      */
     async function mergeIntoRequest(record: R, ctx: Ctx): Promise<void> {
       const {body} = ctx.state
-      // To remove a record is a decision about the record as it was read.
+      // Never merge a removal, because the user decided on the record as they saw it.
       const isRemoval = Boolean(body[String(form.uncheckedIf ?? 'remove')])
       const baseline = form.merges && !isRemoval ? readBaseline(deps.keys, ctx) : null
       if (!baseline) return
@@ -188,7 +202,10 @@ export const formGroup =
       return typeof message === 'string' ? {key: message} : message
     }
 
-    /** A record that can no longer be shown is left to the change, whose refusal says why. */
+    /**
+     * Loads the record's stored form values. Returns null on a refusal, so that the action can report the reason
+     * itself.
+     */
     async function storedValues(record: R, ctx: Ctx) {
       try {
         return await form.values?.(record, ctx)
@@ -212,7 +229,7 @@ export const formGroup =
         return read.partial as Input<F>
       }
       if (form.previewIf && read.partial[form.previewIf] && problems.length === 0) {
-        // The page comes back with the present version, so the person must learn of a change that was made meanwhile.
+        // The preview embeds the current version, so the user must be warned of any concurrent change.
         const isStale = version !== ((await form.version?.(record)) ?? 0)
         await showForm(ctx, {...fresh, values: ctx.state.body, refused: isStale ? {key: 'refusal.changed'} : null})
         return null
@@ -235,14 +252,16 @@ export const formGroup =
         requireConfirmed(ctx, questions)
         result = await form.handle(record, input(), submission)
       }
-      // Refused inside the transaction, so that a form that is sent twice leads to where it led the first time.
+      // `input()` throws inside the transaction, after the duplicate check, so a form submitted twice redirects to its
+      // first result.
       const location =
         'handle' in form
           ? locate()
           : await transact(deps, callerOf(ctx), async (tx) => {
               const before = await follows(tx.db)
               result = await withPastDays(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
-              // The change is tried out to see what follows from it; a question rolls it back.
+              // The change has already run, so that its consequences can be compared. An unconfirmed question rolls it
+              // back.
               requireConfirmed(ctx, [...questions, ...differences(before, await follows(tx.db), t)])
               return locate()
             })
@@ -269,7 +288,7 @@ export const formGroup =
 
 type Entity<Row, Action> = {require(db: Reader, ability: Ability, id: string, action: Action): Promise<Row>}
 
-/** A `load` for the record that `:id` names, for those who may do this with it. */
+/** Builds a form's `load` that fetches the record named by `:id` and requires permission for `action`. */
 export const loadById =
   <Row, Action>({db}: Deps, entity: Entity<Row, Action>, action: NoInfer<Action>) =>
   (ctx: Ctx): Promise<Row> =>

@@ -9,26 +9,25 @@ import type {FormState} from './form-route.ts'
 
 export type FormPlace = {
   title: string
-  /** The pages above this one; its own title is added. */
+  /** The breadcrumbs that lead to the page. The page's own title is appended. */
   above: Crumb[]
   lead: string
-  /** The label of its button. */
+  /** The label of the submit button. */
   verb: string
   action: string
   back: string
   /** The version of the row the person saw. */
   version?: number
-  /** Hidden fields. */
   hidden?: {name: string; value: string}[]
   /** Names the row to which a field belongs, where rows have equal labels. It is shown in the list of conflicts. */
   rowLabelOf?(fieldName: string): string | undefined
-  /** The action cannot be undone. */
+  /** Set if the action cannot be undone. */
   grave?: true
-  /** What to know before filling it in. */
+  /** A notice that the user should read before filling in the form. */
   callout?: {tone: string; title: string; text: string | null; items: {text: string; href: string | null}[]} | null
 }
 
-/** The view model of the form. Values in `given` take precedence over `values`, which are those of the record. */
+/** Builds the view model of a form page. Submitted values in `formState` take precedence over the record's `values`. */
 export function formPage(
   place: FormPlace,
   fields: readonly FieldDefinition[],
@@ -67,9 +66,9 @@ function headingOfChanges({merge}: FormState): string {
 }
 
 /**
- * Somebody else has changed the record meanwhile. Lists the present value of each field that both people changed, or,
- * if there is none, of each field that the other person changed. Without a baseline it is not known who changed a
- * field, so every field that differs from what the person typed is listed.
+ * Lists another user's concurrent changes: the current value of each field that both users changed or, if there is
+ * none, of each field that the other user changed. Without a baseline it is unknown who changed a field, so every field
+ * that differs from the input is listed.
  */
 function meanwhile(
   {version, rowLabelOf}: FormPlace,
@@ -102,13 +101,13 @@ type Button = {
   label: string
   what: string
   follows?: string[]
-  /** The label of the confirming button; by default that of the first. */
+  /** The label of the confirming button. The default is `label`. */
   submit?: string
   danger?: true
   version?: number
 }
 
-/** A button that first says what it will do, and then does it once. */
+/** Builds the view model of a button that explains its action and asks for confirmation before submitting. */
 export const confirmButton = (
   {action, label, what, follows = [], submit = label, danger, version}: Button,
   t: Translate,

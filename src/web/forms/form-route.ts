@@ -1,4 +1,5 @@
-// The two routes of a form: GET shows it, POST acts on it. A refused form comes back with everything the person typed.
+// The two routes of a form: GET shows it and POST submits it. A rejected form is shown again with all of the user's
+// input.
 
 import type {Caller} from '#core'
 import {idPattern, type Message, type Problem, Refusal, type RefusalKind, statusOf} from '#lib'
@@ -8,36 +9,42 @@ import type {Routes} from '../http/router.ts'
 import {done, wantsJson} from '../rendering/page.ts'
 import type {Merge} from './merge.ts'
 
-/** What a form is shown with: nothing at first, later what was submitted and why it was refused. */
+/**
+ * The state with which a form is rendered: empty at first, and after a rejection the submitted values and the errors.
+ */
 export type FormState = {
-  /** As typed; null when the form is first shown. */
+  /** The submitted values, or null when the form is first shown. */
   values: Ctx['state']['body'] | null
   problems: Problem[]
   /** Why the action was refused, shown above the form: a conflict, or a state that does not allow it. */
   refused: Message | null
-  /** What the refusal carries, such as the other person's version. */
+  /** Extra data from the refusal, such as the row as another user saved it. */
   detail: Record<string, unknown>
   status: number
-  /** After a conflict of a page that sent its baseline: the fields that somebody else has changed. */
+  /**
+   * After a version conflict, the fields that another user has changed. Known only if the page submitted its baseline.
+   */
   merge?: Pick<Merge, 'conflicts' | 'adopted'>
 }
 
-/** Where to go after the change, what to say there, and whether a new record was created. */
+/** The result of a saved form: the redirect location, the success message, and whether a record was created. */
 export type Done = {location: string; flash?: Message; created?: true}
 
 export type FormRoute = {
-  /** Where the form is shown; a mere button has neither this nor `show`. */
+  /** The path of the form's page. A button without its own page has neither `path` nor `show`. */
   path?: string
-  /** Where the form is submitted, if that is another address. */
+  /** The path that the form is submitted to, if it differs from `path`. */
   action?: string
-  /** The JSON schema of its fields, for the description for programs. */
+  /** Returns the JSON schema of the form's fields, for the API description. */
   takes?(): object
-  /** The version that every page holding this form must send, which a test compares with the pages. */
+  /**
+   * Returns the record version that every page containing this form must submit. A test checks the pages against it.
+   */
   version?(ctx: Ctx): Promise<number | undefined>
-  /** What the person typed, for a conflict after which the form cannot be shown. */
+  /** Returns the text that the user entered, for the error page when a conflict prevents showing the form again. */
   typed?(ctx: Ctx): string[]
   show?(ctx: Ctx, formState: FormState): Promise<void>
-  /** Null when the answer was sent already: something shown once, which no address shows again. */
+  /** Handles the POST. Returns null if it has already sent the response, such as content that is shown only once. */
   submit(ctx: Ctx): Promise<Done | null>
 }
 
@@ -45,7 +52,7 @@ export const fresh: FormState = {values: null, problems: [], refused: null, deta
 
 const forms = new WeakMap<Routes, Map<string, FormRoute>>()
 
-/** The form that is sent to `action`. */
+/** Finds the form that is submitted to the route `action`. */
 export const formSentTo = (router: Routes, action: string): FormRoute | undefined => forms.get(router)?.get(action)
 
 export function formRoute(router: Routes, route: FormRoute): void {
@@ -55,7 +62,7 @@ export function formRoute(router: Routes, route: FormRoute): void {
   router.post(action, (ctx) => sendForm(ctx, route))
 }
 
-/** Refusals of no single field that the person can do something about in the form itself. */
+/** Refusal kinds that concern no single field but are shown above the form, because the user can resolve them there. */
 const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'busy'])
 
 async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
@@ -68,7 +75,7 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
     if (typeof error.detail.location === 'string') return done(ctx, error.detail.location)
     const atFields = error.kind === 'invalid' || error === ctx.state.unread
     if (!(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
-    // Without its form, the error page gives the conflict's reason and what was typed.
+    // If the form cannot be shown, the error page displays the reason for the conflict and the text that was entered.
     const refuse = (last: unknown): never => {
       if (error.kind !== 'conflict' || !(last instanceof Refusal)) throw last
       const {reason, problems} = last.kind === 'conflict' ? last : error
@@ -85,7 +92,10 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
   }
 }
 
-/** Attachments are looked at one by one as they are stored, so a refused form has not come to all of them. */
+/**
+ * Validates the types of all attachments of a rejected form. Attachments are normally checked one by one as they are
+ * stored, so some may not have been checked yet.
+ */
 async function wrongAttachments({state}: Ctx, found: readonly Problem[]): Promise<Problem[]> {
   if (!state.account) return []
   const named = new Set(found.map(({field, message}) => field === 'files' && message.values?.name))

@@ -31,44 +31,56 @@ export type FieldDefinition = {
   values?: Readonly<Record<string, string | number>>
   help?: string
   optional?: boolean
-  /** For a field that may stay empty only for now: the message that says when it is needed, in place of 'optional'. */
+  /**
+   * For a field that is optional now but required later: the key of a message that says when, shown in place of
+   * 'optional'.
+   */
   neededWhen?: string
   options?: readonly Option[]
   /** The label of a select's empty choice: `form.choose` by default, null for none. */
   blank?: string | null
   /** The maximum number of characters. */
   max?: number
-  /** `figure`: narrow enough for several beside each other. */
+  /** The width of the input. `figure` is narrow enough for several inputs side by side. */
   width?: 'figure' | 'short' | 'medium'
   rows?: number
   autocomplete?: string
   accept?: string
   multiple?: boolean
-  /** For a file that is no attachment: its own limits in MB, which its help says. `binaryMb` is for .xls and .xlsb. */
+  /**
+   * For an upload that is not an attachment: its size limits in MB, which its help text states. `binaryMb` applies to
+   * .xls and .xlsb.
+   */
   limits?: {mb: number; binaryMb?: number}
   /** For a text field: suggestions, beside which anything else may be typed. */
   suggestions?: readonly string[]
-  /** What it holds while the form has no value for it. */
+  /** The value shown when the form has none for this field. */
   initial?: string | undefined
-  /** For a select: by option, the values that a script puts into other fields. The server must do so too. */
+  /**
+   * For a select: the values that each option fills into other fields by script. The server must apply the same values.
+   */
   fills?: Readonly<Record<string, Record<string, string>>>
   /** Shows the field only under this condition. A hidden field is still sent, so the action must ignore its value. */
   shownIf?: Condition
-  /** Fields of one group state one fact together. Two people who change different fields of a group are in conflict. */
+  /**
+   * Names a group of fields that together state one fact. Concurrent changes to different fields of a group count as a
+   * conflict.
+   */
   mergeGroup?: string
   /** The key of the repeated row to which the field belongs. */
   rowKey?: string
 }
 
-/** Choices whose labels are `<words>.<value>`. */
+/** Builds options whose labels are the messages `<keyPrefix>.<value>`. */
 export const optionsOf = (values: readonly string[], keyPrefix: string, t: Translate): Option[] =>
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
-/** Choices that read the same in every language. */
+/** Builds options that use their values as labels, without translation. */
 export const plainOptions = (values: readonly string[]): Option[] => values.map((value) => ({value, label: value}))
 
 /**
- * `submission` is a new one-time id. `version` is the version of the row that the person saw; absent for a new record.
+ * The fields and hidden values of a form. `submission` is a new one-time ID. `version` is the version of the row shown,
+ * and is absent for a new record.
  */
 export type FormDefinition = {fields: readonly FieldDefinition[]; submission: string | null; version?: number}
 
@@ -77,17 +89,23 @@ export type FormValues = Readonly<Record<string, string | readonly string[] | nu
 
 export type FormModel = ReturnType<typeof formModel>
 
-// not type=email: browsers would report that field alone, in their own language, before the form is sent
+/**
+ * The `inputmode` for each field type. `type=email` is avoided, because browsers would then report that field alone, in
+ * their own language, before the form is submitted.
+ */
 const keyboards: Partial<Record<FieldKind, string>> = {email: 'email', number: 'decimal', tel: 'tel'}
 const oneLine = new Set<FieldKind>(['text', 'email', 'tel', 'number'])
 /** A select with more options than this gets a search box. */
 const manyOptions = 7
 
-/** Thai letters become their codes, so that names which differ only in them get different ids. */
+/**
+ * Builds the HTML ID of a field. Thai letters become hexadecimal codes, so that names that differ only in Thai letters
+ * get different IDs.
+ */
 const idOf = (name: string) =>
   `f-${name.replace(/[ก-๛]/g, (letter) => letter.charCodeAt(0).toString(16)).replace(/[^\w-]/g, '-')}`
 
-/** The element that a link in the error summary leads to: a group of choices has no input of its own. */
+/** Returns the element ID that the error summary links to. For a group of choices, this is its first input. */
 const targetOf = ({name, kind, options}: FieldDefinition) =>
   (kind === 'radios' || kind === 'checkboxes') && options?.length ? `${idOf(name)}-0` : idOf(name)
 
@@ -112,7 +130,10 @@ function shownOptions(field: FieldDefinition, chosen: readonly string[], conditi
 const blankOf = ({kind, blank}: FieldDefinition, t: Translate) =>
   kind === 'select' && blank !== null ? t(blank ?? 'form.choose') : null
 
-/** Lets the browser refuse a file before it is sent. The office's limit for attachments is added by `fileLimitMiddleware`. */
+/**
+ * Builds a file field's limits, so that the browser can reject a file before uploading it. `fileLimitMiddleware` adds
+ * the office's limit for attachments.
+ */
 function limitOf({kind, limits}: FieldDefinition, t: Translate) {
   if (kind !== 'file') return null
   const megabytes = limits?.mb ?? uploadMegabytes
@@ -178,7 +199,9 @@ function errorOf(problem: Problem, fields: readonly FieldDefinition[], t: Transl
   return {href: `#${targetOf(field)}`, text: `${t(field.label, field.values)}${t('layout.colon')}${text}`}
 }
 
-/** An empty choice is to be chosen, not filled in, whichever check found it empty. */
+/**
+ * Rewords the 'required' error of a select or radio group, so that it asks the user to choose rather than to fill in.
+ */
 function worded(problem: Problem, fields: readonly FieldDefinition[]): Problem {
   const isChoice = fields.some(({name, kind}) => name === problem.field && (kind === 'select' || kind === 'radios'))
   return isChoice && problem.message.key === 'form.required'
@@ -186,14 +209,14 @@ function worded(problem: Problem, fields: readonly FieldDefinition[]): Problem {
     : problem
 }
 
-/** In the order of the fields, with problems of the whole form last. */
+/** Sorts errors in the order of their fields, with errors of the whole form last. */
 function inOrder(problems: readonly Problem[], fields: readonly FieldDefinition[]): Problem[] {
   const names = fields.map(({name}) => name)
   const place = ({field}: Problem) => (names.includes(field) ? names.indexOf(field) : names.length)
   return [...problems].sort((a, b) => place(a) - place(b))
 }
 
-/** The summary above the form. A single problem of the whole form is its own title. */
+/** Builds the error summary above the form. If the only error concerns the whole form, its text becomes the title. */
 function summaryOf(errors: ReturnType<typeof errorOf>[], t: Translate) {
   const [only] = errors
   if (!only) return null
@@ -202,8 +225,8 @@ function summaryOf(errors: ReturnType<typeof errorOf>[], t: Translate) {
 }
 
 /**
- * The fields by name (`fields`) and in order (`list`), the problems as links (`errors`) with their `summary`, and the
- * hidden `submission` and `version`. Values are shown exactly as they were typed.
+ * Builds a form's view model: the fields by name (`fields`) and in order (`list`), the errors as links with their
+ * `summary`, and the hidden `submission` and `version`. Values are shown exactly as entered.
  */
 export function formModel(
   {fields, submission, version}: FormDefinition,

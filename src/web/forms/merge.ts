@@ -10,25 +10,33 @@ export type Merge = {
   conflicts: string[]
   /** The names of the fields that took the other person's value. */
   adopted: string[]
-  /** Whether the result can be saved unseen: nothing conflicts, and the form still has the fields that it had. */
+  /**
+   * Whether the merged values can be saved without review: nothing conflicts, and the form still has the same fields.
+   */
   isClean: boolean
 }
 
-/** The fields of a form as it would be drawn now, and their stored values as a person would type them. */
+/** A form's current fields, with their stored values formatted for input. */
 export type CurrentForm = {visible: FieldDefinition[]; hidden: FieldDefinition[]; stored: FormValues}
 
 export const namesIn = ({visible, hidden}: CurrentForm): string[] => [...visible, ...hidden].map(({name}) => name)
 
-/** What each field shows before anything is typed. */
+/** Returns each field's value before the user edits it: the stored value, or else the field's `initial`. */
 export const shownValuesOf = ({visible, stored}: CurrentForm): FormValues => ({
   ...Object.fromEntries(visible.map(({name, initial}) => [name, initial])),
   ...stored,
 })
 
-/** A row that is known only by its number may be another row by now, because rows before it were added or removed. */
+/**
+ * Whether a field belongs to a row identified only by its position. That position may now be another row, because
+ * earlier rows were added or removed.
+ */
 const isInNumberedRow = ({rowKey}: FieldDefinition): boolean => /^\d{1,4}$/.test(rowKey ?? '')
 
-/** Returns null if a hidden value has changed, since the visible fields may then be about something else. */
+/**
+ * Merges the submitted values with the currently stored ones, using the baseline as the common original. Returns null
+ * if a hidden value has changed, since the visible fields may then refer to something else.
+ */
 export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: State['body']): Merge | null {
   const {visible, hidden} = form
   const stored = shownValuesOf(form)

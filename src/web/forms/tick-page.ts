@@ -1,4 +1,5 @@
-// A list whose rows are ticked, and a form beneath it that acts on them or on all (view `ticks`).
+// A bulk-action page (view `ticks`): a list with checkboxes, and a form below it that acts on the selected rows or on
+// all rows.
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {conflict, type Problem} from '#lib'
@@ -19,20 +20,23 @@ type Tab = {label: string; href: string; current: boolean}
 
 type Place = Page & {
   lead: string
-  /** Of this list, with its query, but without the place in it. */
+  /** The list's URL, including its query but not the page offset. */
   address: string
   tabs: {label: string; tabs: Tab[]; isYears?: boolean}[]
-  /** Message keys: over the names, then over the cells. */
+  /** The message keys of the column headings: first the name column, then the cells. */
   heads: string[]
   none: string
-  /** `total`: how many rows of all pages can be ticked. Null for those who only read. */
+  /** The bulk action's button label, and the number of selectable rows across all pages. Null for read-only users. */
   act: {verb: string; total: number} | null
 }
 
-/** How many rows come before those of the page that is asked for. */
+/** Reads the page offset (the number of rows to skip) from the query parameter `from`. */
 export const rowsBefore = (ctx: Ctx): number => Number(/^\d{1,7}$/.exec(queryOf(ctx).from ?? '') ?? 0)
 
-/** `rows`: from `before` on; more than are shown mean that a page follows. */
+/**
+ * Builds the view model of a list with checkboxes. `rows` start at the offset `before`, and more than `tickPageSize`
+ * rows mean that there is a next page.
+ */
 export function tickPage<P extends Place>(
   {act, heads, ...place}: P,
   rows: readonly TickRow[],
@@ -44,7 +48,7 @@ export function tickPage<P extends Place>(
   const next = rows.length > ticksShown ? from(before + ticksShown) : null
   const [head, ...columns] = heads.map((key) => t(key))
   const chosen = new Set([state.values?.ids ?? []].flat())
-  // the rows are counted only for the page, after the fields were made
+  // The 'select all' label is set here, because the row count is not yet known when the fields are built.
   const label = t('list.tickAll', {count: act?.total ?? 0})
   const list = form.list.map((field) => (field.name === 'all' ? {...field, label} : field))
   return {
@@ -69,10 +73,10 @@ export function tickPage<P extends Place>(
   }
 }
 
-/** `total`: how many rows the list had for whoever asks for all of them. */
+/** The user's selection: specific IDs, or all rows, in which case `total` is the row count that the user saw. */
 export type Ticks = {ids: string[]} | {total: number}
 
-/** The first fields of the form beneath a list. The view renders `ids` and `total` itself. */
+/** The selection fields that begin a bulk-action form. The view renders `ids` and `total` itself. */
 export const tickFields = {
   all: custom({kind: 'checkbox', label: 'list.tickAll', values: {count: 0}}, flag().catch(false)),
   ids: hidden(ticked().catch([])),
@@ -86,7 +90,10 @@ export const checkTicks = ({all, ids = []}: Partial<TickInput>): Problem[] =>
 
 export const ticksOf = ({all, ids, total}: TickInput): Ticks => (all ? {total} : {ids})
 
-/** Those of the list's rows that are meant. @throws Refusal conflict: the list is not the one that was seen */
+/**
+ * Returns the rows that the user selected.
+ * @throws Refusal conflict if the list has changed since the user saw it
+ */
 export function tickedAmong<Row extends {id: string}>(rows: readonly Row[], ticks: Ticks): Row[] {
   const ids = new Set('ids' in ticks ? ticks.ids : rows.map(({id}) => id))
   const meant = rows.filter(({id}) => ids.has(id))

@@ -1,4 +1,4 @@
-// Reads forms, JSON and files as they were sent, and stops at the limits while reading.
+// Parses request bodies (forms, JSON and uploads), enforcing the size limits while reading.
 import {parse} from 'node:querystring'
 import type {Context, Middleware, ParameterizedContext} from 'koa'
 import {Refusal, release} from '#lib'
@@ -18,7 +18,8 @@ export const body = ({fileMegabytes}: Limits): Middleware<State> =>
 
 async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Promise<void> {
   if (!ctx.is('multipart')) return readFields(ctx)
-  // uploads are held in memory, so anonymous ones are accepted only by a portal, which limits their total size
+  // Uploads are held in memory, so anonymous uploads are accepted only by a public portal, which limits their total
+  // size.
   if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
   await readFiles(ctx, fileMegabytes)
 }
@@ -48,18 +49,21 @@ async function readText(ctx: Context): Promise<string> {
       chunks.push(chunk)
     }
   } catch (error) {
-    // what is left unread would block the connection's next request, which behind a proxy is somebody else's
+    // Drain the body. Unread data would block the connection's next request, which behind a proxy belongs to another
+    // user.
     ctx.req.resume()
-    // a dropped connection is not a server error
+    // A dropped connection is not a server error.
     throw error instanceof Refusal ? error : new Refusal('bad-request', {key: 'refusal.badRequest'})
   }
   return Buffer.concat(chunks).toString('utf8')
 }
 
-/** URLSearchParams would take seconds for the half a million fields that fit into a body. */
+/**
+ * Parses a URL-encoded body. `URLSearchParams` would take seconds for the half a million fields that fit into a body.
+ */
 const fromForm = (text: string): State['body'] => parse(text, '&', '=', {maxKeys: 0}) as State['body']
 
-/** The names are those of the form; numbers and flags are read as text. */
+/** Parses a JSON body into form fields. Numbers and booleans are converted to strings. */
 function fromJson(text: string): State['body'] {
   const fields: State['body'] = Object.create(null)
   for (const [name, value] of Object.entries(parseObject(text)))
@@ -73,7 +77,7 @@ function parseObject(text: string): object {
     const parsed: unknown = JSON.parse(text || '{}')
     if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) return parsed
   } catch {
-    // refused below
+    // Invalid JSON is rejected below.
   }
   throw new Refusal('bad-request', {key: 'refusal.bodyJson'})
 }

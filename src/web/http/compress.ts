@@ -6,17 +6,23 @@ import type {Middleware} from 'koa'
 
 const leastBytes = 1024
 
-/** A larger answer is compressed in another thread; for a smaller one, handing it over costs more than the work. */
+/**
+ * The largest response that is compressed synchronously. Larger ones go to another thread, which for a small response
+ * would cost more than the compression.
+ */
 const maxAtOnce = 256 * 1024
 
-/** Setting up zlib's usual tables takes a fifth of the time, and gains nothing for a page. */
+/**
+ * Gzip options with small tables. Setting up zlib's default tables takes a fifth of the time and gains nothing for a
+ * page.
+ */
 const options = {level: 2, memLevel: 6, windowBits: 14}
 const mostPadding = 100
 
-/** The ten bytes of a gzip header are followed by a file name if this bit of the fourth is set. */
+/** The gzip flag FNAME, in the fourth byte. It means that a file name follows the ten-byte header. */
 const hasName = 0x08
 
-/** Adds a name of random length, which browsers ignore, so that the length of one answer says little. */
+/** Adds a file name of random length to the gzip header, to obscure the response's length. Browsers ignore the name. */
 function padded(zipped: Buffer): Buffer {
   zipped.writeUInt8(zipped.readUInt8(3) | hasName, 3)
   return Buffer.concat([
@@ -27,8 +33,8 @@ function padded(zipped: Buffer): Buffer {
 }
 
 /**
- * To guess a secret by lengths, another site must make the browser ask for a page many times. Browsers say when another
- * site is the cause, and such answers are not compressed.
+ * Middleware that gzips HTML and JSON responses. Requests that the browser marks as caused by another site are not
+ * compressed, because the BREACH attack guesses secrets from the lengths of many such responses.
  */
 export const compress = (): Middleware =>
   async function compressAnswer(ctx, next) {

@@ -22,9 +22,12 @@ export type State = {
   /** The fields that were sent; a field sent several times is a list. */
   body: Record<string, string | string[]>
   uploads: Upload[]
-  /** Why the files that were sent were not read. The fields were, so that the form can be shown with them. */
+  /**
+   * The reason why the uploaded files were rejected. The other fields were still read, so that the form can be shown
+   * again with them.
+   */
   unread?: Refusal
-  /** How much waits for the reader, by the path of an entry of the navigation. */
+  /** The number of the user's pending tasks, keyed by the path of a navigation entry. */
   navCounts?: ReadonlyMap<string, number>
   /** The paths of the navigation's entries whose `isEmptyInbox` returned true. */
   emptyInboxes?: ReadonlySet<string>
@@ -42,7 +45,10 @@ export type Ctx = RouterContext<State>
 
 export type Middleware = KoaMiddleware<State>
 
-/** The id in this part of the path. @throws Refusal not-found: it does not look like an id */
+/**
+ * Returns the ID in a path parameter.
+ * @throws Refusal not-found if the value is not a well-formed ID
+ */
 export function idParam(ctx: Ctx, name = 'id'): string {
   const id = ctx.params[name] ?? ''
   if (!idPattern.test(id)) throw notFound()

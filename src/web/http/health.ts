@@ -7,11 +7,13 @@ import type {State} from './context.ts'
 const failedSignInMs = 30_000
 
 /**
- * `/health` without a session: 200 or 503 with one word. With a session the same address is the administrator's page.
+ * Middleware that answers `/health` for monitors without a session: 200 or 503 with a one-word status. With a session,
+ * the same path is the administrator's status page.
  */
 export function health({db, clock}: Pick<Deps, 'db' | 'clock'>): Middleware<State> {
   const canWrite = writeProbe(db)
-  // On a server's full disk each table has its own rest of room, so a sign-in can fail while the probe still passes.
+  // Track sign-ins that fail on a full disk. On a server each table has its own remaining space, so a sign-in can fail
+  // while the probe still passes.
   let failedAt = 0
 
   function noteSignIn({status}: Context): void {
@@ -22,7 +24,7 @@ export function health({db, clock}: Pick<Deps, 'db' | 'clock'>): Middleware<Stat
   async function currentStatus(): Promise<string> {
     if (await isRestoring(db)) return 'restoring'
     const isWritable = await canWrite(clock.now())
-    // a probe that sees the fault will also see its end
+    // Once the probe detects the fault, it will also detect the recovery, so the failed sign-in can be forgotten.
     if (!isWritable) failedAt = 0
     return isWritable && Math.abs(Date.parse(clock.now()) - failedAt) > failedSignInMs ? 'ok' : 'cannot-write'
   }

@@ -5,7 +5,7 @@ import {type Problem, Refusal} from '#lib'
 import type {State, Upload} from './context.ts'
 import {add, mostFiles, textLimit, tooLarge} from './sent.ts'
 
-/** The most files that are parsed. Those beyond `mostFiles` are parsed only to name them in the error. */
+/** The maximum number of files parsed. Files beyond `maxFiles` are parsed only to name them in the error. */
 const mostRead = 100
 
 type Named = Omit<Upload, 'bytes'>
@@ -21,7 +21,10 @@ function tooMany(beyond: readonly Named[]): Refusal {
   return new Refusal('too-large', message, [{field: beyond[0]?.field ?? '', message}])
 }
 
-/** The message at a field names no size, because the field shows its own limit, which may be below `megabytes`. */
+/**
+ * Builds the refusal for oversized files. The field errors state no size, because each field shows its own limit, which
+ * may be below `megabytes`.
+ */
 function overLimit(large: readonly Named[], megabytes: number): Refusal {
   const problems = [...Map.groupBy(large, ({field}) => field)].map(
     ([field, files]): Problem => ({field, message: {key: 'file.overLimit', values: {name: namesOf(files)}}}),
@@ -30,7 +33,8 @@ function overLimit(large: readonly Named[], megabytes: number): Refusal {
 }
 
 /**
- * Files that are too large or too many are passed over, and the fields behind them still read.
+ * Parses a multipart body. Files that exceed the size or count limit are skipped, and the remaining fields are still
+ * read.
  * @throws Refusal too-large, bad-request
  */
 export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<State, 'body' | 'uploads' | 'unread'>> {
@@ -49,7 +53,7 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
     const parser = parserOf(ctx, megabytes, stop)
     if (ctx.req.destroyed) return broken()
     ctx.req.once('close', () => ctx.req.readableEnded || broken())
-    // a form may hold several files, so Content-Length rules it out only if it exceeds the limits of all together
+    // A form may have several files, so reject by Content-Length only if it exceeds their combined limit.
     if (ctx.request.length > (mostFiles + 1) * megabytes * 1024 * 1024) return stop(tooLarge(megabytes))
     parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLarge(1)) : add(fields, name, value)))
     parser.on('file', (field, stream, name) => {

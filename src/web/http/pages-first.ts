@@ -1,4 +1,4 @@
-// Lets work in the background step aside for requests, with which it shares the program's one thread.
+// Lets background jobs yield to HTTP requests, with which they share the main thread.
 import {setTimeout as pause, setImmediate} from 'node:timers/promises'
 import type {Middleware} from 'koa'
 
@@ -15,8 +15,8 @@ export const countRequests = (): Middleware =>
   }
 
 /**
- * Returns a function to await between the steps of a background job: it resolves when no request is under way. Waiting
- * stops `mostMs` after the start, so that a busy day or a slow upload does not stall the job.
+ * Returns a function to await between the steps of a background job, which resolves when no request is in progress.
+ * Waiting stops `maxWaitMs` after the start, so that a busy day or a slow upload does not stall the job.
  */
 export function pagesFirst(mostMs: number): () => Promise<void> {
   const until = performance.now() + mostMs

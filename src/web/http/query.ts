@@ -1,9 +1,8 @@
 import type {Context} from 'koa'
 
 /**
- * The query parameters of an address; of several with the same name, the first. Thai text arrives percent-encoded, nine
- * characters per letter: reading it this way takes a tenth of the time of the standard parser, which is used only where
- * the encoding is wrong.
+ * Parses a request's query parameters, keeping the first of any duplicates. For percent-encoded Thai (nine characters
+ * per letter) this is ten times faster than the standard parser, which is used only if the encoding is malformed.
  */
 export function queryOf({querystring}: Pick<Context, 'querystring'>): Record<string, string> {
   const fields: Record<string, string> = Object.create(null)

@@ -1,4 +1,5 @@
-// The first steps of a request: its id, the sender's address, its line in the log.
+// The first middleware of a request: it assigns the request ID, determines the client's IP address and logs the
+// request.
 import {randomUUID} from 'node:crypto'
 import type {Middleware, Next, ParameterizedContext} from 'koa'
 import {buildAbility, type Config, type Deps, langs, nobody} from '#core'
@@ -18,7 +19,10 @@ export function chosenLang(ctx: Pick<ParameterizedContext, 'get' | 'querystring'
   return requested ?? langIn(cookieOf(ctx, langCookie))
 }
 
-/** A language chosen on a page holds until the browser is closed or the account's own language is changed. */
+/**
+ * Stores the language chosen on a page. The choice lasts until the browser is closed or the account's language is
+ * changed.
+ */
 export function setLangCookie(ctx: ParameterizedContext<State>, lang: Lang | null): void {
   ctx.cookies.set(langCookie, lang, {httpOnly: true, sameSite: 'lax', path: '/'})
 }
@@ -45,14 +49,17 @@ export const begin = (config: Config): Middleware<State> =>
     return next()
   }
 
-/** Before signing in there is no page to show after a change, so the answer is where to go. */
+/**
+ * The default `dispatch` for public routes. There is no page to return after a change, so the response holds only the
+ * redirect location.
+ */
 const answerLocation = async (again: Ctx): Promise<void> => {
   again.body = {location: again.url}
 }
 
 /**
- * The sender's address. Forwarded addresses count only when they come through proxies named in the settings: the last
- * one that is not such a proxy is the sender.
+ * Determines the client's IP address. `X-Forwarded-For` counts only through trusted proxies: the client is the last
+ * address in the chain that is not such a proxy.
  */
 export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string, forwarded: string): string {
   if (forwarded === '') return plain(socket)
@@ -62,7 +69,10 @@ export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string,
   return chain.at(-1) ?? ''
 }
 
-/** Some proxies add the sender's port, which changes with each connection and would give him new limits each time. */
+/**
+ * Strips the port, brackets and IPv4-mapping prefix from an IP address. Some proxies add the client's port, which
+ * changes with each connection and would reset the rate limits.
+ */
 const plain = (address: string) =>
   address
     .trim()
@@ -83,7 +93,7 @@ export function logged(deps: Pick<Deps, 'log'>): Middleware<State> {
       await next()
     } finally {
       const ms = Math.round(performance.now() - start)
-      // a portal request has no id, and is not logged
+      // Requests to a public portal have no ID and are not logged.
       if (ctx.state.requestId)
         deps.log.debug({
           id: ctx.state.requestId,

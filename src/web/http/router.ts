@@ -7,7 +7,8 @@ export type Router = koaRouter.Router<State>
 const required = createRequire(import.meta.url)('@koa/router') as typeof koaRouter
 
 /**
- * The router of this program. Importing its package would load fetch and WebSocket too: 8 MB that nothing here uses.
+ * Koa's router class, loaded with `require`. An ES import would also load fetch and WebSocket, 8 MB that nothing here
+ * uses.
  */
 export const Router = required.Router as unknown as new () => Router
 

@@ -1,5 +1,4 @@
-// Security headers, and the two questions asked of every request: is it meant for this host, and does it come from our
-// own pages?
+// Security headers, and checks that a request is addressed to this host and comes from Mukda's own pages.
 
 import type {Middleware, ParameterizedContext} from 'koa'
 import helmet from 'koa-helmet'
@@ -7,12 +6,17 @@ import type {Config} from '#core'
 import {Refusal} from '#lib'
 import type {State} from './context.ts'
 
-/** No inline style or script, and nothing from other hosts. Tabler's ticks and arrows are `data:` images. */
+/**
+ * The Content Security Policy: no inline styles or scripts, and nothing from other hosts. `data:` images are allowed
+ * for Tabler's ticks and arrows.
+ */
 const policy =
   "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
-/** The headers that Helmet sets, worked out once because they are the same for every request. HSTS only with https,
- * and for this host alone: others of the office may not have it. */
+/**
+ * Computes Helmet's headers once, because they are the same for every request. HSTS is set only with HTTPS, and not for
+ * subdomains, which may lack HTTPS.
+ */
 function headersOf(config: Config): [string, string][] {
   const headers: [string, string][] = [['Content-Security-Policy', policy]]
   const response = {
@@ -40,8 +44,9 @@ export function securityHeaders(config: Config): Middleware<State> {
 }
 
 /**
- * A change must come from one of our own pages, according to `Sec-Fetch-Site` or else `Origin`. A request with neither
- * is refused, unless it came with a token: no browser adds that by itself, and its cookies are not read.
+ * CSRF protection: a POST must come from Mukda's own pages, according to `Sec-Fetch-Site` or else `Origin`, and is
+ * rejected if it has neither. Requests with an API token are exempt, because browsers never add a token automatically
+ * and their cookies are ignored.
  */
 export const sameOrigin = (config: Config): Middleware<State> =>
   function sameOriginCheck(ctx, next) {
@@ -56,7 +61,10 @@ export const sameOrigin = (config: Config): Middleware<State> =>
     return next()
   }
 
-/** The demo serves this computer alone: no other host name, nothing forwarded. */
+/**
+ * Middleware for the demo that accepts only direct requests to localhost, and rejects other host names and forwarded
+ * requests.
+ */
 export const localhostOnly = (): Middleware<State> =>
   async function onlyThisComputer(ctx, next) {
     const here = /^(localhost|127\.0\.0\.1)$/.test(ctx.hostname)

@@ -1,4 +1,4 @@
-// What all kinds of body share: their limits, and fields that may be sent several times.
+// Shared by all request body parsers: the size limits, and the handling of repeated fields.
 import {Refusal} from '#lib'
 import type {State} from './context.ts'
 
@@ -7,7 +7,7 @@ export const textLimit = 1024 * 1024
 /** The size limit of one file. */
 export const uploadMegabytes = 64
 
-/** The most files in one form. */
+/** The maximum number of files in one form. */
 export const mostFiles = 20
 
 export const tooLarge = (megabytes: number) => new Refusal('too-large', {key: 'refusal.tooLarge', values: {megabytes}})

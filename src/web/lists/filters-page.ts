@@ -1,24 +1,24 @@
-// The filters of a list (view `filters`). The list fetches them into its own page when somebody opens them (partial
-// `list/filters-link`); without scripts they are a page of their own. Lists are opened far more often than their
-// filters.
+// The filter form of a list (view `filters`). It is fetched into the list's page on demand (partial
+// `list/filters-link`), because lists are opened far more often than their filters. Without JavaScript it is a separate
+// page.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type FormValues, formModel, type Option} from '../forms/form.ts'
 import type {Ctx} from '../http/context.ts'
 
-/** One filter. `label` is a message key, and so is `blank`, the choice that means all; by default `list.all`. */
+/** One filter of a list. `label` is a message key. `blank` is the key for the 'all' option, by default `list.all`. */
 export type Filtered = {name: string; label: string; options: readonly Option[]; blank?: string; kind?: 'date' | 'text'}
 
 export type FiltersPlace = {
   /** The list's title. */
   list: string
-  /** `action` is the address of the list, `back` the same with its present filters. */
+  /** `action` is the list's path, and `back` is its URL with the current filters. */
   action: string
   back: string
   chosen: FormValues
   /** How many of the filters are in use. */
   count: number
-  /** Other parameters of the list, which it keeps. */
+  /** Other query parameters of the list, which are preserved when the filters change. */
   keep: {name: string; value: string}[]
   fetched: boolean
 }

@@ -22,11 +22,14 @@ export type ListPlace = {
   /** The path of the form for a new record, if the reader may add one. */
   add?: string | null
   addLabel?: string
-  /** A second, less usual way to add one. */
+  /** A link to a secondary way of adding a record. */
   otherAdd?: {label: string; href: string} | null
   tabs?: object[] | null
   tabsLabel?: string
-  /** The tabs are fiscal years, and are shown as the control for the year. Such a page has `earlier` (`earlierWork`). */
+  /**
+   * If true, the tabs are fiscal years and are shown as a year selector. Such a page must also have `earlier` (see
+   * `loadEarlierWorkCard`).
+   */
   tabsAreYears?: boolean
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}
 }
@@ -47,7 +50,10 @@ const nothing = {
   headSort: null,
 }
 
-/** `head` is the message key of the first column's heading. Items keep their own fields, for the JSON answer. */
+/**
+ * Builds the view model of a list page. `head` is the message key of the first column's heading. Items keep their own
+ * fields, for the JSON response.
+ */
 export const listPage = <P extends ListPlace, Item extends Named>(
   place: P,
   head: string,

@@ -4,7 +4,7 @@ import {type Day, fiscalYearOf} from '#thai'
 
 type OpenItem = {label: string; note: string; href: string}
 
-/** A query for the card needs no more rows than this. */
+/** The maximum number of items on the card of unfinished work, and so the limit for its queries. */
 export const maxOpenItems = 200
 const maxUnfolded = 8
 
@@ -16,14 +16,20 @@ export function openWork(id: string, title: string, all: readonly OpenItem[]) {
   return {id, title, rows, more, isCut: all.length >= maxOpenItems}
 }
 
-/** Only the page of the present fiscal year has it, so that any other year shows nothing but itself. */
+/**
+ * Loads the card of unfinished work from earlier years. Returns null unless `year` is the current fiscal year, so that
+ * other years show only their own records.
+ */
 export const earlierWork = async (
   year: number,
   {today, t}: {today: Day; t: Translate},
   read: () => Promise<OpenItem[]>,
 ) => (year === fiscalYearOf(today) ? openWork('earlier', t('list.earlier'), await read()) : null)
 
-/** Links for `partials/list/quick-filters`, which announce on the first screen the cards that stand below the rows. */
+/**
+ * Builds links to the cards of unfinished work, for `partials/list/quick-filters`. The cards are below the list, so the
+ * links make them visible without scrolling.
+ */
 export const linksToOpenWork = (...cards: ReturnType<typeof openWork>[]) =>
   cards.flatMap((card) =>
     card ? {label: card.title, href: `#${card.id}`, value: card.rows.length + card.more.length} : [],

@@ -2,7 +2,7 @@
 
 type Query = Readonly<Record<string, string | number | null | undefined>> | readonly (readonly [string, string])[]
 
-/** The path with those of the query's parameters that have a value. */
+/** Appends a query string to a path, omitting parameters that have no value. */
 export function withQuery(path: string, query: Query): string {
   const pairs = Array.isArray(query) ? query : Object.entries(query)
   const filled = pairs.flatMap(([name, value]): [string, string][] =>
@@ -11,7 +11,7 @@ export function withQuery(path: string, query: Query): string {
   return filled.length === 0 ? path : `${path}?${new URLSearchParams(filled)}`
 }
 
-/** `first` is null on the first page, `next` on the last. */
+/** Builds the view model of a list's page links. `first` is null on the first page, and `next` on the last. */
 export const pagerOf = (first: string | null, next: string | null) => ({
   more: first !== null || next !== null,
   first,

@@ -3,7 +3,7 @@ import type {Ctx} from '../http/context.ts'
 
 export function sendWorkbook(ctx: Ctx, name: string, bytes: Uint8Array): void {
   const file = `${name}.xlsx`
-  // the fallback is for programs that do not read `filename*`, and has to be ASCII
+  // The fallback name is for clients that do not support `filename*`, and must be ASCII.
   ctx.attachment(file, {fallback: /^[ -~]*$/.test(file) ? file : 'workbook.xlsx'})
   ctx.type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
   ctx.body = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)

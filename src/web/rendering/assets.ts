@@ -31,7 +31,10 @@ type Asset = {
   body: Buffer
 }
 
-/** Runs in zlib's own threads. The highest quality would save little more, and take several times as long. */
+/**
+ * Compresses a file with Brotli or gzip on first request, in zlib's threads. Brotli's highest quality would save little
+ * more and take several times as long.
+ */
 const encode = (body: Buffer): Asset['encodings'] => ({
   br: once(() =>
     promisify(brotliCompress)(body, {
@@ -56,9 +59,9 @@ const shared = ['notice.js', 'sought.js']
 const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
 
 /**
- * The scripts of all pages as one module, each in a block of its own so that names cannot clash. `theme.js` alone runs
- * before the first paint, a worker runs apart from the page, a `.page.js` is fetched only by the pages that name it,
- * and the `shared` ones come first, for all.
+ * Bundles the common scripts into one module. The `shared` scripts come first, and each other script gets its own block
+ * so that names cannot clash. Not bundled are `theme.js` (which runs before the first paint), workers, and `.page.js`
+ * files (loaded only by the pages that use them).
  */
 function script(names: readonly string[]): string {
   const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && !shared.includes(name))
@@ -119,8 +122,8 @@ async function send(ctx: Context, found: Asset): Promise<void> {
 const pdfjsPath = '/assets/pdfjs/'
 
 /**
- * PDF.js draws enclosures in the page, since browsers on phones show no PDF there. Its files import each other by name, so
- * the hash is in their folder. They are read when a page first needs them.
+ * Loads the PDF.js files on first use. PDF.js renders enclosures inside the page, which mobile browsers cannot do. Its
+ * files import each other by name, so the content hash is in the folder name.
  */
 const pdfjs = once(() => {
   const folder = new URL('./', import.meta.resolve('unpdf/pdfjs'))

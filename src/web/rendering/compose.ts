@@ -15,7 +15,10 @@ const staticFile = /\{\{asset "([^"]+)"\}\}/g
 
 const lastCall = /\{\{> ([\w-]+(?:\/[\w-]+)*)\}\}\s*$/
 
-/** A view may extend another one: it defines some slots and, in place of a layout, calls the other view last. */
+/**
+ * Resolves view inheritance. A view extends another by defining some slots and then calling the other view instead of a
+ * layout.
+ */
 function withOther(source: string, sources: Sources): string {
   const [call, path] = lastCall.exec(source) ?? []
   const other = call && path && source.startsWith('{{#*inline') ? sources.get(path) : undefined
@@ -38,8 +41,8 @@ function inLayout(source: string, sources: Sources): string {
 }
 
 /**
- * Replaces each call of a partial without arguments by the partial's source, to the given depth. What every page has is
- * called with `this` instead, so that its code is loaded and optimised once.
+ * Inlines every partial that is called without arguments, to the given depth. Partials common to all pages are called
+ * with `this` to avoid inlining, so that their code is loaded and optimised once.
  */
 function withPartials(source: string, sources: Sources, depth: number): string {
   if (depth === 0) return source

@@ -1,16 +1,19 @@
-// Makes the English form of a template, which translates the stored terms in what people read. Thai templates are
-// compiled as they are written, and so pay nothing.
+// Rewrites a template for English, so that values stored as Thai terms are translated when displayed. Thai templates
+// are compiled unchanged and have no overhead.
 
 /**
- * Templates that stay as they are: papers, the cells of sent files, what tells people which Thai words to type, and the
- * parts, whose titles are translated by the page that gives them.
+ * Templates that are not rewritten: printed documents, cells of uploaded files, help on which Thai words to type, and
+ * `parts`, whose titles the calling page translates.
  */
 const asStored =
   /^parts\/|^partials\/(?:paper\/|table\/|form\/(?:help|error))|\/(?:import|listed|annex|ledger|analysis)\b/
 
 const textarea = /<textarea[\s\S]*?<\/textarea>/
 const typedText = /<(\w+)[^<>]* class="[^"]*\bas-typed\b[\s\S]*?<\/\1>/
-/** Attributes are posted, or read by scripts; only `aria-label` and `data-label` are for people. */
+/**
+ * Matches attribute values, which are not translated because forms submit them or scripts read them. `aria-label` and
+ * `data-label` are excepted, because users read them.
+ */
 const attribute = /(?<!-label)="(?:\{\{.*?\}\}|[^"])*"/
 const blockOrPartial = /\{\{(?:[#/>]|else\b).*?\}\}/
 const valueOrMessage = /\{\{(?:([\w./[\]]+)|(t [^}]*=[^}]*))\}\}/

@@ -1,5 +1,5 @@
-// Turns errors into answers that help: a refusal by its kind, a fault of the program with a request id and nothing
-// else.
+// Turns errors into HTTP responses. A refusal is explained according to its kind, and an internal error reveals only
+// the request ID.
 import type {Middleware} from 'koa'
 import {type Deps, isDatabaseUnavailable, isFull, isNoTable, translator} from '#core'
 import {Refusal, type Remedy, statusOf} from '#lib'
@@ -8,7 +8,7 @@ import {loggedPath} from '../http/request.ts'
 import {shownUrl} from './layout.ts'
 import {show, wantsJson} from './page.ts'
 
-/** `problems`: everything that is wrong, in the order it was found. */
+/** The content of an error response. `problems` lists all error messages in the order in which they were found. */
 type Failure = {
   status: number
   kind: string
@@ -17,7 +17,7 @@ type Failure = {
   problems: string[]
   typed?: string | undefined
   remedy?: Remedy | undefined
-  /** For a page's script that asked to be asked back, with the value that confirms these questions. */
+  /** Confirmation questions for a script that submitted the form, with the `confirmed` value that accepts them. */
   askBack?: {questions: unknown; confirmed: unknown}
 }
 
@@ -37,7 +37,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
   if (error instanceof Refusal) {
     const texts = error.problems.map(({field, message}) => ({field, text: t(message.key, message.values)}))
     const fields: Record<string, string> = {}
-    // Several problems may concern no single field. A field has its first, as on the page.
+    // Errors without a field are joined under the empty name. Each field keeps only its first error, as on the page.
     for (const {field, text} of texts)
       fields[field] = field === '' && fields[''] ? `${fields['']} ${text}` : (fields[field] ?? text)
     const problems = [...new Set(texts.map(({text}) => text))]
@@ -57,14 +57,14 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
   if (status === 400 || status === 404 || status === 413)
     return {status, kind: 'bad-request', message: t('refusal.badRequest'), fields: {}, problems: []}
   deps.log.error({err: error, id: ctx.state.requestId, path: loggedPath(ctx.path)})
-  // tables are missing while a backup is being restored over a new installation
+  // Tables are missing while a backup is being restored over a new installation.
   if (isDatabaseUnavailable(error) || isNoTable(error))
     return {status: 503, kind: 'unavailable', message: t('refusal.databaseAway'), fields: {}, problems: []}
   if (isFull(error)) return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}
   return {status: 500, kind: 'fault', message: t('refusal.fault', {id: ctx.state.requestId}), fields: {}, problems: []}
 }
 
-/** Signing in leads back to the page asked for, or to the form that was not saved. */
+/** Builds the sign-in URL, which leads back to the requested page or to the form that was not saved. */
 function signInUrl(ctx: Ctx): string {
   const back = `/sign-in?to=${encodeURIComponent(shownUrl(ctx))}`
   if (ctx.method === 'POST') return ctx.get('Referer') ? `${back}&unsaved=yes` : '/sign-in'

@@ -6,7 +6,10 @@ import {cookieOf} from '../http/cookie.ts'
 
 const flashCookie = 'mukda_said'
 
-/** Marks a change without a message. It is a separate cookie, so that a second click keeps the first one's message. */
+/**
+ * The cookie that marks a change without a flash message. It is separate so that a double click does not erase the
+ * first click's message.
+ */
 const saved = 'mukda_saved'
 
 export const setFlash = (ctx: Ctx, message?: Message): unknown =>
@@ -20,7 +23,10 @@ export const hasFlash = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(cookieOf(ctx
 /** Whether the browser was sent here after a change. */
 export const followsChange = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(cookieOf(ctx, saved)) || hasFlash(ctx)
 
-/** Whether this page follows a form that was accepted, whose draft the browser may then forget. It is true once. */
+/**
+ * Whether this page follows an accepted form, so that the browser may discard the form's draft. Clears the marker
+ * cookie.
+ */
 export function takeSaved(ctx: Ctx): boolean {
   const isMarked = Boolean(cookieOf(ctx, saved))
   if (isMarked) ctx.cookies.set(saved, null)

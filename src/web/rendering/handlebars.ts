@@ -1,4 +1,4 @@
-// Handlebars' runtime, and its compiler, which is loaded only for a template that no earlier start has compiled.
+// The Handlebars runtime and compiler. The compiler is loaded only for a template that is not yet in the disk cache.
 import {createRequire} from 'node:module'
 import type Handlebars from 'handlebars'
 import {cachedText} from './cached-text.ts'
@@ -24,7 +24,10 @@ function compile(source: string, helpers: readonly string[]): string {
   return String(compiler.precompile(source, options))
 }
 
-/** Compiling takes ten times as long as reading what an earlier start has compiled, so that is cached under `name`. */
+/**
+ * Compiles a template and caches the result on disk under `name`, because compiling takes ten times as long as reading
+ * the cache.
+ */
 export function precompiled(name: string, source: string, helpers: readonly string[]): TemplateSpecification {
   const code = cachedText(name, import.meta.url, [source, runtime.VERSION, ...helpers], () => compile(source, helpers))
   return new Function(`return ${code}`)()

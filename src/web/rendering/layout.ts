@@ -12,7 +12,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
   const t = translator(lang)
   const other = lang === 'th' ? 'en' : 'th'
   const roleKeys = [...new Set(caller.actor.grants.map((grant) => `role.${grant.role}`))]
-  // the entry of one's own file has 'own' in place of its id
+  // The navigation entry for the user's own personnel file has 'own' in place of the official's ID.
   const navPath = account?.officialId ? ctx.path.replace(account.officialId, 'own') : ctx.path
   return {
     lang,
@@ -49,13 +49,16 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
   }
 }
 
-/** A refused form is shown at its POST path, which may have no page, so the Referer says which page it came from. */
+/**
+ * Returns the location of the page that the user is on. For a POST this is the Referer, because the POST path may have
+ * no page.
+ */
 function shownAt(ctx: Ctx): {path: string; querystring: string} {
   const from = ctx.method === 'POST' ? URL.parse(ctx.get('Referer')) : null
   return from ? {path: from.pathname, querystring: from.search.slice(1)} : ctx
 }
 
-/** The page on which the request was made: that of its form, or the one asked for. */
+/** Returns the URL of the page that the user is on: the form's page for a POST, and otherwise the requested URL. */
 export function shownUrl(ctx: Ctx): string {
   const {path, querystring} = shownAt(ctx)
   return querystring === '' ? path : `${path}?${querystring}`

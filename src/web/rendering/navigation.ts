@@ -1,4 +1,5 @@
-// The navigation: each module declares its entries, and a person sees all that are his, in the same groups and order.
+// The navigation menu. Each module declares its entries, and every user sees the permitted entries in the same groups
+// and order.
 import {type Ability, type Actor, type Caller, type Deps, modulesFor, type Reader, type Role, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
@@ -19,13 +20,13 @@ export type NavEntry = {
   label: string
   href: string
   group: keyof typeof groupIcons
-  /** Its place within the group. Without one it comes last. */
+  /** The entry's position within its group. Entries without an order come last. */
   order?: number
-  /** Further paths that belong to this entry, where they do not begin with its own. */
+  /** Further paths for which this entry is highlighted, besides those that begin with `href`. */
   under?: string[]
   /**
-   * `when-empty`: the entry is an inbox, which is hidden while none of the reader's tasks lies under it. `always`: a link on
-   * Today leads there. A hidden entry is still shown on its own pages, and search finds it.
+   * When to hide the entry. `when-empty`: it is an inbox, hidden while the user has no tasks under it. `always`: it is
+   * reached by a link on the Today page. A hidden entry still appears on its own pages and in search.
    */
   hidden?: 'when-empty' | 'always'
   /**
@@ -44,10 +45,10 @@ declare module '#core' {
 
 const groups = Object.keys(groupIcons)
 
-/** The entries of an ability, cached as long as the ability lives. */
+/** The permitted navigation entries, cached for the lifetime of each ability. */
 const cachedEntries = cacheFor<Ability, NavEntry[]>(1)
 
-/** The entries of a caller, in the order of the navigation. */
+/** Lists the navigation entries that a caller may see, in menu order. */
 export function entriesFor(
   deps: Pick<Deps, 'modules' | 'config'>,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
@@ -64,7 +65,7 @@ export function entriesFor(
 const isUnder = (path: string, href: string) =>
   href === '/' ? path === '/' : path === href || path.startsWith(`${href}/`)
 
-/** The entry that matches a path best, by its own path or by one of those under it. */
+/** Finds the navigation entry whose `href` or `under` path is the longest prefix of `path`. */
 export function entryAt(path: string, entries: readonly NavEntry[]): NavEntry | null {
   let found: NavEntry | null = null
   let longest = 0
@@ -80,17 +81,22 @@ export function entryAt(path: string, entries: readonly NavEntry[]): NavEntry | 
 /** Pages that are opened from the top bar or the account's menu. */
 const besideEntries = ['/account', '/help', '/jobs', '/search']
 
-/** Somebody who has no entry for a page has come to it from a task, so Today is marked. */
+/**
+ * Chooses the entry to highlight. A user who has no entry for the page reached it from a task, so Today is highlighted.
+ */
 const markedAt = (path: string, entries: readonly NavEntry[]): NavEntry | null =>
   entryAt(path, entries) ?? (besideEntries.some((href) => isUnder(path, href)) ? null : entryAt('/', entries))
 
-/** So many entries fit on a small screen with all groups open. */
+/** With at most this many entries, all groups are expanded, because they still fit on a small screen. */
 const mostWhenAllOpen = 14
 
-/** How much waits for the reader, by the path of an entry. An entry under which he has no task at all is missing. */
+/**
+ * The number of the user's pending tasks, keyed by the path of a navigation entry. Entries with no tasks at all are
+ * absent.
+ */
 export type NavCounts = ReadonlyMap<string, number>
 
-/** The group in which each role does its own work. For somebody with several roles, the first one here decides. */
+/** The main navigation group of each role. For a user with several roles, the first match in this list applies. */
 const groupOfRole: [Role[], NavEntry['group']][] = [
   [['hr-head', 'hr-officer', 'agency-hr-clerk'], 'people'],
   [['chief-auditor', 'auditor', 'external-assessor', 'peer-reviewer'], 'audit'],
@@ -108,7 +114,10 @@ const groupOfRole: [Role[], NavEntry['group']][] = [
 const ownGroup = ({grants}: Actor): NavEntry['group'] =>
   groupOfRole.find(([roles]) => grants.some(({role}) => roles.includes(role)))?.[1] ?? 'people'
 
-/** The first group and the current one are open. On a page of the first group, the group of the reader's role is open too. */
+/**
+ * Builds the view model of the navigation. The `work` group and the current group are expanded. On a page of the `work`
+ * group, the main group of the user's role is expanded too.
+ */
 export function navigation(
   allowed: readonly NavEntry[],
   path: string,

@@ -1,4 +1,5 @@
-// One page in two forms: HTML for people, its view model as JSON for programs. Also what follows a change.
+// Sends a page as HTML to browsers, or its view model as JSON to API clients. Also sends the response that follows a
+// change.
 import {type Deps, translator} from '#core'
 import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
@@ -7,10 +8,13 @@ import {layoutModel} from './layout.ts'
 
 export type Crumb = {label: string; href: string | null}
 
-/** What every page has; the rest is its own. */
+/** The fields that every page's view model has. */
 export type Page = {title: string; crumbs: Crumb[]}
 
-/** Browsers send neither of these types, so their Accept header needs no parsing. */
+/**
+ * A quick test of whether an Accept header could ask for JSON. Browsers send neither type, so their header need not be
+ * parsed.
+ */
 const mayBeJson = /json|application\/\*/i
 
 export const wantsJson = (ctx: Pick<Ctx, 'accepts' | 'get'>): boolean =>
@@ -28,12 +32,12 @@ export function show<Model extends Page>(ctx: Ctx, deps: Deps, view: string, mod
   ctx.body = deps.render(view, {...model, layout}, ctx.state.lang)
 }
 
-/** Translates into the language of this request. */
+/** Returns the translate function for the request's language. */
 export const translatorFor = (ctx: Ctx) => translator(ctx.state.lang)
 
 /**
- * After a change, browsers are sent to `location`, where `message` is shown once. Programs get the view model of that
- * address, with status 201 when something new was created.
+ * Responds after a successful change. Browsers are redirected to `location`, where `message` is shown once. API clients
+ * get that page's view model, with status 201 if a record was created.
  */
 export async function done(ctx: Ctx, location: string, message?: Message, created = false): Promise<void> {
   if (wantsJson(ctx)) {

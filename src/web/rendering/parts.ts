@@ -1,10 +1,13 @@
-// The blocks that pages are built from, such as `{{#card}}` and `{{#table}}`. They are helpers and not partial blocks,
-// because the arguments of a partial would hide the page's own `title` or `id` from what stands inside it.
+// The building blocks of pages, such as `{{#card}}` and `{{#table}}`. They are helpers rather than partial blocks,
+// because a partial's arguments would shadow the page's own `title` or `id` inside the block.
 import type {HelperOptions} from 'handlebars'
 import {runtime} from './handlebars.ts'
 import {present} from './view-labels.ts'
 
-/** The values of each template in `views/parts`, with their defaults. The first may be given without its name. */
+/**
+ * The parameters of each template in `views/parts`, with their defaults. The first parameter may be passed
+ * positionally.
+ */
 const templateValues: Record<string, Record<string, unknown>> = {
   card: {
     title: null,
@@ -27,7 +30,10 @@ const templateValues: Record<string, Record<string, unknown>> = {
   formBody: {model: null},
 }
 
-/** @throws Error for a misspelt name or a missing value */
+/**
+ * Merges a block's named arguments with its defaults.
+ * @throws Error for an unknown name or an undefined value
+ */
 function valuesOf<T extends object>(part: string, defaults: T, hash: Record<string, unknown>): T {
   for (const name in hash) {
     if (!(name in defaults)) throw new Error(`{{#${part}}} takes no ${name}`)
@@ -51,8 +57,8 @@ function templatePart(name: string, defaults: Record<string, unknown>, render: R
 }
 
 /**
- * Lets the blocks inside a part declare its pieces, as columns do for a table. Rendering is synchronous, so they belong
- * to the innermost part that is collecting.
+ * Lets nested blocks register with their enclosing block, as columns do with a table. Rendering is synchronous, so they
+ * always belong to the innermost block that is collecting.
  */
 function collector<Pieces>(part: string) {
   let open: Pieces | undefined
@@ -92,7 +98,9 @@ function tableRow({columns, rowAttributes, rowHeading}: Table, row: Row): string
   return `${html}</tr>`
 }
 
-/** Its block runs once and names the columns; the block of each column then runs for every row. */
+/**
+ * The `{{#table}}` helper. Its block runs once to declare the columns, and each column's block then runs for every row.
+ */
 function table(this: Row, rows: Row[] | undefined, {fn, hash}: HelperOptions): string {
   const values = valuesOf('table', {class: '', card: false, lastRow: null}, hash)
   const declared = tables.collect({columns: []}, () => fn(this))
@@ -106,7 +114,10 @@ function table(this: Row, rows: Row[] | undefined, {fn, hash}: HelperOptions): s
   return values.card ? `<div class="card">${html}</div>` : html
 }
 
-/** One of `arrangement.headings`. `direction` is null unless the list is sorted by the column. */
+/**
+ * The sort link of a column heading, from `arrangement.headings`. `direction` is null unless the list is sorted by the
+ * column.
+ */
 type SortLink = {href: string; direction: string | null}
 
 function columnHeading(html: string, isNumber: boolean, sort: SortLink | null): string {
@@ -131,7 +142,8 @@ function column(title: string | undefined, {fn, hash}: HelperOptions): string {
     `<${head ? 'th scope="row"' : 'td'}${attribute('class', cellClass)}${attribute('data-label', label)}>`
   const start = startTag()
   const end = head ? '</th>' : '</td>'
-  // Columns that come from the model take the items of the row's list `from` in turn.
+  // For columns generated from the model, the nth column with the same `from` shows the nth item of that list in each
+  // row.
   const index = columns.filter((other) => other.from === from).length
   function listedCell(row: Row): string {
     const item = present((row[from] as {as?: string}[] | undefined)?.[index], `#column from="${from}"`)
@@ -150,14 +162,14 @@ const tableBlock =
 
 const records = collector<object[]>('recordTabs')
 
-/** A tab is declared once, for its link and its panel. */
+/** The `{{#recordTab}}` helper, which declares both a tab's link and its panel. */
 function recordTab(this: unknown, label: string | undefined, {fn, hash}: HelperOptions): string {
   const values = valuesOf('recordTab', {label: '', id: '', count: null, columns: false}, {...hash, label})
   records.piecesFor('recordTab').push({...values, content: new runtime.SafeString(fn(this))})
   return ''
 }
 
-/** The helpers by their names in templates. `render` fills the template of a part. */
+/** Returns the block helpers, keyed by their names in templates. `render` renders a template from `views/parts`. */
 export const pageParts = (render: RenderPart) => ({
   table,
   column,

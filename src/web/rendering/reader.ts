@@ -3,10 +3,10 @@ import type {Day, Lang} from '#thai'
 import type {Ctx} from '../http/context.ts'
 import {translatorFor} from './page.ts'
 
-/** What a page needs to know of whoever reads it. */
+/** The context for building a page: the user's permissions and language, and today's date. */
 export type PageReader = {ability: Ability; lang: Lang; today: Day; t: Translate}
 
-/** The same with the person, for a page that differs for his own records. */
+/** A `PageReader` with the actor, for pages that treat the user's own records differently. */
 export type PersonalReader = PageReader & {actor: Actor}
 
 export const readerOf = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PersonalReader => ({

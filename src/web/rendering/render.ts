@@ -22,7 +22,10 @@ export const trustedHtml = (html: string) => ({toHTML: () => html, toJSON: () =>
 /** What Handlebars calls a partial with; `hash` holds the values given by name. */
 type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
 
-/** Every template is our own, so it may read what a value inherits, such as the size of a set. */
+/**
+ * Lets templates read inherited properties, such as the size of a set. This is safe because all templates are Mukda's
+ * own.
+ */
 const runtimeOptions = {allowProtoPropertiesByDefault: true}
 
 /** The templates in one language. Each is assembled and compiled when it is first shown. */

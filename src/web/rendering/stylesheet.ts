@@ -5,7 +5,7 @@ import {cachedText} from './cached-text.ts'
 
 const tabler = new URL(import.meta.resolve('@tabler/core/dist/css/tabler.min.css'))
 
-/** Our own rules, in the order in which they apply. */
+/** The names of Mukda's own CSS files, in cascade order. */
 export const own = [
   'colours',
   'ground',
@@ -82,7 +82,7 @@ const wordsOf = (texts: readonly string[]) => new Set(texts.flatMap((text) => te
 
 const marks = /\\.|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[{};]/g
 
-/** The rules of one level as `[prelude, body]`. A statement such as `@charset` has no body. */
+/** Splits CSS into its top-level rules as `[prelude, body]`. A statement such as `@charset` has a null body. */
 function* rulesOf(css: string): Generator<[string, string | null]> {
   let start = 0
   let depth = 0
@@ -110,7 +110,7 @@ function usable(selectors: string, words: Set<string>): string {
   return used.join(',')
 }
 
-/** Keeps the rules whose classes are all among the words, and rules without a class. */
+/** Removes unused CSS. It keeps the selectors whose classes all occur in `words`, and those without a class. */
 export function subset(css: string, words: Set<string>): string {
   let out = ''
   for (const [prelude, body] of rulesOf(css)) {
@@ -129,7 +129,7 @@ export function subset(css: string, words: Set<string>): string {
 
 const comments = /\/\*[\s\S]*?\*\//g
 
-/** Leaves out comments, and the white space of our own formatting: a declaration or a brace to a line. */
+/** Minifies Mukda's own CSS by removing comments and white space. It assumes one declaration or brace per line. */
 const compact = (css: string): string =>
   css
     .replace(comments, '')

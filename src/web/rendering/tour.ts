@@ -3,7 +3,10 @@ import {type Deps, translator} from '#core'
 import type {Ctx} from '../http/context.ts'
 import {cookieOf} from '../http/cookie.ts'
 
-/** Its words are the messages `tour.<account>.<step>.title` and `.look`. */
+/**
+ * A guided tour of the demo for one account. Each step's text comes from the messages `tour.<account>.<step>.title` and
+ * `.look`.
+ */
 export type Tour = {account: string; steps: {name: string; path(deps: Deps): Promise<string> | string}[]}
 
 declare module '#core' {
@@ -16,10 +19,13 @@ const tourCookie = 'mukda_tour'
 
 export const toursOf = ({modules}: Pick<Deps, 'modules'>): Tour[] => modules.flatMap(({tours}) => tours ?? [])
 
-/** Steps count from 1. */
+/** The path of a tour step. Steps are numbered from 1. */
 export const tourStepPath = (account: string, step: number): string => `/demo/tours/${account}/${step}`
 
-/** The cookie names the session, so that the tour ends when somebody else is chosen. */
+/**
+ * Stores the current tour step in a cookie. The cookie includes the session ID, so the tour ends when the visitor
+ * switches accounts.
+ */
 export function setTourStep(ctx: Ctx, at: {account: string; step: number} | null): void {
   const value = at && `${ctx.state.account?.sessionId}.${at.account}.${at.step}`
   ctx.cookies.set(tourCookie, value, {httpOnly: true, sameSite: 'lax', path: '/'})

@@ -16,15 +16,18 @@ import {assetUrl} from './assets.ts'
 import {runtime} from './handlebars.ts'
 import {yearChoice} from './year-choice.ts'
 
-/** @throws Error naming the tag that was given undefined */
+/**
+ * Returns `value` if it is defined.
+ * @throws Error that names the template tag, if the value is undefined
+ */
 export function present<T>(value: T | undefined, name: string): T {
   if (value === undefined) throw new Error(`{{${name}}} was given undefined`)
   return value
 }
 
 /**
- * A helper that formats one value and shows null as nothing. Called without a value (because a field has the same name
- * as the helper) it throws.
+ * Creates a helper that formats one value and renders null as empty. It throws if called without a value, as happens
+ * when a model field has the helper's name.
  */
 const one =
   <T>(name: string, format: (value: T) => string) =>
@@ -41,7 +44,10 @@ function each(this: unknown, list: unknown, options: HelperOptions): string {
   return out
 }
 
-/** Handlebars' own `if` and `unless` take a misspelt condition for one that does not hold. */
+/**
+ * Whether a template condition is truthy. It throws for undefined, whereas Handlebars' own `if` and `unless` treat a
+ * misspelt name as false.
+ */
 function holds(condition: unknown, block: string): boolean {
   const input = present(condition, `#${block}`)
   return Array.isArray(input) ? input.length > 0 : Boolean(input)
@@ -58,11 +64,16 @@ export function viewLabels(lang: Lang) {
     unless(this: unknown, condition: unknown, {fn, inverse}: HelperOptions): string {
       return holds(condition, 'unless') ? inverse(this) : fn(this)
     },
-    /** For a condition on a figure, where 0 is a value like any other: `{{#if (known score)}}`. */
+    /**
+     * Whether a value is neither null nor empty, for conditions where 0 must count as true: `{{#if (known score)}}`.
+     */
     known: (value: unknown) => present(value, 'known') !== null && value !== '',
-    /** A value for a part, or null: `class=(onlyIf isNumber "number")`. */
+    /** Returns `value` if the condition is true, and otherwise null: `class=(onlyIf isNumber "number")`. */
     onlyIf: (condition: unknown, value: unknown) => (holds(condition, 'onlyIf') ? value : null),
-    /** For a shared partial, whose callers need not all have the field: `{{#if (orNull responsibleUnit)}}`. */
+    /**
+     * Converts undefined to null, for a shared partial whose callers do not all have the field: `{{#if (orNull
+     * responsibleUnit)}}`.
+     */
     orNull: (value: unknown) => value ?? null,
     prefixed: (prefix: string, value: unknown) => `${prefix}${present(value, 'prefixed')}`,
     t(key: string | undefined, {hash}: HelperOptions): string {
@@ -77,7 +88,9 @@ export function viewLabels(lang: Lang) {
     typedBlocks: (text: string | null | undefined) =>
       typedBlocks(withoutPrivateUse(present(text, 'typedBlocks') ?? '')),
     pastedBlocks: (text: string | null | undefined) => pastedBlocks(present(text, 'pastedBlocks') ?? ''),
-    /** For places of a paper that would run the lines of a text together. */
+    /**
+     * Escapes text and converts its line breaks to `<br>`, for parts of a document that would otherwise join the lines.
+     */
     withBreaks: (text: string | null | undefined) =>
       new runtime.SafeString(runtime.escapeExpression(present(text, 'withBreaks') ?? '').replaceAll('\n', '<br>')),
     /** An instrument and its clause, if given. An English title is followed by the Thai original in small type. */
@@ -92,18 +105,27 @@ export function viewLabels(lang: Lang) {
     },
     /** A citation or a clause without the Thai original, for places that show or link to the original elsewhere. */
     shortCitation: one<string>('shortCitation', (citation) => citationIn(lang, citation)),
-    /** For what only readers without Thai need: `{{#if (isEnglish)}}`. */
+    /** Whether the page is in English, for content that only readers without Thai need: `{{#if (isEnglish)}}`. */
     isEnglish: () => lang === 'en',
-    /** Written into English templates by `englishView`, not by hand. */
+    /**
+     * Translates stored Thai terms. `englishView` inserts this helper into English templates, so do not write it by
+     * hand.
+     */
     inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
     partial: (folder: string, name: string | undefined) => `${folder}${present(name, 'partial')}`,
-    /** Without a year, Handlebars' own options are the second argument. */
+    /**
+     * Builds the year selector. If the template passes no year, the second argument is Handlebars' options object and
+     * is ignored.
+     */
     yearChoice: (links: Parameters<typeof yearChoice>[0] | undefined, year: unknown) =>
       yearChoice(present(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
-    /** The panels that name this tab; with null, those that name none. */
+    /** Filters the panels that belong to a tab or, if `tab` is null, those that have no tab. */
     ofTab: (panels: {tab?: string}[], tab: string | null) => panels.filter((panel) => (panel.tab ?? null) === tab),
-    /** Many offices begin their address with the hall, which a letterhead may have named in the line above. */
+    /**
+     * Removes the start of an address if it repeats the letterhead's previous line. Many offices begin their address
+     * with the provincial hall (ศาลากลาง).
+     */
     addressUnder: (address: string, from: string, hall: boolean) => {
       const above = hall ? `ศาลากลาง${from}` : from
       return address.startsWith(above) ? address.slice(above.length).trim() : address

@@ -1,14 +1,14 @@
-// The pieces that view models share, each in the shape of its partial. Templates refuse a missing name, so what a page
-// leaves out is filled in here.
+// Builders for the view models of shared partials. Templates throw on a missing property, so the builders supply
+// defaults.
 import type {Crumb, Page} from './page.ts'
 
-/** A page's title, and its crumbs: the pages above it, then itself. */
+/** Builds a page's title and breadcrumbs: the pages in `above`, followed by the page itself. */
 export const pageHead = (title: string, ...above: Crumb[]): Page => ({
   title,
   crumbs: [...above, {label: title, href: null}],
 })
 
-/** A line of `partials/facts`. */
+/** A labelled value in a record's details, rendered by `partials/facts`. */
 export type Fact = {label: string; value: string | null; href: string | null; note: string | null}
 
 type FactExtras = {href?: string | null | undefined; note?: string | null | undefined}
@@ -18,13 +18,16 @@ export function fact<Value extends string | number | null>(label: string, value:
   return {label, value, href, note}
 }
 
-/** To be spread into a list of facts: without a value it is left out, where `fact` would say "none". */
+/**
+ * Returns a list with one labelled value, or an empty list if the value is null, for spreading into a list of facts.
+ * `fact` would show "none" instead.
+ */
 export const optionalFact = (label: string, value: string | null, extras?: FactExtras): Fact[] =>
   value === null ? [] : [fact(label, value, extras)]
 
 type CalloutItem = {text: string; href: string | null}
 
-/** For `partials/callout`, without a list. */
+/** Builds the view model of a notice box (`partials/callout`) that has no list items. */
 export function callout<Text extends string | null = null>(tone: string, title: string | null, text = null as Text) {
   return {tone, title, text, items: [] as CalloutItem[]}
 }

@@ -1,11 +1,17 @@
-// What `partials/years` shows, from the links to years that a page's model has.
+// Builds the year selector (`partials/years`) from a page's links to years.
 
-/** A link names its year in `year` or within `label`. One without a year, such as 'all years', keeps its label. */
+/**
+ * A link in the year selector. Its year is `year`, or else the four digits in `label`. A link without a year, such as
+ * 'all years', keeps its label.
+ */
 type YearLink = {href: string; label?: string; year?: number; current?: boolean}
 
 const yearOf = ({year, label = ''}: YearLink): number => year ?? Number(/\d{4}/.exec(label)?.[0] ?? Infinity)
 
-/** `shown`: the page's year, for links that do not include it. The arrows lead to the nearest years on offer. */
+/**
+ * Builds the view model of the year selector, whose arrows lead to the nearest available years. `shown` is the page's
+ * year, used if no link is marked as current.
+ */
 export function yearChoice(links: readonly YearLink[], shown?: number) {
   const all = links
     .map((link) => {

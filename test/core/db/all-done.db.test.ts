@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
-test('when one of several statements fails, none of them leaves anything', async (t) => {
+test('when one statement passed to awaitStatements fails, all of them are rolled back', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const row = () => ({id: newId(), accountId: null, at: '', location: null})

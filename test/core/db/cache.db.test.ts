@@ -20,7 +20,10 @@ import {freshDatabaseUrl, runs} from '../../support/database.ts'
 
 type Db = Deps['db']
 
-/** Two programs on one database. One sees the other's commit from its next turn on, as when a request arrives. */
+/**
+ * Opens one database twice, to simulate two processes. Each sees the other's commit from the next turn of the event
+ * loop, as it would when a request arrives.
+ */
 async function twoPrograms(t: ExecutionContext) {
   const url = await freshDatabaseUrl()
   const both = [openDatabase(url), openDatabase(url)] as const
@@ -33,7 +36,7 @@ const add = (db: Db, subject: string) => db.insertInto('checkPending').values(ro
 const query = (db: Reader) => db.selectFrom('checkPending').select('subject').orderBy('subject')
 const subjectsIn = async (db: Reader) => (await query(db).execute()).map(({subject}) => subject)
 
-test('an answer is read once, until its table is written by this program or by another', async (t) => {
+test('a result stays cached until this process or another writes to its table', async (t) => {
   const [one, other] = await twoPrograms(t)
   const subjects = cached(subjectsIn)
   const [first, atOnce] = await Promise.all([subjects(one), subjects(one)])
@@ -63,7 +66,7 @@ const writes: ((db: Db) => Promise<unknown>)[] = [
   (db) => db.transaction().execute(clearTableChanges),
 ]
 
-test('whatever two programs write, both answer as the database does, also through another cached answer', async (t) => {
+test('after any writes by two processes, cached results match the database, including nested cached results', async (t) => {
   const both = await twoPrograms(t)
   const rows = cachedQuery(query)
   const inner = cached((db) => rows(db, {}))
@@ -82,7 +85,7 @@ test('whatever two programs write, both answer as the database does, also throug
   await fc.assert(property, {seed: 2570, numRuns: runs(50)})
 })
 
-test('who asks after a change does not get an answer that was being read before it', async (t) => {
+test('a call made after a write does not reuse a read that started before the write', async (t) => {
   const [one, other] = await twoPrograms(t)
   const [hasRead, mayAnswer] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   const subjects = cached((db) =>
@@ -99,7 +102,7 @@ test('who asks after a change does not get an answer that was being read before 
   t.deepEqual([await early, await late, await subjects(one)], [[], ['a'], ['a']])
 })
 
-test('a reading request sees its own write, and may alter the rows of a query', async (t) => {
+test('a read request sees its own write, and mutating the returned rows does not affect the cache', async (t) => {
   const [db] = await twoPrograms(t)
   const compared = compareAnswers(db)
   const rows = cachedQuery(query)
@@ -125,7 +128,7 @@ test('a transaction neither uses the cache nor fills it', async (t) => {
   t.is(await subjects(db), before)
 })
 
-test('arguments that only look alike have answers of their own', async (t) => {
+test('similar but unequal arguments get separate cache entries', async (t) => {
   const [db] = await twoPrograms(t)
   const echo = cached(async (_, value: unknown) => ({value}))
   const conditions = [new SqlCondition('a = ?', [1]), new SqlCondition('a = ?', [2])]
@@ -146,7 +149,7 @@ test('arguments that only look alike have answers of their own', async (t) => {
   t.is((await echo(db, new SqlCondition('a = ?', [2]))).value, conditions[1])
 })
 
-test('neither a failure is kept nor what was read from sessions, and an altered answer is noticed', async (t) => {
+test('errors and reads of the session table are not cached, and a mutated cached result is detected', async (t) => {
   const [db] = await twoPrograms(t)
   const compared = compareAnswers(db)
   let calls = 0
@@ -158,7 +161,7 @@ test('neither a failure is kept nor what was read from sessions, and an altered 
   t.deepEqual(await compared(), [{tables: 'check_pending', isSame: false}])
 })
 
-test('the oldest answers make room', async (t) => {
+test('the oldest entries are evicted when the cache is full', async (t) => {
   const [db] = await twoPrograms(t)
   await db.transaction().execute((writer) =>
     insertMany(
@@ -173,7 +176,7 @@ test('the oldest answers make room', async (t) => {
   t.false((await subjects(db, 0)) === answers[0])
 })
 
-test('the rows of a composed query are copies, differ by its values, and follow a write', async (t) => {
+test('cachedRows returns copies, caches by parameter values, and is invalidated by a write', async (t) => {
   const [db] = await twoPrograms(t)
   const read = (subject: string) =>
     asReadingRequest(() => cachedRows(db, query(db).select('markedAt').where('subject', '=', subject)))

@@ -6,7 +6,7 @@ import {onBoth} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 
 onBoth(test)(
-  'a query is built once for each shape of its lists and conditions, and gets each call’s values',
+  'a cached query is compiled once for each list length and condition text, and is run with each call’s values',
   async (t) => {
     const deps = await testDeps(t)
     for (const name of ['a', 'b', 'c']) await person(deps, {name})
@@ -29,7 +29,7 @@ onBoth(test)(
   },
 )
 
-onBoth(test)('nothing is in an empty list', async (t) => {
+onBoth(test)('IN with an empty list matches no row, and NOT IN matches every row', async (t) => {
   const deps = await testDeps(t)
   await person(deps, {name: 'a'})
   const accounts = deps.db.selectFrom('account').select('name')

@@ -9,7 +9,7 @@ import {tempFolder} from '../../support/folder.ts'
 
 type Database = ReturnType<typeof openDatabase>
 
-/** A row of a platform table that depends on no other row. */
+/** Inserts a row into `submission`, a table whose rows depend on no other row. */
 const write = (db: Pick<Database, 'insertInto'>, id: string) =>
   db
     .insertInto('submission')
@@ -22,7 +22,7 @@ async function opened(t: ExecutionContext, input?: string) {
   const other = openDatabase(url)
   t.teardown(() => Promise.all([db.destroy(), other.destroy()]))
   const names = async () => {
-    // another program would learn of a commit no sooner
+    // Waits one turn of the event loop, because another process could not learn of a commit any sooner.
     await turn()
     const rows = await other.selectFrom('submission').select('id').orderBy('id').execute()
     return rows.map(({id}) => id.replaceAll('-', ''))
@@ -30,7 +30,7 @@ async function opened(t: ExecutionContext, input?: string) {
   return {db, names}
 }
 
-test('of changes made at once, those that fail are undone alone', async (t) => {
+test('among concurrent transactions, only those that fail are rolled back', async (t) => {
   const {db, names} = await opened(t)
   const holds = fc.assert(
     fc.asyncProperty(fc.array(fc.record({fails: fc.boolean(), waits: fc.nat(3)}), {maxLength: 40}), async (changes) => {
@@ -42,7 +42,7 @@ test('of changes made at once, those that fail are undone alone', async (t) => {
               await write(work, `n${at}`)
               for (let time = 0; time < waits; time++) await turn()
               if (fails) throw new Error('thought better of it')
-              // once a change is reported as committed, every connection can see it
+              // Once a transaction is reported as committed, every connection must be able to see it.
               return at
             }),
           ).then(async () => (await names()).includes(`n${at}`)),
@@ -60,13 +60,13 @@ test('of changes made at once, those that fail are undone alone', async (t) => {
   await t.notThrowsAsync(holds)
 })
 
-test('a fault that undoes more than its own change lets the others try again', async (t) => {
+test('when one transaction’s error also rolls back concurrent transactions, those are retried', async (t) => {
   const {db, names} = await opened(t)
   const changes = ['a', 'b', 'c', 'd'].map((name) =>
     tryAgain(() =>
       db.transaction().execute(async (work) => {
         await write(work, name)
-        // the embedded database does this by itself when the disk is full
+        // SQLite rolls back like this by itself when the disk is full.
         if (name === 'c') await sql`rollback`.execute(work)
         if (name === 'c') throw new Error('full')
       }),
@@ -80,7 +80,7 @@ test('a fault that undoes more than its own change lets the others try again', a
   t.deepEqual(await names(), ['a', 'b', 'd'])
 })
 
-test('on the embedded database a change whose transaction is gone is not told to stand', async (t) => {
+test('on SQLite, a transaction that was rolled back unexpectedly is not reported as committed', async (t) => {
   const folder = tempFolder(t)
   const {db, names} = await opened(t, `sqlite:${join(folder, 'gone.db')}`)
   await sql`create table submission (id text primary key, account_id text, at text, location text)`.execute(db)
@@ -89,7 +89,7 @@ test('on the embedded database a change whose transaction is gone is not told to
     tryAgain(() =>
       db.transaction().execute(async (work) => {
         await write(work, name)
-        // the error is caught, and the work continues as if nothing had happened
+        // Simulates a rollback whose error is caught, so that the work continues as if nothing had happened.
         if (name === 'b' && lost) await sql`rollback`.execute(work)
         if (name === 'b') lost = false
       }),

@@ -18,7 +18,7 @@ import {type Cluster, galeraCluster, hasGalera} from '../../support/servers/gale
 
 const test = (hasGalera ? onceOf(anyTest) : anyTest.serial.skip) as TestFn
 
-/** One for all tests; the last one stops it. */
+/** The Galera cluster that all tests share. The last test stops it. */
 let started: Promise<Cluster> | undefined
 const theCluster = () => (started ??= galeraCluster())
 
@@ -34,8 +34,8 @@ const notes = async ({db}: Pick<Deps, 'db'>, id: string) =>
   (await db.selectFrom('event').select('id').where('subjectId', '=', id).execute()).length
 
 /**
- * A program whose line to the first node breaks at a statement: `after` the node has run it, or `before`, so that it is
- * still on its way and arrives with `deliver`.
+ * Creates dependencies whose connection to the first node drops at the first matching statement. With 'after', the node
+ * has already run the statement. With 'before', the statement is held back until `deliver` is called.
  */
 async function cutOff(t: ExecutionContext, statement: RegExp, when: 'before' | 'after') {
   const {nodes, url} = await theCluster()
@@ -71,7 +71,7 @@ test('what was saved on one node is read on another, even one that lags', async 
   t.is(count, 1)
 })
 
-test('a row that is locked and not written is locked on the other nodes too', async (t) => {
+test('locking a row without writing it also excludes transactions on other nodes', async (t) => {
   const {url} = await theCluster()
   const programs = [programOn(t, url(0)), programOn(t, url(1))] as const
   const {accountId} = await person(programs[0])
@@ -89,7 +89,7 @@ test('a row that is locked and not written is locked on the other nodes too', as
 })
 
 for (const table of ['account', 'savedList'] as const)
-  test(`a plain write of ${table} begins again if another node has locked the row meanwhile`, async (t) => {
+  test(`an update of ${table} is retried if another node has locked the row in the meantime`, async (t) => {
     const {url} = await theCluster()
     const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
     const {accountId: id} = await person(here)
@@ -112,7 +112,7 @@ for (const table of ['account', 'savedList'] as const)
     t.is(tries, 2)
   })
 
-test('the statement that announces a lock is valid for every table', async (t) => {
+test('the statement that replicates a row lock is valid for every table', async (t) => {
   const deps = programOn(t, (await theCluster()).url(0))
   const tables = (await tablesOf(deps.db)).filter((line) => / id( |$)/.test(line)).map((line) => line.split(' ')[0])
   const oneRow: KyselyPlugin = {
@@ -133,7 +133,7 @@ test('the statement that announces a lock is valid for every table', async (t) =
   )
 })
 
-test('a lock writes to no append-only table, and is refused if it cannot name its row', async (t) => {
+test('a row lock never writes to an append-only table, and throws if the query uses an alias or omits the ID', async (t) => {
   const {url, nodes} = await theCluster()
   const triggers = await nodes[0].query("show triggers from office where event = 'UPDATE'")
   t.not(triggers.length, 0)
@@ -146,7 +146,7 @@ test('a lock writes to no append-only table, and is refused if it cannot name it
   await t.throwsAsync(keyless, {message: /account\.id/})
 })
 
-test('a row without a column to change is locked through a stand-in', async (t) => {
+test('a row with no updatable column is locked through a temporary placeholder row', async (t) => {
   const {url} = await theCluster()
   const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
   const {accountId} = await person(here)
@@ -176,14 +176,14 @@ for (const [title, statement, when, tries] of [
     t.deepEqual([wasCut(), await notes(deps, id)], [true, 1])
   })
 
-test('a question whose node fails goes to the next; a write by itself does not', async (t) => {
+test('when a node fails, a read is retried on the next node, but a write outside a transaction is not', async (t) => {
   const reader = await cutOff(t, /from `event`/, 'before')
   t.deepEqual([await notes(reader.deps, newId()), reader.wasCut()], [0, true])
   const writer = await cutOff(t, /insert into `account`/, 'after')
   t.true(isDatabaseUnavailable(await t.throwsAsync(person(writer.deps))))
 })
 
-test('a job that was taken without an answer belongs to its taker', async (t) => {
+test('a worker still gets the job that it claimed when the database’s response is lost', async (t) => {
   const {deps, wasCut} = await cutOff(t, /update `job`/, 'after')
   const now = deps.clock.now()
   const id = await planJob(deps.db, {kind: 'test.job', runAt: now})
@@ -191,14 +191,14 @@ test('a job that was taken without an answer belongs to its taker', async (t) =>
   t.true(wasCut())
 })
 
-test('a job that was planned without an answer waits once', async (t) => {
+test('a job is queued exactly once when the database’s response to the insert is lost', async (t) => {
   const {deps, wasCut} = await cutOff(t, /insert into `job`/, 'after')
   const id = await planJob(deps.db, {kind: 'test.planned', slot: 'test'})
   t.deepEqual(await deps.db.selectFrom('job').select('id').where('kind', '=', 'test.planned').execute(), [{id}])
   t.true(wasCut())
 })
 
-test('a failed node is left although the other was late a moment ago', async (t) => {
+test('a node that has failed ranks below a node that was only recently slow', async (t) => {
   const servers: Servers = {hosts: [], isCluster: true, answeredAt: 0}
   t.teardown(() => void servers.hosts.splice(0))
   const spare = {promise: () => ({query: async () => [[{Value: 'Initialized'}]]})}
@@ -211,10 +211,10 @@ test('a failed node is left although the other was late a moment ago', async (t)
   t.true(rankOf(late) < rankOf(failed))
 })
 
-test('a short soak: a node and a program are killed, a node freezes, and the books are right', async (t) => {
+test('data stays consistent in a short soak test that kills a node and a process and freezes a node', async (t) => {
   const cluster = await theCluster()
   t.teardown(cluster.stop)
-  // the accounts of the tests above have no history, which `trail verify` would name
+  // The accounts of the earlier tests have no events, which `trail verify` would report.
   for (const table of ['session', 'account']) await cluster.nodes[0].query(`delete from office.${table}`)
   t.deepEqual((await soak(cluster, 3, t.log)).problems, [])
 })

@@ -26,7 +26,7 @@ function interruptedAfter(statements: number): KyselyPlugin {
   }
 }
 
-/** Sorted, and without the numbers that MySQL gives to checks. */
+/** Returns the test table's definition as sorted lines, without the numbers that MySQL assigns to check constraints. */
 async function definitionOf(db: columns.AnyDatabase): Promise<string[]> {
   const queries = columns.onServer(db)
     ? [
@@ -43,7 +43,7 @@ async function definitionOf(db: columns.AnyDatabase): Promise<string[]> {
     .sort()
 }
 
-test('changes of a table that are interrupted after any statement and run again end alike, with their checks', async (t) => {
+test('schema changes that are interrupted after any statement and rerun produce the same table and constraints', async (t) => {
   const db = openDatabase(await emptyDatabaseUrl()).withoutPlugins()
   t.teardown(() => db.destroy())
   await everyChange(db)

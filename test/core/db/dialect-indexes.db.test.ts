@@ -15,7 +15,7 @@ const indexesOf = async (db: Pick<Kysely<Database>, 'getExecutor'>): Promise<str
   return rows.map(({name}) => name)
 }
 
-test('a large filling goes without indexes, which are there again afterwards, and after a fault', async (t) => {
+test('a bulk insert drops indexes temporarily, and restores them after success or failure', async (t) => {
   const db = await freshDatabase(t)
   if (isServer(db))
     return t.is(await db.transaction().execute((work) => indexedAfterwards(work, filling, async () => 1)), 1)

@@ -9,7 +9,7 @@ import {renameColumn} from '../../../migrations/columns.ts'
 import {freshDatabase} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 
-quick(test)('the program knows the tables that its migrations make', async (t) => {
+quick(test)('migrations/tables.txt matches the tables that the migrations create', async (t) => {
   const file = 'migrations/tables.txt'
   const made = `${(await tablesOf(await freshDatabase(t))).join('\n')}\n`
   const known = readText(file)
@@ -17,7 +17,7 @@ quick(test)('the program knows the tables that its migrations make', async (t) =
   t.is(known, made, `${file} was written anew: commit it with the migration`)
 })
 
-quick(test)('a migration that landed is never edited, because databases have it already', (t) => {
+quick(test)('a merged migration is never edited, because existing databases have already run it', (t) => {
   const landed = JSON.parse(readText('migrations/landed.json')) as Record<string, string>
   const now = Object.fromEntries(
     Object.keys(landed).map((name) => [name, hash('sha256', readText(`migrations/${name}`))]),
@@ -28,13 +28,13 @@ quick(test)('a migration that landed is never edited, because databases have it 
   t.true(young.length <= 3, `these landed long ago; add them to migrations/landed.json: ${young}`)
 })
 
-quick(test)('a kind of database that cannot hold the tables is named before anything is made in it', (t) => {
+quick(test)('MySQL before 8.4 is reported as unsupported, and later MySQL and MariaDB are accepted', (t) => {
   for (const version of ['MySQL 5.7.44', 'MySQL 8.0.40', 'MySQL 8.3.0'])
     t.regex(unsuitable(version) ?? '', new RegExp(`${version}.*too old.*MySQL 8.4 or MariaDB`))
   for (const version of ['MySQL 8.4.0', 'MySQL 9.1.0', 'MariaDB 10.11.14']) t.is(unsuitable(version), null)
 })
 
-test('a database of another form is named as one, not opened', async (t) => {
+test('a database with an unexpected schema or from a later version is rejected with an explanation', async (t) => {
   const db = await freshDatabase(t)
   await t.notThrowsAsync(confirmTables(db))
   await renameColumn(db, 'submission', 'location', 'place')

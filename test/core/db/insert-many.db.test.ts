@@ -12,7 +12,7 @@ const submissions = (count: number) =>
     location: at % 2 ? '/x' : null,
   }))
 
-test('many rows arrive whole and in order, also when they fill no batch', async (t) => {
+test('insertMany stores all rows in order, including a partial batch, and accepts an empty list', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const rows = submissions(777)
@@ -21,7 +21,7 @@ test('many rows arrive whole and in order, also when they fill no batch', async 
   await transact(deps, caller, (tx) => insertMany(tx.db, 'submission', []))
 })
 
-test('many rows overwrite those of the same id, and nothing else', async (t) => {
+test('overwriteMany replaces only the rows with matching IDs', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const rows = submissions(300)
@@ -37,7 +37,7 @@ test('many rows overwrite those of the same id, and nothing else', async (t) => 
   t.deepEqual(await deps.db.selectFrom('submission').selectAll().orderBy('id').execute(), written)
 })
 
-test('of rows that are known as they were, only the columns that differ in one of them are overwritten', async (t) => {
+test('changeMany writes only the columns that changed in at least one row', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const rows = submissions(300)
@@ -56,7 +56,7 @@ test('of rows that are known as they were, only the columns that differ in one o
   t.true(found.every(({at}) => at.startsWith('2000')))
 })
 
-test('many rows written and nothing recorded are not committed', async (t) => {
+test('a bulk insert without an audit trail event is not committed', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const now = deps.clock.now()

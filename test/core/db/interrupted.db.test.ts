@@ -24,7 +24,10 @@ async function empty(t: ExecutionContext) {
   return db
 }
 
-/** With a penalty's note that was changed by hand, to which 0096 adds a version each time it runs. */
+/**
+ * Opens a database in the second released format, with a manually edited penalty entry. Migration 0096 adds a version
+ * to such an entry each time it runs.
+ */
 async function secondFormat(t: ExecutionContext, id: string) {
   const db = await releasedDatabase(t, 2)
   const note = await db
@@ -42,11 +45,11 @@ async function secondFormat(t: ExecutionContext, id: string) {
   return db
 }
 
-slow(test.serial)('every migration that is interrupted and run again ends as an undisturbed one does', async (t) => {
+slow(test.serial)('every migration gives the same result when it is interrupted and rerun', async (t) => {
   t.timeout(300_000)
   const since = new Date().toISOString()
   const id = newId()
-  // each runs on the data of the last release before it
+  // Each migration runs on the data of the last release before it.
   const databases = [
     () => empty(t),
     ...releasedFormats.map((format) => () => (format === 2 ? secondFormat(t, id) : releasedDatabase(t, format))),
@@ -64,7 +67,7 @@ slow(test.serial)('every migration that is interrupted and run again ends as an 
   }
 })
 
-slow(test.serial)('what an earlier version left half way through 0133 is upgraded, and so is its backup', async (t) => {
+slow(test.serial)('a database left halfway through migration 0133 can be upgraded, and so can its backup', async (t) => {
   const db = await releasedDatabase(t, 2)
   await migrate(db, await pendingBefore(db, '0133'))
   await meetingPack(db.withoutPlugins())
@@ -79,7 +82,7 @@ slow(test.serial)('what an earlier version left half way through 0133 is upgrade
     t.is((await each.selectFrom('job').select('id').where('id', 'like', '01MAMB%133_').execute()).length, 2)
 })
 
-test.serial('a migration that ran under a wrong clock does not stop later ones', async (t) => {
+test.serial('a migration recorded with a future timestamp does not block later migrations', async (t) => {
   const db = await empty(t)
   await migrate(db, await pendingBefore(db, '0003'))
   await sql`update kysely_migration set timestamp = '2569-01-01T00:00:00.000Z' where name = '0001-trail'`.execute(db)

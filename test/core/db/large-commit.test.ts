@@ -16,7 +16,7 @@ const autocheckpoint = async (db: Own) =>
   (await db.transaction().execute((work) => sql<{wal_autocheckpoint: number}>`pragma wal_autocheckpoint`.execute(work)))
     .rows[0]?.wal_autocheckpoint
 
-test('a large transaction is committed whole or not at all, and its log is carried over beside', async (t) => {
+test('a large transaction is atomic, and its write-ahead log is checkpointed in the background', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-large-'))
   const file = join(folder, 'large.db')
   const db = openDatabase(`sqlite:${file}`).withoutPlugins() as Own
@@ -42,7 +42,7 @@ test('a large transaction is committed whole or not at all, and its log is carri
     t.is(await count(db), 0, 'others see it only when it is done')
   })
   t.is(await count(db), 6000)
-  // another commit does not have to wait meanwhile
+  // Another commit does not have to wait for the checkpoint.
   await db.transaction().execute((work) => fill(work, 6000))
   t.is(await count(db), 12_000)
   for (let attempt = 0; attempt < 100 && (await autocheckpoint(db)) !== 1000; attempt++) await pause(50)

@@ -21,18 +21,18 @@ async function leasedToAnother(t: ExecutionContext) {
   return {db, other, end}
 }
 
-slow(test.serial)('after Ctrl+C the next program does not wait', async (t) => {
+slow(test.serial)('the migration lease is available immediately after its holder is stopped with Ctrl+C', async (t) => {
   const {db, end} = await leasedToAnother(t)
   await end('SIGINT')
   await withLease(db, async () => t.pass(), {onWait: () => t.fail()})
 })
 
-slow(onceOf(test))('a living program is waited for, with a word, until it is killed', async (t) => {
+slow(onceOf(test))('a process waits, and reports the wait, until the running holder of the migration lease is killed', async (t) => {
   const {db, other, end} = await leasedToAnother(t)
   await withLease(db, async () => t.true(other.killed), {leaseMs: 1e9, onWait: () => void end('SIGKILL')})
 })
 
-test.serial('a lease that was left under a clock years ahead is taken over', async (t) => {
+test.serial('an abandoned migration lease whose expiry is years in the future is taken over', async (t) => {
   const db = openDatabase(await emptyDatabaseUrl())
   t.teardown(() => db.destroy())
   await withLease(db, async () => {})

@@ -11,7 +11,7 @@ import {office} from '../../support/personnel/personnel-file.ts'
 import {province} from '../../support/personnel/province.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
-/** Another program on the same file, which writes and does not end. */
+/** Simulates another process by opening the same SQLite file and leaving a write transaction open. */
 async function writerBeside({db}: Deps): Promise<DatabaseSync> {
   const {rows} = await sql<{file: string}>`select file from pragma_database_list where name = 'main'`.execute(db)
   const other = new DatabaseSync(rows[0]?.file ?? '')
@@ -19,7 +19,7 @@ async function writerBeside({db}: Deps): Promise<DatabaseSync> {
   return other
 }
 
-onceOf(test)('while another program writes, pages are read, and a change waits for it or says so', async (t) => {
+onceOf(test)('while another process holds the write lock, pages still load, and a write either waits or returns 503', async (t) => {
   t.timeout(30_000)
   const deps = await testDeps(t)
   withoutReplay(deps)
@@ -52,7 +52,7 @@ onceOf(test)('while another program writes, pages are read, and a change waits f
   other.close()
 })
 
-onceOf(test)('a change waits behind a large one of the same program, but not for ever', async (t) => {
+onceOf(test)('a write queued behind a long transaction of the same process times out with 503', async (t) => {
   t.timeout(30_000)
   const deps = await testDeps(t)
   withoutReplay(deps)

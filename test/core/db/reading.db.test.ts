@@ -3,7 +3,7 @@ import {lockRow} from '#core'
 import {newId} from '#lib'
 import {freshDatabase} from '../../support/database.ts'
 
-test('what is committed can be read while a long transaction is open, and what it wrote cannot', async (t) => {
+test('while a transaction is open, other readers see committed rows but not its uncommitted rows', async (t) => {
   const db = await freshDatabase(t)
   const submission = (id: string) => ({id, accountId: null, at: '2027-01-15T00:00:00.000Z', location: null})
   const known = () => db.selectFrom('submission').select('id').execute()
@@ -17,7 +17,7 @@ test('what is committed can be read while a long transaction is open, and what i
   t.is((await known()).length, 2)
 })
 
-test('two transactions that begin at once take turns', async (t) => {
+test('concurrent transactions that lock the same row run one after another', async (t) => {
   const db = await freshDatabase(t)
   const id = newId()
   const row = {id, accountId: null, at: '2027-01-15T00:00:00.000Z', location: ''}

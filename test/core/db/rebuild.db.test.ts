@@ -15,7 +15,7 @@ async function empty(t: ExecutionContext) {
   return db
 }
 
-test('a restore that was broken off is not started on, and of two that begin it again only one runs', async (t) => {
+test('an interrupted restore blocks migration, and only one of two concurrent retries runs', async (t) => {
   t.timeout(120_000)
   const db = await empty(t)
   async function* pieces(id: number, breaks: boolean) {
@@ -40,7 +40,7 @@ test('a restore that was broken off is not started on, and of two that begin it 
   await confirmTables(db)
 })
 
-test('a database that comes into use at any moment before the mark is neither wiped nor left marked', async (t) => {
+test('a database that comes into use just before a restore marks it is neither wiped nor left marked as restoring', async (t) => {
   const deps = await testDeps(t)
   await person(deps)
   for (const answers of [[false], [true, false], [true, true, false]]) {
@@ -53,7 +53,7 @@ test('a database that comes into use at any moment before the mark is neither wi
   }
 })
 
-test('during a restore a running program serves no page and does no job, and afterwards it goes on', async (t) => {
+test('during a restore the server returns 503 and runs no jobs, and it resumes afterwards', async (t) => {
   const deps = await testDeps(t)
   const {db} = deps
   const nobody = await serve(t, deps, {watchesRestore: true})
@@ -78,7 +78,7 @@ test('during a restore a running program serves no page and does no job, and aft
   while ((await begun()) === 0) await pause(10)
 })
 
-test('the lease is renewed during a long step', async (t) => {
+test('the migration lease is renewed during a long step', async (t) => {
   const db = await empty(t)
   const until = async () => (await sql<{until: string}>`select until from migration_lease`.execute(db)).rows[0]?.until
   const step = async () => {
@@ -90,7 +90,7 @@ test('the lease is renewed during a long step', async (t) => {
   t.is(await until(), undefined)
 })
 
-onServer(test)('an expired lease is taken over, and its holder migrates no further', async (t) => {
+onServer(test)('an expired migration lease is taken over, and its former holder stops migrating', async (t) => {
   const db = await empty(t)
   await withLease(db, async (renew) => {
     await sql`update migration_lease set until = '2000-01-01'`.execute(db)

@@ -26,7 +26,7 @@ async function databaseServer(
 
 type Program = {url: string; child: ChildProcess; said(): string}
 
-/** The program as started by `npm start`, once it accepts requests. */
+/** Starts Mukda as `npm start` does, and waits until it accepts requests. */
 async function started(databaseUrl: string, later: (act: () => void) => void): Promise<Program> {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-away-'))
   const own = {DATA_DIR: folder, DATABASE_URL: databaseUrl, PORT: '0', PROCESSES: '1', NODE_ENV: 'production'}
@@ -61,7 +61,7 @@ async function answersAgain(url: string): Promise<number> {
   }
 }
 
-test('a database that goes away makes a clear page; when it is back, so is everything, by itself', async (t) => {
+test('a database outage shows an explanatory 503 page, and the server recovers automatically afterwards', async (t) => {
   const server = await databaseServer((stop) => t.teardown(stop))
   const program = await started(`${server.address}/office`, (act) => t.teardown(act))
   t.is((await setup(program.url)).status, 200)
@@ -74,7 +74,7 @@ test('a database that goes away makes a clear page; when it is back, so is every
   const json = await fetch(`${program.url}/setup`, {headers: {accept: 'application/json'}})
   t.is(json.status, 503)
   t.like(await json.json(), {error: {kind: 'unavailable'}})
-  // pages that need no database still work, and the loop that runs jobs has met the error too
+  // The server must stay up, even after the job runner has hit the database error too.
   t.is((await fetch(`${program.url}/health`)).status, 503)
   await pause(1200)
   t.is(program.child.exitCode, null)
@@ -84,7 +84,7 @@ test('a database that goes away makes a clear page; when it is back, so is every
   t.is(program.child.exitCode, null, program.said())
 })
 
-test('of several hosts the next serves while the first refuses or hangs, and the first again when it is back', async (t) => {
+test('queries fail over to the second host while the first is down or frozen, and return to the first when it recovers', async (t) => {
   const [first, second] = await Promise.all([
     databaseServer((stop) => t.teardown(stop)),
     databaseServer((stop) => t.teardown(stop)),
@@ -110,7 +110,7 @@ test('of several hosts the next serves while the first refuses or hangs, and the
   t.is(await asked(), first.port)
 })
 
-test('a host that left its cluster takes connections but no questions: the next one serves', async (t) => {
+test('queries fail over when a node that has left the cluster accepts connections but rejects queries', async (t) => {
   const [first, second] = await Promise.all([
     asCluster().then((cluster) => databaseServer((stop) => t.teardown(stop), cluster)),
     databaseServer((stop) => t.teardown(stop)),

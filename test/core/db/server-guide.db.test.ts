@@ -9,7 +9,7 @@ import {depsOn} from '../../support/app.ts'
 import {freshDatabase, onServer} from '../../support/database.ts'
 import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
 
-onServer(test)('with the users and grants of the guide the program works, and the trail is protected', async (t) => {
+onServer(test)('with the database users and grants from the installation guide, Mukda works and the audit trail is protected', async (t) => {
   const server = await privateServer(['--log-bin'])
   t.teardown(server.stop)
   const open = (login: string, name: string) => {
@@ -43,7 +43,7 @@ onServer(test)('with the users and grants of the guide the program works, and th
   t.regex((await check('guard'))?.message ?? '', /are missing/)
 })
 
-onServer(test)('a server with its default settings joins long lists and sorts by long texts', async (t) => {
+onServer(test)('a database server with default settings handles long GROUP_CONCAT results and sorting by long texts', async (t) => {
   const db = await freshDatabase(t)
   const text = 'ก'.repeat(20_000)
   const texts = sql`(select ${text} as text union all select ${text}) as texts`

@@ -15,7 +15,7 @@ async function cipherOf(url: string): Promise<string> {
   return (await query.execute(db).finally(() => db.destroy())).rows[0]?.Value ?? ''
 }
 
-onServer(test)('a server that demands TLS is reached only with the right authority and under its name', async (t) => {
+onServer(test)('a TLS connection to the database succeeds only with the right certificate authority and host name', async (t) => {
   const folder = tempFolder(t)
   const file = (name: string, content: string) => {
     writeFileSync(join(folder, name), content)
@@ -56,7 +56,7 @@ onServer(test)('a server that demands TLS is reached only with the right authori
   await accepts('localhost', [ca, ...issue('client', 'clerk')].join('&'))
 })
 
-onServer(test)('a server without a certificate to trust is not spoken to in plain text instead', async (t) => {
+onServer(test)('a TLS connection does not fall back to plain text when the server has no trusted certificate', async (t) => {
   const url = `${process.env.TEST_DATABASE_SERVER}/mysql`
   t.is(await cipherOf(url), '')
   await t.throwsAsync(cipherOf(`${url}?ssl-mode=PREFERRED`), {message: /^no connection.*certificate/})

@@ -16,14 +16,14 @@ function warningsOf(env: Record<string, string>): string {
   return lines.join('\n')
 }
 
-test('however TLS is asked for, certificate and name are verified', (t) => {
+test('every URL option that enables TLS also verifies the certificate and the host name', (t) => {
   const spellings = `ssl ssl=true ssl=1 SSL=TRUE tls=true useSSL=true ssl={} ssl={"rejectUnauthorized":false}
     ssl-mode=PREFERRED ssl-mode=REQUIRED ssl_mode=VERIFY_CA sslMode=VERIFY_IDENTITY sslmode=verify-full sslaccept=strict`
   for (const options of spellings.split(/\s+/)) t.deepEqual(sslOf(options), verified, options)
   for (const options of ['', 'ssl=false', 'ssl-mode=DISABLED']) t.is(sslOf(options), null, options)
 })
 
-test('an own authority is a file or its text, and switches TLS on', (t) => {
+test('a custom certificate authority can be given as a file or as text, and enables TLS', (t) => {
   const {cert: ca} = certificate()
   const file = join(tempFolder(t), 'ca.pem')
   writeFileSync(file, ca)
@@ -32,7 +32,7 @@ test('an own authority is a file or its text, and switches TLS on', (t) => {
     t.deepEqual(sslOf(options), {...verified, ca}, options)
 })
 
-test('a wish for TLS that cannot be met stops the start, for both addresses at once and without their values', (t) => {
+test('invalid TLS options fail at startup, and are reported for both database URLs without their values', (t) => {
   const cert = `ssl-cert=${encodeURIComponent(certificate().cert)}`
   const files = ['ssl-ca=geheim.pem', 'ssl-ca=package.json', 'ssl-ca=', cert, `${cert}&ssl-key=package.json`]
   for (const options of ['ssl=geheim', 'ssl={geheim', 'ssl=false&ssl-mode=REQUIRED', ...files]) {
@@ -43,7 +43,7 @@ test('a wish for TLS that cannot be met stops the start, for both addresses at o
   }
 })
 
-test('unknown options are named without their values, and so is an address that alone lacks TLS', (t) => {
+test('warnings name unknown URL options without their values, and report when only one database URL uses TLS', (t) => {
   t.is(
     warningsOf({DATABASE_URL: `${url}?password=geheim&ssl-mod=REQUIRED&key:geheim`}),
     'DATABASE_URL has options that are ignored: password, ssl-mod, key…. The connection does not use TLS',
@@ -54,7 +54,7 @@ test('unknown options are named without their values, and so is an address that 
   t.is(warningsOf({DATABASE_URL, MIGRATION_DATABASE_URL: `${url}?socketPath=socket`}), '')
 })
 
-test('no part of a password is taken for a host or shown', (t) => {
+test('no part of a password is parsed as a host or shown in the redacted URL', (t) => {
   const typed = 'mysql://mukda:ge@he?im@127.0.0.1,[::1]:3307/mukda?password=ge@heim'
   t.like(parseServerUrl(typed), {login: {password: 'ge@he?im'}, hosts: [{host: '127.0.0.1'}, {host: '::1'}]})
   t.is(shownUrl(typed), 'mysql://127.0.0.1,[::1]:3307/mukda')

@@ -4,7 +4,7 @@ import {cachedQuery, type Reader} from '#core'
 import {newId} from '#lib'
 import {freshDatabase, onceOf} from '../../support/database.ts'
 
-/** Counts to five million first, which takes any machine long enough to be called slow. */
+/** A query that first counts to five million, so that it is classified as slow on any machine. */
 const afterCounting = cachedQuery((db: Reader, {path, but}: {path: string; but?: string}) =>
   db
     .selectFrom('submission')
@@ -22,7 +22,7 @@ const add = (db: Awaited<ReturnType<typeof freshDatabase>>) =>
     .execute()
 
 onceOf(test)(
-  'a query that was slow holds up no other the next time, and sees what was committed before it',
+  'a query known to be slow does not block other queries, and sees earlier commits',
   async (t) => {
     const db = await freshDatabase(t)
     await add(db)
@@ -39,7 +39,7 @@ onceOf(test)(
   },
 )
 
-onceOf(test)('a slow query fails with the database’s own error, and the next one is answered', async (t) => {
+onceOf(test)('a failing slow query throws the database’s own error, and the next query still succeeds', async (t) => {
   const db = await freshDatabase(t)
   await add(db)
   await afterCounting(db, {path: '$.a'})
@@ -48,7 +48,7 @@ onceOf(test)('a slow query fails with the database’s own error, and the next o
   t.deepEqual(await next, [{accountId: null, value: null}])
 })
 
-onceOf(test)('the same query with a further condition holds up no other even the first time', async (t) => {
+onceOf(test)('a known slow query with an added condition does not block other queries, even on its first run', async (t) => {
   const db = await freshDatabase(t)
   await add(db)
   await afterCounting(db, {path: '$.a'})
@@ -58,7 +58,7 @@ onceOf(test)('the same query with a further condition holds up no other even the
   t.deepEqual(ended, ['quick', 'slow'])
 })
 
-onceOf(test)('a new query that groups rows is run at once, until any query has been slow', async (t) => {
+onceOf(test)('a new GROUP BY query runs synchronously only until some query has been slow', async (t) => {
   const db = await freshDatabase(t)
   await add(db)
   async function endsAtOnce(column: 'at' | 'location') {

@@ -7,7 +7,7 @@ import {sharedView} from '#core/db/sqlite/shared-view.ts'
 import {statementCache} from '#core/db/sqlite/statements.ts'
 import {tempFolder} from '../../support/folder.ts'
 
-test('when the statements take too much room, those that were not used for longest are closed', (t) => {
+test('when the statement cache is full, the least recently used statements are closed', (t) => {
   const statement = statementCache(new DatabaseSync(':memory:'), 20)
   const first = statement('select 1')
   const second = statement('select 2')
@@ -19,7 +19,7 @@ test('when the statements take too much room, those that were not used for longe
   t.deepEqual(statement('select 2').prepared.all() as unknown, [[2]])
 })
 
-test('on the embedded database a limit is part of the text, because a bound one is prepared anew at every run', (t) => {
+test('on SQLite a LIMIT is inlined in the SQL, because a bound limit makes the statement be prepared again on every run', (t) => {
   const db = openDatabase('sqlite::memory:')
   t.teardown(() => db.destroy())
   const {sql, parameters} = db.selectFrom('account').select('id').where('name', '=', 'a').limit(5).compile()
@@ -29,7 +29,7 @@ test('on the embedded database a limit is part of the text, because a bound one 
   t.regex(db.selectFrom('account').select('id').limit(placeholder).compile().sql, / limit \? \+ 0$/)
 })
 
-test('a read just before the database is closed leaves nothing that fails afterwards', (t) => {
+test('closing a shared read view after the database has closed does not throw', (t) => {
   const db = new DatabaseSync(':memory:')
   const view = sharedView(db)
   view.open()

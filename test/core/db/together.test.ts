@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {together} from '#core'
 
-test('what is asked at the same moment is asked once, and everybody gets his own answer', async (t) => {
+test('concurrent lookups are batched into one call, and each caller gets its own result', async (t) => {
   const asked: string[][] = []
   const lengthOf = together(async (words: string[]) => {
     asked.push(words)
@@ -13,7 +13,7 @@ test('what is asked at the same moment is asked once, and everybody gets his own
   t.deepEqual(asked, [['one', 'three', 'unknown'], ['one']])
 })
 
-test('an error reaches everybody who asked, and the next question is asked anew', async (t) => {
+test('a failed batch rejects every caller, and the next lookup starts a new batch', async (t) => {
   let away = true
   const same = together(async (words: string[]) => {
     if (away) throw new Error('away')
@@ -28,7 +28,7 @@ test('an error reaches everybody who asked, and the next question is asked anew'
   t.is(await same('a'), 'a')
 })
 
-test('an answer is never older than its question', (t) =>
+test('a lookup never gets a result that was read before the lookup was made', (t) =>
   fc.assert(
     fc.asyncProperty(fc.array(fc.integer({min: 0, max: 3}), {maxLength: 30}), async (pauses) => {
       let now = 0

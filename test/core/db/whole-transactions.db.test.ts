@@ -13,7 +13,7 @@ const row = (id: string, location: string | null = null) => ({
 
 type Open = ReturnType<typeof openDatabase>
 
-/** Makes the database undo a transaction by itself: the disk is full, or a server ends a deadlock. */
+/** Forces the database to roll back a transaction: by a full disk on SQLite, or by a deadlock on a database server. */
 async function breakOff(work: Writer, other: Open): Promise<void> {
   if (!isServer(work)) {
     const {rows} = await sql<{pages: number}>`select page_count as pages from pragma_page_count`.execute(work)
@@ -26,7 +26,7 @@ async function breakOff(work: Writer, other: Open): Promise<void> {
     db.updateTable('submission').set({location: 'there'}).where('id', '=', row(id).id).execute()
   await change(work, 'one')
   await other.transaction().execute(async (rival) => {
-    // whoever changed more rows is not the one that is undone
+    // The rival changes many rows, because a deadlock rolls back the transaction that changed fewer rows.
     await rival.updateTable('submission').set({location: 'before'}).where('id', 'like', 'many%').execute()
     await change(rival, 'two')
     const waits = change(rival, 'one')
@@ -46,7 +46,7 @@ async function opened(t: ExecutionContext): Promise<[Open, Open]> {
   return both
 }
 
-test('work that the database broke off at any statement leaves nothing, even if the program goes on', async (t) => {
+test('a transaction that the database aborts at any statement stores nothing, even if the code ignores the error', async (t) => {
   const [db, other] = await opened(t)
   const count = async () =>
     (

@@ -5,7 +5,7 @@ import {shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.t
 
 const act = 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
 
-test('every shipped instrument has an English title, also together with its clause', (t) => {
+test('every citation supplied with Mukda has an English translation, including its clause', (t) => {
   const citations = [...shippedLegalFacts().values()].map(({instruments, clause}) =>
     instruments.length > 0 ? `${instruments.join(' และ')} ${clause ?? ''}` : '',
   )
@@ -28,7 +28,7 @@ test('clause references are translated', (t) => {
   t.is(citationIn('en', 'มาตรา 114, 116 และ 118'), 'sections 114, 116 and 118')
 })
 
-test('a citation stays unchanged for Thai readers, and if an office typed its own instrument', (t) => {
+test('a citation is not translated for Thai readers, or when it names a legal instrument entered by the office', (t) => {
   t.is(citationIn('th', `${act} มาตรา 57`), `${act} มาตรา 57`)
   for (const typed of ['ระเบียบของสำนักงาน ข้อ 5', `${act} ฉบับของสำนักงาน`, 'Office manual'])
     t.is(citationIn('en', typed), typed)

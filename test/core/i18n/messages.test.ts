@@ -15,14 +15,14 @@ function flat(labels: object, path = ''): [string, string][] {
 const variables = (text: string) =>
   [...new Set([...text.matchAll(/\{\{\s*(\w+)/g)].map(([, name]) => name))].sort().join(' ')
 
-/** The variables in each message, by key without its plural form. */
+/** Maps each message key, without its plural suffix, to the names of the message's variables. */
 const shapeOf = (lang: 'th' | 'en') =>
   new Map(flat(readAreas(lang)).map(([key, text]) => [key.replace(plural, ''), variables(text)]))
 
 const th = shapeOf('th')
 const en = shapeOf('en')
 
-test('every message stands in Thai and in English', (t) => {
+test('every message exists in both Thai and English', (t) => {
   t.true(th.size > 10_000, `${th.size} messages`)
   t.is(th.get('form.lineTooLong'), 'line max')
   t.deepEqual(
@@ -37,7 +37,7 @@ test('every message stands in Thai and in English', (t) => {
   )
 })
 
-test('a message names the same values in both languages', (t) => {
+test('a message uses the same variables in both languages', (t) => {
   t.deepEqual(
     [...th].filter(([key, names]) => en.has(key) && en.get(key) !== names),
     [],
@@ -55,17 +55,20 @@ test('no message is empty or ends in a space', (t) => {
   )
 })
 
-/** Names of products, formats and file types. Messages about rule files are exempt: they quote names. */
+/**
+ * The English words allowed in Thai messages: names of products, formats and file types. Messages about rule files are
+ * exempt, because they quote identifiers.
+ */
 const names = new Set(
   `Excel LibreOffice Writer Calc Impress Draw Linux Windows Word Office CSV JSON XML Unicode UTF PDF QR IP MB GB JPG PNG Node js GET POST English CIA CGIA TH Sarabun PUBLIC
   Google Calendar URL Outlook iPhone iPad Android LINE
   SHA New GFMIS Thai e GP ITA OIT IIT EIT PMQA No Gift Policy DPIS SEIS systemd ReadWritePaths`.split(/\s+/),
 )
 const ofRuleFiles = /^rules\.(load|input)\./
-/** Values, addresses, file endings, and examples of what to type. */
+/** Matches text that is not prose: placeholders, email addresses, URLs, file extensions and input examples. */
 const notWords = /\{\{[^}]*\}\}|\$t\([^)]*\)|\S+@\S+|https?:\S*|\.[a-z]{3,4}\b|\s\/\w+|เช่น [^\u0e00-\u0e7f]+/g
 
-test('a Thai message has no English but names', (t) => {
+test('Thai messages contain no English words except the allowed names', (t) => {
   const wrong = flat(readAreas('th'))
     .filter(([key]) => !ofRuleFiles.test(key))
     .flatMap(([key, text]) => (text.replace(notWords, '').match(/[A-Za-z]+/g) ?? []).map((word) => ({key, word})))
@@ -73,7 +76,7 @@ test('a Thai message has no English but names', (t) => {
   t.deepEqual(wrong, [])
 })
 
-test('every message a view asks for exists', (t) => {
+test('every message key used in a view exists', (t) => {
   const asked = [...readViews(viewsFolder)].flatMap(([path, source]) =>
     [...source.matchAll(/[{(]t "([^"]+)"/g)].map(([, key]) => ({path, key: key ?? ''})),
   )
@@ -84,7 +87,7 @@ test('every message a view asks for exists', (t) => {
   )
 })
 
-test('a message that does not exist, or lacks a value, stops a test', (t) => {
+test('in tests, translating an unknown key or omitting a variable throws', (t) => {
   for (const lang of langs) {
     const say = translator(lang)
     t.throws(() => say('layout.noSuchMessage'), {message: /layout\.noSuchMessage/})
@@ -93,7 +96,7 @@ test('a message that does not exist, or lacks a value, stops a test', (t) => {
   }
 })
 
-test('a message formats the values it names', (t) => {
+test('messages format their date and number variables, and do not escape text', (t) => {
   t.is(translator('th')('layout.demoBanner', {today: '2027-01-15'}).includes('15 ม.ค. 2570'), true)
   t.is(translator('en')('list.exportCount', {count: 1234}), 'Export 1,234 rows to Excel')
   t.is(translator('en')('list.exportCount', {count: 1}), 'Export 1 row to Excel')
@@ -106,7 +109,7 @@ test('an English noun that follows the number 1 is singular', (t) => {
   t.is(translator('en')('schedule.workingDays', {count: 1200}), '1,200 working days')
 })
 
-test('every file of messages has its twin', (t) => {
+test('every message file exists in both languages', (t) => {
   const [one, other] = langs.map((lang) =>
     messageFiles(lang)
       .map((file) => file.replace(join('messages', lang), 'messages'))

@@ -32,7 +32,7 @@ const closedLists: Record<string, readonly string[]> = {
   holidays: found('rules/parameters/holidays.json', /"th": "(วัน[^"]+)"/g),
 }
 
-test('every member of a closed list of stored Thai values has its English', (t) => {
+test('every stored Thai value from a fixed list has an English translation', (t) => {
   const english = new Map(readTerms())
   for (const [name, members] of Object.entries(closedLists)) {
     t.true(members.length > 2, name)
@@ -52,14 +52,14 @@ test('no term is translated in two places', (t) => {
   )
 })
 
-test('terms are translated alone, after each other and within an English sentence', (t) => {
+test('terms are translated on their own, in sequence, and inside an English sentence', (t) => {
   t.is(termsInEnglish('ชำนาญการพิเศษ'), 'Senior professional')
   t.is(termsInEnglish('นิติกรชำนาญการ'), 'Legal Officer, Professional')
   t.is(termsInEnglish('วิชาการ ปฏิบัติการ/ชำนาญการ'), 'Knowledge worker, Practitioner/Professional')
   t.is(termsInEnglish('นายต้น ใจดี · Channel: สายด่วน 1567'), 'นายต้น ใจดี · Channel: Hotline 1567')
 })
 
-test('a name, a sentence and quoted words stay whole, though terms occur in them', (t) => {
+test('terms inside a person’s name, a Thai sentence or a quotation are not translated', (t) => {
   for (const text of ['นายต้น ดีมาก', 'ถนนหน้าสำนักงานจังหวัด', 'หนี้สิน นอกระบบ', 'Found for “นิติกร”', 'No "นิติกร"'])
     t.is(termsInEnglish(text), text)
 })

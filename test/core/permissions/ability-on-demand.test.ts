@@ -14,7 +14,7 @@ const rule = fc.record(
   {requiredKeys: ['action', 'subject'], noNullPrototype: true},
 )
 
-test('an ability answers as CASL does with all its rules at once, for kinds, rows and fields', (t) => {
+test('AbilityOnDemand gives the same results as a complete CASL ability, for subject types, rows and fields', (t) => {
   const question = fc.tuple(action, type, fc.option(row), fc.option(field, {nil: undefined}))
   fc.assert(
     fc.property(fc.array(rule, {maxLength: 8}), fc.array(question, {minLength: 5}), (rules, questions) => {

@@ -1,4 +1,4 @@
-// Never run: the type check fails if one of these mistakes compiles.
+// Type-level tests that are never run. The type check fails if any of these mistakes compiles.
 
 import {type Abilities, type Ability, can, canOn, canSome, type TiesOf, type Tx, visible} from '#core'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'

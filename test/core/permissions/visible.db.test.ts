@@ -63,7 +63,7 @@ async function thingTable(db: AnyDatabase, rows: Row[]) {
   await db.insertInto('thing').values(rows).execute()
 }
 
-test('what a list shows is what ability.can allows row by row, with nulls, for any rules', async (t) => {
+test('for any rules, the SQL filter selects exactly the rows that ability.can allows, including rows with nulls', async (t) => {
   const rows: Row[] = fc.sample(row, {numRuns: 150, seed: 7}).map((each, id) => ({id, ...each}))
   await ((await freshDatabase(t)) as AnyDatabase).transaction().execute(async (db) => {
     await thingTable(db, rows)
@@ -87,12 +87,12 @@ test('what a list shows is what ability.can allows row by row, with nulls, for a
   })
 })
 
-quick(test)('an operator that would mean something else in SQL is refused', (t) => {
+quick(test)('a condition operator without an exact SQL equivalent throws', (t) => {
   const ability = abilityOf([{inverted: false, condition: {status: {$regex: '.*'}}}])
   t.throws(() => visible(ability, 'read', 'Thing', 'thing'), {message: /no operator \$regex/})
 })
 
-quick(test)('rules over units come apart into branches an index can walk; a forbidding rule does not', (t) => {
+quick(test)('allow rules are split into indexable branches, unless there is a forbid rule', (t) => {
   const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
   const own = {inverted: false, condition: {id: 'x'}}
   t.deepEqual(branches(abilityOf([units, own]), 'read', 'Thing'), [
@@ -103,7 +103,7 @@ quick(test)('rules over units come apart into branches an index can walk; a forb
 })
 
 quick(test)(
-  'a row is reached by what is known of it; rules over other fields, or of another form, are refused',
+  'checking access from a row’s known fields throws if a rule needs another field or is a forbid rule',
   (t) => {
     const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
     const own = {inverted: false, condition: {id: 'x'}}
@@ -118,7 +118,7 @@ quick(test)(
   },
 )
 
-test('a list asked for one field holds the rows whose field may be read', async (t) => {
+test('the SQL filter for one field selects exactly the rows in which that field may be read', async (t) => {
   const fields = ['rank', 'status']
   const fieldRule = fc.record({
     inverted: fc.boolean(),

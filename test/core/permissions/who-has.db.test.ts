@@ -9,7 +9,7 @@ const has = whoHas((db, day) => db.selectFrom('checkPending').select('subject').
 const day = '2999-01-15'
 const rowOf = (subject: string) => ({id: newId(), subject, markedAt: `${day}T03:00:00.000Z`})
 
-onBoth(test)('only those who cannot have a row are spared their query', async (t) => {
+onBoth(test)('the pre-check that skips a user’s query returns false only if no row can match the condition', async (t) => {
   const {db} = await testDeps(t)
   t.false(await has(db, {}, day))
   await db.insertInto('checkPending').values(rowOf('a')).execute()
@@ -30,7 +30,7 @@ onBoth(test)('only those who cannot have a row are spared their query', async (t
   t.false(await byRule({conditions: {subject: 'b'}}))
 })
 
-onBoth(test)('nobody is spared when there are too many rows to read them all', async (t) => {
+onBoth(test)('the pre-check never skips a query when there are more than 1,000 rows', async (t) => {
   const {db} = await testDeps(t)
   const rows = Array.from({length: 1001}, () => rowOf('a'))
   await db.transaction().execute((writer) => insertMany(writer, 'checkPending', rows))

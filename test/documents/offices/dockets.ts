@@ -1,11 +1,11 @@
-// Cases that take the steps whose papers the example province lacks.
+// Creates disciplinary cases that produce the step documents which the example province lacks.
 import type {ExecutionContext} from 'ava'
 import type {docketOffice} from '../../support/integrity/dockets.ts'
 import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
 import {cut, decidingOffice, suspension} from '../../support/services/decided.ts'
 import {type Office, smallOffice} from './office.ts'
 
-/** Gives a test office the letterhead of a real one, and posts its case officer in the HR group. */
+/** Gives a test office a realistic letterhead, and assigns its case officer to the HR group. */
 async function withLetterhead({deps, head, officer, named}: Awaited<ReturnType<typeof docketOffice>>) {
   const office = await smallOffice(deps, head)
   const posting = {unitId: named('กลุ่มงานบริหารทรัพยากรบุคคล').id, positionTitle: 'นักทรัพยากรบุคคล'}

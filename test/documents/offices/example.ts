@@ -1,4 +1,4 @@
-// A copy of the example province, in which its people write the documents that the example lacks.
+// A copy of the example province, in which its users create the documents that the example data lacks.
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
@@ -22,7 +22,10 @@ export async function exampleOffice(t: ExecutionContext): Promise<Office> {
   }
 }
 
-/** The decorations list shares its address with the development plan, which is that address's sample. */
+/**
+ * Lists candidates for the royal decorations list. They are added separately, because the list shares its route with
+ * the development plan, which is that route's sample.
+ */
 async function decorationLists({db}: Deps): Promise<Candidate[]> {
   const lists = await db
     .selectFrom('developmentDocument')
@@ -38,7 +41,10 @@ async function decorationLists({db}: Deps): Promise<Candidate[]> {
   }))
 }
 
-/** Receipts and slips bear a code that is shown only once. */
+/**
+ * Lists candidates for receipts and invitation slips, which contain a code that is shown only once, in response to a
+ * form.
+ */
 async function formsWithCodes({db}: Deps): Promise<Candidate[]> {
   const matters = await db.selectFrom('matter').select(['id', 'version']).orderBy('id', 'desc').limit(10).execute()
   const complainants = await db.selectFrom('complainant').select(['id', 'docketId']).orderBy('id').execute()
@@ -159,7 +165,10 @@ async function sendCentreReport({clientFor}: Office) {
   await submit(clientFor('centre-head'), '/damrongtham/reports/sending?month=2026-12', {reason: 'ส่งรายงานฉบับสมบูรณ์'})
 }
 
-/** The copy for the post bears the petitioner's name, so it opens only after a reason is given. */
+/**
+ * Reveals a petitioner's identity. The postal copy of a letter shows the petitioner's name, so it opens only after a
+ * reason is given.
+ */
 async function revealPetitioner({deps: {db}, clientFor}: Office) {
   const {id, matterId} = await db
     .selectFrom('telling')
@@ -170,7 +179,9 @@ async function revealPetitioner({deps: {db}, clientFor}: Office) {
   await submit(clientFor('centre-head'), `/damrongtham/matters/${matterId}/telling/${id}/copy`)
 }
 
-/** The open request has the agencies' notices behind the closing sheet. */
+/**
+ * Submits the year-end score sheet for approval, because the open request is printed with the agencies' result notices.
+ */
 async function proposeClosingSheet({clientFor}: Office) {
   const hr = clientFor('hr-head')
   const closing = await post(hr, '/agreements/closings/new?year=2569', {})

@@ -1,7 +1,7 @@
-// Records the registry's numbers of the approval requests that become samples.
+// Records document numbers for the approval requests that become samples.
 import {type Office, submit} from './office.ts'
 
-/** Who proposes requests, and the prefix of that person's unit. */
+/** The accounts that submit approval requests, each with the document number prefix of its unit. */
 const proposers = [
   ['hr-head', 'มห 0017.5'],
   ['chief-auditor', 'มห 0017.6'],
@@ -10,7 +10,7 @@ const proposers = [
   ['privacy-officer', 'มห 0017.3'],
 ] as const
 
-/** Numbers the first decided request of each matter, unless it has a number. */
+/** Gives a document number to the first decided request of each document type, unless the request already has one. */
 export async function numberMemoranda({deps: {db}, clientFor}: Office): Promise<void> {
   const requests = await db
     .selectFrom('decision')

@@ -1,4 +1,4 @@
-// A running program that holds documents, and the way in which its people fill in forms.
+// Defines a running test installation that supplies sample documents, and functions that submit its forms.
 import type {Deps} from '#core'
 import type {Who} from '../../support/addresses.ts'
 import type {Client} from '../../support/app.ts'
@@ -17,21 +17,27 @@ export type Office = {
 
 export type Fields = Record<string, string | string[]>
 
-/** An office of `test/support` in which one person reads every document. Permissions have their own tests. */
+/**
+ * Wraps a fixture from `test/support` as an office in which one user reads every document. Permissions are tested
+ * elsewhere.
+ */
 export async function smallOffice(deps: Deps, reader: Client): Promise<Office> {
   withoutReplay(deps)
   await applyRealisticNames(deps)
   return {deps, clientFor: () => reader}
 }
 
-/** Sends fields to a form. @returns the path of the next page @throws Error if the form is refused */
+/**
+ * Posts form fields and returns the path that the response redirects to.
+ * @throws Error if the form is rejected.
+ */
 export async function post(client: Client, path: string, fields: Fields): Promise<string> {
   const {status, location, text} = await client.post(path, fields)
   if (status !== 303 || !location) throw new Error(`${path} answers ${status}: ${problemsIn(text)}`)
   return location.replace(/[?#].*/, '')
 }
 
-/** Opens a form and sends it as it is shown, with some fields typed over. */
+/** Opens a form and submits its prefilled values, overridden by `typed`. */
 export async function submit(client: Client, path: string, typed: Fields = {}): Promise<string> {
   const page = await client.getJson(path)
   if (page.status !== 200) throw new Error(`${path} answers ${page.status}: ${page.text}`)

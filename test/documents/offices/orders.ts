@@ -22,7 +22,10 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
   const toUnitId = named('สำนักงานจังหวัดมุกดาหาร').id
   let count = 1
 
-  /** A line about a new official with an account. `file` replaces values of the personnel file. */
+  /**
+   * Creates an official with an account, and returns the fields of an order entry for that official. `file` overrides
+   * values of the personnel file.
+   */
   async function line(fields: Fields = {}, file: Record<string, string> = {}): Promise<Fields> {
     count += 1
     const name = {firstName: firstNames[count % 5] ?? '', surname: surnames[Math.floor(count / 5) % 5] ?? ''}
@@ -37,7 +40,7 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
     return {order, request: await submit(hr, `${order}/proposal`, {route: 'governor'})}
   }
 
-  /** Drafts, proposes, signs and numbers an order. @returns its id */
+  /** Drafts, submits, signs and numbers an order, and returns its ID. */
   async function issue(kind: OrderKind, subject: string, heading: Fields, ...lines: Fields[]): Promise<string> {
     try {
       const {order, request} = await propose({kind, subject, ...heading}, ...lines)
@@ -129,7 +132,7 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
   })
 
   await officialIn(deps, 90, treasury, {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
-  // These powers begin later, so that the governor signs every order of this office.
+  // The acting and delegation orders take effect later, so that the governor still signs every order of this office.
   const power = {cites: administrationAct, effectiveOn: '1/2/2570'}
   const acting = {position: 'นักวิชาการเงินและบัญชีชำนาญการ', untilOn: '28/2/2570'}
   await issue(

@@ -16,7 +16,10 @@ const namesByRole: [Role, string][] = [
   ['unit-head', 'นายสิทธิชัย ดวงเกษเสริฐ'],
 ]
 
-/** An account whose name begins with a personal title keeps that name. */
+/**
+ * Applies the example's letterhead and renames the accounts by role. An account whose name begins with a personal title
+ * keeps that name.
+ */
 export async function applyRealisticNames(deps: Deps): Promise<void> {
   const {db, clock} = deps
   const letterhead = exampleSettings.filter(([key]) => key.startsWith('office.')).map(([key, value]) => [key, value])

@@ -23,7 +23,10 @@ import {
 import {act, cut, decidingOffice, reprimand, ruling, suspension} from '../../support/services/decided.ts'
 import type {DeadlineRow, Rows} from '../row.ts'
 
-/** The steps `before` start the duty, and the steps `acts` fulfil it. The result must link to the first act. */
+/**
+ * Builds a deadline test row for a disciplinary case. The steps in `before` trigger the duty, and those in `acts`
+ * fulfil it. The result must link to the first of `acts`.
+ */
 const caseRow = (rule: string, dueOn: Day, before: CaseStep[], acts: CaseStep[], step?: string): DeadlineRow => ({
   rule,
   ...(step && {step}),

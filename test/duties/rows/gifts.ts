@@ -27,7 +27,7 @@ async function reportedGift(t: ExecutionContext) {
   return {deps, owner, formOf: (name: string) => formAt(t, owner, `${location}/${name}`)}
 }
 
-/** An order of 5 January 2027 promotes a shareholder to a listed post from 10 January. */
+/** Sets up an order of 5 January 2027 that promotes a shareholder to an NACC-designated position from 10 January. */
 async function promotion(t: ExecutionContext) {
   const {deps, officer: owner, accused, province, bySystem} = await docketOffice(t)
   await bySystem(async (tx) => {

@@ -34,7 +34,7 @@ const warnedOnScreen: Case[] = [
   ['prime-minister/sick-leave-paid', leave('sick', '2026-05-29'), shortened],
 ]
 
-/** The leave was signed on paper, and is long over when a full check runs. */
+/** Builds a breach test row for leave that was approved on paper and ended long before the full check runs. */
 const paperRow = ([rule, wrong, right, official]: Case): BreachRow => ({
   rule,
   async arrange(t) {

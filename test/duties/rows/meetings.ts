@@ -25,7 +25,7 @@ async function openOn(t: ExecutionContext, office: Office, heldOn: string, field
   return path
 }
 
-/** An ended meeting of six members with one resolution. */
+/** Sets up a finished meeting of six members that passed one resolution. */
 async function decided(t: ExecutionContext, {vote = {}, there = 6, item = {}} = {}) {
   const office = await room(t, [matter(item)], there)
   const {post, meeting, items} = office

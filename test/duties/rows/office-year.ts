@@ -19,7 +19,10 @@ async function approvedAssessment(t: ExecutionContext) {
   return {...office, answered, owner: office.hr}
 }
 
-/** An assessment with one answer is both incomplete and below the target. */
+/**
+ * Builds a breach test row that submits a PMQA assessment with only one answer, which is both incomplete and below the
+ * target.
+ */
 const submittedUnfinished = (rule: string): BreachRow => ({
   rule,
   async arrange(t) {
@@ -63,7 +66,7 @@ export const rows: Rows = {
           dueOn: '2027-09-30',
           async perform(publishedOn, form) {
             await form.send()
-            // Mukda publishes today, so an earlier publication is recorded as a link.
+            // Mukda always dates its own publication today, so an earlier publication is recorded as an external link.
             if (publishedOn < deps.clock.today())
               await formAt(t, owner, `${address}/disclosure/link`).send({url, publishedOn}, picture)
           },

@@ -8,7 +8,7 @@ import {sign} from '../../support/services/paper-office.ts'
 import {formAt, type LinkedForm} from '../linked-form.ts'
 import type {OwedDuty, Rows} from '../row.ts'
 
-/** The governor has signed the province's agreement, and the ministry has not. */
+/** Sets up a provincial performance agreement that the governor has signed and the ministry has not. */
 async function halfSignedAgreement(t: ExecutionContext): Promise<OwedDuty> {
   const office = await agreementOffice(t, {today: '2026-10-20'})
   const owner = office.hr.client
@@ -24,7 +24,7 @@ async function halfSignedAgreement(t: ExecutionContext): Promise<OwedDuty> {
   }
 }
 
-/** A draft whose only indicator weighs 40. */
+/** Sets up a draft agreement whose only indicator has a weight of 40 instead of 100. */
 async function underweightDraft(t: ExecutionContext) {
   const {deps, hr, drafted} = await agreementOffice(t)
   const path = await drafted()

@@ -40,7 +40,8 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
       async resolve(form) {
         await form.send(right)
         if (!right.toPositionLevel) return
-        // A changed line may name another post, so HR states its administration again.
+        // A changed order entry may refer to another position, so HR must state again whether the position belongs to
+        // the provincial administration.
         const changed = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
         await formAt(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({administration: 'provincial'})
       },
@@ -63,7 +64,8 @@ export const rows: Rows = {
         return {
           ...office,
           dueOn: '2027-08-01',
-          // The linked form drafts the order. The order that is signed here is the department's.
+          // The linked form only drafts an order. The duty is then fulfilled by an order that the parent department
+          // signs.
           async perform(day, form) {
             await form.send({effectiveOn: day})
             await office.pass(day)

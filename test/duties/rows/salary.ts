@@ -13,7 +13,10 @@ import {setToday} from '../scenarios.ts'
 
 const ruleId = (name: string) => `civil-service/${name}`
 
-/** One of the three acts that follow the order. The other two are done in time. */
+/**
+ * Builds a deadline test row for one of the three notifications that follow a salary order. The other two are completed
+ * on time.
+ */
 const notification = (step: string, fields: (day: string) => Record<string, string>): DeadlineRow => ({
   rule: ruleId('pay-rise-results-told'),
   step,
@@ -32,7 +35,10 @@ const amend =
   async (form: LinkedForm) =>
     issue((await form.send({...amendment, ...fields})).location?.replace(/\?.*/, '') ?? '')
 
-/** A record is corrected after the order, and an amending order resolves the breach. */
+/**
+ * Builds a breach test row in which a record is corrected after the salary order, and an amending order resolves the
+ * breach.
+ */
 const afterCorrection = (name: string, change: (office: OrderedRound) => Promise<unknown>): BreachRow => ({
   rule: ruleId(name),
   async arrange(t) {
@@ -67,7 +73,8 @@ export const rows: Rows = {
       async arrange(t) {
         const office = await employeeRound(t)
         await approveOrder(t, office, await office.draftOrder())
-        // Only a begun round is owed, and the second round cannot begin before its payroll date.
+        // The duty exists only once a round has been started, and the second round cannot start before its payroll
+        // date.
         setToday(office.deps, '2027-09-01')
         await office.begin('2027-10-01-employees')
         setToday(office.deps, '2026-12-01')

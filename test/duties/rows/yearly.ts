@@ -11,7 +11,7 @@ import type {BreachRow, Rows} from '../row.ts'
 const dueOn = '2027-09-30'
 const secondDueOn = '2028-09-30'
 
-/** An external assessment whose scores the head of the unit enters. */
+/** Starts an external quality assessment whose scores are entered by the chief audit executive. */
 async function runningAssessment(t: ExecutionContext) {
   const office = await yearlyOffice(t)
   const assessment = await send(t, office.chief, externals, external({kind: 'comptroller-general'}))

@@ -1,4 +1,5 @@
-// Backups, damaged as files or in a piece before its encryption. They are read up to the values that would be inserted.
+// Fuzzes backups by corrupting either the file or one chunk before encryption. Each backup is parsed into row values,
+// but not inserted.
 import {deepEqual} from 'node:assert/strict'
 import crypto from 'node:crypto'
 import {readFileSync, rmSync, writeFileSync} from 'node:fs'
@@ -14,7 +15,7 @@ import {readSealed, writeSealed} from '#services/backup/sealed-file.ts'
 import {mutateText, mutatorOf} from '../mutate.ts'
 import type {Target} from '../watch.ts'
 
-// The same salt each time, in this thread only, or a seed would not give the same file again.
+// Makes the salt constant in this thread, because a seed would otherwise not reproduce the same file.
 Object.assign(crypto, {randomBytes: (size: number) => Buffer.alloc(size, 7)})
 syncBuiltinESMExports()
 

@@ -1,4 +1,5 @@
-// Uploads, from finding their kind to taking out who made them. Accepted means clean.
+// Fuzzes uploads, from file type detection to the removal of author metadata. An input counts as accepted if it could
+// be cleaned.
 import {Refusal} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {cleanUploads} from '#services/files/clean/index.ts'

@@ -1,4 +1,5 @@
-// Seals as people paste them, and exported trails. Accepted means that a seal is found in the one, or that the other holds.
+// Fuzzes pasted seals and exported audit trails. A seal counts as accepted if it can be parsed, and a trail if it
+// passes verification.
 import {equal, match, ok} from 'node:assert/strict'
 import {hash} from 'node:crypto'
 import {leafText, rootOf} from '#services/seals/leaves.ts'

@@ -1,4 +1,5 @@
-// Spreadsheets of every kind, from the bytes to the rows of a declared table. Accepted means not refused as a whole.
+// Fuzzes every spreadsheet format, from raw bytes to the rows of an import table. An input counts as accepted unless
+// the whole file is rejected.
 import {read, write} from '@e965/xlsx'
 import {Refusal} from '#lib'
 import {limits, textOf, writeWorkbook} from '#lib/sheets'
@@ -63,7 +64,10 @@ const files = await Promise.all(
       <Cell ss:Index="2" ss:MergeDown="1" ss:StyleID="a"><Data ss:Type="Number">46000</Data></Cell></Row></Worksheet>`),
   ].map(mutatorOf),
 )
-/** Seldom taken: a library reads them, in a thread that takes as long to start as a hundred other inputs. */
+/**
+ * Mutators for .xls and .xlsb, which are rarely picked: a library parses them in a thread whose startup takes as long
+ * as a hundred other inputs.
+ */
 const binary = await Promise.all([savedAs('xls'), savedAs('xlsb')].map(mutatorOf))
 
 export const target: Target = {

@@ -1,4 +1,5 @@
-// What people type. Every reader gets every text; accepted means that it is a day, time, amount, id, title or address.
+// Fuzzes the parsers of typed text. Every parser gets every input. An input counts as accepted if it is a date, time,
+// amount, national ID, title or email address.
 import {equal, ok} from 'node:assert/strict'
 import {isMailAddress, pastedAddresses} from '#lib'
 import {tidyName} from '#lib/file-kinds'
@@ -27,7 +28,7 @@ const readers = [
   ...[thai.splitTitle, thai.bareName, thai.searchText, thai.writingsOf, thai.sortKey, tidyName, parseQuery],
 ]
 
-/** As much as a cell of a spreadsheet holds. */
+/** The maximum length of a spreadsheet cell. */
 const longest = 32_767
 
 export const target: Target = {
@@ -45,7 +46,8 @@ export const target: Target = {
     ok(!date.ok || thai.isDay(date.day))
     const amount = thai.readBookAmount(text)
     ok(amount === null || Number.isSafeInteger(amount))
-    // Patterns are made of these, which takes far longer than all the rest.
+    // These functions run rarely, because they compile the input into regular expressions, which is far slower than the
+    // rest.
     if (oneIn(200)) {
       const own = pick([clean, pick(texts)]).slice(0, 240)
       thai.mentionsOf(text, {name: own, address: own, phone: own, email: own})

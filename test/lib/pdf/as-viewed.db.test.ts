@@ -26,7 +26,7 @@ const bound = (...files: Uint8Array[]) =>
     files,
   )
 
-/** What fits between the bands without shrinking. */
+/** The page size that fits between a book page's top and bottom bands without scaling. */
 const size: [number, number] = [595.28, 761.89]
 const text = PDFHexString.fromText
 const line = (words: string, y: number) => `BT /F 20 Tf 60 ${y} Td (${words}) Tj ET`
@@ -55,7 +55,10 @@ const fileOf = async (parts: Parts) => (await draft()).save(parts)
 /** Without poppler these tests are reported as skipped. In CI on Unix they fail instead. */
 const withPoppler = !isWindows && (installed('pdftoppm') || process.env.CI === 'true') ? test : test.skip
 
-/** Of the dots that poppler inks for a file, at most this share may differ on its page of the book. */
+/**
+ * Renders each file with poppler, alone and as a page of a merged book, and asserts that at most `share` of its dark
+ * pixels differ.
+ */
 async function looksAlike(t: ExecutionContext, files: Uint8Array[], share: number) {
   const whole = await bound(...files)
   const dots = (input: Uint8Array, page: number, top: number) =>
@@ -87,15 +90,15 @@ async function lockedFiles(t: ExecutionContext) {
   return files
 }
 
-test('a file that is locked only against editing is bound, with its strings and its packed objects', async (t) => {
+test('a PDF with only an owner password can be merged, including its encrypted strings and object streams', async (t) => {
   const files = await lockedFiles(t)
   for (const found of await examined(...files)) t.deepEqual(found, {outcome: 'pages', pages: 1, text: 'Amount:\f'})
   t.is((await pagesIn(await bound(...files))).length, files.length)
 })
 
-quick(test)('a locked stream of unknown length keeps its end, whatever its last byte', async (t) => {
+quick(test)('an encrypted stream without a declared length is not truncated, whatever its last byte', async (t) => {
   const sheet = newSheet({ownerPassword: 'owner', compress: false})
-  // one in 256 ends in a carriage return
+  // About one encrypted stream in 256 ends in a carriage return.
   for (let count = 0; count < 1000; count += 1) sheet.ref({}).end(Buffer.from('the end'))
   const file = (await bytesOf(sheet.addPage())).toString('latin1').replace(/\/Length(?= \d+\n>>\nstream)/g, '/Absent')
   t.regex(file, /Absent/)
@@ -104,7 +107,7 @@ quick(test)('a locked stream of unknown length keeps its end, whatever its last 
 })
 
 quick(test)(
-  'a filled form shows its values, also where their stored looks are missing, blank or out of date',
+  'a filled PDF form shows its values even if their appearance streams are missing, blank or outdated',
   async (t) => {
     const {add, form, save} = await draft()
     const states = {N: {Yes: form(line('ticked', 9), {BBox: [0, 0, 200, 30]})}}
@@ -146,7 +149,7 @@ quick(test)(
   },
 )
 
-withPoppler('highlights, ink and shapes without a stored look are drawn as a viewer draws them', async (t) => {
+withPoppler('highlights, ink and shapes without an appearance stream are drawn as a PDF viewer draws them', async (t) => {
   const QuadPoints = [60, 720, 380, 720, 60, 695, 380, 695]
   const points = [70, 500, 200, 650, 350, 520]
   const marks = [
@@ -164,7 +167,7 @@ withPoppler('highlights, ink and shapes without a stored look are drawn as a vie
   await looksAlike(t, await Promise.all(files), 0.1)
 })
 
-test('what cannot be drawn truly is told apart, and stops no book', async (t) => {
+test('a PDF that cannot be reproduced faithfully is flagged, and does not make the merge fail', async (t) => {
   const annotated = (more: object) => fileOf({annotations: [{Rect: [60, 600, 200, 620], ...more}]})
   const untrue = await Promise.all([
     fileOf({catalog: {AcroForm: {Fields: [], XFA: []}}}),
@@ -203,7 +206,7 @@ async function layered(shown: 'A' | 'B') {
   })
 }
 
-test('hidden layers are neither printed nor found, each file by its own settings', async (t) => {
+test('hidden layers are left out of the merged pages and the extracted text, according to each file’s own settings', async (t) => {
   const files = [await layered('A'), await layered('B')]
   const words = (page: string) => page.replace(/\s/g, '')
   t.deepEqual(
@@ -213,11 +216,11 @@ test('hidden layers are neither printed nor found, each file by its own settings
   t.deepEqual((await pagesIn(await bound(...files))).map(words), ['Awhole', 'BNotApartstamp'])
 })
 
-withPoppler('locked files and files with hidden layers look in the book as they do in a viewer', async (t) => {
+withPoppler('encrypted PDFs and PDFs with hidden layers look the same after merging as in a viewer', async (t) => {
   await looksAlike(t, [...(await lockedFiles(t)), await layered('A'), await layered('B')], 0.02)
 })
 
-quick(test)('no string, comment or picture ends a hidden layer, and what is outside it stays', (t) => {
+quick(test)('an EMC inside a string, comment or image does not end a hidden layer, and content outside the layer is kept', (t) => {
   const hidden = new Set(['L 1'])
   const piece = fc.constantFrom(
     'BT (word EMC \\) (EMC)) Tj ET',
@@ -240,7 +243,7 @@ quick(test)('no string, comment or picture ends a hidden layer, and what is outs
 })
 
 quick(test)(
-  'signs that Sarabun lacks are set in text, footer and stamp, and one that no font has is named',
+  'symbols that Sarabun lacks are rendered in text, footer and stamp, and a character in no font is shown as its code point',
   async (t) => {
     const blocks = [{style: 'heading', text: '✓ ● ➢ \uf0fc \uf0b7 ✔\ufe0f ✅ 中'} as const]
     const [page = ''] = await pagesIn(await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}))
@@ -248,7 +251,7 @@ quick(test)(
   },
 )
 
-test('a pasted table keeps its columns and its figures whole, and has its head on every page', async (t) => {
+test('a pasted table keeps its columns, never splits a number, and repeats its header on every page', async (t) => {
   const head = ['รายการ', 'หมายเหตุ', 'บาท']
   const rows = Array.from({length: 40}, (_, at) => `${'โครงการน้ำที่ยั่งยืน'.repeat(1 + (at % 6))}\t\t-1,250,${100 + at}.00`)
   const wide = Array(2).fill(Array(12).fill('1,250,000.00').join('\t'))

@@ -13,7 +13,7 @@ const bookOf = (sections: Section[]): Book => ({title: 'เล่ม', pageWord:
 const bound = async (sections: Section[], files: Uint8Array[]) =>
   new Uint8Array(Buffer.concat(await copyOf(await bindBook(bookOf(sections), files), {})))
 
-test('lines hold all letters in order, fit their width, and never begin with a mark', (t) => {
+test('wrapped lines keep all characters in order, fit their width, and never begin with a combining mark', (t) => {
   const sheet = newSheet()
   const type = {font: 'regular', size: 12} as const
   const word = fc.constantFrom('น้ำท่วม', 'ผู้ว่าราชการจังหวัด', 'ที่', ' ', '\n', '2570', 'x'.repeat(90), 'กี่'.repeat(60))
@@ -28,7 +28,7 @@ test('lines hold all letters in order, fit their width, and never begin with a m
   )
 })
 
-test('a file is read with its Thai as it was typed; one with a password or a flaw is told apart', async (t) => {
+test('Thai text is extracted from a PDF unchanged, and encrypted or corrupt files are reported as such', async (t) => {
   const plain = await pdfOf(['คำสั่งเรื่องน้ำท่วม', 'หน้าสอง'])
   const files = [await pdfOf(['ก'], {userPassword: 'x'}), plain.subarray(0, 300), plain].map(asPdf)
   t.deepEqual(await examine([...files, {kind: 'picture', bytes: new Uint8Array(plain)}]), [
@@ -39,7 +39,7 @@ test('a file is read with its Thai as it was typed; one with a password or a fla
   ])
 })
 
-slow(test)('a file that needs more memory than allowed is broken, and the next is still read', async (t) => {
+slow(test)('a PDF that exceeds the memory limit is reported as broken, and the next file is still read', async (t) => {
   const large = await PDFDocument.create()
   const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
   large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))
@@ -48,7 +48,7 @@ slow(test)('a file that needs more memory than allowed is broken, and the next i
   t.like(found, [{outcome: 'broken'}, {outcome: 'pages'}])
 })
 
-test('a page comes along upright and with the look of its signature, but without scripts, links and files', async (t) => {
+test('a merged page keeps its orientation and visible signature, and loses its scripts, links and embedded files', async (t) => {
   const source = await PDFDocument.load(await pdfOf(['เนื้อหา']))
   const page = source.getPage(0)
   const script = {S: 'JavaScript', JS: PDFString.of('app.alert("left-behind")')}
@@ -70,7 +70,7 @@ test('a page comes along upright and with the look of its signature, but without
   t.true(width > height)
 })
 
-test('viewers count pages as they are printed, also after a section that is left out', async (t) => {
+test('PDF page labels match the printed page numbers, even after an omitted section', async (t) => {
   const text = (words: string) => ({blocks: [{style: 'text', text: words} as const]})
   const pdf = await bound(
     [

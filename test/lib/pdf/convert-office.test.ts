@@ -21,7 +21,7 @@ async function converted(bytes: Buffer, extension: string) {
 const printed = async (bytes: Buffer, extension: string) =>
   (await pagesIn(await converted(bytes, extension))).map((page) => page.replaceAll(' ', '').trim())
 
-inLibreOffice(test)('a workbook shows Thai dates and its saved results, and no hidden sheet', async (t) => {
+inLibreOffice(test)('a workbook converted to PDF shows Thai dates and cached formula results, and omits hidden sheets', async (t) => {
   t.timeout(240_000)
   const days = {
     'm/d/yy': '3/1/2027',
@@ -41,7 +41,7 @@ inLibreOffice(test)('a workbook shows Thai dates and its saved results, and no h
   t.deepEqual(pages.join().split('\n').sort(), expected.sort())
 })
 
-inLibreOffice(test)('text in TH Sarabun keeps the width and the distance of its lines', async (t) => {
+inLibreOffice(test)('text in TH Sarabun keeps its width and line spacing when converted to PDF', async (t) => {
   t.timeout(240_000)
   const lineHeights = {'TH SarabunPSK': 18.1, 'TH SarabunIT๙': 18.1, 'TH Sarabun New': 21.3}
   const text = 'รายงานผลการตรวจสอบภายใน ของกองกลาง'
@@ -53,13 +53,13 @@ inLibreOffice(test)('text in TH Sarabun keeps the width and the distance of its 
     const runs = items.flatMap((item) => ('str' in item && item.str ? item : []))
     const width = Math.max(...runs.map((run) => run.transform[4] + run.width)) - 72
     const distance = runs[0]?.transform[5] - runs.at(-1)?.transform[5]
-    // the sum of these letters' widths in TH SarabunPSK
+    // 191 is the total width of this text in TH SarabunPSK.
     t.true(Math.abs(width - 191) < 2, `width ${width}`)
     t.true(Math.abs(distance - height) < 0.2, `distance ${distance}`)
   }
 })
 
-inLibreOffice(test)('slides, WebP and old Office files become their pages, and a damaged file none', async (t) => {
+inLibreOffice(test)('slides, WebP images and legacy Office files are converted to PDF, and a corrupt file fails', async (t) => {
   t.timeout(480_000)
   const folder = tempFolder(t)
   t.deepEqual(await missingOfficeParts('soffice'), [])
@@ -71,7 +71,7 @@ inLibreOffice(test)('slides, WebP and old Office files become their pages, and a
   for (const kind of ['doc', 'webp']) t.is(await convertToPdf('soffice', Buffer.from('mere text'), kind), 'failed')
 })
 
-test('tracked changes and formats that cannot be mended are not printed', async (t) => {
+test('a file with tracked changes, or with a number format that cannot be rewritten, is not converted', async (t) => {
   t.is(await printableSource(await trackedWord(), 'docx'), null)
   t.truthy(await printableSource(await wordOf(new Paragraph('ก')), 'docx'))
   t.is(await printableSource(workbookOf([dayAs('[$-ja-JP]d mmm')]), 'xlsx'), null)
@@ -79,7 +79,7 @@ test('tracked changes and formats that cannot be mended are not printed', async 
   t.truthy(await printableSource(workbookOf([dayAs('d/m/yy')], 40, 'xls'), 'xls'))
 })
 
-test('a mended format needs no mending, and keeps its quoted text', (t) => {
+test('rewriting a number format is idempotent and keeps its quoted text', (t) => {
   const piece = fc.constantFrom('[$-th-TH,107]', '[Black]', 'bb', 'ปป', 'd', '/', ';', '\\b', '"bb;ปป"', ' ')
   const property = fc.property(fc.array(piece), (pieces) => {
     const mended = readableFormat(pieces.join('')) ?? '?'
@@ -88,7 +88,7 @@ test('a mended format needs no mending, and keeps its quoted text', (t) => {
   t.notThrows(() => fc.assert(property, {seed: 1}))
 })
 
-test('an old Office file is accepted where it is asked for, without macros or a password', async (t) => {
+test('a legacy Office file is accepted only where that format is allowed, and only without macros or a password', async (t) => {
   function fileOf(streams: Record<string, string>): Buffer {
     const container = CFB.utils.cfb_new()
     for (const [name, hex] of Object.entries(streams)) CFB.utils.cfb_add(container, name, Buffer.from(hex, 'hex'))
@@ -109,7 +109,7 @@ test('an old Office file is accepted where it is asked for, without macros or a 
 })
 
 inLibreOffice(test)(
-  'a Word file keeps its saved day, its name and its ticks; one with an equation gets no pages',
+  'a converted Word file keeps its saved date, file name field and checkboxes; a file with an equation is not converted',
   async (t) => {
     t.timeout(240_000)
     const box = (char: string) => new SymbolRun({char, symbolfont: 'Wingdings 2'})

@@ -36,7 +36,10 @@ const linkedWidth = 37
 const hasPicture = (pdf: Buffer | string, width: number) =>
   new RegExp(`/Width ${width}\\b`).test(pdf.toString('latin1'))
 
-/** A picture and a table on the disk, and a web server, none of which a conversion may read. */
+/**
+ * Creates an image file, a CSV file and a local web server for documents to link to. A conversion must read none of
+ * them.
+ */
 async function linkTargets(t: ExecutionContext) {
   t.timeout(480_000)
   const folder = tempFolder(t)
@@ -77,7 +80,10 @@ async function linkTargets(t: ExecutionContext) {
 const textIn = async (pdf: Buffer | string) =>
   typeof pdf === 'string' ? pdf : (await pagesIn(new Uint8Array(pdf))).join()
 
-/** A text, a workbook and a presentation with these frames, each in its Microsoft formats. */
+/**
+ * Builds a text document, a workbook and a presentation that contain `frames`, each in its legacy and its current
+ * Microsoft format.
+ */
 async function inMicrosoftFormats(folder: string, frames: string, options = {}): Promise<Record<string, Buffer>> {
   const slide = `<draw:page>${frames}${frame(`<draw:text-box>${paragraph()}</draw:text-box>`)}</draw:page>`
   const originals = [
@@ -92,7 +98,7 @@ async function inMicrosoftFormats(folder: string, frames: string, options = {}):
   )
 }
 
-inLibreOffice(test)('a picture is fetched neither from the disk nor from a server', async (t) => {
+inLibreOffice(test)('conversion does not fetch a linked picture from the disk or from a server', async (t) => {
   const {picture, url, convert} = await linkTargets(t)
   for (const address of [picture, url])
     for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
@@ -109,7 +115,7 @@ inLibreOffice(test)('a linked picture is not read in any Microsoft format', asyn
     t.regex(await textIn(await convert(name, file)), /^linked$|Own words/, name)
 })
 
-inLibreOffice(test)('the link of an embedded document is not read', async (t) => {
+inLibreOffice(test)('conversion does not follow a link inside an embedded document', async (t) => {
   const {folder, picture, convert} = await linkTargets(t)
   const parts = {'Object 1/content.xml': contentXml('spreadsheet', sheet(image(picture)))}
   const object = frame('<draw:object xlink:href="./Object 1"/>')
@@ -118,7 +124,7 @@ inLibreOffice(test)('the link of an embedded document is not read', async (t) =>
   for (const [name, file] of Object.entries(files)) t.regex(await textIn(await convert(name, file)), /Own words/, name)
 })
 
-inLibreOffice(test)('a file is not opened in another format than its name says', async (t) => {
+inLibreOffice(test)('a file whose content does not match its extension is not converted', async (t) => {
   const {picture, convert} = await linkTargets(t)
   const files = {
     'rtf.ppt': Buffer.from(`{\\rtf1 {\\field{\\*\\fldinst INCLUDEPICTURE "${picture}" \\\\d}{\\fldrslt x}}}`),
@@ -149,7 +155,7 @@ inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture',
   t.true(hasPicture(await convert('field.doc', CFB.write(container, {type: 'buffer'})), embeddedWidth))
 })
 
-inLibreOffice(test)('linked text, fields and formulas read nothing', async (t) => {
+inLibreOffice(test)('linked sections, include fields and formulas read no external file or URL during conversion', async (t) => {
   const {folder, picture, table, url, convert} = await linkTargets(t)
   const sections = [table, url].map(
     (address, at) =>
@@ -177,7 +183,7 @@ inLibreOffice(test)('linked text, fields and formulas read nothing', async (t) =
 })
 
 inLibreOffice(test)(
-  'a file with a hyperlink, a template, a picture and a chart becomes pages in every format',
+  'a file with a hyperlink, a template, a picture and a chart is converted to PDF from every format',
   async (t) => {
     const {folder, table, url, convert} = await linkTargets(t)
     const chart =
@@ -213,7 +219,7 @@ inLibreOffice(test)(
   },
 )
 
-inLibreOffice(test)('the profile alone keeps LibreOffice from calling a URL, which it calls by default', async (t) => {
+inLibreOffice(test)('Mukda’s LibreOffice profile alone prevents a URL request that the default profile makes', async (t) => {
   const {folder, url, connections} = await linkTargets(t)
   writeFileSync(join(folder, 'file.odt'), await textWithBackground(url))
   mkdirSync(join(folder, 'mukda/user'), {recursive: true})

@@ -28,7 +28,7 @@ const cleaned = async (file: Buffer, extension: string) =>
 const streamIn = (file: Buffer, name: string) => Buffer.from(CFB.find(CFB.read(file, {type: 'buffer'}), name).content)
 const words = (...values: number[]) => Buffer.from(Uint16Array.from(values).buffer)
 
-test('Writer and Calc are each given their own value for never updating links', (t) => {
+test('the LibreOffice profile disables link updates in both Writer and Calc, which use different values', (t) => {
   t.regex(conversionProfile, /Writer\/Content\/Update.*<value>0</)
   t.regex(conversionProfile, /Calc\/Content\/Update.*<value>1</)
 })
@@ -42,7 +42,7 @@ test('a file that needs a linked picture is refused, wherever the link is', asyn
   )
 })
 
-test('only an address within the file is accepted for a picture', async (t) => {
+test('a picture reference is accepted only if it points inside the document', async (t) => {
   const external = [
     '/a.png',
     '../a.png',
@@ -59,7 +59,7 @@ test('only an address within the file is accepted for a picture', async (t) => {
     t.is(await outcome(textWithBackground(each)), 'accepted', each)
 })
 
-test('an address is removed and the rest is kept, however the XML is written', async (t) => {
+test('an external URL is removed and the remaining XML is unchanged, whatever its quoting and spacing', async (t) => {
   const space = fc.constantFrom('', ' ', '\r\n\t')
   const spelling = fc.tuple(
     fc.constantFrom('', '<!-- <a b=" -->', "<![CDATA[<a b=']]>", '<br>', 'ภาพ href="/text"'),
@@ -109,13 +109,16 @@ test('a linked picture with a saved copy loses its link, and an embedded documen
   for (const name of ['zip', 'rtf', 'compound']) t.is(parts.get(name)?.length, 0, name)
 })
 
-test('content of another format than the extension names is refused', async (t) => {
+test('a file whose content does not match its extension is rejected', async (t) => {
   for (const extension of ['doc', 'xls', 'ppt', 'docx', 'xlsx', 'pptx', 'odt', 'ods', 'webp'])
     for (const text of ['{\\rtf1 text}', '<html></html>', svgWith(address)])
       t.is(await outcome(Buffer.from(text), extension), 'failed')
 })
 
-/** A table of drawing properties: the number of a saved picture, a file name, and the picture's flags. */
+/**
+ * Builds a binary Office record of drawing properties: the index of an embedded picture, a file name, and the picture's
+ * flags.
+ */
 const pictureProperties = (picture: number, flags: number, nameId = 0xc105) =>
   words(0x33, 0xf00b, 22, 0, 0x4104, picture, 0, nameId, 4, 0, 0x106, flags, 0, 0x61, 0)
 

@@ -6,7 +6,7 @@ import {problemOf, said} from './said.ts'
 
 const keyOf = (text: string) => problemOf(readThaiDate(text))?.key
 
-test('a day is read however Thai officials write it', (t) => {
+test('a date is parsed from all the common Thai formats', (t) => {
   const written = [
     ['5/3/2531', '05/03/2531', '05-03-2531', '5.3.2531', '5 3 2531', '5 / 3 / 2531', '5–3–2531'],
     ['5 มี.ค. 2531', '5 มี.ค 2531', '5 มีค 2531', '5 มีค. 2531', '5 มี. ค. 2531', '5มี.ค.2531', '5-มี.ค.-2531'],
@@ -21,13 +21,13 @@ test('a day is read however Thai officials write it', (t) => {
   for (const text of written.flat()) t.deepEqual(readThaiDate(text), {ok: true, day: '1988-03-05'}, text)
 })
 
-test('the day stands before the month, always', (t) => {
+test('by default a numeric date is read as day before month', (t) => {
   t.deepEqual(readThaiDate('3/5/2531'), {ok: true, day: '1988-05-03'})
   t.is(keyOf('5/13/2531'), 'date.noSuchMonth')
   t.is(keyOf('3/25/2531'), 'date.noSuchMonth')
 })
 
-test('a year from 2401 is Buddhist, one from 1900 to 2100 Christian, any other refused', (t) => {
+test('a year from 2401 to 2643 is Buddhist Era, a year from 1900 to 2100 is Christian Era, and any other is rejected', (t) => {
   t.deepEqual(readThaiDate('1/1/2401'), {ok: true, day: '1858-01-01'})
   t.deepEqual(readThaiDate('31/12/2643'), {ok: true, day: '2100-12-31'})
   t.deepEqual(readThaiDate('1/1/1900'), {ok: true, day: '1900-01-01'})
@@ -37,7 +37,7 @@ test('a year from 2401 is Buddhist, one from 1900 to 2100 Christian, any other r
   for (const text of ['5 มีนาคม พ.ศ. 1988', '5 มีนาคม ค.ศ. 2531']) t.is(keyOf(text), 'date.otherEra', text)
 })
 
-test('a two-digit year is ambiguous: both readings are offered and none is taken', (t) => {
+test('a two-digit year is rejected as ambiguous, and the error shows both possible dates', (t) => {
   t.deepEqual(problemOf(readThaiDate('5/3/31')), {
     key: 'date.twoDigitYearReadings',
     values: {year: '31', buddhist: '1988-03-05', christian: '2031-03-05'},
@@ -54,7 +54,7 @@ test('a two-digit year is ambiguous: both readings are offered and none is taken
   t.regex(labels.en, /5 March 1988.*5 March 2031/)
 })
 
-test('a day that does not exist is refused by its name', (t) => {
+test('a date that does not exist is rejected with an error that names the date', (t) => {
   t.regex(said(problemOf(readThaiDate('31 เมษายน 2531'))!).th, /31 เมษายน/)
   t.regex(said(problemOf(readThaiDate('31/4/2531'))!).en, /31 April/)
   t.regex(said(problemOf(readThaiDate('29/2/2530'))!).th, /29 กุมภาพันธ์.*2530/)
@@ -68,7 +68,7 @@ test('a day that does not exist is refused by its name', (t) => {
   t.deepEqual(readThaiDate('29/2/2531'), {ok: true, day: '1988-02-29'})
 })
 
-test('what is not surely a day is refused, and the answer says how to write it', (t) => {
+test('text that is not clearly a date is rejected with a specific reason', (t) => {
   const refused = {
     missing: ['', ' ', '\u200b'],
     unknownMonth: ['5 มกรา 2531', '5 มีนา 2531', '5 ๆ 2531', '5 xyz 2531'],
@@ -87,12 +87,12 @@ test('what is not surely a day is refused, and the answer says how to write it',
   }
 })
 
-test('every refusal has its words in both languages', (t) => {
+test('every date error has a message in both languages', (t) => {
   for (const text of ['5/13/2531', '32/1/2531', '5/3/31', '29/2/31', '29/2/2530', '5/3/2300', '5 มี.ค. พ.ศ. 1988'])
     t.notThrows(() => said(problemOf(readThaiDate(text))!), text)
 })
 
-test('no text makes the reader fail, and what it reads is a day it can show again', (t) => {
+test('the date parser never throws, and every date that it accepts can be formatted and parsed again', (t) => {
   const piece = fc.constantFrom(...'0123456789๕/-. :TZ', 'มี.ค.', 'มีนาคม', 'พ.ศ. ', 'วันที่ ', '2531', '1988', ' น.')
   fc.assert(
     fc.property(fc.oneof(fc.string({unit: piece}), fc.string({unit: 'binary'})), (text) => {
@@ -104,7 +104,7 @@ test('no text makes the reader fail, and what it reads is a day it can show agai
   )
 })
 
-test('a day is shown in the Buddhist Era in Thai and in the Christian in English', (t) => {
+test('a date is formatted in the Buddhist Era in Thai, and in the Christian Era in English', (t) => {
   t.is(formatDay('2026-11-23', 'th', 'short'), '23 พ.ย. 2569')
   t.is(formatDay('2026-11-23', 'th', 'long'), '23 พฤศจิกายน พ.ศ. 2569')
   t.is(formatDay('2026-11-23', 'th', 'numeric'), '23/11/2569')
@@ -113,7 +113,7 @@ test('a day is shown in the Buddhist Era in Thai and in the Christian in English
   t.is(formatDay('2026-11-23', 'en', 'numeric'), '23/11/2026')
 })
 
-test('an instant is shown on the clock in Thailand', (t) => {
+test('a timestamp is formatted in Thailand’s time zone', (t) => {
   t.is(formatInstant('2026-11-23T07:05:00.000Z', 'th'), '23 พ.ย. 2569 14:05 น.')
   t.is(formatInstant('2026-11-23T07:05:00.000Z', 'en'), '23 Nov 2026 14:05')
   t.is(formatInstant('2026-12-31T18:30:00.000Z', 'th'), '1 ม.ค. 2570 01:30 น.')
@@ -125,7 +125,7 @@ test('a month is shown by its name and year', (t) => {
   t.is(formatMonth('2026-11', 'th', 'short'), 'พ.ย. 2569')
 })
 
-test('a day that is shown reads back as the same day', (t) => {
+test('a formatted date parses back to the same date', (t) => {
   fc.assert(
     fc.property(anyDay, fc.constantFrom('short', 'long', 'numeric'), (day, style) => {
       const shown = formatDay(day, 'th', style)
@@ -158,7 +158,7 @@ test('the month names agree with those of the locale data', (t) => {
   }
 })
 
-test('an instant may have a Buddhist leap day, and any number of decimals', (t) => {
+test('an ISO timestamp may have a leap day in a Buddhist Era year, and any number of fractional digits', (t) => {
   for (const text of ['2531-02-29T03:00Z', '1988-02-29T23:59:59.9999999999+07:00'])
     t.deepEqual(readThaiDate(text), {ok: true, day: '1988-02-29'})
   t.deepEqual(problemOf(readThaiDate('2531-02-28T17:00Z'))?.values, {written: '1988-02-28', there: '1988-02-29'})

@@ -2,17 +2,17 @@ import test from 'ava'
 import fc from 'fast-check'
 import {cleanLines, cleanText} from '#thai'
 
-test('spaces are trimmed and inner runs made one', (t) => {
+test('outer whitespace is trimmed, and inner whitespace is collapsed to one space', (t) => {
   t.is(cleanText('  สมชาย \u00a0\t ใจดี '), 'สมชาย ใจดี')
   t.is(cleanText(' \t\u00a0 '), '')
 })
 
-test('what cannot be seen is dropped', (t) => {
+test('zero-width characters are removed', (t) => {
   t.is(cleanText('\ufeffสม\u200bชาย\u200c\u200d\u2060'), 'สมชาย')
   t.is(cleanText('ใจ \u200b ดี'), 'ใจ ดี')
 })
 
-test('a letter and its accent are composed, also where something unseen stood between', (t) => {
+test('a letter and its accent are composed, even with a zero-width character between them', (t) => {
   t.is(cleanText('Rene\u0301'), 'René')
   t.is(cleanText('Rene\u200d\u0301'), 'René')
 })
@@ -24,12 +24,12 @@ test('sara am typed in two pieces is joined, with or without a tone mark', (t) =
   t.is(cleanText('ก\u0e4d\u200b\u0e32'), 'ก\u0e33')
 })
 
-test('sara am itself is left whole and compatibility forms stay what they are', (t) => {
+test('the vowel sara am is not decomposed, and Unicode compatibility characters are unchanged', (t) => {
   t.is(cleanText('น้ำ'), 'น\u0e49\u0e33')
   t.is(cleanText('①ﬁＡ'), '①ﬁＡ')
 })
 
-test('marks typed in another order are put in one', (t) => {
+test('Thai vowel and tone marks are normalised to one order', (t) => {
   t.is(cleanText('ก\u0e48\u0e38'), cleanText('ก\u0e38\u0e48'))
 })
 
@@ -45,7 +45,7 @@ test('cleaning twice changes nothing more', (t) => {
   )
 })
 
-test('the short way for texts that are clean already gives what the long way gives', (t) => {
+test('the fast path for already clean text gives the same result as full cleaning', (t) => {
   const long = (text: string) => cleanText(`\u200b${text}`)
   const thai = fc.integer({min: 0x0e00, max: 0x0e7f}).map((code) => String.fromCharCode(code))
   const piece = fc.oneof(
@@ -64,7 +64,7 @@ test('direction marks and soft hyphens are dropped, and line breaks are spaces',
   t.is(cleanText('\u202aสม\u00adชาย\u200e\u202c\r\n\u2066ใจ\u202fดี\u2069'), 'สมชาย ใจ ดี')
 })
 
-test('Thai that looks the same is spelt the same', (t) => {
+test('visually identical Thai character sequences are normalised to one spelling', (t) => {
   const typed = [
     '\u0e40\u0e40ก้ว',
     'ท\u0e48\u0e35',
@@ -77,6 +77,6 @@ test('Thai that looks the same is spelt the same', (t) => {
   t.deepEqual(typed.map(cleanText), ['แก้ว', 'ที่', 'น้ำ', 'น้ำ', 'ที่', 'ศักดิ์', 'ม้า'])
 })
 
-test('a text of several lines keeps them', (t) => {
+test('cleaning multi-line text keeps its line breaks', (t) => {
   t.is(cleanLines('\n\u200eข้อ ๑ \r\n\r\n\u0e40\u0e40ละ\u2028ข้อ ๒\n'), 'ข้อ ๑\n\nและ\nข้อ ๒')
 })

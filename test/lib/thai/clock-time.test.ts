@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {readClockTime, thaiDigits} from '#thai'
 
-test('a time is read as people write it', (t) => {
+test('a time of day is parsed from the common Thai formats', (t) => {
   for (const [typed, read] of Object.entries({
     '๑๓:๐๐': '13:00',
     '09.30 น.': '09:30',
@@ -15,12 +15,12 @@ test('a time is read as people write it', (t) => {
     t.is(readClockTime(typed), read, typed)
 })
 
-test('what is no time of a day is refused', (t) => {
+test('text that is not a valid time of day is rejected', (t) => {
   for (const typed of ['', '13', '24:00', '9:60', '9:5', '13:00:00', 'บ่ายโมง', '13.30 บาท', '-1:00'])
     t.is(readClockTime(typed), null, typed)
 })
 
-test('any time is read back from every way of writing it', (t) => {
+test('every time of day is parsed from each supported format, in Arabic or Thai digits', (t) => {
   const two = (part: number) => String(part).padStart(2, '0')
   fc.assert(
     fc.property(

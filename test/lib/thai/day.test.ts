@@ -6,14 +6,14 @@ import {anyDay} from './days.ts'
 const plain = (day: string) => Temporal.PlainDate.from(day)
 const shift = fc.integer({min: -40_000, max: 40_000})
 
-test('a day is a day of the calendar that exists', (t) => {
+test('a date is valid only if it is in YYYY-MM-DD format and exists in the calendar', (t) => {
   for (const day of ['1988-03-05', '2028-02-29', '2000-02-29', '0001-01-01']) t.true(isDay(day), day)
   for (const text of ['2027-02-29', '1900-02-29', '2026-04-31', '2026-13-01', '2026-00-10', '2026-01-00', '2026-1-1'])
     t.false(isDay(text), text)
   for (const text of ['', '2026-01-01T00:00', ' 2026-01-01', '๒๐๒๖-๐๑-๐๑', '20260101']) t.false(isDay(text), text)
 })
 
-test('the range of test days ends where the latest readable year does', (t) => {
+test('the range of generated test dates ends on 31 December 2100, the last supported date', (t) => {
   t.is(addDays('1858-01-01', 88_753), '2100-12-31')
 })
 
@@ -28,7 +28,7 @@ test('days are counted as the proleptic Gregorian calendar counts them', (t) => 
   )
 })
 
-test('a month later is the same day, or the last of a shorter month', (t) => {
+test('adding months keeps the day of the month, or gives the last day of a shorter month', (t) => {
   t.is(addMonths('2026-01-31', 1), '2026-02-28')
   t.is(addMonths('2028-01-31', 1), '2028-02-29')
   t.is(addMonths('2026-10-15', 3), '2027-01-15')
@@ -42,7 +42,7 @@ test('a month later is the same day, or the last of a shorter month', (t) => {
   )
 })
 
-test('the legal day changes at midnight in Bangkok, wherever the server stands', (t) => {
+test('the date changes at midnight in Bangkok, whatever the server’s time zone', (t) => {
   t.is(bangkokDay('2026-09-30T16:59:59.999Z'), '2026-09-30')
   t.is(bangkokDay('2026-09-30T17:00:00.000Z'), '2026-10-01')
   t.is(bangkokDay('2026-12-31T20:00:00Z'), '2027-01-01')
@@ -56,7 +56,7 @@ test('an instant without a zone is refused rather than read in the zone of the s
   t.throws(() => bangkokDay('2026-09-30T17:00:00'), {instanceOf: RangeError})
 })
 
-test('any instant lies on the day that the clock in Bangkok shows', (t) => {
+test('any timestamp converts to the same Bangkok date and time as with Temporal', (t) => {
   fc.assert(
     fc.property(fc.date({min: new Date('1950-01-01'), max: new Date('2100-01-01'), noInvalidDate: true}), (date) => {
       const there = Temporal.Instant.from(date.toISOString()).toZonedDateTimeISO('+07:00')

@@ -1,4 +1,4 @@
-// Days for property tests.
+// Date generators for property tests.
 import fc from 'fast-check'
 import {addDays, type Day} from '#thai'
 

@@ -6,7 +6,7 @@ const calendar = shippedCalendar()
 const empty = calendarOf([], [2026, 2027])
 const dayOfTable = fc.integer({min: 0, max: 364 + 250}).map((count) => addDays('2026-01-01', count))
 
-test('a weekend and a holiday are no working days; Labour Day is one for government offices', (t) => {
+test('weekends and holidays are not working days, but Labour Day is a working day for government offices', (t) => {
   t.false(isWorkingDay('2026-11-21', calendar))
   t.false(isWorkingDay('2026-05-13', calendar))
   t.false(isWorkingDay('2026-12-07', calendar))
@@ -14,13 +14,13 @@ test('a weekend and a holiday are no working days; Labour Day is one for governm
   t.true(isWorkingDay('2026-11-23', calendar))
 })
 
-test('whether a weekday of a year without a table is a working day is not known', (t) => {
+test('the working-day check returns null for a weekday in a year without a holiday table', (t) => {
   t.is(isWorkingDay('2028-01-03', calendar), null)
   t.is(isWorkingDay('2028-01-01', calendar), false)
   t.is(addWorkingDays('2027-12-30', 1, calendar), null)
 })
 
-test('the first day is not counted, and holidays and weekends are stepped over', (t) => {
+test('adding working days excludes the start date, and skips holidays and weekends', (t) => {
   t.is(addWorkingDays('2026-04-10', 1, calendar), '2026-04-16')
   t.is(addWorkingDays('2026-11-20', 5, calendar), '2026-11-27')
   t.is(addWorkingDays('2026-12-04', 1, calendar), '2026-12-08')
@@ -28,7 +28,7 @@ test('the first day is not counted, and holidays and weekends are stepped over',
   t.is(addWorkingDays('2026-04-16', -1, calendar), '2026-04-10')
 })
 
-test('between a day and the working day counted from it lie exactly so many working days', (t) => {
+test('adding n working days passes exactly n working days and ends on a working day', (t) => {
   fc.assert(
     fc.property(dayOfTable, fc.integer({min: 1, max: 60}), (day, count) => {
       const reached = addWorkingDays(day, count, calendar)!

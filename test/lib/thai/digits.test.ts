@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {arabicDigits, numberKey, plainNumber, thaiDigits} from '#thai'
 
-test('digits change their script and nothing else does', (t) => {
+test('converting between Thai and Arabic digits leaves other characters unchanged', (t) => {
   t.is(arabicDigits('ข้อ ๑๒๓๔๕๖๗๘๙๐ ก'), 'ข้อ 1234567890 ก')
   t.is(thaiDigits('ข้อ 1234567890 ก'), 'ข้อ ๑๒๓๔๕๖๗๘๙๐ ก')
 })
@@ -11,7 +11,7 @@ test('a number written in Thai digits and back is the same number', (t) => {
   fc.assert(fc.property(fc.nat(), (number) => t.is(arabicDigits(thaiDigits(String(number))), String(number))))
 })
 
-test('a number that is a name loses only what a keyboard or a spreadsheet did to it', (t) => {
+test('normalising an identifier removes only keyboard and spreadsheet artefacts, such as a trailing .0', (t) => {
   t.deepEqual(['๑๑', '\u200e11.0', '011', '1.10', 'พ ๑'].map(plainNumber), ['11', '11', '011', '1.10', 'พ 1'])
   t.deepEqual(['๐๑๑', '11.0', '00', 'พ 1'].map(numberKey), ['11', '11', '0', 'พ1'])
 })

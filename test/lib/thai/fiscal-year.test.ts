@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {addDays, fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {anyDay} from './days.ts'
 
-test('the fiscal year begins on 1 October and bears the Buddhist year it ends in', (t) => {
+test('the fiscal year begins on 1 October and is named after the Buddhist Era year in which it ends', (t) => {
   t.is(fiscalYearOf('2026-09-30'), 2569)
   t.is(fiscalYearOf('2026-10-01'), 2570)
   t.is(fiscalYearOf('2027-01-15'), 2570)
@@ -11,13 +11,13 @@ test('the fiscal year begins on 1 October and bears the Buddhist year it ends in
   t.is(fiscalYearEnd(2570), '2027-09-30')
 })
 
-test('its quarters begin in October, January, April and July', (t) => {
+test('fiscal quarters begin in October, January, April and July', (t) => {
   const quarters = ['2026-10-01', '2026-12-31', '2027-01-01', '2027-03-31', '2027-04-01', '2027-06-30', '2027-07-01']
   t.deepEqual(quarters.map(fiscalQuarterOf), [1, 1, 2, 2, 3, 3, 4])
   t.is(fiscalQuarterOf('2027-09-30'), 4)
 })
 
-test('every day lies within the fiscal year it belongs to, and the next begins the day after', (t) => {
+test('every date lies between the start and end of its fiscal year, and fiscal years have no gaps', (t) => {
   fc.assert(
     fc.property(anyDay, (day) => {
       const year = fiscalYearOf(day)

@@ -11,7 +11,7 @@ test('the holidays of 2569 are those of government offices', (t) => {
   )
 })
 
-test('the holidays of 2570 are doubtful until announced, and the ploughing day is not among them', (t) => {
+test('the holidays of 2570 are marked as doubtful until announced, and exclude Royal Ploughing Day', (t) => {
   t.deepEqual(
     ofYear(2027).join(' '),
     '01-01 02-21 02-22 04-06 04-13 04-14 04-15 05-04 05-20 06-03 07-18 07-19 07-20 07-28 08-12 10-13 10-23 10-25 12-05 12-06 12-10 12-31',
@@ -19,7 +19,7 @@ test('the holidays of 2570 are doubtful until announced, and the ploughing day i
   for (const {day, certainty} of holidays) t.is(certainty, day < '2027' ? 'confirmed' : 'doubtful', day)
 })
 
-test('a table holds each of its days once, in order, named in Thai and English', (t) => {
+test('the holiday table lists each date once, in order, with a Thai and an English name', (t) => {
   const days = holidays.map(({day}) => day)
   t.deepEqual(days, [...new Set(days)].sort())
   for (const {day, nameTh, nameEn} of holidays) {
@@ -29,7 +29,7 @@ test('a table holds each of its days once, in order, named in Thai and English',
   }
 })
 
-test('a substitution day follows a holiday that fell on a weekend, on the next day that is none', (t) => {
+test('the substitution days for holidays on a weekend all fall on weekdays', (t) => {
   const calendar = shippedCalendar()
   const substitutions = holidays.filter(({nameEn}) => nameEn.startsWith('Substitution'))
   t.is(substitutions.length, 6)

@@ -6,7 +6,7 @@ import {mentionsOf, thaiDigits, withoutMentions} from '#thai'
 const nobody = {name: null, address: null, phone: null, email: null}
 const found = (text: string, person: Partial<Person>) => mentionsOf(text, {...nobody, ...person}).length > 0
 
-test('a first name or surname counts where the words around it make it a name', (t) => {
+test('a first name or surname is detected as a mention when its context shows that it is a name', (t) => {
   const name = 'นางบัวลา ผาสุข'
   for (const text of [
     'บัวลา  ผาสุข แจ้งว่า',
@@ -21,7 +21,7 @@ test('a first name or surname counts where the words around it make it a name', 
   t.true(found('นายกมลถูกไล่ที่', {name: 'กมล ใจดี'}))
 })
 
-test('a name that is an everyday word can still be written as that word', (t) => {
+test('a name that is also an everyday word is not a mention when it is used as that word', (t) => {
   for (const [name, text] of [
     ['นางบัวลา ผาสุข', 'ผู้ร้องขอให้อยู่อย่างผาสุข'],
     ['นางน้ำฝน ใจดี', 'น้ำฝนท่วมถนน เจ้าหน้าที่ใจดีมาก'],
@@ -33,14 +33,14 @@ test('a name that is an everyday word can still be written as that word', (t) =>
     t.false(found(text, {name}), text)
 })
 
-test('his house counts, and his village only as where somebody lives', (t) => {
+test('a person’s house number is a mention, but their village is one only when given as a place of residence', (t) => {
   const address = 'บ้านเลขที่ 12 ม.3 บ้านนาทดลอง ต.ป่าไร่'
   for (const text of ['บ้านเลขที่ ๑๒', 'หน้า 12 หมู่ที่ 3', 'อาศัยอยู่ที่บ้านนาทดลอง']) t.true(found(text, {address}), text)
   for (const text of ['บ้านเลขที่ 120', '112 หมู่ 3', 'หนังสือเลขที่ 12', 'บ้าน 12 หลัง', 'ฝายบ้านนาทดลอง หมู่ 3 ต.ป่าไร่'])
     t.false(found(text, {address}), text)
 })
 
-test('each of his numbers is found however it is written', (t) => {
+test('a person’s phone number is found and redacted in any format', (t) => {
   const mobile = fc.stringMatching(/^[689]\d{8}$/)
   const gaps = fc.array(fc.constantFrom('', ' ', '-', '.', ') '), {minLength: 9, maxLength: 9})
   const written = fc.property(
@@ -58,7 +58,7 @@ test('each of his numbers is found however it is written', (t) => {
   t.notThrows(() => fc.assert(written, {seed: 1, numRuns: 100}))
 })
 
-test('whatever is typed as name, address or number is searched for without a fault', (t) => {
+test('searching for mentions never throws, whatever characters the name, address or phone number contains', (t) => {
   const typed = fc.string({unit: fc.constantFrom(...'นาย ก.1๒/-([\\*+$\n')})
   const any = fc.property(typed, typed, typed, typed, (text, name, address, phone) =>
     mentionsOf(text + name + address, {name, address, phone, email: name}).every(({start, end}) => start < end),

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {formatBaht, readBaht, thaiDigits} from '#thai'
 import {problemOf, said} from './said.ts'
 
-test('pay is read however an office writes it, in satang', (t) => {
+test('a baht amount in any common format is parsed into satang', (t) => {
   const written = {
     '25,470': 2547000,
     '25470': 2547000,
@@ -24,11 +24,11 @@ test('pay is read however an office writes it, in satang', (t) => {
   for (const [text, satang] of Object.entries(written)) t.deepEqual(readBaht(text), {ok: true, satang}, text)
 })
 
-test('nothing and a lone dash are no amount', (t) => {
+test('blank text and a lone dash are parsed as no amount', (t) => {
   for (const text of ['', '  ', '-', '–', '—', ' - ']) t.deepEqual(readBaht(text), {ok: true, satang: null}, text)
 })
 
-test('what is no amount, or not surely one, is refused and says why', (t) => {
+test('an invalid or ambiguous amount is rejected with a specific reason', (t) => {
   const refused = {
     unreadable: [
       'สองหมื่น',
@@ -55,7 +55,7 @@ test('what is no amount, or not surely one, is refused and says why', (t) => {
   }
 })
 
-test('an amount is shown with commas, and satang only where there are some', (t) => {
+test('an amount is formatted with thousands separators, and with decimals only if it has satang', (t) => {
   t.is(formatBaht(2547000), '25,470')
   t.is(formatBaht(2547050), '25,470.50')
   t.is(formatBaht(2547005), '25,470.05')
@@ -65,7 +65,7 @@ test('an amount is shown with commas, and satang only where there are some', (t)
   t.is(formatBaht(-123456789), '-1,234,567.89')
 })
 
-test('an amount that is shown reads back as the same amount', (t) => {
+test('a formatted amount parses back to the same amount', (t) => {
   fc.assert(
     fc.property(fc.integer({min: 1, max: 99_999_999_999_999}), fc.boolean(), (satang, isThai) => {
       const shown = formatBaht(satang)

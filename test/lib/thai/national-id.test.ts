@@ -9,7 +9,7 @@ const anyId = fc
   .map((digits) => digits.join(''))
   .map((start) => [...'0123456789'].map((last) => start + last).find(isNationalId)!)
 
-test('the check digit follows from the twelve before it', (t) => {
+test('a national ID number is valid only with 13 digits and the correct check digit', (t) => {
   t.true(isNationalId('1234567890121'))
   t.true(isNationalId('1000000000009'))
   t.false(isNationalId('1234567890123'))
@@ -18,7 +18,7 @@ test('the check digit follows from the twelve before it', (t) => {
   t.false(isNationalId('๑๒๓๔๕๖๗๘๙๐๑๒๑'))
 })
 
-test('an id is read however it is written', (t) => {
+test('a national ID number is parsed with dashes, spaces or Thai digits', (t) => {
   const written = [
     '1-2345-67890-12-1',
     '1 2345 67890 12 1',
@@ -31,7 +31,7 @@ test('an id is read however it is written', (t) => {
   for (const text of written) t.deepEqual(readNationalId(text), {ok: true, id: valid}, text)
 })
 
-test('an id that cannot be right is refused, and the answer holds no digit of it', (t) => {
+test('an invalid national ID number is rejected, and the error does not contain the number', (t) => {
   t.deepEqual(problemOf(readNationalId('')), {key: 'person.nationalId.missing'})
   t.deepEqual(problemOf(readNationalId('ไม่มี')), {key: 'person.nationalId.notDigits'})
   t.deepEqual(problemOf(readNationalId('1.23457E+12')), {key: 'person.nationalId.notDigits'})
@@ -41,12 +41,12 @@ test('an id that cannot be right is refused, and the answer holds no digit of it
     t.notThrows(() => said(problemOf(readNationalId(text))!), text)
 })
 
-test('an id is shown as on the card, or with its last three digits alone', (t) => {
+test('a national ID number is formatted as on the ID card, or masked except for its last three digits', (t) => {
   t.is(formatNationalId(valid), '1-2345-67890-12-1')
   t.is(maskNationalId(valid), 'x-xxxx-xxxxx-12-1')
 })
 
-test('an id that is shown reads back as the same id', (t) => {
+test('a formatted national ID number parses back to the same number', (t) => {
   fc.assert(
     fc.property(anyId, (id) => {
       t.deepEqual(readNationalId(formatNationalId(id)), {ok: true, id})
@@ -55,7 +55,7 @@ test('an id that is shown reads back as the same id', (t) => {
   )
 })
 
-test('to any twelve digits exactly one last digit fits', (t) => {
+test('any twelve digits have exactly one valid check digit', (t) => {
   fc.assert(
     fc.property(fc.stringMatching(/^\d{12}$/), (start) => {
       const fitting = [...'0123456789'].filter((last) => isNationalId(start + last))

@@ -24,7 +24,7 @@ const rowsOf = (text: string) =>
     block.kind === 'table' ? [block.head, ...block.rows].map((row) => row.map(({text}) => text)) : [],
   )
 
-test('every kind of cleaning replaces the glyphs of old Thai fonts', (t) => {
+test('every text cleaner replaces the private-use glyphs of legacy Thai fonts with standard characters', (t) => {
   for (const clean of [cleanText, cleanLines, cleanProse, searchText]) t.is(clean('ผู\uf70bว\uf70aา'), 'ผู้ว่า')
   const glyphs = range(0xf700, 0xf71a)
   const tones = range(0xe48, 0xe4c)
@@ -45,12 +45,12 @@ test('every kind of cleaning replaces the glyphs of old Thai fonts', (t) => {
   fc.assert(property, seeded)
 })
 
-test('a search also tries the spelling in which text from an old PDF was stored', (t) => {
+test('a search also tries the private-use spelling of text that was pasted from an old PDF', (t) => {
   for (const stored of ['ผู\uf70bว\uf70aา', 'เป\uf712นที่', 'ฝ\uf710\uf713งน้ำ', 'ฝ\uf705าย'])
     t.true(writingsOf(cleanText(stored)).includes(stored), stored)
 })
 
-test('ticked and empty boxes stay different, as items of one list', (t) => {
+test('pasted ticked and empty checkboxes become distinct markers of one list', (t) => {
   const items = [
     {marker: '☑', text: 'ครบ', depth: 0},
     {marker: '☐', text: 'ไม่ครบ', depth: 0},
@@ -71,7 +71,7 @@ test('two symbols print alike only if they are the same tick, cross or box', (t)
   t.notRegex([...byPrint.keys()].join(''), /\p{Co}/u)
 })
 
-test('values that were aligned with any number of tabs stand under their own headings', (t) => {
+test('values aligned with any number of tabs end up under the correct column headings', (t) => {
   const rows = [
     ['รายการ', 'งบประมาณ', 'เบิกจ่าย'],
     ['ค่าวิทยากร', '80,000', '45,000'],
@@ -94,12 +94,12 @@ test('the empty cells of a copied table keep their columns', (t) => {
   fc.assert(property, seeded)
 })
 
-test('a row whose columns are uncertain stays a line', (t) => {
+test('a row whose columns are ambiguous stays plain text', (t) => {
   t.deepEqual(rowsOf('รายการ\t\tรับ\tจ่าย\nค่าอาหาร\t\t700'), [])
   t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม 2'}])
 })
 
-test('a request that was frozen with misaligned columns differs only if its text has changed', (t) => {
+test('an approval request that was stored with misaligned columns counts as changed only if its text has changed', (t) => {
   const request = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
   const cells = (row: string) => row.split('|').map((text) => ({text, number: false}))
   const frozen = request([
@@ -126,7 +126,7 @@ test('a ledger without tabs at the ends of its rows keeps each figure under its 
   }
 })
 
-test('rows with uncertain columns are plain lines, and the first of them is named', (t) => {
+test('rows with ambiguous columns stay plain text, and the first such row is reported', (t) => {
   for (const typed of [
     'รายการ\t\t\tรับ\tจ่าย\nค่ายา\t80,000\t\t45,000\nค่าเวชภัณฑ์\t\t\t12,000',
     'รายการ\tรับ\tจ่าย\nยืม\t\t1,000\nซื้อ\t\t\t400',

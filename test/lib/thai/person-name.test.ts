@@ -46,7 +46,7 @@ test('a name is not empty and begins with a letter', (t) => {
   t.notThrows(() => [said({key: 'person.name.missing'}), said({key: 'person.name.noLetter'})])
 })
 
-test('a name has at most 255 characters, counted as people count them', (t) => {
+test('a name is limited to 255 characters, not UTF-16 code units', (t) => {
   t.true(readPersonName('𠮷'.repeat(255)).ok)
   const problem = problemOf(readPersonName('ก'.repeat(256)))
   t.deepEqual(problem, {key: 'person.name.tooLong', values: {length: 256, longest: 255}})

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {readPhone, samePhone} from '#thai'
 
-test('a telephone number gets back its first zero, and is otherwise as typed', (t) => {
+test('a phone number’s missing leading zero is restored, and its formatting is kept', (t) => {
   const typed = ['812345678', '42611330.0', '๐๔๒-๖๑๑ ๓๓๐ ต่อ ๒', '1567']
   t.deepEqual(typed.map(readPhone), ['0812345678', '042611330', '042-611 330 ต่อ 2', '1567'])
 })

@@ -13,11 +13,11 @@ const cases: [field: string, ...numbers: string[]][] = [
   ['ไม่มี'],
 ]
 for (const [field, ...numbers] of cases)
-  test(`the numbers in ${field}`, (t) => {
+  test(`extracts the phone numbers from ${field}`, (t) => {
     t.deepEqual(phonesIn(field), numbers)
   })
 
-test('each number of a field is read, however they are written and separated', (t) => {
+test('every phone number in a field is extracted, whatever the format and separator', (t) => {
   const numbers = fc.uniqueArray(fc.stringMatching(/^0(?:[689]\d{8}|[2-57]\d{7})$/), {minLength: 1, maxLength: 3})
   const between = fc.constantFrom(' ', ',', ' / ', ' หรือ ', '-')
   const within = fc.constantFrom('', '-', ' ', '.')

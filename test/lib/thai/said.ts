@@ -1,4 +1,4 @@
-// The text of a refusal in both languages. Throws if a key or value is missing.
+// Functions for checking the errors of the Thai parsers. Translating an error throws if its key or a value is missing.
 import {translator} from '#core'
 import type {Message} from '#lib'
 
@@ -7,6 +7,6 @@ export const said = ({key, values}: Message): {th: string; en: string} => ({
   en: translator('en')(key, values),
 })
 
-/** The problem for which something was refused; undefined if it was accepted. */
+/** Returns the error of a parse result, or undefined if parsing succeeded. */
 export const problemOf = (read: {ok: true} | {ok: false; problem: Message}): Message | undefined =>
   read.ok ? undefined : read.problem

@@ -15,7 +15,7 @@ test('a name is found whatever rank, spacing, punctuation or post is typed aroun
   t.pass()
 })
 
-test('a single word names somebody only when nothing else is typed', (t) => {
+test('a one-word name matches only if it is the whole text', (t) => {
   t.true(mentionsName('ผู้ว่า', 'ผู้ว่า'))
   t.false(mentionsName('รองผู้ว่า', 'ผู้ว่า'))
   t.true(isSameName('น.ส. มาลี  มั่นคง', 'นางสาวมาลี มั่นคง'))
@@ -54,7 +54,7 @@ test('a person is matched under any title and spacing, also by a former name', (
   }
 })
 
-test('namesakes are all given, unless the title tells them apart', (t) => {
+test('all people with the same name are returned, unless the title distinguishes them', (t) => {
   const people = [bearer('นาย', 'สมพร'), bearer('นาง', 'สมพร'), bearer('นาง', 'พร', 'สมพร ณ นคร')]
   const match = nameMatcher(people)
   t.deepEqual(match('สมพร ณ นคร'), people)

@@ -8,6 +8,6 @@ test('part of a name is found whatever its spaces, capitals and digits', (t) => 
   t.false(stored.includes(searchText('คลัง')))
 })
 
-test('nothing sought is an empty text', (t) => {
+test('a blank query gives an empty search key', (t) => {
   t.is(searchText(' ', '\u200b'), '')
 })

@@ -6,7 +6,7 @@ const collator = new Intl.Collator('th')
 const byKey = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0)
 const sign = (one: string, other: string) => Math.sign(collator.compare(one, other))
 
-/** The pieces of Thai names: a letter with its marks, or something that stands between words. */
+/** Generators for the parts of Thai names: letters, their marks, and the characters between words. */
 const consonant = fc.constantFrom(...'กขฃคฅฆงจฉชซฌญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรฤลฦวศษสหฬอฮ')
 const leading = fc.constantFrom('', '', '', ...'เแโใไ')
 const above = fc.constantFrom('', '', '', ...'ิีึืุู\u0e31\u0e47')
@@ -21,7 +21,7 @@ const nameOf = (maxLength: number) =>
   })
 const name = nameOf(6).map((pieces) => cleanText(pieces.join('')))
 
-/** Few different letters, so that many names differ only in a mark, a capital or a space. */
+/** Generates names from a small alphabet, so that many of them differ only in a mark, a capital or a space. */
 const alike = fc
   .array(fc.constantFrom('ก', 'เก', 'แข', 'ข', 'ก่', 'ก้', 'ก็', 'ก์', 'ำ', 'า', 'ๅ', 'a', 'A', 'á', ' ', '.', '-', 'ฤ'), {
     maxLength: 6,
@@ -32,15 +32,15 @@ const agrees = (t: {is(a: unknown, b: unknown, m?: string): unknown}) => (one: s
   t.is(byKey(sortKey(one), sortKey(other)), sign(one, other), `${one} | ${other}`)
 }
 
-test('keys order Thai and Latin names as the Thai collation does', (t) => {
+test('sort keys order Thai and Latin names as the Thai collation does', (t) => {
   fc.assert(fc.property(name, name, agrees(t)), {numRuns: 5000})
 })
 
-test('keys order names that differ by little as the Thai collation does', (t) => {
+test('sort keys order nearly identical names as the Thai collation does', (t) => {
   fc.assert(fc.property(alike, alike, agrees(t)), {numRuns: 10_000})
 })
 
-test('keys order a name and a longer one as the Thai collation does', (t) => {
+test('sort keys order a name and its prefix as the Thai collation does', (t) => {
   fc.assert(
     fc.property(name, name, (start, rest) => agrees(t)(start, cleanText(start + rest))),
     {numRuns: 2000},
@@ -66,12 +66,12 @@ test('a leading vowel sorts after its consonant, and a shorter name before a lon
   t.true(sortKey('สม', 'ฮ') < sortKey('สมชาย', 'ก'))
 })
 
-test('spaces and punctuation count for nothing, and a mark typed on one goes with it', (t) => {
+test('sort keys ignore spaces and punctuation, including a tone mark typed on them', (t) => {
   for (const same of ['กข', 'ก ข', 'ก.ข', 'ก-ข', '(กข)', 'กฯข', 'ก.\u0e48ข']) t.is(sortKey(same), sortKey('กข'), same)
   t.is(collator.compare('ก.\u0e48ข', 'กข'), 0)
 })
 
-test('a key is printable ASCII of at most 255 characters', (t) => {
+test('a sort key is printable ASCII of at most 255 characters', (t) => {
   fc.assert(
     fc.property(fc.string({unit: 'binary', maxLength: 300}), fc.string({unit: 'grapheme'}), (one, other) => {
       t.regex(sortKey(cleanText(one), cleanText(other)), /^[!-~]{0,255}$/)
@@ -79,7 +79,7 @@ test('a key is printable ASCII of at most 255 characters', (t) => {
   )
 })
 
-test('two names of sixty letters fit into a key whole', (t) => {
+test('a first name and a surname of sixty letters each fit into a sort key without truncation', (t) => {
   const longName = fc
     .array(
       fc.oneof(
@@ -96,7 +96,7 @@ test('two names of sixty letters fit into a key whole', (t) => {
   )
 })
 
-test('a list of officials stands in dictionary order, whatever release of the collation runs', (t) => {
+test('sort keys put a fixed list of names in dictionary order, independently of the ICU version', (t) => {
   const ordered = [
     'กนกวรรณ แก้วดี',
     'กนกวรรณ ใจงาม',

@@ -2,7 +2,7 @@ import test from 'ava'
 import {fullName, isSameName, readTitle, splitTitle, titles} from '#thai'
 import {problemOf, said} from './said.ts'
 
-test('a title has one stored form however it is written', (t) => {
+test('all spellings and abbreviations of a personal title are normalised to one stored form', (t) => {
   const written: Record<string, string[]> = {
     นาย: ['นาย', ' นาย '],
     นาง: ['นาง'],
@@ -30,7 +30,7 @@ test('a title has one stored form however it is written', (t) => {
     for (const form of forms) t.deepEqual(readTitle(form), {ok: true, title}, form)
 })
 
-test('a title that is not on the list is refused with the list', (t) => {
+test('an unknown personal title is rejected with an error that lists the valid titles', (t) => {
   for (const text of ['ดร.', 'ผศ.', 'คุณ', 'Dr.', 'เด็กชาย', 'นายแพทย์', 'ว่าที่', 'หญิง', 'ว่าที่นาย'])
     t.is(problemOf(readTitle(text))?.key, 'person.title.unknown', text)
   t.regex(said(problemOf(readTitle('ดร.'))!).th, /“ดร\.”.*นาย, นาง, นางสาว, ม\.ร\.ว\., ม\.ล\./)
@@ -38,19 +38,19 @@ test('a title that is not on the list is refused with the list', (t) => {
   t.notThrows(() => said(problemOf(readTitle(''))!))
 })
 
-test('an abbreviation of two ranks is refused, naming both', (t) => {
+test('an abbreviation shared by two ranks is rejected with an error that names both', (t) => {
   for (const text of ['น.ต.', 'น.ท.', 'น.อ.', 'จ.ต.', 'จ.ท.', 'จ.อ.', 'ว่าที่ น.ต.'])
     t.is(problemOf(readTitle(text))?.key, 'person.title.ambiguous', text)
   t.regex(said(problemOf(readTitle('น.ต.'))!).th, /นาวาตรี, นาวาอากาศตรี/)
 })
 
-test('every stored form reads as itself and stands in the list once', (t) => {
+test('every stored title is unique and parses to itself', (t) => {
   t.is(new Set(titles).size, titles.length)
   t.deepEqual(titles.slice(0, 3), ['นาย', 'นาง', 'นางสาว'])
   for (const title of titles) t.deepEqual(readTitle(title), {ok: true, title})
 })
 
-test('a title glued to the first name is told apart from it', (t) => {
+test('a title written directly before the first name is split from the name', (t) => {
   const glued: Record<string, [string, string]> = {
     นายสมชาย: ['นาย', 'สมชาย'],
     'นาย สมชาย': ['นาย', 'สมชาย'],
@@ -75,7 +75,7 @@ test('a name that only looks like a title is left whole', (t) => {
     t.is(splitTitle(text), null, text)
 })
 
-test('each title glued to a name comes off whole', (t) => {
+test('every known title can be split from a full name', (t) => {
   for (const title of titles)
     t.deepEqual(splitTitle(fullName({title, firstName: 'แก้ว', surname: ''})), {title, rest: 'แก้ว'})
 })

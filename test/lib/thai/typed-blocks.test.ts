@@ -2,7 +2,10 @@ import test from 'ava'
 import fc from 'fast-check'
 import {cleanProse, typedBlocks} from '#thai'
 
-/** A paragraph is its text, an item is indented by its depth, and the first row of a table is its head. */
+/**
+ * Parses typed text into a compact outline: a paragraph becomes its text, a list its items indented by depth, and a
+ * table its rows with the header first.
+ */
 const outline = (typed: string) =>
   typedBlocks(cleanProse(typed)).map((block) => {
     if (block.kind === 'text') return block.text
@@ -26,12 +29,12 @@ const cases: [string, string, ReturnType<typeof outline>][] = [
 ]
 for (const [name, typed, expected] of cases) test(name, (t) => t.deepEqual(outline(typed), expected))
 
-test('rows of more than twenty cells stay lines', (t) => {
+test('rows with more than twenty cells stay plain text instead of becoming a table', (t) => {
   const kinds = (cells: number) => typedBlocks(`${'ก\t'.repeat(cells - 1)}ก\n`.repeat(2)).map(({kind}) => kind)
   t.deepEqual([kinds(20), kinds(21)], [['table'], ['text', 'text']])
 })
 
-test('no sign of a typed text is lost, added or moved', (t) => {
+test('parsing text into blocks never loses, adds or reorders a character', (t) => {
   const unit = fc.constantFrom('\t', '\t', '\n', '\r\n', ' ', '-', '•', '1', '๒', '.', '(', ')', 'ก', '"', 'ข\tค\n')
   const signs = (text: string) => text.replace(/[\s|"]/g, '')
   const holds = fc.property(fc.string({unit, maxLength: 60, size: 'max'}), (typed) => {

@@ -6,7 +6,7 @@ import {answer, auditedAgency} from '../../support/audit/follow-up.ts'
 
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 
-test('each line asks for one thing, and the agency sees it with its day, late by five days', async (t) => {
+test('each typed line becomes one document request, which shows as overdue and is visible to the auditee but no other agency', async (t) => {
   const {auditor, contact, stranger, address: path} = await auditedAgency(t)
   await send(t, auditor, `${path}/requests`, ask)
   const {items} = await read(auditor, `${path}/requests`)
@@ -24,7 +24,7 @@ test('each line asks for one thing, and the agency sees it with its day, late by
   t.is((await contact.client.get(`${path}/requests`)).status, 404)
 })
 
-test('nothing is asked of an agency that was not notified, nor by who is not on the team', async (t) => {
+test('documents cannot be requested before the auditee is notified, or by an auditor outside the team', async (t) => {
   const {auditor, staff, unit, bring, address: path} = await auditedAgency(t)
   const other = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {unitId: unit})
   t.is((await other.client.post(`${path}/requests`, ask)).status, 403)
@@ -33,7 +33,7 @@ test('nothing is asked of an agency that was not notified, nor by who is not on 
   t.is((await auditor.client.get(`${path}/requests/new`)).status, 409)
 })
 
-test('an agency sends files once: what it sent before is said and not kept again', async (t) => {
+test('a file that the auditee has already uploaded is reported as a duplicate and not stored again', async (t) => {
   const {auditor, contact, stranger, deps, address: path} = await auditedAgency(t)
   await send(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await read(contact, '/audits')).requests
@@ -52,7 +52,7 @@ test('an agency sends files once: what it sent before is said and not kept again
   t.is((await contact.client.post(`${href}/delivery`, {note: ''})).status, 422)
 })
 
-test('an upload that breaks half-way keeps nothing', async (t) => {
+test('an interrupted upload stores nothing', async (t) => {
   const {auditor, contact, deps, address: path} = await auditedAgency(t)
   await send(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await read(contact, '/audits')).requests
@@ -70,7 +70,7 @@ test('an upload that breaks half-way keeps nothing', async (t) => {
   t.is((await read(contact, '/audits')).requests.length, 2)
 })
 
-test('a request is withdrawn with its reason or recorded as brought by hand, by the first of two', async (t) => {
+test('a document request can be withdrawn with a reason or recorded as hand-delivered, and a conflicting second action is rejected', async (t) => {
   const {auditor, chief, contact, address: path} = await auditedAgency(t)
   await send(t, auditor, `${path}/requests`, ask)
   const [first, second] = (await read(auditor, `${path}/requests`)).items
@@ -89,7 +89,7 @@ test('a request is withdrawn with its reason or recorded as brought by hand, by 
   )
 })
 
-test('a finding is nothing to the agency before its issue, and nothing to others after it', async (t) => {
+test('a finding is hidden from the auditee until it is issued, and from other agencies even afterwards', async (t) => {
   const {contact, head, stranger, staff, governor, add, issued, id} = await auditedAgency(t)
   const draft = (await add({title: 'ร่างที่ยังไม่แจ้ง'})).split('/').at(-1)
   t.is((await contact.client.get(`/audits/findings/${draft}`)).status, 404)
@@ -114,7 +114,7 @@ test('a finding is nothing to the agency before its issue, and nothing to others
   }
 })
 
-test('the contact prepares, the head returns it with a word, and confirms it when it is right', async (t) => {
+test('the auditee contact drafts a response, and the unit head returns it with a comment and later confirms it', async (t) => {
   const {contact, head, issued, rowOf, auditor} = await auditedAgency(t)
   const finding = await issued()
   const path = `/audits/findings/${finding}`
@@ -137,7 +137,7 @@ test('the contact prepares, the head returns it with a word, and confirms it whe
   t.true((await auditor.client.get(`/audit/findings/${finding}`)).text.includes('เรียกใบสำคัญครบแล้ว'))
 })
 
-test('an agency sees first what it has to do first, whether that is to answer or to put right', async (t) => {
+test('the auditee’s findings are sorted by their next due date, whether for a response or for corrective action', async (t) => {
   const {auditor, contact, agency, issued, answered, bring} = await auditedAgency(t)
   await answered(await issued({title: 'แก้ไขภายในมีนาคม', dueOn: '31/3/2570'}))
   await bring({state: 'fieldwork'})
@@ -157,7 +157,7 @@ test('an agency sees first what it has to do first, whether that is to answer or
   )
 })
 
-test('the answer of a head is confirmed with it unless he says otherwise', async (t) => {
+test('the response form ticks the confirmation box by default for the unit head, and omits it for the contact', async (t) => {
   const {contact, head, issued} = await auditedAgency(t)
   const path = `/audits/findings/${await issued()}/response`
   const ticked = /name="confirm"[^>]* checked/
@@ -170,7 +170,7 @@ test('the answer of a head is confirmed with it unless he says otherwise', async
   t.regex((await head.client.get(path)).text, ticked, 'also where he corrects what others prepared')
 })
 
-test('a head answers and confirms at once; anew only until the report is out', async (t) => {
+test('a unit head can respond and confirm in one step, and can revise the response only until the report is submitted', async (t) => {
   const {head, issued, rowOf, bring} = await auditedAgency(t)
   const finding = await issued()
   const path = `/audits/findings/${finding}`
@@ -184,7 +184,7 @@ test('a head answers and confirms at once; anew only until the report is out', a
   t.is((await head.client.post(`${path}/response`, answer({confirm: 'yes'}))).status, 409)
 })
 
-test('an agency that is merged while audited is answered for by its successor, and that is said', async (t) => {
+test('when an auditee is merged during an audit, its successor sees a notice of the merger and can respond', async (t) => {
   const {staff, merge, id, issued, engagementId} = await auditedAgency(t)
   const finding = await issued()
   const into = 'สำนักงานที่ดินจังหวัดมุกดาหาร'
@@ -196,7 +196,7 @@ test('an agency that is merged while audited is answered for by its successor, a
   await send(t, successor, `/audits/findings/${finding}/response`, answer({confirm: 'yes'}))
 })
 
-test('a form that was refused can be read in the other language where it stands', async (t) => {
+test('on a rejected form, the language link points to the form’s page and not to the POST URL', async (t) => {
   const {auditor, contact, address: path} = await auditedAgency(t)
   await send(t, auditor, `${path}/requests`, ask)
   const [{href}] = (await read(contact, '/audits')).requests

@@ -6,7 +6,7 @@ import {scores} from '../../support/audit/auditables.ts'
 
 const year = '2571'
 
-test('from risk to a plan the governor returns once and then approves, published and checked against the law', async (t) => {
+test('a risk-based annual plan is returned once, approved by the governor, published and checked for compliance', async (t) => {
   const office = await planned(t)
   const {deps, chief, auditor, governor, plan, road, well, agency, auditors} = office
   const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -49,7 +49,7 @@ test('from risk to a plan the governor returns once and then approves, published
   await runJobs(deps)
   const page = await read(chief, plan)
   const outcomes = page.panels.flatMap(({model}: {model: {lines: {outcome: string}[]}}) => model.lines)
-  // it is still to be carried out
+  // One rule is still due, because the plan has not been carried out yet.
   t.deepEqual(
     outcomes.map(({outcome}: {outcome: string}) => outcome),
     ['due', 'met', 'met', 'met', 'met'],
@@ -60,7 +60,7 @@ test('from risk to a plan the governor returns once and then approves, published
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('an approved plan changes by another edition, and the one in force stays until that is approved', async (t) => {
+test('an approved plan is amended through a new version, and stays in force until that version is approved', async (t) => {
   const {chief, governor, plan, agency, auditors} = await planned(t)
   await chief.client.post(`${plan}/items`, item({agency, auditors}))
   const paper = (await chief.client.post(`${plan}/proposal`, {route: 'governor', note: ''})).location ?? ''
@@ -74,7 +74,7 @@ test('an approved plan changes by another edition, and the one in force stays un
   t.is((await read(chief, `${plan}?edition=1`)).badge.label, 'อนุมัติแล้ว')
 })
 
-test('a year has one plan; what cannot be is told at its field, and what was typed stays', async (t) => {
+test('a second plan for a year is rejected, and invalid input is reported at its field and preserved', async (t) => {
   const {chief, plan, agency} = await planned(t)
   const second = await chief.client.post('/audit/plans', {year})
   t.is(second.status, 422)
@@ -103,7 +103,7 @@ test('a year has one plan; what cannot be is told at its field, and what was typ
   t.is(used.status, 422, 'a year that was scored keeps its basis')
 })
 
-test('what nobody outside the unit may see is not there: drafts, risks and reasons', async (t) => {
+test('draft plans and risk scores are hidden from users outside the audit unit', async (t) => {
   const {staff, plan, road, id} = await planned(t)
   const strangers = [
     await staff('hr-head', 'ฝ่ายบุคคล'),
@@ -118,7 +118,7 @@ test('what nobody outside the unit may see is not there: drafts, risks and reaso
         t.true(status === 404 || status === 403, `${path}: ${status}`)
 })
 
-test('agencies read the plan that was published, in its approved edition and without risks', async (t) => {
+test('auditees can read a plan only once it is published, in its approved version and without risk data', async (t) => {
   const {staff, chief, governor, plan, agency, auditors, id} = await planned(t)
   await chief.client.post(`${plan}/items`, item({agency, auditors}))
   const paper = (await chief.client.post(`${plan}/proposal`, {route: 'governor', note: ''})).location ?? ''

@@ -18,7 +18,7 @@ const words = (more: Record<string, string> = {}) => ({
   ...more,
 })
 
-test('the yearly report takes its figures from the records, freezes them when it goes up, and is free when sent back', async (t) => {
+test('the annual report calculates its figures from the records, freezes them on submission, and unfreezes them when returned', async (t) => {
   const {deps, chief, auditor, governor} = await answered(t)
   const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
   const before = await read(auditor, report)
@@ -60,7 +60,7 @@ test('the yearly report takes its figures from the records, freezes them when it
   t.regex((await governor.client.get('/audit/annual-reports')).text, /ปีงบประมาณ 2570/)
 })
 
-test('reports are in time within two months of the end of fieldwork', async (t) => {
+test('an audit report counts as on time if it is submitted within two months of the end of fieldwork', async (t) => {
   const {auditor, bring} = await answered(t)
   const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
   await bring({fieldworkEndedOn: '2026-11-15', reportSubmittedOn: '2027-01-15'})
@@ -69,7 +69,7 @@ test('reports are in time within two months of the end of fieldwork', async (t) 
   t.like((await read(auditor, report)).figures, {submitted: 1, inTime: 0})
 })
 
-test('a year has one report, and of two who write it the second sees both', async (t) => {
+test('a year has only one annual report, and a conflicting edit shows both users’ texts', async (t) => {
   const {chief, auditor} = await answered(t)
   const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
   t.is((await auditor.client.post('/audit/annual-reports', {year: '2570'})).status, 422)
@@ -80,7 +80,7 @@ test('a year has one report, and of two who write it the second sees both', asyn
   for (const text of [/ของหัวหน้า/, /ของผู้ตรวจ/]) t.regex(second.text, text)
 })
 
-test('the yearly report is the audit unit’s and the governor’s', async (t) => {
+test('only the audit unit and the governor can read the annual report, and the governor cannot edit it', async (t) => {
   const {auditor, governor, staff, id} = await answered(t)
   const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
   const strangers = [
@@ -96,7 +96,7 @@ test('the yearly report is the audit unit’s and the governor’s', async (t) =
   t.is((await governor.client.post('/audit/annual-reports', {year: '2569'})).status, 403)
 })
 
-test('findings are counted by how grave they are, the gravest first, however many there are of each', async (t) => {
+test('finding counts are ordered by severity, most severe first, whatever the counts are', async (t) => {
   const {deps, auditor} = await answered(t)
   await past(deps, async (db) => {
     const row = await db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
@@ -113,7 +113,7 @@ test('findings are counted by how grave they are, the gravest first, however man
   )
 })
 
-test('an overdue report counts as due, and what came after 30 September does not count', async (t) => {
+test('the annual report counts an overdue audit report as due, and ignores events after 30 September', async (t) => {
   const {deps, chief, unit, bring} = await answered(t)
   deps.clock.today = () => '2027-10-20'
   await bring({reportSubmittedOn: '2027-10-10'})
@@ -126,7 +126,7 @@ test('an overdue report counts as due, and what came after 30 September does not
   t.like((await read(chief, next)).figures.audits, [{origin: 'earlier', outcome: 'reportedLate'}])
 })
 
-test('a planned audit is listed with its outcome, and is not opened before its fieldwork', async (t) => {
+test('a planned audit is listed with its outcome, and does not count as opened until its fieldwork starts', async (t) => {
   const {deps, chief} = await approvedItem(t)
   deps.clock.today = () => '2027-10-20'
   const report = await send(t, chief, '/audit/annual-reports', {year: '2571'})
@@ -136,7 +136,7 @@ test('a planned audit is listed with its outcome, and is not opened before its f
   t.like((await read(chief, report)).figures, unbegun)
 })
 
-test('a report that was noted with fewer figures stays as it is', async (t) => {
+test('an acknowledged annual report that lacks the newer figures does not change with the records', async (t) => {
   const {deps, chief, governor, bring} = await answered(t)
   const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
   await send(t, chief, `${report}/edit`, words())

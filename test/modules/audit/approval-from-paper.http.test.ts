@@ -14,7 +14,7 @@ type Office = Awaited<ReturnType<typeof unitWithPast>>
 const planRow = ({deps}: Office) => deps.db.selectFrom('annualAuditPlan').selectAll().executeTakeFirstOrThrow()
 const risks = ({deps}: Office) => deps.db.selectFrom('riskAssessment').selectAll().executeTakeFirstOrThrow()
 
-test('a plan approved in September counts from September, and its risks from August', async (t) => {
+test('a plan recorded from paper keeps its actual approval date in September and its risk assessment date in August', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, auditor, record, refused, deps} = office
   t.is((await fill(auditor.client, `${plan}/from-paper`, paper)).status, 403)
@@ -27,7 +27,7 @@ test('a plan approved in September counts from September, and its risks from Aug
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('the scores of a paper are typed later without moving its day, and are frozen then', async (t) => {
+test('entering the risk scores later keeps the paper assessment’s date, and the scores are then locked', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, agency, record} = office
   const road = await send(t, chief, '/audit/universe', thing(agency, {year: '2570'}))
@@ -39,7 +39,7 @@ test('the scores of a paper are typed later without moving its day, and are froz
   t.is((await chief.client.post('/audit/risk/reopening/2570', {})).status, 409)
 })
 
-test('an approval without its scan or with impossible days is not recorded', async (t) => {
+test('a paper approval without a scan or with impossible dates is rejected', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, agency, refused} = office
   const path = `${plan}/from-paper`
@@ -54,7 +54,7 @@ test('an approval without its scan or with impossible days is not recorded', asy
   t.is((await planRow(office)).approvedOn, null)
 })
 
-test('mistyped days of a plan are corrected, and its printed memorandum never bears the day of typing', async (t) => {
+test('a plan’s mistyped dates can be corrected, and its printed memorandum never shows the date of data entry', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, record, refused, mark} = office
   await record(`${plan}/from-paper`, {...paper, ...published})
@@ -75,7 +75,7 @@ test('mistyped days of a plan are corrected, and its printed memorandum never be
   t.is((await chief.client.get(`${plan}/print`)).status, 200)
 })
 
-test('a withdrawn plan is a draft again and keeps its engagements; a withdrawn edition gives way to the one before', async (t) => {
+test('withdrawing a plan’s approval returns it to draft and keeps its engagements; withdrawing a later version restores the previous one', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, deps, record, refused, mark} = office
   await record(`${plan}/from-paper`, {...paper, ...published})
@@ -142,7 +142,7 @@ test('a long-term plan is recorded from paper, corrected, and withdrawn unless a
   t.regex(await refused((await mark(plan, 'อนุมัติ')).withdraw, {reason}, []), /อ้างอิงแผนฉบับนี้/)
 })
 
-test('a signature that was recorded wrongly on a proposed plan is taken back, until the plan is published', async (t) => {
+test('a wrongly recorded signature on a submitted plan can be withdrawn until the plan is published', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, governor, deps, record, refused} = office
   await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
@@ -159,7 +159,7 @@ test('a signature that was recorded wrongly on a proposed plan is taken back, un
   t.regex(await refused(`${path}/mistake`, {stepId, reason}, []), /ฉบับแก้ไขแทน/)
 })
 
-test('a pen signature that confirms an earlier approval waits for a second person', async (t) => {
+test('a paper signature that confirms an earlier approval must be verified by a second person', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, governor, recordOwn} = office
   const earlier = {earlierOn: '25/9/2569', earlierBy: 'governor', earlierLetter: 'มห 1/1'}

@@ -18,7 +18,7 @@ async function itemsOf(who: Staff): Promise<Item[]> {
   return items
 }
 
-/** An engagement outside the plan, with one finding that nobody answered and one that is not issued yet. */
+/** Sets up an unplanned engagement with one issued finding that has no response, and one draft finding. */
 async function audited(t: ExecutionContext) {
   const office = await auditOffice(t)
   const {deps, id, unit} = office
@@ -35,7 +35,7 @@ async function audited(t: ExecutionContext) {
 
 const records = (items: readonly Item[]) => new Set(items.map(({record}) => record.id))
 
-test('the audit unit and the governor are told what the rules say of engagements and findings', async (t) => {
+test('the audit unit and the governor see the compliance results of engagements and issued findings', async (t) => {
   const {chief, auditor, governor, engagement, issued, draft} = await audited(t)
   for (const who of [chief, auditor, governor]) {
     const items = await itemsOf(who)
@@ -62,7 +62,7 @@ test('the audit unit and the governor are told what the rules say of engagements
   }
 })
 
-test("another body's finding is followed up, but not held to the unit's own form and time to answer", async (t) => {
+test('an external body’s finding must be followed up, but the rules on a finding’s parts and response time do not apply', async (t) => {
   const {deps, id, auditor, chief} = await auditOffice(t)
   await send(t, auditor, '/audit/findings/others', letter(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   await checkAll(deps, {full: true})
@@ -77,7 +77,7 @@ test("another body's finding is followed up, but not held to the unit's own form
   t.is(of('finding-responded')?.record.label, 'ข้อตรวจพบของหน่วยงานอื่น ตรวจรับงานไม่ครบตามสัญญา')
 })
 
-test('an agency is told nothing of the rules of its auditors, neither of its findings nor of the engagement', async (t) => {
+test('an auditee sees no compliance results about the engagement or its findings', async (t) => {
   const {staff, id, agencyId, engagement, issued, draft} = await audited(t)
   const roles: Role[] = ['unit-head', 'auditee-contact', 'head-of-office', 'front-office', 'deputy-governor', 'hr-head']
   for (const role of roles)
@@ -89,7 +89,7 @@ test('an agency is told nothing of the rules of its auditors, neither of its fin
     }
 })
 
-test('a breach that is frozen with the report is shown on the engagement’s page, and says that no form changes it', async (t) => {
+test('a breach that was frozen when the report was submitted is shown on the engagement’s page, without a form to fix it', async (t) => {
   const {deps, chief, governor, engagement} = await audited(t)
   await deps.db
     .updateTable('engagement')

@@ -6,7 +6,7 @@ import {auditedAgency} from '../../support/audit/follow-up.ts'
 
 const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
 
-/** An agency whose contact has reported a finding as put right, after half of it. */
+/** Sets up a finding whose corrective action the auditee contact has reported as 50 % and then as 100 % complete. */
 async function reported(t: ExecutionContext) {
   const office = await auditedAgency(t)
   const {contact, issued, answered, rowOf} = office
@@ -22,7 +22,7 @@ async function reported(t: ExecutionContext) {
 
 const tile = 'ยืนยันผลการแก้ไขข้อตรวจพบ'
 
-test('what a contact reports as put right waits for the head, and the auditors are asked once he confirms it', async (t) => {
+test('a completion reported by the contact reaches the auditors for verification only after the unit head confirms it', async (t) => {
   const {auditor, contact, head, stranger, agency, audit, row, version} = await reported(t)
   t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: '2027-01-15', percent: 50})
   const toVerify = async () => (await read(auditor, '/audit/findings?what=verification')).items.length
@@ -46,7 +46,7 @@ test('what a contact reports as put right waits for the head, and the auditors a
   t.like(await row(), {doneReportedOn: '2027-01-15', doneAwaitsHeadOn: null}, 'a contact only adds to it')
 })
 
-test('the head returns a completion with a reason that his own people see and the auditors do not', async (t) => {
+test('the unit head returns a completion report with a reason that the auditee’s staff see and the auditors do not', async (t) => {
   const {auditor, chief, contact, head, address: path, agency, audit, row, version} = await reported(t)
   const reason = 'ยังขาดใบสำคัญเดือนธันวาคม'
   const way = `${agency}/completion/return`
@@ -59,7 +59,7 @@ test('the head returns a completion with a reason that his own people see and th
   t.true((await contact.client.get(agency)).text.includes(reason))
   for (const who of [auditor, chief])
     for (const page of [audit, '/audit/findings', `${path}/follow-up/print`, '/trail']) {
-      // the trail offers every kind of event as a filter
+      // The `option` elements are removed below, because the audit trail's filter lists every event type.
       const {status, text: all} = await who.client.get(page)
       t.is(status, 200, page)
       const text = all.replaceAll(/<option.*?<\/option>/g, '')
@@ -73,14 +73,14 @@ test('the head returns a completion with a reason that his own people see and th
   t.like(await row(), {doneAwaitsHeadOn: null, percent: 80})
 })
 
-test('a finding that waits for the head is still overdue', async (t) => {
+test('a finding past its due date stays overdue while its completion awaits the unit head’s confirmation', async (t) => {
   const {contact, deps, finding} = await reported(t)
   await past(deps, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
   t.true((await contact.client.getJson('/')).text.includes('ข้อตรวจพบที่เกินกำหนดแก้ไข'))
   t.true((await read(contact, '/audits')).findings[0].late)
 })
 
-test('an agency without a head is told who can go on, and an auditor verifies without him', async (t) => {
+test('an auditee without a unit head is told how to proceed, and an auditor can verify without the head’s confirmation', async (t) => {
   const {auditor, contact, head, deps, agency, audit, row, version, merge, id} = await reported(t)
   const treasury = (await row()).agencyId
   const headed = (unit = treasury) => isHeaded(deps.db, unit, '2027-01-15')

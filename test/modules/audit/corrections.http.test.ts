@@ -11,7 +11,7 @@ import {onceOf} from '../../support/database.ts'
 import {auditMovesIn} from '../../support/moving-in/audit.ts'
 import {watchWrites} from '../../support/written.ts'
 
-test('a follow-up is withdrawn from among later ones, and what changes is shown first', async (t) => {
+test('a follow-up that is not the last one entered can be withdrawn, after a preview of the effects', async (t) => {
   const {auditor, contact, issued, rowOf} = await auditedAgency(t)
   const page = `/audit/findings/${await issued()}`
   for (const [onDay, returned] of [
@@ -30,7 +30,7 @@ test('a follow-up is withdrawn from among later ones, and what changes is shown 
   await resend(t, auditor, wrong, {}, 404)
 })
 
-test('a withdrawn extension or verdict leaves the agency’s request and completion waiting again', async (t) => {
+test('withdrawing an extension decision or a verification makes the auditee’s request or completion pending again', async (t) => {
   const {chief, auditor, head, issued, answered: answer, rowOf} = await auditedAgency(t)
   const id = await issued()
   const page = `/audit/findings/${id}`
@@ -59,7 +59,7 @@ test('a withdrawn extension or verdict leaves the agency’s request and complet
   await resend(t, auditor, verdict, {}, 409)
 })
 
-test('an audit from paper gets its true notice and programme, or goes back to the plan', async (t) => {
+test('an audit recorded from paper can have its notice and work programme details corrected, or be reverted to planned', async (t) => {
   const {chief, auditor, deps} = await auditOffice(t, {today: '2027-01-25'})
   const {engagement} = await auditMovesIn(chief.client, 'สำนักงานคลังจังหวัดมุกดาหาร')
   const form = `${engagement}/correction`
@@ -99,7 +99,7 @@ test('an audit from paper gets its true notice and programme, or goes back to th
   await resend(t, chief, `${engagement}/mistake`, {}, 409)
 })
 
-test('the day of the draft moves its findings, and a correction does not cut the agency’s time off', async (t) => {
+test('correcting the draft report’s date also changes its findings’ issue dates, and cannot end the auditee’s response period early', async (t) => {
   const {chief, address, issued, rowOf, bring} = await auditedAgency(t)
   const id = await issued()
   await bring({fieldworkEndedOn: '2026-12-20'})
@@ -114,7 +114,7 @@ test('the day of the draft moves its findings, and a correction does not cut the
   await resend(t, chief, `${address}/mistake`, {}, 409)
 })
 
-onceOf(test)('slips are put right at each stage of an audit, and the history has words for them', async (t) => {
+onceOf(test)('mistakes can be corrected at every stage of an audit, and each correction has readable text in the history', async (t) => {
   const office = await engagementOffice(t)
   const {chief, auditor, engagement, deps} = office
   const found = await watchWrites(deps)
@@ -156,7 +156,7 @@ onceOf(test)('slips are put right at each stage of an audit, and the history has
   t.deepEqual(found().unread, [])
 })
 
-test('the governor’s orders hold until he decides on the amended report, and both stay', async (t) => {
+test('the governor’s orders stay in force until the amended report is decided, and both versions remain readable', async (t) => {
   const office = await engagementOffice(t)
   const {engagement, people} = office
   const {chief, auditor, governor, contact} = people
@@ -182,7 +182,7 @@ test('the governor’s orders hold until he decides on the amended report, and b
   t.like(await stateOf(office), {state: 'follow-up'})
 })
 
-test('an annual report is amended by a second one, and both stay', async (t) => {
+test('an annual report is amended by a second version, and both versions remain readable', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
   const parts = {significantRisks: 'ก', fraudRisk: 'ก', complaintSystem: 'ก', financialControl: 'ก', lawsuits: 'ก'}
@@ -203,7 +203,7 @@ test('an annual report is amended by a second one, and both stay', async (t) => 
   t.regex((await chief.client.get(`${report}/print?edition=1`)).text, /ข้อความแรก/)
 })
 
-test('a duty, a relative or a declaration that was a mistake bars nobody', async (t) => {
+test('withdrawing a duty, relative or impairment that was entered in error removes the auditor’s independence warning', async (t) => {
   const {chief, auditor, address, agency} = await audited(t)
   const own = `/audit/auditors/${auditor.caller.actor.officialId}`
   const team = `${address}/team`
@@ -222,7 +222,7 @@ test('a duty, a relative or a declaration that was a mistake bars nobody', async
   }
 })
 
-test('a member’s days are corrected, and one who was never on the team is withdrawn', async (t) => {
+test('a team member’s dates can be corrected, and a member who was added in error can be withdrawn', async (t) => {
   const {chief, auditor, address} = await audited(t)
   const members = async () => (await read(chief, `${address}/team`)).members
   const [, {correct, mistake, removal}] = await members()
@@ -239,7 +239,7 @@ test('a member’s days are corrected, and one who was never on the team is with
   t.is((await members()).length, 2)
 })
 
-test('corrected days do not give a team two leads', async (t) => {
+test('a date correction that would give a team two leads at once is rejected', async (t) => {
   const {chief, auditor, address} = await audited(t)
   const [lead, member] = (await read(chief, `${address}/team`)).members
   await resend(t, chief, member.mistake)
@@ -254,7 +254,7 @@ test('corrected days do not give a team two leads', async (t) => {
   await resend(t, chief, lead.correct, {toDay: '14/1/2570'})
 })
 
-test('nobody who is barred withdraws a verdict, not even the head of the unit', async (t) => {
+test('an auditor with an impairment cannot withdraw a verification, even as chief audit executive', async (t) => {
   const {chief, auditor, address, issued, answered} = await auditedAgency(t)
   const id = await issued()
   await answered(id)
@@ -266,7 +266,7 @@ test('nobody who is barred withdraws a verdict, not even the head of the unit', 
   }
 })
 
-test('a charter was last reviewed on the day of the review that is left', async (t) => {
+test('withdrawing a charter’s latest review resets its review date to the previous review', async (t) => {
   const {chief, record, deps} = await unitWithPast(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'กฎบัตร'})
   await record(`${charter}/from-paper`, approvedOnPaper)
@@ -276,7 +276,7 @@ test('a charter was last reviewed on the day of the review that is left', async 
   t.deepEqual(await deps.db.selectFrom('auditCharter').select('reviewedOn').execute(), [{reviewedOn: '2026-12-01'}])
 })
 
-test('only its writer withdraws a review note', async (t) => {
+test('only its author can withdraw a review note', async (t) => {
   const {chief, auditor, paper} = await fieldwork(t)
   const page = await paper()
   await send(t, chief, `${page}/notes`, {note: 'ผิดฉบับ'})
@@ -286,7 +286,7 @@ test('only its writer withdraws a review note', async (t) => {
   t.deepEqual((await read(chief, page)).notes, [])
 })
 
-test('the letters on a serious finding and on a withdrawn one are corrected with a reason', async (t) => {
+test('the letter numbers of a serious finding’s urgent report and of a finding’s withdrawal can be corrected with a reason', async (t) => {
   const {chief, auditor, issued, rowOf} = await auditedAgency(t)
   const page = `/audit/findings/${await issued({severity: 'ร้ายแรง', seriousNotedOn: '5/1/2570'})}`
   await resend(t, chief, `${page}/urgent-report`, {letter: 'ผิด'})

@@ -23,7 +23,10 @@ import {officialIn} from '../../support/personnel/officials.ts'
 const textOf = async (who: Staff, path: string) => (await who.client.get(path)).text
 const reassign = /มอบหมายผู้รับงานแทนผู้ตรวจสอบที่พ้นจากหน่วย/
 
-/** The second auditor leads an audit, with 20 days from 1 to 26 November 2570 and a procedure. A third is free. */
+/**
+ * Sets up an audit led by the second auditor, who has 20 person-days from 1 to 26 November 2570 and one procedure. A
+ * third auditor has no assignments.
+ */
 async function office(t: ExecutionContext) {
   const made = await toPlace(t)
   const {deps, unit, staff, chief, other, agency, engagement, place} = made
@@ -43,7 +46,7 @@ async function office(t: ExecutionContext) {
   return {...made, third, thirdId, hr, transfer, rowOf, notify}
 }
 
-test('days after an ordered transfer are neither scheduled nor capacity, until the order is cancelled', async (t) => {
+test('an auditor’s days after a transfer order count neither as scheduled nor as capacity, until the order is cancelled', async (t) => {
   const {deps, hr, chief, other, what, place, engagement, transfer, rowOf} = await office(t)
   const order = await transfer('15/11/2570')
   t.like(await rowOf(other), {taken: 10, months: {1: {working: 10, left: 0}, 2: {working: 0, left: 0}}})
@@ -64,7 +67,7 @@ test('days after an ordered transfer are neither scheduled nor capacity, until t
   await place(other, december)
 })
 
-test('a notice does not name somebody who leaves before the audit, and needs a lead who stays', async (t) => {
+test('an audit notice omits an auditor who leaves before the audit, and requires a lead who is staying', async (t) => {
   const {chief, thirdId, engagement, transfer, notify} = await office(t)
   await transfer('1/10/2570')
   t.regex((await blocksOf(chief, engagement)).join(), /หัวหน้าคณะจะพ้นหน้าที่/)
@@ -75,7 +78,7 @@ test('a notice does not name somebody who leaves before the audit, and needs a l
   t.is((await read(chief, `${engagement}/notice/print`)).opening.includes('ระหว่างวันที่ 8 พฤศจิกายน'), true)
 })
 
-test('a proposal gives the days of somebody who retires to others', async (t) => {
+test('the proposed schedule reassigns a retiring auditor’s days to other auditors', async (t) => {
   const {deps, chief, auditor, other, rowOf} = await office(t)
   await retires(deps, auditor, '2027-11-15')
   await send(t, chief, proposalYear, accepting(await read(chief, proposalYear)))
@@ -84,7 +87,7 @@ test('a proposal gives the days of somebody who retires to others', async (t) =>
   t.notRegex(await textOf(chief, scheduleYear), /มีกำหนดการตรวจหลัง/)
 })
 
-test('the work of somebody who has left waits for the head of the unit, until it is handed over', async (t) => {
+test('a departed auditor’s work is a task for the chief audit executive until it is handed over', async (t) => {
   const {deps, chief, auditor, third, engagement, transfer} = await office(t)
   t.notRegex(await textOf(chief, '/'), reassign)
   await transfer('15/1/2570')
@@ -98,7 +101,7 @@ test('the work of somebody who has left waits for the head of the unit, until it
   t.regex(await textOf(third, '/'), /การจัดซื้อจัดจ้าง/)
 })
 
-test('another lead can be assigned after a file was corrected to say that the lead has left', async (t) => {
+test('a new lead can be assigned once the personnel file says that the current lead has left', async (t) => {
   const {hr, chief, other, thirdId, engagement} = await office(t)
   const assign = () =>
     chief.client.post(`${engagement}/team/members`, {officialId: thirdId, role: 'lead', fromDay: '15/1/2570'})
@@ -110,7 +113,7 @@ test('another lead can be assigned after a file was corrected to say that the le
   t.is((await assign()).status, 303)
 })
 
-test('lead, days and procedures pass from a day, and the days before it stay his', async (t) => {
+test('a handover transfers the lead role, scheduled days and procedures from its date, and leaves earlier days unchanged', async (t) => {
   const {deps, chief, auditor, third, thirdId, other, rowOf, notify} = await office(t)
   const his = await restingWith(deps, 'audit', auditor, '2027-11-15')
   const rows = await his.rows()
@@ -133,7 +136,10 @@ test('lead, days and procedures pass from a day, and the days before it stay his
   t.deepEqual(await notify(), ['นายสอง ใจดี (หัวหน้าคณะ) ถึงวันที่ 14 พฤศจิกายน พ.ศ. 2570', 'นายสาม ใจดี (หัวหน้าคณะ)'])
 })
 
-/** The lead's work has passed to the third auditor from 15 November, and then his transfer was cancelled. */
+/**
+ * Sets up a handover of the lead's work to the third auditor from 15 November, and then cancels the lead's transfer
+ * order.
+ */
 async function passedInVain(t: ExecutionContext, wasMember: boolean) {
   const made = await office(t)
   const {deps, hr, chief, other, thirdId, engagement, transfer} = made
@@ -152,7 +158,7 @@ async function passedInVain(t: ExecutionContext, wasMember: boolean) {
 }
 
 for (const wasMember of [true, false])
-  test(`a lead is given back, and a successor who was ${wasMember ? 'a member stays' : 'no member goes'}`, async (t) => {
+  test(`reversing a handover restores the lead, and a successor who was ${wasMember ? 'a member stays' : 'no member goes'}`, async (t) => {
     const {chief, thirdId, back, roles} = await passedInVain(t, wasMember)
     const [team, days] = (await read(chief, back)).rows
     const settled = {[team.outcome.name]: 'back', [days.outcome.name]: 'returned'}
@@ -166,7 +172,7 @@ for (const wasMember of [true, false])
     t.deepEqual(await roles(), ['lead', wasMember ? 'member' : ''])
   })
 
-test('other days on the same audit are not the days that were passed', async (t) => {
+test('scheduling other days on the same audit does not count as returning the days that were handed over', async (t) => {
   const {chief, other, place, back} = await passedInVain(t, false)
   await place(other, {fromDay: '29/11/2570', toDay: '29/11/2570', personDays: '1'})
   const [, days] = (await read(chief, back)).rows
@@ -174,19 +180,19 @@ test('other days on the same audit are not the days that were passed', async (t)
   await send(t, chief, back, {[days.outcome.name]: 'keep'})
 })
 
-test('a successor who keeps the days stays on the team when the lead is given back', async (t) => {
+test('a successor who keeps the scheduled days stays on the team when the lead role is returned', async (t) => {
   const {chief, back, roles} = await passedInVain(t, false)
   await send(t, chief, back, {[(await read(chief, back)).rows[0].outcome.name]: 'back'})
   t.deepEqual(await roles(), ['lead', 'member'])
 })
 
-test('a lead that has yet to begin passes to somebody whose own place ends before it', async (t) => {
+test('a future lead role can be handed to an auditor whose own team membership ends before the role begins', async (t) => {
   const {deps, chief, auditor, third, roles} = await passedInVain(t, false)
   await (await restingWith(deps, 'audit', third)).passAll(chief, auditor)
   t.deepEqual(await roles(), ['lead', ''])
 })
 
-test('the memorandum cites the order with its issuer and date', async (t) => {
+test('the handover memorandum cites the transfer order with its issuer and date', async (t) => {
   const {chief, other, transfer} = await office(t)
   await transfer('1/2/2570')
   t.regex(await textOf(chief, `/personnel/officials/${other}/handover/print`), /ตามคำสั่ง\S+ ที่ 77\/2570 ลงวันที่ \d+ มกราคม/)
@@ -204,7 +210,7 @@ test('a successor who is busy or not independent is refused', async (t) => {
   await his.passAll(chief, chief)
 })
 
-test('a draft plan that names somebody who retires before his item is not proposed until the item has passed', async (t) => {
+test('a draft plan cannot be submitted until an item whose auditor retires beforehand has been handed over', async (t) => {
   const {deps, chief, auditor, agency, auditors, plan, propose} = await planned(t)
   await send(t, chief, `${plan}/items`, item({agency, auditors}))
   await retires(deps, auditor, '2027-10-01')
@@ -214,7 +220,7 @@ test('a draft plan that names somebody who retires before his item is not propos
   t.notRegex(await textOf(chief, await propose()), /นายสอง/)
 })
 
-test('an audit of the approved plan is opened for the successor, and the plan stays as it was signed', async (t) => {
+test('handing over an item of an approved plan opens its engagement for the successor, and leaves the signed plan unchanged', async (t) => {
   const {deps, chief, auditor, plan} = await approvedItem(t)
   const his = await restingWith(deps, 'audit', auditor)
   t.true((await his.rows())[0]?.mayPass(chief.caller.ability))
@@ -257,7 +263,7 @@ for (const at of [0, 1])
     t.deepEqual(await team(), led(auditors))
   })
 
-test('a review note on the paper of somebody who has left waits for the rest of the team', async (t) => {
+test('a review note on a departed auditor’s working paper becomes a task for the rest of the team', async (t) => {
   const {deps, unit, staff, chief, auditor, engagementId, paper} = await fieldwork(t)
   const officialId = await officialIn(deps, unit)
   const third = await staff('auditor', 'ผู้รับมอบ', {officialId})
@@ -272,7 +278,7 @@ test('a review note on the paper of somebody who has left waits for the rest of 
   t.regex(await textOf(third, '/'), /#note-/)
 })
 
-test('the results about an auditor stay in past days when he has left the unit', async (t) => {
+test('compliance results for past dates still include an auditor who has since left the unit', async (t) => {
   const {deps, chief, transfer} = await office(t)
   await checkAll(deps, {full: true})
   deps.clock.today = () => '2027-01-20'
@@ -282,7 +288,7 @@ test('the results about an auditor stay in past days when he has left the unit',
   t.deepEqual(await knownThen(), before)
 })
 
-test('a unit whose auditors all leave can still propose its plan, which names their successors by post', async (t) => {
+test('a plan can be submitted even if all auditors are leaving, and then names their successors by position', async (t) => {
   const {deps, chief, auditor, agency, auditors, plan, propose} = await planned(t)
   await send(t, chief, `${plan}/items`, item({agency, auditors}))
   for (const each of [chief, auditor]) await retires(deps, each, '2027-10-01')

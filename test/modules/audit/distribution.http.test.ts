@@ -11,7 +11,7 @@ const sending = (more: Record<string, string | string[]> = {}) => ({
   ...more,
 })
 
-test('a paper goes to all its usual recipients in one step, and to others one by one', async (t) => {
+test('a document’s distribution is recorded for all default recipients in one step, and for other recipients separately', async (t) => {
   const {auditor, address: path, bring} = await answered(t)
   await bring({state: 'follow-up', reportDecidedOn: '2027-01-12'})
   const place = `${path}/distribution`
@@ -37,7 +37,7 @@ test('a paper goes to all its usual recipients in one step, and to others one by
   t.regex(JSON.stringify(history), /ส่งโดย.*ส่งด้วยมือ/, 'how it went, in words')
 })
 
-test('nothing goes out before it is issued, to nobody, or on a day to come', async (t) => {
+test('a distribution is rejected before the document is issued, without recipients, or with a future date', async (t) => {
   const {auditor, staff, address: path, bring, governor, id} = await answered(t)
   const place = `${path}/distribution`
   t.is((await auditor.client.post(`${place}/report`, sending({others: 'ก'}))).status, 409, 'not decided yet')

@@ -7,7 +7,7 @@ import {approval, idIn, item, planned, read, send, sendBack} from '../../support
 
 const reason = 'ตั้งปีงบประมาณผิด'
 
-/** The message on the list after a form was sent. */
+/** Returns the HTML of the list page, including the flash message that a form's response set. */
 async function saidOn(who: Staff, list: string, headers: Headers, lang = 'th') {
   const text = headers.getSetCookie().find((each) => each.startsWith('mukda_said')) ?? ''
   return (await who.client.get(`${list}?lang=${lang}`, {cookie: `${who.cookie}; ${text.split(';')[0]}`})).text
@@ -21,7 +21,7 @@ const discarded = async (t: Parameters<typeof send>[0], who: Staff, draft: strin
   return sent
 }
 
-test('a plan drafted by mistake goes with all in it, and the unit keeps that it was there and why it went', async (t) => {
+test('discarding a draft plan deletes all of its content, and the audit trail records the plan and the reason', async (t) => {
   const office = await planned(t)
   const {deps, auditor, governor, unit, plan, road, well} = office
   await send(t, auditor, `${plan}/items`, item(office, {auditableId: idIn(road)}))
@@ -47,7 +47,7 @@ test('a plan drafted by mistake goes with all in it, and the unit keeps that it 
   await send(t, auditor, `${road}/removal`)
 })
 
-test('a plan that was sent back is given up: its paper stays with who read it and waits for nobody', async (t) => {
+test('discarding a returned plan removes its pending task, and its approval request stays readable for the approver', async (t) => {
   const office = await planned(t)
   const {chief, governor, plan, propose} = office
   await send(t, chief, `${plan}/items`, item(office))
@@ -63,7 +63,7 @@ test('a plan that was sent back is given up: its paper stays with who read it an
   t.is((await governor.client.getJson(`${paper}?lang=en`)).json().badge.label, 'Returned, not resubmitted')
 })
 
-test('what was proposed meanwhile, or approved, is not discarded, and the reason that was typed is not lost', async (t) => {
+test('a plan that has been submitted or approved in the meantime cannot be discarded, and the typed reason is preserved', async (t) => {
   const office = await planned(t)
   const {chief, auditor, governor, plan, propose} = office
   await send(t, auditor, `${plan}/items`, item(office))
@@ -83,7 +83,7 @@ test('what was proposed meanwhile, or approved, is not discarded, and the reason
   await send(t, chief, `${plan}/editions`, {reason: 'ตรวจเพิ่มอีกครั้ง'})
 })
 
-test('drafts of long-term plans and charters are discarded alike, and what they would have replaced stays', async (t) => {
+test('drafts of long-term plans and charters can be discarded without affecting the approved versions', async (t) => {
   const office = await planned(t)
   const {chief, auditor, governor, agency} = office
   const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
@@ -110,7 +110,7 @@ test('drafts of long-term plans and charters are discarded alike, and what they 
   t.is((await read(auditor, longTerm)).matrix.rows.length, 1)
 })
 
-test('only who may edit a draft discards it; sent twice it is gone once', async (t) => {
+test('only users who may edit a draft can discard it, and a double submission discards it once', async (t) => {
   const office = await planned(t)
   const {deps, auditor, governor, staff, id, agency, plan} = office
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
@@ -141,7 +141,7 @@ test('only who may edit a draft discards it; sent twice it is gone once', async 
   t.is(told.length, 1)
 })
 
-test('a draft charter is reworded', async (t) => {
+test('the text of a draft charter can be edited', async (t) => {
   const {auditor} = await planned(t)
   const charter = await send(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์'})
   await send(t, auditor, charter, {text: 'ข้อ 1 สายการรายงาน', version: '1'})

@@ -16,7 +16,7 @@ test('cancelling an audit of the approved plan alerts the overseers', async (t) 
   t.regex((await alertTexts(office.hr.client)).join(), /ยกเลิกงานตรวจสอบ.*ปรับปรุงถนน/)
 })
 
-test('going back to the plan before its amendment alerts the overseers', async (t) => {
+test('withdrawing the approval of a plan amendment alerts the oversight officers', async (t) => {
   const office = await fourAccounts(t)
   const {auditor, hr, governor} = office
   const plan = await draftPlan(t, office)
@@ -40,7 +40,7 @@ for (const [when, recordedAt, count] of [
     t.is((await alertTexts(office.hr.client)).length, count)
   })
 
-test('ending a liability for damage early alerts the overseers', async (t) => {
+test('closing a tort liability case early alerts the oversight officers', async (t) => {
   const office = await fourAccounts(t)
   const {deps, auditor, hr} = office
   const steps = `/audit/findings/${await earlierFinding(t, office)}/tort/steps/new`

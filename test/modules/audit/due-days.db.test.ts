@@ -15,7 +15,7 @@ const span = fc
   .map(([fromDay, length]) => ({fromDay, toDay: addDays(fromDay, length)}))
 
 quick(test)(
-  'procedures from elsewhere fall due on working days that are left of the period, in the order they had',
+  'copied procedures get due dates on the remaining working days of the audit period, in their original order',
   (t) => {
     const timing = fc.record({
       slots: fc.array(span, {maxLength: 3}),
@@ -41,7 +41,7 @@ quick(test)(
   },
 )
 
-quick(test)('the period is that of the schedule, else the months of the plan, else what the person-days take', (t) => {
+quick(test)('the audit period comes from the schedule, otherwise from the plan’s months, otherwise from the person-days', (t) => {
   const timing = {
     slots: [{fromDay: '2027-04-09', toDay: '2027-04-18'}],
     months: [{fromDay: '2027-04-01', toDay: '2027-04-30'}],
@@ -55,7 +55,7 @@ quick(test)('the period is that of the schedule, else the months of the plan, el
   t.deepEqual(on('2027-05-01'), {basis: 'person-days', days: ['2027-05-03', '2027-05-04', '2027-05-05']})
 })
 
-test('a copied programme, and what comes from the library, gets days that fit the new engagement', async (t) => {
+test('procedures copied from another programme or from the library get due dates within the new engagement', async (t) => {
   const {deps, head, headId, unit, agency, base} = await programmed(t)
   for (const [what, dueOn] of Object.entries({ก: '29/1/2570', ข: '20/1/2570', ค: '29/1/2570'}))
     await send(t, head, `${base}/procedures`, procedure({what, dueOn}))

@@ -16,7 +16,7 @@ for (const [kind, name] of Object.entries({
   obstruction: 'obstruction-reported',
   'accepted-risk': 'accepted-risk-taken-up',
 }))
-  test(`${kind} is owed to the governor until it is reported, and a late report stays a breach`, async (t) => {
+  test(`a referral of type ${kind} is due until it is reported to the governor, and a late report remains a breach`, async (t) => {
     const rule = `comptroller-general/${name}`
     const {deps, chief, address} = await audited(t)
     t.like(await storedResult(deps, chief.client, rule), {outcome: 'not-applicable'})
@@ -34,7 +34,7 @@ for (const [kind, name] of Object.entries({
     ])
   })
 
-test('an expert is approved by his first day, and a mistaken entry is withdrawn', async (t) => {
+test('an outside expert’s terms must be approved by the expert’s start date, and a mistaken entry can be withdrawn', async (t) => {
   const rule = 'comptroller-general/expert-terms-approved'
   const {deps, chief, address} = await audited(t)
   const list = await send(t, chief, `${address}/referrals/new`, {...noted, kind: 'expert', arisesOn: '1/2/2570'})
@@ -45,7 +45,7 @@ test('an expert is approved by his first day, and a mistaken entry is withdrawn'
   t.deepEqual(await outcomesOn(deps, rule, '2027-02-01', '2027-02-02'), ['due', 'breached'])
 })
 
-test('only the head records a matter for the governor, with possible days, and the agency sees none', async (t) => {
+test('only the chief audit executive records a referral to the governor, its dates are validated, and the auditee cannot see it', async (t) => {
   const {chief, auditor, staff, agency, address, bring} = await audited(t)
   const add = `${address}/referrals/new`
   const wrong = async (more: object) =>
@@ -64,7 +64,7 @@ test('only the head records a matter for the governor, with possible days, and t
   t.is((await chief.client.post(add, noted)).status, 404)
 })
 
-test('an approved plan is to be carried out, and its year reported on', async (t) => {
+test('approving an annual plan creates the duties to carry it out and to submit the annual report', async (t) => {
   const carriedOut = 'comptroller-general/annual-plan-carried-out'
   const reported = 'comptroller-general/annual-report-made'
   const {deps, chief, unit, engagement} = await opened(t)
@@ -93,7 +93,7 @@ test('an approved plan is to be carried out, and its year reported on', async (t
   t.deepEqual(await outcomesOn(deps, reported, '2028-12-30'), ['breached', 'met', 'due'])
 })
 
-test('the audits left of a plan stand on Today as its year ends, and afterwards', async (t) => {
+test('a plan’s unfinished audits appear on the chief auditor’s Today page near and after the end of the fiscal year', async (t) => {
   const {deps, chief, governor} = await opened(t)
   const shown = []
   for (const day of ['2028-07-15', '2028-09-15', '2028-10-15']) {

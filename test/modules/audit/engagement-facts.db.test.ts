@@ -75,7 +75,7 @@ async function memberIn(deps: Deps, engagementId: string, officialId: string, to
     .execute()
 }
 
-test('what the rules look at in a report is as it was when it went up, whatever comes after', async (t) => {
+test('an engagement’s rule facts are frozen when its report is submitted, and ignore later changes', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await engagementIn(deps, place, reported)
   const posted = await officialIn(deps, place.agencyId)
@@ -86,7 +86,7 @@ test('what the rules look at in a report is as it was when it went up, whatever 
   t.like(await factsOf(deps, id, '2027-01-09'), {workingPapersUnreviewed: 1, hasObjectives: false})
 })
 
-test('before its report the records say it: papers, objectives, and who of today’s team was at the agency', async (t) => {
+test('before the report, the rule facts come from current records: working papers, objectives and the team’s former postings', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await engagementIn(deps, place, {conclusion: 'มีข้อบกพร่อง'})
   const preparer = newId()
@@ -127,7 +127,7 @@ test('before its report the records say it: papers, objectives, and who of today
   t.like(await factsOf(deps, id), {hasObjectives: true})
 })
 
-test('a second look that a report discloses is no review of one’s own', async (t) => {
+test('a self-check that the report discloses does not count as a self-review', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await engagementIn(deps, place)
   const preparer = newId()
@@ -142,7 +142,7 @@ test('a second look that a report discloses is no review of one’s own', async 
   t.like(await factsOf(deps, id), {workingPapersSelfReviewed: 0})
 })
 
-test('an engagement is in the plan when the edition in force on the day it started holds its item', async (t) => {
+test('an engagement counts as planned if its item is in the plan version that was in force on its start date', async (t) => {
   const {deps, place} = await auditUnit(t)
   const planId = newId()
   const planItemId = newId()
@@ -200,7 +200,7 @@ const itemOf = (editionId: string, lineageId: string, {agencyId}: Place) => ({
   ...{orderedBy: null, orderLetter: null, orderedOn: null, version: 1},
 })
 
-test('of serious findings the one longest unreported counts, else the one that took the most working days', async (t) => {
+test('the facts use the oldest unreported serious finding, or else the one that took the most working days to report', async (t) => {
   const {deps, place} = await auditUnit(t)
   const engagementId = await engagementIn(deps, place)
   const days = async () => {
@@ -211,7 +211,7 @@ test('of serious findings the one longest unreported counts, else the one that t
     findingIn(deps, place, {engagementId, state: 'draft', issuedOn: null, seriousNotedOn, seriousReportedOn, ...more})
   t.deepEqual(await days(), [null, null])
   await findingIn(deps, place, {engagementId})
-  // from Friday to Monday is one working day, from Monday to Wednesday two
+  // Friday to Monday is one working day, and Monday to Wednesday is two.
   await serious('2026-11-20', '2026-11-23')
   await serious('2026-11-23', '2026-11-25')
   await serious('2026-11-02', null, {state: 'withdrawn'})
@@ -221,7 +221,7 @@ test('of serious findings the one longest unreported counts, else the one that t
   t.deepEqual(await days(), ['2027-01-13', null])
 })
 
-test('an engagement cancelled before its start is not judged, but was before; one not opened yet was not', async (t) => {
+test('an unstarted engagement is evaluated only for dates between its creation and its cancellation', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await engagementIn(deps, place, {
     state: 'cancelled',
@@ -237,13 +237,13 @@ test('an engagement cancelled before its start is not judged, but was before; on
   t.truthy(await factsOf(deps, later, '2026-12-10'))
 })
 
-test('advice given is the conclusion of a consulting engagement', async (t) => {
+test('the advice given counts as the conclusion of a consulting engagement', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await engagementIn(deps, place, {kind: 'consulting', answer: 'ควรแยกผู้อนุมัติออก'})
   t.like(await factsOf(deps, id), {kind: 'consulting', hasConclusion: true})
 })
 
-test('a paper, a finding, a plan and an auditor name the engagements they bear on', async (t) => {
+test('an event about a working paper, finding, auditor or unit maps to the engagements that must be rechecked', async (t) => {
   const {deps, place} = await auditUnit(t)
   const one = await engagementIn(deps, place)
   const two = await engagementIn(deps, place)
@@ -264,12 +264,12 @@ test('a paper, a finding, a plan and an auditor name the engagements they bear o
   t.is(queries.count(), 0)
 })
 
-test('a batch of engagements costs the same queries, however many they are', async (t) => {
+test('loading the facts of many engagements takes as many queries as for one engagement', async (t) => {
   const {deps, place} = await auditUnit(t)
   for (let at = 0; at < 60; at++) await engagementIn(deps, place, reported)
   const engagementId = await engagementIn(deps, place, reported)
   await findingIn(deps, place, {engagementId, seriousNotedOn: '2026-12-01'})
-  // the table of holidays is read once and cached
+  // Warms the cache of the holiday table, which is read only once.
   await engagementRuleSubject.facts(deps, {ids: [engagementId]})
   const queries = countQueries(deps)
   t.is((await engagementRuleSubject.facts(deps, {ids: [engagementId]})).length, 1)

@@ -6,7 +6,8 @@ import {past} from '../../support/audit/findings.ts'
 import {onceOf} from '../../support/database.ts'
 import {countQueries} from '../../support/queries.ts'
 
-// a server may answer what was asked together at different moments, and what follows is then asked apart
+// Runs on the embedded database only. A database server may answer concurrent queries at different times, so the
+// queries that follow them are not batched and the count varies.
 onceOf(test)('the page of an engagement costs at most sixteen queries, however much is on it', async (t) => {
   const office = await engagementOffice(t)
   for (const {state, come} of stages) if (state !== 'closed') await come(t, office)

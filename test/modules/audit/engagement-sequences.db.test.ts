@@ -37,7 +37,7 @@ const absences = fc.constantFrom<('first' | 'second' | 'served')[][]>(
   ['first', 'second'],
 )
 
-test('no sequence of what anybody does leaves somebody reviewing himself, a closed audit with an open finding, or a look-back passed', async (t) => {
+test('no sequence of user actions leads to a self-review, a closed audit with an open finding, or a bypassed cooling-off period', async (t) => {
   const office = await sequenceOffice(t)
   const reached: string[] = []
   const steps = fc.array(step, {minLength: 90, maxLength: 140, size: 'max'})
@@ -65,7 +65,8 @@ test('no sequence of what anybody does leaves somebody reviewing himself, a clos
         if (scene.engagement.state !== reached.at(-1)) reached.push(scene.engagement.state)
       }
     }),
-    // a failing story ends at its first error and is printed in full above, so shrinking it for minutes would not help
+    // Shrinking is turned off because it takes minutes, and a failing sequence is already printed in full up to its
+    // first error.
     {numRuns: runs(24), endOnFailure: true},
   )
   if (runs(24) < 24) return

@@ -13,7 +13,7 @@ import {
 import {quick} from '../../support/marks.ts'
 
 quick(test)(
-  'an engagement goes from the plan to its closure by the ways its pages show, each in his part',
+  'an engagement can be taken from the plan to closure through the links on its pages, with each role doing its own steps',
   async (t) => {
     const office = await engagementOffice(t)
     for (const {state, come} of stages) {
@@ -23,7 +23,7 @@ quick(test)(
     }
     t.is((await read(office.people.chief, office.engagement)).badge.label, 'ปิดงาน')
 
-    /** Every page of the engagement opens for its team and for the governor, and none has a broken link. */
+    /** Asserts that the engagement's page and the pages that it links to open for the team and the governor. */
     async function readable({people: {chief, auditor, governor}, engagement}: Office, state: string) {
       for (const who of [chief, auditor, governor]) {
         const page = await read(who, engagement)
@@ -36,7 +36,7 @@ quick(test)(
   },
 )
 
-test('at every state each later step refuses, with its reason to who may take it in its time', async (t) => {
+test('in every status, each later step is rejected, with an explanation for users who could take that step later', async (t) => {
   const office = await engagementOffice(t)
   const states = stages.map(({state}) => state)
   const before = (one: EngagementState, other: EngagementState) => states.indexOf(one) < states.indexOf(other)
@@ -51,10 +51,10 @@ test('at every state each later step refuses, with its reason to who may take it
   async function refuses(early: Early, who: Who, state: EngagementState, version: string) {
     const {status, text} = await early.try(office.people[who], office, version)
     const told = `${state}: ${early.name} by ${who}`
-    // there is no finding yet, or none that the agency has been told of
+    // The finding does not exist yet, or has not been issued to the auditee.
     const unseen = early.finding && (!office.made.finding || (early.finding === 'agency' && before(state, 'response')))
     if (unseen || !early.by.includes(who)) return t.true([403, 404].includes(status), `${told} ${status}`)
-    // not on the team yet, so either reason may be given
+    // The auditor is not on the team yet, so both 403 and 409 are correct.
     if (who === 'auditor' && state === 'planned') return t.true([403, 409].includes(status), `${told} ${status}`)
     t.is(status, 409, `${told} ${problemsOf(text)}`)
     t.regex(text, /<p class="notice-title">[^<]+|<h1>[^<]+<\/h1>\s*<p>[^<]+/, told)

@@ -3,7 +3,7 @@ import {item, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {blocksOf, opened} from '../../support/audit/engagements.ts'
 import {audited} from '../../support/audit/findings.ts'
 
-test('an item of the approved plan is opened once, with its objective, days and agency', async (t) => {
+test('opening an item of the approved plan creates one engagement with the item’s objective, days and agency', async (t) => {
   const {chief, auditor, engagement} = await opened(t)
   const page = await read(chief, engagement)
   t.is(page.badge.label, 'ตามแผน')
@@ -18,7 +18,7 @@ test('an item of the approved plan is opened once, with its objective, days and 
   t.is((await chief.client.get(engagement)).status, 200)
 })
 
-test('only the chief auditor opens; a second time it says there is one', async (t) => {
+test('only the chief auditor can open a plan item, and opening it a second time is a conflict', async (t) => {
   const {chief, auditor, plan, agency, auditors, engagement, governor} = await opened(t)
   t.truthy(engagement)
   await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
@@ -35,7 +35,7 @@ test('only the chief auditor opens; a second time it says there is one', async (
   t.notRegex(page.text, /ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/)
 })
 
-test('each gate lists what still stands before it, with the way there, and a step too early says so', async (t) => {
+test('an engagement lists the unmet prerequisites of its next step, and a premature step is rejected with that list', async (t) => {
   const {chief, engagement} = await opened(t)
   t.deepEqual(await blocksOf(chief, engagement), ['ยังไม่ได้กำหนดขอบเขต', 'ยังไม่ได้มอบหมายหัวหน้าคณะผู้ตรวจสอบ'])
   const early = await chief.client.post(`${engagement}/notice`, {
@@ -50,7 +50,7 @@ test('each gate lists what still stands before it, with the way there, and a ste
   t.is(skipped.status, 409)
 })
 
-test('two who plan at once: the second is told, with both texts', async (t) => {
+test('when two users edit the engagement plan at once, the second gets a conflict that shows both texts', async (t) => {
   const {chief, auditor, engagement} = await opened(t)
   const typed = (scope: string) => ({scope, criteria: '', risks: '', version: '1'})
   await send(t, chief, `${engagement}/plan`, typed('ปีงบประมาณ 2570'))
@@ -60,7 +60,7 @@ test('two who plan at once: the second is told, with both texts', async (t) => {
   t.regex(late.text, /<li>ขอบเขต: ปีงบประมาณ 2570</)
 })
 
-test('an engagement beside the plan needs a reason; one that is cancelled keeps what was done and changes no more', async (t) => {
+test('an unplanned engagement requires a reason, and a cancelled engagement stays readable but cannot be changed', async (t) => {
   const {chief, agency} = await opened(t)
   const input = {title: 'ตรวจสอบกรณีร้องเรียน', agencyId: agency, kind: 'special', specialLetter: '', personDays: '10'}
   const refused = await chief.client.post('/audit/engagements', {...input, specialReason: '', personDays: 'มาก'})
@@ -75,7 +75,7 @@ test('an engagement beside the plan needs a reason; one that is cancelled keeps 
   t.is((await chief.client.post(`${made}/plan`, {scope: 'x', criteria: '', risks: '', version: '2'})).status, 409)
 })
 
-test('an item that a later edition drops: its engagement stays, and says so', async (t) => {
+test('when a later plan version drops an item, its engagement remains and shows a warning', async (t) => {
   const {chief, governor, plan, agency, auditors, engagement} = await opened(t)
   await send(t, chief, `${plan}/editions`, {reason: 'ตัดงาน'})
   await send(t, chief, `${plan}/items`, item({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
@@ -87,7 +87,7 @@ test('an item that a later edition drops: its engagement stays, and says so', as
   t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /<main.*รายการนี้ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/s)
 })
 
-test('an engagement is the audit unit’s and the governor’s: nobody else finds it', async (t) => {
+test('only the audit unit and the governor can read an engagement, and other roles get 404', async (t) => {
   const {staff, governor, engagement, id} = await opened(t)
   t.is((await governor.client.get(engagement)).status, 200)
   t.is((await governor.client.post(`${engagement}/plan`, {scope: 'x', version: '1'})).status, 403)
@@ -104,7 +104,7 @@ test('an engagement is the audit unit’s and the governor’s: nobody else find
   }
 })
 
-test("the draft report proposes the day that the rule gives, by the office's own number", async (t) => {
+test('the draft report form suggests a response due date from the rule, using the office-defined number of days', async (t) => {
   const {chief, engagement} = await audited(t, {today: '2027-01-15'})
   const form = `/audit/engagements/${(await engagement()).id}/draft-report`
   const proposed = async () => (await read(chief, form)).form.fields.responseDueOn

@@ -7,7 +7,7 @@ import {engagementAt, peer, written} from '../../support/audit/working-papers.ts
 
 type Choice = {value: string; label: string}
 
-test('what the agency sent becomes evidence where it is, with its origin and hash', async (t) => {
+test('a file uploaded by the auditee can be linked as evidence, with its origin and hash', async (t) => {
   const office = await hearing(t)
   const {deps, address: path, auditor, chief, contact, stranger} = office
   const [id = '', other = ''] = await office.several('เรื่องหนึ่ง', 'เรื่องสอง')

@@ -6,7 +6,7 @@ import {samples} from '../../support/services/files.ts'
 const pdf = (text: string) => Buffer.concat([samples.pdf, Buffer.from(`% ${text}\n`)])
 const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})
 
-test('evidence is kept with its hash, and the same content is refused where it lies already', async (t) => {
+test('evidence is stored with its hash, and a duplicate file is rejected with the working paper that already has it', async (t) => {
   const {auditor, paper, read} = await fieldwork(t)
   const first = await paper()
   const second = await paper()
@@ -24,7 +24,7 @@ test('evidence is kept with its hash, and the same content is refused where it l
   t.is((await auditor.client.post(`${second}/evidence`, {})).status, 422, 'no file is told at the field')
 })
 
-test('replaced evidence stays as an earlier edition, and the signature given with it says so', async (t) => {
+test('replaced evidence is kept as an earlier version, and the sign-off shows that it covered that version', async (t) => {
   const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
   const path = await paper()
   await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('เดิม')))
@@ -45,7 +45,7 @@ test('replaced evidence stays as an earlier edition, and the signature given wit
   t.like((await read(auditor, path)).evidence[0], {name: 'ก.pdf'}, 'it stands again')
 })
 
-test('who takes a file of a paper stands in the trail, and only who reads the paper takes it', async (t) => {
+test('downloading evidence is recorded in the audit trail, and requires permission to read the working paper', async (t) => {
   const {deps, auditor, chief, staff, engagementId, paper, read, id} = await fieldwork(t)
   const path = await paper()
   await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('หลักฐาน')))
@@ -58,7 +58,7 @@ test('who takes a file of a paper stands in the trail, and only who reads the pa
   t.is((await head.client.get(href)).status, 404)
 })
 
-test('a large file over a line that breaks leaves nothing half-written', async (t) => {
+test('an interrupted upload of a large evidence file stores nothing and can be retried', async (t) => {
   const {deps, auditor, paper, read} = await fieldwork(t)
   const path = await paper()
   const {url} = auditor.client

@@ -25,7 +25,10 @@ const papers = fc.array(
 
 const lead = {who: 'หนึ่ง', more: 'lead', fromDay: '2026-10-01', toDay: null}
 
-/** An engagement with everything in order except what a property varies. */
+/**
+ * Generates an engagement that meets all prerequisites, apart from its random findings, working papers, impairment and
+ * distribution.
+ */
 const file = fc
   .record({findings, papers, bars: fc.boolean(), distributed: fc.boolean()})
   .map(({bars, distributed, ...more}) => {
@@ -52,7 +55,7 @@ const file = fc
 
 const free = (to: EngagementState, of: EngagementFile) => blocksBefore(to, of, '2027-01-15').length === 0
 
-test('no engagement is closed over a finding that is open, or closed without being verified', (t) => {
+test('an engagement cannot be closed while a finding is open or was closed without verification', (t) => {
   let closed = 0
   fc.assert(
     fc.property(file, (of) => {
@@ -68,7 +71,7 @@ test('no engagement is closed over a finding that is open, or closed without bei
   t.true(closed > 0, 'some are closed')
 })
 
-test('no engagement is announced or begun with somebody on its team whom an impairment bars', (t) => {
+test('an engagement cannot be announced or started while an impairment bars a team member', (t) => {
   let announced = 0
   fc.assert(
     fc.property(file, fc.constantFrom<EngagementState[]>('notified', 'programme-approved', 'fieldwork'), (of, to) => {
@@ -80,7 +83,7 @@ test('no engagement is announced or begun with somebody on its team whom an impa
   t.true(announced > 0, 'some are announced')
 })
 
-test('no report goes up over a paper that nobody reviewed as it stands', (t) => {
+test('a report cannot be submitted until every working paper is reviewed', (t) => {
   let sent = 0
   fc.assert(
     fc.property(file, (of) => {
@@ -93,7 +96,7 @@ test('no report goes up over a paper that nobody reviewed as it stands', (t) => 
   t.true(sent > 0, 'some go up')
 })
 
-test('a finding without answer holds the report up as long as its agency has time, and not a day longer', (t) => {
+test('a finding without a response blocks the report exactly until the response period ends', (t) => {
   fc.assert(
     fc.property(file, fc.constantFrom(null, '2027-01-14', '2027-01-15', '2027-01-16'), (of, responseDueOn) => {
       const params = {...of, engagement: {...of.engagement, responseDueOn}}
@@ -104,7 +107,7 @@ test('a finding without answer holds the report up as long as its agency has tim
   )
 })
 
-test('whatever holds an engagement up leads to a place that there is', (t) => {
+test('every unmet prerequisite of an engagement links to a page or anchor that exists', (t) => {
   const none = {scope: '', conclusion: null, responseDueOn: null, reportDecidedOn: null, answer: null, askedBy: null}
   const small = {objective: [], member: [], report: [], meeting: [], distribution: []}
   const bare = (kind: string) =>

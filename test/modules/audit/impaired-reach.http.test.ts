@@ -9,7 +9,10 @@ import {officialIn} from '../../support/personnel/officials.ts'
 
 const others = '/audit/findings/others'
 
-/** An auditor in charge of a case with a file, who is about to record a relative at its agency. */
+/**
+ * Sets up an auditor in charge of a tort case with an attachment. `impair` records that the auditor has a relative at
+ * the case's agency.
+ */
 async function inCharge(t: ExecutionContext) {
   const office = await auditedAgency(t)
   const {auditor, agency} = office
@@ -22,7 +25,7 @@ async function inCharge(t: ExecutionContext) {
   return {...office, finding, tort, impair}
 }
 
-test('an impaired auditor reaches his tort case by no way, also after it was handed over', async (t) => {
+test('an auditor with an impairment loses all access to their tort case, both before and after it is handed over', async (t) => {
   const {deps, unit, staff, auditor, chief, tort, impair} = await inCharge(t)
   const {id} = await deps.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
   const file = (await read(auditor, tort)).steps[0].files[0].href
@@ -56,7 +59,7 @@ test('an impaired auditor reaches his tort case by no way, also after it was han
   t.is((await second.client.get(file)).status, 200)
 })
 
-test('damage that is found later at that agency is neither in his list nor his task', async (t) => {
+test('a later tort case at the agency is not in the impaired auditor’s list or tasks', async (t) => {
   const {auditor, chief, agency, impair} = await inCharge(t)
   await impair()
   await read(auditor, '/audit/torts')
@@ -67,7 +70,7 @@ test('damage that is found later at that agency is neither in his list nor his t
   }
 })
 
-test('he neither registers, corrects, follows up nor answers what others found at that agency', async (t) => {
+test('an impaired auditor cannot register, correct, follow up or reply to external findings about that agency', async (t) => {
   const {auditor, chief, agency, finding, impair} = await inCharge(t)
   await impair()
   const version = '1'
@@ -86,7 +89,7 @@ test('he neither registers, corrects, follows up nor answers what others found a
   await send(t, chief, `${finding}/follow-ups`, followed)
 })
 
-test('an impaired member of a team brings in no ledger and writes no working paper', async (t) => {
+test('an impaired team member cannot import a ledger or create a working paper', async (t) => {
   const {auditor, engagementId} = await ledgerInFieldwork(t, 'payments', [{day: '2026-03-02', amount: 1}])
   const base = `/audit/engagements/${engagementId}`
   const file = {field: 'file', name: 'จ่าย.csv', bytes: Buffer.from('วันที่,จำนวนเงิน\n2/3/2569,5\n')}
@@ -99,7 +102,7 @@ test('an impaired member of a team brings in no ledger and writes no working pap
   t.deepEqual(await writes('A-2'), [403, 403])
 })
 
-test("he does not answer that agency's finding along with another agency's of the same letter", async (t) => {
+test('an impaired auditor cannot include the barred agency’s finding in a reply about another agency’s finding', async (t) => {
   const {auditor, id, finding, impair} = await inCharge(t)
   const other = await send(t, auditor, others, letter(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
   await impair()

@@ -65,11 +65,11 @@ const row = (more: Partial<ImpairmentTable> = {}): ImpairmentTable => ({
 const found = (records: Partial<ImpairmentRecords>, of = engagement, day = start) =>
   findImpairments({...nothing, ...records}, of, day)
 
-/** The official joined the audit unit on a day, and was at the agency until the day before. */
+/** Builds the postings of an official who moved from `unitId` to the audit unit on the date `on`. */
 const moved = (unitId: string, on: string) => [posting(unitId, null), posting('audit', on)]
 
-test('who left the agency a year and a day before the work starts is free; a day later he is not', (t) => {
-  // his last day there was 14 January 2569 in the first case, and 15 January in the second
+test('an auditor who left the agency a year and a day before the audit starts is not barred, but one who left a day later is', (t) => {
+  // The auditor's last day at the agency is 14 January 2569 in the first case, and 15 January in the second.
   t.is(found({postings: moved('agency', '2026-01-15')}).length, 0)
   const [barred] = found({postings: moved('agency', '2026-01-16')})
   t.like(barred, {kind: 'look-back', reference: 'agency', bars: true, disclosed: false})
@@ -77,7 +77,7 @@ test('who left the agency a year and a day before the work starts is free; a day
   t.regex(barred?.what ?? '', /15 ม\.ค\. 2569/)
 })
 
-test('the year is counted from the work’s first day, else its first planned day, else today', (t) => {
+test('the cooling-off year is counted back from the audit’s start date, otherwise its first scheduled date, otherwise today', (t) => {
   const postings = moved('agency', '2026-01-16')
   const planned = {...engagement, startedOn: null}
   t.is(found({postings, firstSlot: '2027-01-15'}, planned, '2026-12-01').length, 1)
@@ -87,7 +87,7 @@ test('the year is counted from the work’s first day, else its first planned da
   t.is(found({postings, firstSlot: '2027-03-01'}, engagement, '2027-06-01').length, 1, 'it began: that day counts')
 })
 
-test('a posting under the agency, or in what was merged into it, counts as one at the agency', (t) => {
+test('a posting in a subunit of the agency, or in a unit merged into it, counts as a posting at the agency', (t) => {
   const units = [
     state('agency'),
     state('group', {parentId: 'agency'}),
@@ -102,7 +102,7 @@ test('a posting under the agency, or in what was merged into it, counts as one a
   t.is(found({units, postings: moved('beside', '2026-09-01')}).length, 0)
 })
 
-test('a group that left the agency more than a year before is none of it; one that left since still is', (t) => {
+test('a group still counts as part of the agency only if it was moved out within the past year', (t) => {
   const units = (on: string) => [
     state('group', {parentId: 'agency'}),
     state('group', {parentId: 'other', validFrom: on}),
@@ -112,19 +112,19 @@ test('a group that left the agency more than a year before is none of it; one th
   t.is(found({units: units('2026-01-16'), postings}).length, 1)
 })
 
-test('the audit unit is no part of what it audits, wherever it stands', (t) => {
+test('a posting in the audit unit is no impairment, even if the audit unit belongs to the audited agency', (t) => {
   const units = [state('audit', {parentId: 'agency', reportsToId: 'agency'})]
   t.is(found({units, postings: [posting('audit', null)]}).length, 0)
 })
 
-test('who is posted to the agency while on the team is found', (t) => {
+test('a team member who is posted to the agency during the audit has an impairment from that date', (t) => {
   const postings = [posting('audit', null), posting('agency', '2027-02-01'), posting('audit', '2027-03-01')]
   t.is(found({postings}, engagement, '2027-01-31').length, 0)
   t.is(found({postings}, engagement, '2027-02-01').length, 1)
   t.is(found({postings}, engagement, '2027-06-01').length, 1)
 })
 
-test('duties an auditor must not have bar him, a committee is a warning, old ones are nothing', (t) => {
+test('a prohibited duty bars an auditor, a committee seat is only a warning, and a duty that ended over a year ago is ignored', (t) => {
   const duty = (kind: string, toDay: string | null, agencyId: string | null = null) => ({
     id: kind,
     officialId: 'one',
@@ -142,7 +142,7 @@ test('duties an auditor must not have bar him, a committee is a warning, old one
   t.is(found({duties: [duty('finance', null, 'elsewhere')]}).length, 0, 'it bars where it lies')
 })
 
-test('kin at the agency bar until they have left; no word tells who they are', (t) => {
+test('a relative at the agency bars an auditor until the relative leaves, and the message does not identify the relative', (t) => {
   const kin = (endedOn: string | null, agencyId = 'agency') => [{id: 'kin', officialId: 'one', agencyId, endedOn}]
   const [barred] = found({kin: kin(null)})
   t.like(barred, {kind: 'kin', bars: true, what: 'มีเหตุส่วนบุคคลที่เกี่ยวข้องกับหน่วยรับตรวจ'})
@@ -151,7 +151,7 @@ test('kin at the agency bar until they have left; no word tells who they are', (
   t.is(found({kin: kin(null, 'elsewhere')}).length, 0)
 })
 
-test('who advised the agency within the year does not audit it; advice itself may be given again', (t) => {
+test('an auditor who advised the agency within the past year cannot audit it, but may advise it again', (t) => {
   const advised = (toDay: string | null) => [
     {officialId: 'one', engagementId: 'advice', title: 'ระบบควบคุม', agencyId: 'agency', fromDay: '2025-06-01', toDay},
   ]
@@ -160,7 +160,7 @@ test('who advised the agency within the year does not audit it; advice itself ma
   t.is(found({advised: advised(null)}, {...engagement, kind: 'consulting'}).length, 0)
 })
 
-test('a declaration bars until it has ended; disclosed, only the chief auditor may go on', (t) => {
+test('a declared impairment bars an auditor until it ends; after disclosure, only the chief auditor may continue', (t) => {
   t.like(found({rows: [row()]})[0], {bars: true, disclosed: false})
   t.is(found({rows: [row({endedOn: '2027-01-14'})]}).length, 0)
   t.is(found({rows: [row({endedOn: start})]}).length, 1)
@@ -169,7 +169,7 @@ test('a declaration bars until it has ended; disclosed, only the chief auditor m
   t.like(found({rows, chiefs: []})[0], {bars: true, disclosed: true})
 })
 
-test('the report counts who was at the agency, and what bars and was not disclosed', (t) => {
+test('the report’s facts count the auditors within the cooling-off period and the undisclosed barring impairments', (t) => {
   const impairments = found({
     postings: [...moved('agency', '2026-09-01'), posting('agency', null, 'two')],
     rows: [row({disclosedOn: start})],
@@ -191,7 +191,7 @@ const histories = fc
 
 const units = [state('group', {parentId: 'agency'}), state('audit', {parentId: 'agency'})]
 
-test('property: a look-back is found exactly where some day of the year before, or since, was spent there', (t) => {
+test('a cooling-off impairment is found exactly when the auditor worked at the agency in the year before the audit or since', (t) => {
   fc.assert(
     fc.property(histories, days, (postings, today) => {
       const until = today > start ? today : start
@@ -209,7 +209,7 @@ test('property: a look-back is found exactly where some day of the year before, 
   )
 })
 
-test('property: no disclosure and no role lifts a look-back', (t) => {
+test('neither a disclosure nor the chief auditor’s role lifts a cooling-off impairment', (t) => {
   fc.assert(
     fc.property(histories, days, fc.boolean(), (postings, today, isChief) => {
       const plain = found({postings, units}, engagement, today)
@@ -224,7 +224,7 @@ test('property: no disclosure and no role lifts a look-back', (t) => {
   )
 })
 
-test('property: what is found of one auditor does not depend on who is asked about beside him', (t) => {
+test('one auditor’s impairments do not depend on which other auditors are checked at the same time', (t) => {
   const two = histories.map((rows) => rows.map((each) => ({...each, officialId: 'two'})))
   fc.assert(
     fc.property(histories, two, (one, other) => {

@@ -33,7 +33,7 @@ type Shown = {panels: {model: {lines: {outcome: string}[]}}[]}
 const breaches = ({panels}: Shown): number =>
   panels.flatMap(({model}) => model.lines).filter(({outcome}) => outcome === 'breached').length
 
-test('those the register posts to the audit unit are its auditors, in name order, and nobody else', async (t) => {
+test('the list of auditors contains exactly the officials posted to the audit unit, in name order', async (t) => {
   const {sign, head, other, elsewhere} = await office(t)
   const chief = await sign('chief-auditor', head)
   const page = (await chief.getJson(list)).json()
@@ -45,7 +45,7 @@ test('those the register posts to the audit unit are its auditors, in name order
   t.is((await chief.get(`${list}/${elsewhere}`)).status, 404)
 })
 
-test('the head records a duty, which stays a breach after its last day', async (t) => {
+test('a prohibited duty recorded by the chief auditor remains a breach after the duty has ended', async (t) => {
   const {deps, sign, head, other} = await office(t)
   const chief = await sign('chief-auditor', head)
   const kept = {kind: 'procurement', what: 'เจ้าหน้าที่พัสดุ', fromDay: '1 ต.ค. 2569', toDay: ''}
@@ -71,7 +71,7 @@ test('the head records a duty, which stays a breach after its last day', async (
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('a form that cannot be is told whole, and what was typed is still there', async (t) => {
+test('invalid duty and training forms report all errors and preserve the input', async (t) => {
   const {sign, head, other} = await office(t)
   const chief = await sign('chief-auditor', head)
   const duty = await chief.post(`${list}/${other}/duties`, {kind: 'cook', what: '', fromDay: '31/2/2569', toDay: ''})
@@ -87,7 +87,7 @@ test('a form that cannot be is told whole, and what was typed is still there', a
   t.regex(ahead.text, /ยังไม่ถึงวันที่ที่ระบุ/)
 })
 
-test('training counts in its fiscal year, and can be taken out again', async (t) => {
+test('training hours count towards their fiscal year, and a training record can be removed', async (t) => {
   const {sign, head} = await office(t)
   const self = await sign('auditor', head)
   for (const [heldOn, hours] of [
@@ -107,7 +107,7 @@ test('training counts in its fiscal year, and can be taken out again', async (t)
   t.is((await self.post(latest.removal.action, {})).status, 404)
 })
 
-test('the code of ethics is acknowledged by oneself alone, and training kept by oneself or the head', async (t) => {
+test('auditors acknowledge the code of ethics only for themselves, and cannot record a colleague’s training', async (t) => {
   const {sign, head, other} = await office(t)
   const chief = await sign('chief-auditor', head)
   const self = await sign('auditor', other)
@@ -119,7 +119,7 @@ test('the code of ethics is acknowledged by oneself alone, and training kept by 
   t.regex((await self.get(`${list}/${other}`)).text, /15 มกราคม พ.ศ. 2570/)
 })
 
-test('the head confirms the unit’s independence each year, and a rule says when it is due again', async (t) => {
+test('only the chief auditor confirms the unit’s independence, which meets the yearly rule', async (t) => {
   const {deps, sign, head, unit} = await office(t)
   const chief = await sign('chief-auditor', head)
   await checkAll(deps, {full: true})
@@ -138,7 +138,7 @@ test('the head confirms the unit’s independence each year, and a rule says whe
   t.is((await auditor.post(`/audit/units/${unit}/confirmation`, {limits: ''})).status, 403)
 })
 
-test('no role over what is audited reaches the auditors: lists and single records say the same', async (t) => {
+test('auditee roles cannot read auditor records, and the list and the detail page apply the same permission', async (t) => {
   const {deps, id, head, other, unit} = await office(t)
   const rows = [
     {id: head, unitId: unit},
@@ -171,7 +171,7 @@ test('the page of auditors costs the same few queries however many there are', a
   t.is(queries.count(), few)
 })
 
-test('another day is judged by who was an auditor then, and by the confirmation that held then', async (t) => {
+test('a check for a past date uses the auditors and the independence confirmation of that date', async (t) => {
   const {deps, unit, id, head, other, elsewhere} = await office(t)
   const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   const post = {positionNumber: null, positionTitle: null, positionType: null, positionLevel: null, positionSince: null}

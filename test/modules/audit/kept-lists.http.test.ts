@@ -3,7 +3,7 @@ import {idIn, item, read, send} from '../../support/audit/audit-plans.ts'
 import {opened} from '../../support/audit/engagements.ts'
 import {peer} from '../../support/audit/working-papers.ts'
 
-test('what is kept of the list of engagements is nobody else’s, and never of before a change', async (t) => {
+test('the cached list of engagements is separate for each user, and is refreshed after a change', async (t) => {
   const {chief, auditor, governor, deps, plan, agency, auditors, engagement} = await opened(t)
   const path = '/audit/engagements?year=2571'
   const first = await read(chief, path)
@@ -28,7 +28,7 @@ test('what is kept of the list of engagements is nobody else’s, and never of b
   t.is(again.items.length, first.items.length + 1)
 })
 
-test('the menu that is kept marks where each page is, and is of no other reader', async (t) => {
+test('the cached menu marks the current page, and is separate for each user', async (t) => {
   const {chief, governor} = await opened(t)
   const menuOf = async (who: typeof chief, path: string) => {
     const {text} = await who.client.get(path)

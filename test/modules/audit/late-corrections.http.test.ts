@@ -9,7 +9,7 @@ import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {onceOf} from '../../support/database.ts'
 import {watchWrites} from '../../support/written.ts'
 
-onceOf(test)('scores, universe and basis are corrected under an approved plan, which stays as signed', async (t) => {
+onceOf(test)('risk scores, the audit universe and the planning criteria can be corrected after approval without changing the signed plan', async (t) => {
   const {chief, auditor, deps, plan, well, agency, propose} = await approvedItem(t)
   await deps.db.updateTable('riskAssessment').set({completedOn: '2027-01-04'}).execute()
   const found = await watchWrites(deps)
@@ -44,7 +44,7 @@ onceOf(test)('scores, universe and basis are corrected under an approved plan, w
   t.deepEqual(found().unread, [])
 })
 
-onceOf(test)('a draft is taken back and issued again, and a paper gets an addendum after closure', async (t) => {
+onceOf(test)('a draft report can be withdrawn and reissued, and a working paper can get an addendum after closure', async (t) => {
   const office = await engagementOffice(t)
   const {engagement, deps, people} = office
   const {chief, auditor, contact} = people
@@ -74,13 +74,13 @@ onceOf(test)('a draft is taken back and issued again, and a paper gets an addend
   t.deepEqual(found().unread, [])
 })
 
-test('a draft that the agency has answered is not taken back', async (t) => {
+test('a draft report cannot be withdrawn once the auditee has responded', async (t) => {
   const {chief, address, issued, answered} = await auditedAgency(t)
   await answered(await issued())
   t.regex(await resend(t, chief, `${address}/mistake`, {}, 409), /ข้อตรวจพบแต่ละข้อ/)
 })
 
-test('an annual report for the wrong year is discarded, unless it was noted', async (t) => {
+test('an annual report for the wrong year can be discarded, unless the governor has taken note of it', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const begin = () => send(t, chief, '/audit/annual-reports', {year: '2570'})
   const wrong = await begin()

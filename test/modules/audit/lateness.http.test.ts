@@ -17,7 +17,7 @@ const states = async (deps: Deps, name: string) =>
 const followUp = 'finding-followed-up'
 const reportRule = 'audit-report-within-two-months'
 
-test('a telephone call about each of 15 long overdue findings removes no breach', async (t) => {
+test('one late follow-up call on each of 15 long-overdue findings does not remove any breach', async (t) => {
   const office = await auditOffice(t)
   const {deps, form} = asHead(t, office)
   await importFindings(
@@ -35,7 +35,7 @@ test('a telephone call about each of 15 long overdue findings removes no breach'
   )
 })
 
-test('an imported finding counts from its last follow-up, and a late result links to the follow-up that was late', async (t) => {
+test('an imported finding’s next follow-up is due from its last follow-up, and a late result links to the late follow-up', async (t) => {
   const office = await auditOffice(t)
   const {deps, form} = asHead(t, office)
   await importFindings(t, office, ['1/11/2569'])
@@ -49,7 +49,7 @@ test('an imported finding counts from its last follow-up, and a late result link
   t.deepEqual(await states(deps, followUp), unanswered)
 })
 
-test('a finding that has only the date of its last follow-up counts from that date', async (t) => {
+test('a finding with a last follow-up date but no follow-up records gets its next due date from that date', async (t) => {
   const {deps} = await answered(t)
   await past(deps, (db) =>
     db.updateTable('finding').set({issuedOn: '2026-01-05', lastFollowedUpOn: '2027-01-10'}).execute(),
@@ -57,7 +57,7 @@ test('a finding that has only the date of its last follow-up counts from that da
   t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
 })
 
-test('a closure keeps the missed follow-ups, and a reopened finding owes none for the time it was closed', async (t) => {
+test('closing a finding keeps its missed follow-ups as breaches, and reopening it adds none for the time it was closed', async (t) => {
   const office = await auditedAgency(t)
   const {deps, form} = asHead(t, office)
   const finding = `/audit/findings/${await office.issued({toReturn: ''})}`
@@ -87,7 +87,7 @@ for (const [amendedOn, expected] of [
     t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
   })
 
-test('each serious finding and each obstruction keeps its result when the engagement is cancelled', async (t) => {
+test('each serious finding and each obstruction keeps its compliance result when the engagement is cancelled', async (t) => {
   const office = await audited(t)
   const {deps, form} = asHead(t, office)
   const {address, add, chief} = office
@@ -123,7 +123,7 @@ for (const [cancelledOn, state] of [
     t.like(await results(deps, reportRule), [{state}])
   })
 
-test('the date of a report lies between the draft and today, and can be corrected', async (t) => {
+test('a report’s submission date must be between the draft report’s date and today, and can be corrected', async (t) => {
   const office = await answered(t)
   setToday(office.deps, '2027-03-05')
   const {deps, form} = asHead(t, office)
@@ -144,7 +144,7 @@ for (const [droppedOn, state] of [
   ['2028-09-30', 'met'],
   ['2028-10-01', 'late'],
 ] as const)
-  test(`a plan whose last open audit is dropped on ${droppedOn} is ${state}`, async (t) => {
+  test(`the duty to carry out the plan is ${state} when its last open audit is dropped on ${droppedOn}`, async (t) => {
     const office = await opened(t)
     const {deps, chief, governor, plan, engagement} = office
     await past(deps, (db) =>
@@ -161,7 +161,7 @@ for (const [droppedOn, state] of [
     t.deepEqual(await states(deps, 'annual-plan-carried-out'), [`${state} 2028-09-30`])
   })
 
-test('a closure that is typed late ends the duty to follow up on its own date', async (t) => {
+test('a backdated closure ends the duty to follow up on the closure date, not the date of entry', async (t) => {
   const office = await auditedAgency(t)
   const {deps, form} = asHead(t, office)
   const finding = `/audit/findings/${await office.issued({toReturn: ''})}`

@@ -17,7 +17,7 @@ const post = async ({deps}: Office, unitId: string, title: string) =>
     createPosition(tx, {...positionInput(unitId, {...directing, title}), since: null}),
   )
 
-test('the letters of an audit have room for the garuda, their number, and the title of the head', async (t) => {
+test('audit letters have space for the Garuda emblem, show their number, and address the agency’s head by title', async (t) => {
   const office = await engagementOffice(t)
   await post(office, office.agency, 'คลังจังหวัด')
   for (const {state, come} of stages) {
@@ -35,7 +35,7 @@ test('the letters of an audit have room for the garuda, their number, and the ti
   }
 })
 
-test('a head is called after the register of posts, or else after the files of the staff', async (t) => {
+test('a unit head’s title comes from the register of positions, or else from the personnel files', async (t) => {
   const office = await auditOffice(t)
   const {deps, id, unit} = office
   const called = async (unitId: string) => postOf('unit-head', await officeNames(deps, deps.db, unitId))

@@ -7,7 +7,7 @@ import {consoleCaller} from '../../support/console.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
-test('the letters of an audit stay as they were sent, whatever is moved, reworded or renamed later', async (t) => {
+test('sent audit letters do not change when dates, titles or unit names are edited later', async (t) => {
   const office = await engagementOffice(t)
   const {deps, people, engagement, made} = office
   for (const {state, come} of stages) {
@@ -33,7 +33,7 @@ test('the letters of an audit stay as they were sent, whatever is moved, reworde
   t.regex((await people.chief.client.get(letters[0] ?? '')).text, /ปัจจุบันชื่อ หน่วยงานใหม่/)
 })
 
-test('a notice sent before letters were kept is drawn by the job after an upgrade', async (t) => {
+test('an audit notice sent before letters were archived is archived by the post-upgrade job', async (t) => {
   const {deps, people, engagement} = await engagementOffice(t)
   await deps.db.updateTable('engagement').set({notifiedOn: '2027-01-10', noticeLetter: 'มห 9'}).execute()
   const run = {id: newId(), caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun

@@ -7,7 +7,7 @@ import {idIn} from '../../support/audit/audit-plans.ts'
 import {engagementOffice} from '../../support/audit/engagement-walk.ts'
 import {watch} from '../../support/plans.ts'
 
-test('long lists of audit work walk an index in their order, and sort no more than a page', async (t) => {
+test('the queries of long audit lists read an index in sort order, and sort at most one page of rows', async (t) => {
   const {deps, people, engagement} = await engagementOffice(t)
   const {ability} = people.chief.caller
   const {unitId} = await deps.db

@@ -67,7 +67,7 @@ const merge = async ({deps, id}: Office, from: string, into: string) =>
     await mergeUnit(tx, row.id, {intoId: id(into), since: tx.today, version: row.version})
   })
 
-test('a plan is drafted, proposed, sent back, proposed again and approved; then the annual plan may cite it', async (t) => {
+test('a long-term plan is drafted, submitted, returned, resubmitted and approved, and an annual plan can then cite it', async (t) => {
   const office = await withItem(t)
   const {deps, unit, chief, auditor, governor, address: path} = office
   const draft = await read(auditor, path)
@@ -103,7 +103,7 @@ test('a plan is drafted, proposed, sent back, proposed again and approved; then 
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('the next edition begins with the items of the one in force, which stays so until the new one is approved', async (t) => {
+test('a new plan version copies the items of the current version, which stays in force until the new one is approved', async (t) => {
   const office = await approved(t)
   const {deps, unit, chief, auditor, address: path} = office
   const submission = newId()
@@ -140,7 +140,7 @@ test('the next edition begins with the items of the one in force, which stays so
   t.is((await auditor.client.post(`${path}/editions`, {})).status, 409, 'only the one in force has a next')
 })
 
-test('what was rejected can be begun anew without typing it again', async (t) => {
+test('a rejected plan can be copied into a new draft with its items', async (t) => {
   const office = await withItem(t)
   const {auditor, address: path} = office
   await decide(t, office, await propose(t, office, path), 'reject')
@@ -150,7 +150,7 @@ test('what was rejected can be begun anew without typing it again', async (t) =>
   t.is((await read(auditor, begun.location ?? '')).matrix.rows.length, 1)
 })
 
-test('a plan has three to five years and a strategy; every problem is told at once, with what was typed still there', async (t) => {
+test('a long-term plan requires three to five years and a strategy; all errors are reported together and the input is preserved', async (t) => {
   const {auditor} = await auditOffice(t)
   for (const toYear of ['2572', '2576', '2570']) {
     const wrong = await auditor.client.post(list, {fromYear: '๒๕๗๑', toYear, strategy: ''})
@@ -166,7 +166,7 @@ test('a plan has three to five years and a strategy; every problem is told at on
   t.is((await read(auditor, list)).total, 0)
 })
 
-test('a plan for years that have one is refused, but for the next edition, which begins in the same year', async (t) => {
+test('a plan that overlaps an existing plan is rejected, unless it is that plan’s next version with the same first year', async (t) => {
   const office = await approved(t)
   const {auditor, address: path} = office
   for (const [fromYear, toYear] of [
@@ -204,7 +204,7 @@ test('a plan for years that have one is refused, but for the next edition, which
   t.is(into.status, 422, 'the one in force has 2575 until its next edition is approved')
 })
 
-test('years that items are planned for cannot be left out of the plan', async (t) => {
+test('a plan’s period cannot be shortened to exclude a year that has items', async (t) => {
   const {auditor, address: path} = await withItem(t)
   const wrong = await auditor.client.post(path, {...plan, fromYear: '2572', version: '1'})
   t.is(wrong.status, 422)
@@ -212,7 +212,7 @@ test('years that items are planned for cannot be left out of the plan', async (t
   t.is((await auditor.client.post(path, {...plan, toYear: '2573', version: '1'})).status, 303)
 })
 
-test('an item names what, an open agency, a type and at least one of the plan’s years', async (t) => {
+test('a plan item requires a subject, an active agency, an audit type and at least one of the plan’s years', async (t) => {
   const office = await drafted(t)
   const {auditor, unit, address: path} = office
   const none = await auditor.client.post(`${path}/items`, {what: '', agencyId: '', kind: '', why: 'เพราะเสี่ยงสูง'})
@@ -237,7 +237,7 @@ test('an item names what, an open agency, a type and at least one of the plan’
   t.is((await read(auditor, path)).matrix.rows.length, 0)
 })
 
-test('an empty plan is not proposed, and an item of a closed agency keeps its plan from being proposed', async (t) => {
+test('a plan cannot be submitted if it is empty or has an item for a closed agency', async (t) => {
   const office = await drafted(t)
   const {chief, auditor, id, address: path} = office
   const agency = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
@@ -267,7 +267,7 @@ test('an empty plan is not proposed, and an item of a closed agency keeps its pl
   await propose(t, office, path)
 })
 
-test('what was planned for an agency stays under its name when it is closed after the approval', async (t) => {
+test('an approved plan’s item keeps its agency’s name after the agency is closed', async (t) => {
   const office = await drafted(t)
   const {chief, id, address: path} = office
   const agency = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
@@ -279,7 +279,7 @@ test('what was planned for an agency stays under its name when it is closed afte
   t.is(page.notice, null)
 })
 
-test('only a draft changes, also from a tab that was open before it was proposed', async (t) => {
+test('a submitted plan rejects all edits, even from a form that was opened while it was a draft', async (t) => {
   const office = await withItem(t)
   const {chief, auditor, address: path, itemAddress: itemPath} = office
   await propose(t, office, path)
@@ -298,7 +298,7 @@ test('only a draft changes, also from a tab that was open before it was proposed
   t.is((await read(auditor, path)).matrix.rows.length, 1)
 })
 
-test('who saves what somebody changed meanwhile sees both, and decides', async (t) => {
+test('a conflicting edit shows both users’ values, and can then be resubmitted', async (t) => {
   const office = await withItem(t)
   const {chief, auditor, address: path, itemAddress: itemPath} = office
   t.is((await chief.client.post(path, {...plan, strategy: 'ของหัวหน้า', version: '1'})).status, 303)
@@ -329,7 +329,7 @@ test('a form that is sent twice has one effect', async (t) => {
   t.is((await read(auditor, path)).matrix.rows.length, 1)
 })
 
-test('auditors draft, their head proposes, the governor reads; nobody else finds anything', async (t) => {
+test('auditors draft a long-term plan, the chief auditor submits it, the governor reads it, and other roles get 404', async (t) => {
   const office = await withItem(t)
   const {id, staff, auditor, governor, address: pagePath, itemAddress: itemPath} = office
   t.is((await auditor.client.post(`${pagePath}/proposal`, {route: 'governor', note: ''})).status, 403)
@@ -370,7 +370,7 @@ test('auditors draft, their head proposes, the governor reads; nobody else finds
   }
 })
 
-test('the pages cost the same few queries however much is planned', async (t) => {
+test('the number of queries for the long-term plan pages does not grow with the number of plans or items', async (t) => {
   const office = await approved(t)
   const {deps, auditor, address: path} = office
   const next = (await auditor.client.post(`${path}/editions`, {})).location ?? ''

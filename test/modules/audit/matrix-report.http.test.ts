@@ -26,7 +26,7 @@ async function inWord({people}: Office, path: string): Promise<string> {
   return (await documentOf(await file.bytes())).replace(/<[^>]*>|[\u200b\u2060]/g, '')
 }
 
-test('the plan prints the matrix; the draft and the report tell its gaps, the gravest first, and nothing else', async (t) => {
+test('the engagement plan prints the whole risk matrix; the draft and final reports list only its control gaps, most severe first', async (t) => {
   const office = await engagementOffice(t)
   const {engagement, people, made} = office
   const {auditor, chief, governor, contact, head, hr, administrator} = people
@@ -71,7 +71,7 @@ test('the plan prints the matrix; the draft and the report tell its gaps, the gr
   }
 })
 
-test('a result is judged again when its finding is withdrawn, and the report says what the draft did not have', async (t) => {
+test('a control test result must be reviewed again when its finding is withdrawn, and the report marks changes since the draft', async (t) => {
   const office = await engagementOffice(t)
   const {engagement, people, made} = office
   const {auditor, chief, governor} = people
@@ -106,7 +106,7 @@ test('a result is judged again when its finding is withdrawn, and the report say
   }
 })
 
-quick(test)('every starting row is one that the form would take as it is, and cites no law', (t) => {
+quick(test)('every starter entry of the risk and control library passes form validation unchanged, and cites no law', (t) => {
   const all = startingRows()
   t.is(new Set(all.map(({id}) => id)).size, all.length)
   t.is(new Set(all.map(({risk}) => risk)).size, all.length)

@@ -16,7 +16,7 @@ const fieldsIn = (answer: Answer): string[] => Object.keys(answer.json().error.f
 const inFieldwork = {state: 'fieldwork', notifiedOn: '2027-01-04', startedOn: '2027-01-11'} as const
 const failed = {result: 'failed', resultNote: 'พบการแบ่งซื้อ 4 ครั้ง'}
 
-test('what is wrong in a row is told at once, and a risk has its controls or none, never both', async (t) => {
+test('all errors of a matrix row are reported together, and a risk cannot be listed both with and without a control', async (t) => {
   const {aide, matrix, add, rows} = await withMatrix(t)
   const wrong = async (more: Record<string, string | string[]>) =>
     fieldsIn(await aide.client.postJson(`${matrix}/rows`, row(more))).sort()
@@ -40,7 +40,7 @@ test('what is wrong in a row is told at once, and a risk has its controls or non
   t.true(text.includes('&lt;b&gt;ส่งใช้ช้า') && text.includes('ซื้อซ้ำ'), 'the free text stands beside the rows')
 })
 
-test('two who edit one row at once both find their words', async (t) => {
+test('when two users edit one matrix row at once, the conflict page shows both texts', async (t) => {
   const {head, aide, add} = await withMatrix(t)
   const one = await add()
   await send(t, aide, `${one}/edit`, row({test: 'ของปิติ', version: '1'}))
@@ -48,7 +48,7 @@ test('two who edit one row at once both find their words', async (t) => {
   t.true(status === 409 && text.includes('ของปิติ') && text.includes('ของนภา'))
 })
 
-test('procedures hang on rows, seen from both sides, and either can go without the other', async (t) => {
+test('matrix rows and procedures link to each other, and deleting one keeps the other', async (t) => {
   const {aide, base, add, rows, programme} = await withMatrix(t)
   const one = await add()
   const other = await add({risk: 'ราคาสูง'})
@@ -89,7 +89,7 @@ test('the signatures of the programme cover the matrix, but not its results and 
   t.false(await blocked(), 'who recorded a result has written no word of it')
 })
 
-test('a matrix that was approved does not get out of the report by being emptied', async (t) => {
+test('emptying an approved matrix counts as a change that blocks the report', async (t) => {
   const {head, aide, address, add, programme, approve, bring} = await withMatrix(t)
   const one = await add(uncontrolled)
   await programme()
@@ -99,7 +99,7 @@ test('a matrix that was approved does not get out of the report by being emptied
   t.regex(JSON.stringify((await read(head, address)).gate.blocks), /ตารางความเสี่ยง/)
 })
 
-test('a programme signed without a matrix stays signed, and no gate asks for one', async (t) => {
+test('a programme signed without a matrix stays signed, and no later step requires a matrix', async (t) => {
   const {deps, head, aide, aideId, base, address: path, approve, bring} = await withMatrix(t)
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
   await approve()
@@ -117,7 +117,7 @@ test('a programme signed without a matrix stays signed, and no gate asks for one
   t.notRegex((await head.client.get(`${path}/report/print`)).text, /ความเสี่ยง/)
 })
 
-test('who wrote a row does not approve the programme; a peer does, and learns nothing of findings', async (t) => {
+test('the author of a matrix row cannot approve the programme; a peer reviewer can, without seeing any findings', async (t) => {
   const {deps, head, aide, base, address, matrix, engagement, add, programme, bring} = await withMatrix(t)
   const one = await add({}, head)
   await programme()
@@ -140,7 +140,7 @@ test('who wrote a row does not approve the programme; a peer does, and learns no
   t.is((await peer.client.get('/audit/matrix-library')).status, 404)
 })
 
-test('a result is recorded in fieldwork, by the team and unimpaired, and holds for the control that was tested', async (t) => {
+test('only an unimpaired team member can record a test result, during fieldwork, and it applies only to the control as tested', async (t) => {
   const {deps, staff, unit, head, aide, address: path, add, rows, bring} = await withMatrix(t)
   const one = await add()
   const bare = await add({risk: 'ราคาสูง', ...uncontrolled})
@@ -170,7 +170,7 @@ test('a result is recorded in fieldwork, by the team and unimpaired, and holds f
   }
 })
 
-test('findings hang on rows, seen from both sides, and only those of the same engagement', async (t) => {
+test('matrix rows and findings link to each other, but only within one engagement', async (t) => {
   const {deps, head, aide, unit, agency, matrix, add, rows, bring} = await withMatrix(t)
   const one = await add()
   const other = await add({risk: 'ราคาสูง'})
@@ -195,7 +195,7 @@ test('findings hang on rows, seen from both sides, and only those of the same en
   t.is((await head.client.post(`${next}/rows/${idIn(one)}/removal`)).status, 404)
 })
 
-test('last time is copied with its procedures and new days, without its results, and never a cancelled one', async (t) => {
+test('an earlier engagement’s matrix is copied with its procedures and new due dates, without results, and never from a cancelled engagement', async (t) => {
   const {deps, head, aide, unit, agency, id, add, programme, bring} = await withMatrix(t)
   const one = await add()
   await add({risk: 'ราคาสูง', test: 'เทียบราคา'})
@@ -232,7 +232,7 @@ test('last time is copied with its procedures and new days, without its results,
   t.is(await offered(), 2)
 })
 
-test('the library has starting rows by subject, which the unit adapts and adds to', async (t) => {
+test('the risk and control library has starter entries by subject, which the audit unit can adapt and extend', async (t) => {
   const {head, aide, staff, matrix, add, rows} = await withMatrix(t)
   const library = '/audit/matrix-library'
   const subject = 'เงินยืมราชการ'
@@ -261,7 +261,7 @@ test('the library has starting rows by subject, which the unit adapts and adds t
   t.is((await governor.client.post(`${own}/withdrawal`)).status, 403)
 })
 
-test('a matrix shows that the risks of an engagement were assessed, as the free text does; consulting has none', async (t) => {
+test('either a matrix or the free-text risks count as an engagement’s risk assessment; a consulting engagement has no matrix', async (t) => {
   const {deps, head, unit, matrix, add, bring} = await withMatrix(t)
   const assessed = async () =>
     Number((await conductRows(deps.db, unit, '2026-10-01', '2027-01-15')).engagements[0]?.risks)
@@ -275,7 +275,7 @@ test('a matrix shows that the risks of an engagement were assessed, as the free 
   t.is((await head.client.post(`${matrix}/rows`, row({risk: 'อื่น'}))).status, 404)
 })
 
-onceOf(test)('a full matrix asks as much of the database as one row, and takes no more', async (t) => {
+onceOf(test)('a matrix of 200 rows takes as many queries as one row, and rejects further rows', async (t) => {
   const {deps, aide, matrix, add} = await withMatrix(t)
   await add()
   const counted = countQueries(deps)

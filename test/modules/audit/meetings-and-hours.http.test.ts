@@ -5,7 +5,7 @@ import {audited} from '../../support/audit/findings.ts'
 import {meeting, programmed} from '../../support/audit/programmes.ts'
 import {quick} from '../../support/marks.ts'
 
-test('opening and closing meetings are recorded, changed by one at a time, and printed', async (t) => {
+test('opening and closing meetings are recorded and printed, and a concurrent edit gets a conflict', async (t) => {
   const {head, aide, address: path} = await programmed(t)
   const base = `${path}/meetings`
   const wrong = await aide.client.post(base, meeting({heldOn: '20/1/2570', attendees: ''}))
@@ -29,7 +29,7 @@ test('opening and closing meetings are recorded, changed by one at a time, and p
   t.is((await read(aide, base)).total, 1)
 })
 
-test('each writes his own hours in quarters, the chief auditor anybody’s, beside the days planned', async (t) => {
+test('auditors record their own time in quarter hours, the chief auditor records anyone’s, and totals are compared with the plan', async (t) => {
   const {head, headId, aide, aideId, address: path} = await programmed(t)
   const base = `${path}/hours`
   const hours = (more: Record<string, string> = {}) => ({
@@ -62,7 +62,7 @@ test('each writes his own hours in quarters, the chief auditor anybody’s, besi
   t.is((await read(aide, base)).total, 2)
 })
 
-test('hours of longer ago than thirty days stand', async (t) => {
+test('a time entry older than thirty days cannot be removed', async (t) => {
   const {aide, address: path} = await programmed(t, {today: '2027-03-15'})
   const base = `${path}/hours`
   await send(t, aide, base, {workedOn: '10/2/2570', hours: '1', what: 'วางแผน'})
@@ -71,12 +71,12 @@ test('hours of longer ago than thirty days stand', async (t) => {
   t.is((await aide.client.post(`${base}/${items[0].id}/removal`, {reason: 'ผิด'})).status, 409)
 })
 
-quick(test)('minutes are said as hours and as days of seven hours', (t) => {
+quick(test)('a duration in minutes is formatted as hours and as seven-hour days', (t) => {
   t.deepEqual([105, 420, 630].map(formatHours), ['1.75', '7', '10.5'])
   t.deepEqual([105, 420, 630].map(formatWorkDays), ['0.3', '1', '1.5'])
 })
 
-test('minutes that are sent after the engagement ended come back with the reason', async (t) => {
+test('meeting minutes submitted after the engagement was closed are rejected with a reason, and the text is preserved', async (t) => {
   const {auditor, engagement, bring} = await audited(t)
   await bring({state: 'closed'})
   const path = `/audit/engagements/${(await engagement()).id}/meetings`

@@ -9,7 +9,7 @@ import {found} from '../../support/services/search.ts'
 
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
-test('an audit unit moves in with its true days, and puts a mistyped day right', async (t) => {
+test('an audit unit enters its existing plan, audit and findings with their actual dates, and corrects a mistyped date', async (t) => {
   const {
     chief: {client},
     deps: {db},
@@ -42,7 +42,7 @@ test('an audit unit moves in with its true days, and puts a mistyped day right',
     t.is((await client.get(path)).status, 200, path)
 })
 
-test('a table of findings with a wrong row is refused whole, and one sent twice adds nothing', async (t) => {
+test('a findings import with an invalid row is rejected entirely, and importing a file twice adds no duplicates', async (t) => {
   const {deps, record, refused} = await unitWithPast(t)
   const row = (day: string) => `${agency},เรื่อง ${day},ยส 1/2,${day},ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`
   const wrong = tableOf([findingHeadings, row('15/6/2569'), row('15/6/2570')])
@@ -59,7 +59,7 @@ test('an office without an audit unit is told who adds one', async (t) => {
   t.regex((await (await as('chief-auditor', provinceId)).get('/audit')).text, /โปรดแจ้งงานบุคคลให้เพิ่มหน่วยงาน/)
 })
 
-test('an agency’s letters are recorded with their days and withdrawn in turn, and so is a mistaken finding', async (t) => {
+test('an auditee’s response and progress letters are recorded with their dates and can be withdrawn, as can a mistaken finding', async (t) => {
   const {deps, chief, record, refused} = await unitWithPast(t)
   const table = tableOf([findingHeadings, `${agency},เรื่อง,ยส 1/2,15/6/2569,ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`])
   await record('/audit/findings/import', {}, table)
@@ -84,7 +84,7 @@ test('an agency’s letters are recorded with their days and withdrawn in turn, 
   t.is((await chief.client.get(path)).status, 200)
 })
 
-test('moving in to a new office shows no breach in its plan, its audit or its findings', async (t) => {
+test('entering an existing plan, audit and findings into a new installation causes no breach', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
   await start()
   await addUnits()

@@ -22,7 +22,10 @@ type Shown = {name: string; kind: string; value: string; options: {value: string
 
 const textOf = async ({client}: Who, path: string) => (await client.get(path)).text
 
-/** Sends a form as it is shown, with these values typed over it. */
+/**
+ * Submits a form's prefilled values, overridden by `typed`. Returns the redirect location, or the errors if the form is
+ * rejected.
+ */
 async function submit(t: ExecutionContext, who: Who, path: string, typed: Typed = {}, status = 303) {
   t.is((await who.client.get(path)).status, 200, path)
   const {action, form, hidden} = await read(who, path)
@@ -35,7 +38,7 @@ async function submit(t: ExecutionContext, who: Who, path: string, typed: Typed 
   return sent.location ?? problemsOf(sent.text)
 }
 
-/** August 2571, with three planned audits: the first two are opened. */
+/** Sets up August 2571 with three planned audits, of which the first two have been opened as engagements. */
 async function yearEnding(t: ExecutionContext) {
   const office = await planned(t)
   const {deps, chief, governor, plan, road} = office
@@ -68,7 +71,7 @@ async function yearEnding(t: ExecutionContext) {
 const as = (outcome: string, ...audits: string[]) =>
   Object.fromEntries(audits.map((audit) => [`outcome-${idIn(audit)}`, outcome]))
 
-test('unfinished audits are carried over or dropped with the new plan, and both years tell it', async (t) => {
+test('the new plan carries over or drops unfinished audits, and the records of both years show the decision', async (t) => {
   const office = await yearEnding(t)
   const {deps, chief, plan, first, second, third, roads, stores, unopened} = office
   await special(t, office)
@@ -115,7 +118,7 @@ test('unfinished audits are carried over or dropped with the new plan, and both 
   t.deepEqual(await unopened(2573), [], 'carried a second time')
 })
 
-test('in October the decisions amend the approved plan, take over a typed twin, and can be changed', async (t) => {
+test('carry-over decisions made in October amend the approved plan, reuse a manually entered duplicate item, and can be changed', async (t) => {
   const office = await yearEnding(t)
   const {deps, chief, first, second, third, approve, unopened} = office
   const next = await send(t, chief, '/audit/plans', {year: '2572'})
@@ -139,7 +142,7 @@ test('in October the decisions amend the approved plan, take over a typed twin, 
   t.is((await chief.client.post(second, {})).status, 409)
 })
 
-test('a plan neither carries nor drops an audit that was finished meanwhile', async (t) => {
+test('a plan cannot carry over or drop an audit that has been finished in the meantime', async (t) => {
   const {chief, first, reportRoads, approve} = await yearEnding(t)
   const next = await submit(t, chief, carryOver, {reason})
   await reportRoads()
@@ -160,7 +163,7 @@ const special = (t: ExecutionContext, {chief, agency: agencyId}: {chief: Staff; 
     personDays: '10',
   })
 
-test('the reason for a drop explains its high risk, for as long as it is dropped', async (t) => {
+test('the reason for dropping an audit also explains its uncovered high risk, as long as the audit stays dropped', async (t) => {
   const {deps, chief, first} = await yearEnding(t)
   const next = await submit(t, chief, carryOver, {...as('dropped', first), reason})
   await submit(t, chief, draft, {scoresReason: 'ไม่เปลี่ยน'})
@@ -173,7 +176,7 @@ test('the reason for a drop explains its high risk, for as long as it is dropped
 })
 
 for (const change of ['special cancelled', 'planned cancelled', 'reported', 'dropped begun'])
-  test(`a plan is not signed once work has overtaken it: ${change}`, async (t) => {
+  test(`a submitted plan cannot be signed after a carried or dropped audit has changed status: ${change}`, async (t) => {
     const office = await yearEnding(t)
     const {deps, chief, governor, first, second, roads, stores} = office
     const ordered = await special(t, office)
@@ -193,7 +196,7 @@ for (const change of ['special cancelled', 'planned cancelled', 'reported', 'dro
     await office.approve(next)
   })
 
-test('carried work from outside the plan that is cancelled later gets no twin', async (t) => {
+test('an unplanned audit that is carried over and later cancelled cannot be opened again as a duplicate', async (t) => {
   const office = await yearEnding(t)
   const {deps, chief, third} = office
   const ordered = await special(t, office)
@@ -210,7 +213,7 @@ test('carried work from outside the plan that is cancelled later gets no twin', 
   }
 })
 
-test('carried audits have their budget, and count in the new year’s list and overview', async (t) => {
+test('carried-over audits require a budget, and count in the new year’s list and overview', async (t) => {
   const {deps, chief, governor, second, roads, stores, approve} = await yearEnding(t)
   await past(deps, (db) => db.updateTable('engagement').set({state: 'fieldwork', startedOn: '2028-08-01'}).execute())
   const budget = `budget-${idIn(second)}`
@@ -231,7 +234,7 @@ test('carried audits have their budget, and count in the new year’s list and o
   )
 })
 
-test('the governor can open what he drops, and reads what is left undecided', async (t) => {
+test('the approval request links to the dropped audits, and the printed plan lists the undecided ones', async (t) => {
   const office = await yearEnding(t)
   const {chief, governor, first} = office
   const ordered = await special(t, office)
@@ -250,7 +253,7 @@ test('the governor can open what he drops, and reads what is left undecided', as
   t.is((await step()).state, 'done')
 })
 
-test('a plan from paper that drops an audit waits for a second person', async (t) => {
+test('a plan recorded from paper that drops an audit takes effect only after a second person verifies it', async (t) => {
   const office = await fourAccounts(t)
   const {deps, auditor, governor, hr} = office
   const engagement = await plannedAudit(t, office)
@@ -264,7 +267,7 @@ test('a plan from paper that drops an audit waits for a second person', async (t
   t.regex(await textOf(auditor, engagement), /งานนี้ถูกยกเลิก/)
 })
 
-test('the copy of a plan from paper says nothing of what is undecided today', async (t) => {
+test('the printout of a plan recorded from paper does not list the audits that are currently undecided', async (t) => {
   const office = await fourAccounts(t)
   const {deps, auditor, governor} = office
   await plannedAudit(t, office)
@@ -276,7 +279,7 @@ test('the copy of a plan from paper says nothing of what is undecided today', as
   t.notRegex(await paperOf(auditor, next), /ยังไม่ได้ยกมา/)
 })
 
-test('three forms make a whole draft from the long-term plan, the risks and last year', async (t) => {
+test('three forms produce a complete draft plan from the long-term plan, the risk scores and last year’s audits', async (t) => {
   const office = await yearEnding(t)
   const {chief, auditor, agency} = office
   await office.reportRoads()
@@ -302,10 +305,10 @@ test('three forms make a whole draft from the long-term plan, the risks and last
   ])
 })
 
-test('days that passed unused are unscheduled again, and the notice names only the new ones', async (t) => {
+test('scheduled days that passed unused count as unscheduled again, and the audit notice states only the new dates', async (t) => {
   const {deps, chief, engagement, what, head} = await toPlace(t)
   await send(t, chief, '/audit/schedule/slots', placing(what, head))
-  // the recording bears the machine's time
+  // Backdates `recordedAt`, which was set from the machine's real clock.
   await past(deps, (db) => db.updateTable('engagementSlot').set({recordedAt: '2026-01-15T03:00:00.000Z'}).execute())
   const left = async () => (await read(chief, scheduleYear)).unplaced[0].left
   t.is(await left(), 15)
@@ -317,7 +320,7 @@ test('days that passed unused are unscheduled again, and the notice names only t
   t.regex((await read(chief, `${engagement}/notice/print`)).opening, /ระหว่างวันที่ 13/)
 })
 
-test('a repeat audit under another name takes over the scope and the programme', async (t) => {
+test('a repeat audit reuses the previous scope and work programme, even under a different name', async (t) => {
   const office = await yearEnding(t)
   const {deps, chief, roads} = office
   await submit(t, chief, `${roads}/programme/procedures/new`, procedure())
@@ -334,7 +337,7 @@ test('a repeat audit under another name takes over the scope and the programme',
   await send(t, chief, `${again}/programme/copy`)
 })
 
-test('a repeat audit shows the open findings, and marks one of the same agency as repeated', async (t) => {
+test('a repeat audit shows the earlier open findings, and a new finding about the same agency can be marked as a repeat', async (t) => {
   const {deps, chief, id, agency, add, bring} = await audited(t)
   const earlier = await add()
   await past(deps, (db) => db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).execute())
@@ -357,7 +360,7 @@ test('a repeat audit shows the open findings, and marks one of the same agency a
   t.regex(await textOf(chief, await submit(t, chief, amendment, {reason, repeatOf: ''})), /เป็นข้อตรวจพบซ้ำกับ/)
 })
 
-test('carried audits count in the new year’s list and overview as in its annual report', async (t) => {
+test('the new year’s list, overview and annual report count carried-over audits identically', async (t) => {
   const {deps, chief, governor, approve, reportRoads} = await yearEnding(t)
   await approve(await submit(t, chief, carryOver, {reason}))
   for (const [reportedOn, count] of [
@@ -375,7 +378,7 @@ test('carried audits count in the new year’s list and overview as in its annua
   t.regex((await read(chief, '/audit/engagements')).items[0].numbered, /2571/)
 })
 
-test('the draft offers no twin of an audit from two years back that still owes its report', async (t) => {
+test('the draft plan does not duplicate an audit from two years ago whose report is still outstanding', async (t) => {
   const {deps, chief, road, roads} = await yearEnding(t)
   const thing = deps.db.selectFrom('auditable').select('name').where('id', '=', idIn(road))
   const {name: title} = await thing.executeTakeFirstOrThrow()

@@ -38,7 +38,7 @@ test('auditors put several duties of the Provincial Office into the universe in 
   t.regex(history, /เพิ่มเรื่องในขอบเขตงานตรวจสอบ/)
 })
 
-test('a duty the year has already is marked and not added twice, by whatever way it came', async (t) => {
+test('a duty that is already in the year’s audit universe is marked and not added again, even if it was entered by hand', async (t) => {
   const {auditor, id} = await auditOffice(t)
   const name = 'งานพัสดุของ สำนักงานจังหวัด'
   await send(t, auditor, '/audit/universe', thing(id('กลุ่มงานอำนวยการ'), {kind: 'duty', name, budgetSource: ''}))
@@ -55,7 +55,7 @@ test('a duty the year has already is marked and not added twice, by whatever way
   t.is((await marked()).length, 2)
 })
 
-test('nothing chosen is told in both languages; a year whose plan is proposed takes no duties, nor from others', async (t) => {
+test('adding duties is rejected with an empty selection, after the year’s plan is submitted, and for users who are not auditors', async (t) => {
   const office = await planned(t)
   const {auditor, governor, staff, agency, plan, propose} = office
   const none = await auditor.client.post(page, {year: '2571', administration: 'administration-99'})
@@ -73,7 +73,7 @@ test('nothing chosen is told in both languages; a year whose plan is proposed ta
   t.is((await read(auditor, '/audit/universe?year=2571')).duties, null)
 })
 
-test('a group the office has no more leaves its duties with the office itself', async (t) => {
+test('the duties of a group that no longer exists are assigned to the Provincial Office itself', async (t) => {
   const {auditor, merge} = await auditOffice(t)
   await merge('กลุ่มงานศูนย์ดำรงธรรมจังหวัด', 'กลุ่มงานอำนวยการ')
   const labels = (await fields(auditor)).map(({label}) => label)
@@ -82,14 +82,14 @@ test('a group the office has no more leaves its duties with the office itself', 
   t.is((await read(auditor, '/audit/universe?year=2571')).items[0].agency, 'สำนักงานจังหวัดมุกดาหาร')
 })
 
-test('where a thing is typed, the words of the duties are offered', async (t) => {
+test('the name field of an auditable area suggests the Provincial Office’s duties', async (t) => {
   const {auditor} = await auditOffice(t)
   const {text} = await auditor.client.get('/audit/universe/new?year=2571')
   t.regex(text, /<input[^>]*name="name"[^>]* list="f-name-list"/)
   t.regex(text, /<datalist id="f-name-list">.*<option value="งานรัฐพิธี ราชพิธี">/)
 })
 
-quick(test)('every duty can be the name of a thing, and none stands twice', (t) => {
+quick(test)('every predefined duty is unique and is a valid name for an auditable area', (t) => {
   const all = duties.groups.flatMap((group) => group.duties)
   t.true(all.every((name) => name === name.trim() && name.length <= 240))
   t.is(new Set(all).size, all.length)

@@ -27,7 +27,7 @@ async function dutyOffice(t: ExecutionContext) {
   }
 }
 
-test('a duty that is typed after it ended stays a breach of its year until the entry is withdrawn', async (t) => {
+test('an incompatible duty that is entered after it ended remains a past breach until the entry is withdrawn', async (t) => {
   const {deps, chief, auditorPage, record, results, states} = await dutyOffice(t)
   setToday(deps, '2027-11-01')
   await record('2026-10-15', '2027-01-14')
@@ -39,7 +39,7 @@ test('a duty that is typed after it ended stays a breach of its year until the e
   t.deepEqual(await states(), ['met null'])
 })
 
-test('each duty between the beginning of the records and today has its own result', async (t) => {
+test('each incompatible duty between the start of the records and today has its own compliance result', async (t) => {
   const {deps, record, states} = await dutyOffice(t)
   await record('2026-01-01', '2026-09-30')
   await record('2026-01-01', '2026-10-01')
@@ -50,7 +50,7 @@ test('each duty between the beginning of the records and today has its own resul
   t.deepEqual(await states(), ['open 2027-01-16', 'past 2026-10-01', 'past 2026-12-01'])
 })
 
-test('a duty counts only from the day on which the official joined the unit', async (t) => {
+test('an incompatible duty is a breach only from the date on which the official joined the audit unit', async (t) => {
   const {deps, id, unit, record, states, moveInMarch} = await dutyOffice(t)
   const newcomer = await officialIn(deps, id(treasury), {firstName: 'สาม'})
   await moveInMarch(newcomer, unit)
@@ -60,7 +60,7 @@ test('a duty counts only from the day on which the official joined the unit', as
   t.deepEqual(await states(newcomer), ['past 2027-03-01'])
 })
 
-test('leaving the unit ends the breach, and its result links to no form', async (t) => {
+test('leaving the audit unit ends the breach for an incompatible duty, and the result then links to no form', async (t) => {
   const {id, chief, auditorId, record, results, states, moveInMarch} = await dutyOffice(t)
   await record('2026-10-15')
   await moveInMarch(auditorId, id(treasury))

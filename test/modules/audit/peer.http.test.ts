@@ -36,7 +36,7 @@ async function office(t: ExecutionContext) {
   return {...made, peer, name, other, accountNameOf}
 }
 
-test('a peer signs in and sees the engagement he was asked for, and no other', async (t) => {
+test('a peer reviewer sees the assigned engagement and no other', async (t) => {
   const {peer, name, engagement, other} = await office(t)
   for (const path of [engagement, '/audit/engagements', `${engagement}/team`])
     t.is((await peer.client.get(path)).status, 404, path)
@@ -72,7 +72,7 @@ test('a peer signs in and sees the engagement he was asked for, and no other', a
   for (const path of [other, `${other}/team`, `${other}/plan`]) t.is((await peer.client.get(path)).status, 404, path)
 })
 
-onceOf(test)('a peer opens no other address of the house, and changes nothing but what he reviews', async (t) => {
+onceOf(test)('a peer reviewer is denied every other route, and can change only what they review', async (t) => {
   const {chief, peer, name, engagement, other} = await office(t)
   await name(peer)
   const mine = [
@@ -82,7 +82,7 @@ onceOf(test)('a peer opens no other address of the house, and changes nothing bu
     '/audit/engagements/:id/team',
   ]
   const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|ledgers)/
-  // everything else that belongs to the engagement can be read
+  // The engagement's other pages that a peer reviewer may read.
   const beside =
     /^GET \/audit\/engagements\/:id\/(plan\/print|notice\/print|matrix|matrix\/print|meetings|hours|referrals)$/
   const found: string[] = []
@@ -106,7 +106,7 @@ onceOf(test)('a peer opens no other address of the house, and changes nothing bu
   t.is((await peer.client.get(engagement)).status, 200)
 })
 
-test('a peer hears nothing of what bears on the unit’s auditors', async (t) => {
+test('a peer reviewer cannot see the impairments of the unit’s auditors', async (t) => {
   const {peer, name, auditor, engagement} = await office(t)
   await name(peer)
   await send(t, auditor, `${engagement}/team/impairments`, {what: 'เหตุที่ไม่ควรรู้', declaredOn: today})
@@ -117,7 +117,7 @@ test('a peer hears nothing of what bears on the unit’s auditors', async (t) =>
     t.notRegex((await peer.client.get(path)).text, /เหตุที่ไม่ควรรู้/)
 })
 
-test('the account is named exactly, is from outside, and is asked once; only the chief auditor asks', async (t) => {
+test('only the chief auditor appoints a peer reviewer, by exact username, from outside the office, and not twice', async (t) => {
   const {deps, agency, chief, auditor, governor, staff, peer, name, engagement} = await office(t)
   t.regex(problemsOf((await name(peer, {accountName: 'ไม่มีใคร', office: ''})).text), /หน่วยงานต้นสังกัด/)
   t.regex(problemsOf((await name(peer, {accountName: 'nobody'})).text), /ไม่พบบัญชีที่ใช้งานอยู่ตามชื่อผู้ใช้นี้/)
@@ -132,7 +132,7 @@ test('the account is named exactly, is from outside, and is asked once; only the
     t.is((await who.client.post(`${engagement}/team/peers`, {accountName: 'x'})).status, 403)
 })
 
-test('the chief auditor gives and takes back no other role, and none at the administrator’s pages', async (t) => {
+test('the right to appoint a peer reviewer gives the chief auditor no access to other roles or to account administration', async (t) => {
   const {deps, chief, peer, name} = await office(t)
   await name(peer)
   const grant = await deps.db
@@ -147,7 +147,7 @@ test('the chief auditor gives and takes back no other role, and none at the admi
   t.true([403, 404].includes((await chief.client.post(`/accounts/${peer.accountId}/grants`, input)).status))
 })
 
-test('ended, the account sees the engagement no more; what it was stays on the page', async (t) => {
+test('ending a peer reviewer’s appointment removes access, and the appointment stays listed on the team page', async (t) => {
   const {chief, auditor, peer, name, engagement} = await office(t)
   await name(peer)
   const [line] = (await read(chief, `${engagement}/team`)).peers
@@ -165,7 +165,7 @@ test('ended, the account sees the engagement no more; what it was stays on the p
   t.is((await peer.client.get(engagement)).status, 200)
 })
 
-test('a peer is ended also where the engagement is over', async (t) => {
+test('a peer reviewer’s appointment can be ended after the engagement was cancelled', async (t) => {
   const {chief, peer, name, engagement} = await office(t)
   await name(peer)
   await send(t, chief, `${engagement}/cancellation`, {reason: 'เลื่อนไปปีหน้า', version: '1'})
@@ -176,7 +176,7 @@ test('a peer is ended also where the engagement is over', async (t) => {
   t.is((await peer.client.get(engagement)).status, 404)
 })
 
-test('the head of another unit neither asks nor ends a peer here', async (t) => {
+test('the chief auditor of another unit cannot appoint or remove this engagement’s peer reviewer', async (t) => {
   const {unit, agency, staff, engagement} = await office(t)
   const stranger = await staff('chief-auditor', 'หัวหน้าตรวจสอบอื่น', {unitId: agency})
   const grant = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: idIn(engagement), unitId: unit}
@@ -184,7 +184,7 @@ test('the head of another unit neither asks nor ends a peer here', async (t) => 
   t.is((await stranger.client.post(`${engagement}/team/peers`, {accountName: 'x'})).status, 404)
 })
 
-test('a peer who was named by mistake leaves the team, unless he has signed a review', async (t) => {
+test('a peer reviewer who was appointed by mistake can be withdrawn, unless they have signed a review', async (t) => {
   const {deps, chief, peer, engagement, name, unit} = await office(t)
   await name(peer)
   const [{mistake}] = (await read(chief, `${engagement}/team`)).peers

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {idIn, item, planned, read, send} from '../../support/audit/audit-plans.ts'
 import {thing} from '../../support/audit/auditables.ts'
 
-/** Two years of plans. The named items of the second year were copied from the first. */
+/** Sets up plans for two consecutive years. The second year's auditable areas are copied from the first. */
 async function twoYears(t: ExecutionContext) {
   const office = await planned(t)
   const {auditor} = office
@@ -18,7 +18,7 @@ async function twoYears(t: ExecutionContext) {
   return {...office, next, copies, add, lines}
 }
 
-test('an audit goes on with that of the thing its own was copied from, in whatever words', async (t) => {
+test('plan items of two years are matched through their copied auditable area, whatever their titles', async (t) => {
   const {plan, next, road, well, copies, add, lines} = await twoYears(t)
   await add(plan, {what: 'ตรวจจัดซื้อจัดจ้าง', auditableId: idIn(road)})
   await add(plan, {what: 'ตรวจบ่อบาดาล', auditableId: idIn(well)})
@@ -31,7 +31,7 @@ test('an audit goes on with that of the thing its own was copied from, in whatev
   t.deepEqual((await lines())[1], ['ติดตามถนน', 'ตรวจต่อเนื่อง', 'ปีก่อน: ตรวจจัดซื้อจัดจ้าง'])
 })
 
-test('without a thing, words are the last resort, and an audit of last year goes on in one of this year only', async (t) => {
+test('plan items without a copied auditable area are matched by name, and each of last year’s items is matched only once', async (t) => {
   const {auditor, agency, plan, next, add, lines} = await twoYears(t)
   const cars = {kind: 'vehicles', name: 'รถราชการ', budgetSource: ''}
   const typed = {

@@ -2,7 +2,7 @@ import test from 'ava'
 import {unitWithPast} from '../../support/audit/audit-paper.ts'
 import {previewOf} from '../../support/services/sent-tables.ts'
 
-test('a plan comes in with its periods, days and auditors as the unit writes them', async (t) => {
+test('a plan import parses periods, person-days and auditors from free text', async (t) => {
   const {deps, chief, plan} = await unitWithPast(t)
   const [one, other] = (await chief.client.getJson('/audit/auditors')).json().items
   const rows = [
@@ -24,7 +24,7 @@ test('a plan comes in with its periods, days and auditors as the unit writes the
   ])
 })
 
-test('a month of another fiscal year is remarked on', async (t) => {
+test('a plan import warns about a month outside the plan’s fiscal year', async (t) => {
   const {chief, plan} = await unitWithPast(t)
   const periods = ['พ.ย. 68', 'พ.ย. 69 - ธ.ค. 70', '1/3/2571', 'พ.ย. 69 - ม.ค. 70', 'มีนาคม 2027', 'ไตรมาส 1 ปี 2570']
   const {html} = await previewOf(chief.client, `${plan}/import`, [

@@ -13,7 +13,7 @@ import {planItem, record} from '../../support/services/paper-acts.ts'
 const proposal = {route: 'governor', note: ''}
 const kin = {relation: 'spouse', name: 'นางคู่ สมรส'}
 
-test('a barred auditor gets no item by a handover, and a plan that names him warns of it', async (t) => {
+test('a plan item cannot be handed over to an auditor with an impairment, and a plan that assigns that auditor shows a warning', async (t) => {
   const office = await planned(t)
   const {deps, chief, auditor, plan, agency} = office
   const pass = async (from = chief, to = auditor) => (await restingWith(deps, 'audit', from)).passAll(chief, to)
@@ -28,7 +28,7 @@ test('a barred auditor gets no item by a handover, and a plan that names him war
   await send(t, chief, `${plan}/proposal`, proposal)
 })
 
-test('neither a carried nor a suggested audit names a barred auditor', async (t) => {
+test('carried-over and suggested plan items are not assigned to an auditor with an impairment', async (t) => {
   const office = await planned(t)
   const {deps, chief, auditor, governor, plan, agency} = office
   await send(t, chief, `${plan}/items`, item(office))
@@ -47,7 +47,7 @@ for (const forms of [
   ['carry-over', 'draft'],
   ['draft', 'carry-over'],
 ])
-  test(`a new plan is spread around a known departure, and all its days can be scheduled: ${forms}`, async (t) => {
+  test(`a new plan allows for an auditor's known departure, so that all of its days can be scheduled: ${forms}`, async (t) => {
     const office = await planned(t)
     const {deps, chief, auditor, governor, plan} = office
     const approve = async (path: string) =>
@@ -77,7 +77,7 @@ for (const forms of [
   })
 
 for (const way of ['proposal', 'from-paper', 'typed'])
-  test(`a draft counts no auditor who leaves before its year, or warns of it: ${way}`, async (t) => {
+  test(`a draft plan's capacity excludes an auditor who leaves before its year, or warns if the count was entered by hand: ${way}`, async (t) => {
     const office = await planned(t)
     const {deps, chief, auditor, governor, plan} = office
     await send(t, chief, `${plan}/items`, item(office, {auditors: String(chief.caller.actor.officialId)}))
@@ -96,7 +96,7 @@ for (const way of ['proposal', 'from-paper', 'typed'])
     t.regex((await chief.client.getJson(`${plan}/print`)).text, way === 'typed' ? /"2 คน/ : /"1 คน/)
   })
 
-test('risks that were concluded on paper are a step of the new year while they have no scores', async (t) => {
+test('a risk assessment recorded from paper stays open on the new-year checklist while it has no scores', async (t) => {
   const office = await fourAccounts(t)
   const {auditor, governor, treasury} = office
   await send(t, auditor, '/audit/universe', thing(treasury, {year: '2570'}))

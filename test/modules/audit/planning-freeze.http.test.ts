@@ -5,7 +5,7 @@ import {countQueries} from '../../support/queries.ts'
 
 const universe = '/audit/universe'
 
-test('what a plan was proposed on stands still, and is open again once it is returned', async (t) => {
+test('submitting a plan locks the audit universe and risk scores, and returning the plan unlocks them', async (t) => {
   const office = await planned(t)
   const {chief, auditor, governor, agency, plan, road, well, propose} = office
   await send(t, auditor, `${plan}/items`, item(office))
@@ -32,7 +32,7 @@ test('what a plan was proposed on stands still, and is open again once it is ret
   await send(t, auditor, `${well}/removal`)
 })
 
-test('a thing a plan speaks of is not removed', async (t) => {
+test('an auditable area that a plan refers to cannot be removed', async (t) => {
   const office = await planned(t)
   const {auditor, plan, road, well} = office
   await send(t, auditor, `${plan}/items`, item(office, {auditableId: road.split('/').at(-1) ?? ''}))
@@ -43,7 +43,7 @@ test('a thing a plan speaks of is not removed', async (t) => {
   await send(t, auditor, `${well}/removal`)
 })
 
-test('the pages of planning cost the same few queries however much there is', async (t) => {
+test('the number of queries for the planning pages does not grow with the number of records', async (t) => {
   const office = await planned(t)
   const {deps, chief, auditor, unit, plan, road} = office
   await send(t, auditor, `${plan}/items`, item(office))

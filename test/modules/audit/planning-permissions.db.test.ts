@@ -19,7 +19,10 @@ const recorded = {recordedAt: '2027-01-15T00:00:00.000Z', recordedByName: 'ผ�
 type Row = {id: string; unitId: string; provinceId?: string; publishedOn?: string | null; state?: string}
 type Rows = Record<'Auditable' | 'RiskAssessment' | 'LongTermAuditPlan' | 'AnnualAuditPlan' | 'AuditCharter', Row[]>
 
-/** Rows of every combination of unit, province, state and publication, including null where that is allowed. */
+/**
+ * Inserts planning records for every combination of unit, province, status and publication date, including null where
+ * allowed.
+ */
 async function rowsOf(deps: Deps, units: readonly string[], provinces: readonly string[]): Promise<Rows> {
   const {db} = deps
   const papers = units.flatMap((unitId) =>
@@ -84,7 +87,7 @@ type Listing = {
 
 const idsOf = async (found: Promise<readonly {id: string}[]>) => (await found).map(({id}) => id)
 
-/** Records whose history may be read. */
+/** Returns the IDs of the records whose history the user may read. */
 const idsTold = async (
   db: Deps['db'],
   table: 'annualAuditPlan' | 'auditCharter',
@@ -117,7 +120,7 @@ const listings: Listing[] = [
 const insiders: readonly Role[] = ['governor', 'chief-auditor', 'auditor']
 const audience: readonly Role[] = ['deputy-governor', 'head-of-office', 'front-office', 'unit-head', 'auditee-contact']
 
-test('of everything the audit unit plans a list holds exactly what a role may open, for every role over every unit', async (t) => {
+test('each list of planning records contains exactly the records that the user may open, for every role and scope', async (t) => {
   const deps = await testDeps(t)
   const {id, units} = await province(deps)
   const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร']

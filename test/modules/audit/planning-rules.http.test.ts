@@ -12,7 +12,7 @@ type Panels = {panels: {model: {lines: Line[]}}[]}
 
 const linesOf = ({panels}: Panels): Line[] => panels.flatMap(({model}) => model.lines)
 
-/** What a page says about one of its rules, found by a word in its sentence. */
+/** Returns the one compliance result on a page whose sentence or rule title matches `word`. */
 async function told(who: Staff, page: string, word: RegExp): Promise<Line> {
   const shown = await read(who, page)
   const lines = linesOf(page.startsWith('/audit/auditors') && shown.units ? shown.units[0] : shown)
@@ -21,13 +21,13 @@ async function told(who: Staff, page: string, word: RegExp): Promise<Line> {
   return found[0]
 }
 
-/** On that day, after the nightly check. */
+/** Moves the clock to `day` and runs the full nightly compliance check. */
 async function dawns(deps: Deps, day: string): Promise<void> {
   deps.clock = clockOn(day)
   await checkAll(deps, {full: true})
 }
 
-/** A breach is shown as a sentence, with a link that opens for those who can put it right. */
+/** Asserts that the page shows a breach with the expected sentence, and that the link to fix the breach opens. */
 async function isBreached(
   t: ExecutionContext,
   who: Staff,
@@ -52,7 +52,7 @@ const isMet = async (t: ExecutionContext, who: Staff, page: string, word: RegExp
   t.is(outcome, 'met', said)
 }
 
-test('a charter is approved, published, and looked at again in each fiscal year', async (t) => {
+test('the rules require the charter to be approved, published, and reviewed in each fiscal year', async (t) => {
   const {deps, chief, governor} = await auditOffice(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   await runJobs(deps)
@@ -81,7 +81,8 @@ test('a charter is approved, published, and looked at again in each fiscal year'
 test('the audit unit reports to the governor, and confirms its independence each year', async (t) => {
   const {deps, chief, unit, id} = await auditOffice(t)
   const page = '/audit/auditors'
-  // no form accepts another superior, so this occurs only in units recorded earlier
+  // The database is changed directly, because no form accepts another reporting line. Only units recorded earlier can
+  // have one.
   const place = async (name: string) => {
     await deps.db
       .updateTable('unit')
@@ -118,7 +119,7 @@ test('an auditor trains forty hours by the end of the fiscal year, and acknowled
   await isMet(t, auditor, self, /จรรยาบรรณ/)
 })
 
-test('an auditor who sits on a committee or keeps money stays in breach after the duty has ended', async (t) => {
+test('an auditor’s committee seat or finance duty remains a breach after it has ended', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t)
   const page = `/audit/auditors/${auditor.caller.actor.officialId}`
   for (const [kind, word, sentence] of [
@@ -135,7 +136,7 @@ test('an auditor who sits on a committee or keeps money stays in breach after th
   }
 })
 
-test('a plan is due on the last day of September, and a day later it was late for good', async (t) => {
+test('an annual plan’s approval is due on 30 September, and an approval one day later is a permanent breach', async (t) => {
   const office = await planned(t, {today: '2027-09-30'})
   const {deps, chief, governor, plan} = office
   await runJobs(deps)
@@ -153,7 +154,7 @@ test('a plan is due on the last day of September, and a day later it was late fo
   t.regex(late.said, /ช้ากว่ากำหนด 30 กันยายน พ\.ศ\. 2570 อยู่ 1 วัน/)
 })
 
-test('a plan rests on risks assessed within twelve months, and tells why a high risk is left out', async (t) => {
+test('the rules require a plan to be based on a risk assessment from the last twelve months, and to explain each uncovered high risk', async (t) => {
   const office = await planned(t)
   const {deps, chief, auditor, plan, road, well} = office
   await runJobs(deps)
@@ -172,7 +173,7 @@ test('a plan rests on risks assessed within twelve months, and tells why a high 
   t.not((await told(chief, plan, /ประเมินความเสี่ยง/)).outcome, 'breached')
 })
 
-test('a long-term plan that exists is cited', async (t) => {
+test('an annual plan is in breach until it cites the existing long-term plan', async (t) => {
   const office = await planned(t)
   const {deps, chief, governor, plan, agency} = office
   const longTerm = await send(t, chief, '/audit/long-term-plans', {
@@ -195,13 +196,13 @@ test('a long-term plan that exists is cited', async (t) => {
   t.regex(stranger.text, /href="#f-longTermPlanId"/)
 })
 
-/** The form of a plan's basis, sent unchanged. */
+/** The default values of the form for a plan's basis. */
 const foundation = {
   ...{longTermPlanId: '', foundation: '', auditors: '2', leaveDays: '10', trainingDays: '6', otherDays: '20'},
   ...{reserveDays: '0', reserveBudget: '0', earlierOn: '', earlierBy: '', earlierLetter: '', version: '1'},
 }
 
-test('an approval older than this program by one who had no power is mended by the governor’s', async (t) => {
+test('a plan approved before Mukda by someone without authority is in breach until the governor approves a new version', async (t) => {
   const office = await planned(t)
   const {deps, chief, governor, plan} = office
   const half = await chief.client.post(`${plan}/foundation`, {...foundation, earlierOn: '20 ก.ย. 2569'})
@@ -226,7 +227,7 @@ test('an approval older than this program by one who had no power is mended by t
   t.is((await read(chief, plan)).facts[0].value, '15 มกราคม พ.ศ. 2570', 'a later edition has no earlier approval')
 })
 
-test('the day of an earlier approval is asked back if it is far, and listed as recorded later', async (t) => {
+test('an earlier approval needs confirmation if its date is long past, and is listed among the backdated entries', async (t) => {
   const {chief, plan} = await planned(t)
   const earlier = {...foundation, earlierBy: 'other', earlierLetter: 'ท 1', confirmed: 'none'}
   t.is((await chief.client.post(`${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2569'})).status, 409)
@@ -234,7 +235,7 @@ test('the day of an earlier approval is asked back if it is far, and listed as r
   t.like((await read(chief, '/recorded-later')).items, [{href: plan, cells: {2: {text: '11'}}}])
 })
 
-test('an audit of an agency that was merged is marked, and changed before the plan goes up', async (t) => {
+test('a plan item whose agency was merged is flagged, and must be changed before the plan is submitted', async (t) => {
   const office = await planned(t)
   const {chief, auditor, plan, id, merge} = office
   const address = await send(t, auditor, `${plan}/items`, item(office))
@@ -255,7 +256,7 @@ test('an audit of an agency that was merged is marked, and changed before the pl
   await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
 })
 
-test('a thing whose agency was merged is still there, and says so', async (t) => {
+test('an auditable area whose agency was merged is flagged and can still be scored', async (t) => {
   const {auditor, merge, id} = await auditOffice(t)
   const road = await send(t, auditor, '/audit/universe', thing(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   await merge('สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร')

@@ -5,10 +5,10 @@ import {approval, idIn, item, planned, send} from '../../support/audit/audit-pla
 import {scores, thing} from '../../support/audit/auditables.ts'
 import {pageFaults} from '../../support/page-faults.ts'
 
-/** Part of every text that only the audit unit and the governor may see. */
+/** A marker that is put into every text that only the audit unit and the governor may see. */
 const secret = 'ความลับ'
 
-test('who is audited learns nothing of drafts and risks by any page, list, history, count or file', async (t) => {
+test('auditees cannot learn of draft plans or risks through any page, list, history, count or export', async (t) => {
   const office = await planned(t)
   const {deps, chief, auditor, governor, staff, agency, id, plan, well} = office
   const hidden = await send(t, auditor, '/audit/universe', thing(agency, {name: `${secret}ของคลัง`, detail: secret}))
@@ -73,7 +73,7 @@ test('who is audited learns nothing of drafts and risks by any page, list, histo
     `${plan}/foundation`,
     ...records,
   ]
-  // The form of a risk is shut once the plan is proposed.
+  // The risk scoring form is locked once the plan has been submitted.
   t.deepEqual(await pageFaults([chief.client, governor.client], places), [`${hidden}/risk: 409,403`])
   for (const place of [hidden, charter, longTerm, paper, `${plan}?edition=2`])
     t.true((await chief.client.get(place)).text.includes(secret), place)

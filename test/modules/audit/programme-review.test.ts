@@ -55,7 +55,7 @@ const signature = (role: SignOffTable['role'], accountId: string, content: strin
   recordedAt: '2027-01-15T00:00:00.000Z',
 })
 
-test('whoever had a hand in a programme approves it by no way but a second look, and only where nobody else is there', (t) => {
+test('a co-author of a work programme can approve it only by a self-check, and only if no independent reviewer exists', (t) => {
   fc.assert(
     fc.property(
       procedures,
@@ -95,7 +95,7 @@ test('whoever had a hand in a programme approves it by no way but a second look,
   )
 })
 
-test('a signature holds for the words it was given under, in their order, whoever does them', (t) => {
+test('a programme’s sign-off stays valid when assignees or due dates change, but not when a procedure’s text changes', (t) => {
   fc.assert(
     fc.property(procedures, account, (rows, who) => {
       const signOffs = [
@@ -111,7 +111,7 @@ test('a signature holds for the words it was given under, in their order, whoeve
   )
 })
 
-test('a programme that was sent back waits for other words, whoever signs the old ones again', (t) => {
+test('a returned programme counts as submitted again only after its text is changed and signed', (t) => {
   fc.assert(
     fc.property(procedures, account, account, (rows, who, other) => {
       const content = programmeContent(rows)

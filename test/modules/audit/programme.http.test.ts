@@ -25,7 +25,7 @@ async function review(t: Parameters<typeof send>[0], who: Parameters<typeof send
   return send(t, who, `${base}/review`, {content: hidden[0].value, note: '', ...more})
 }
 
-test('a programme is written, ordered, left undone in part, and what papers rest on stays', async (t) => {
+test('procedures can be added, reordered and marked as not done, and a procedure with a working paper cannot be deleted', async (t) => {
   const {deps, head, aide, aideId, base, engagement, unit} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId, dueOn: '30/1/2570'}))
   await send(t, aide, `${base}/procedures`, procedure({subject: 'เงินยืม', dueOn: '10/1/2570'}))
@@ -74,7 +74,7 @@ test('a programme is written, ordered, left undone in part, and what papers rest
   t.regex((await aide.client.get(`${base.replace('programme', 'plan')}/print`)).text, /แผนการปฏิบัติงานตรวจสอบ[\s\S]*ซื้อซ้ำ/)
 })
 
-test('the history of an engagement says in which procedure something was changed, and only what', async (t) => {
+test('an engagement’s history names the edited procedure and shows only the changed fields', async (t) => {
   const {aide, address, base} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure())
   await send(t, aide, `${base}/procedures`, procedure({subject: 'เงินยืม'}))
@@ -85,7 +85,7 @@ test('the history of an engagement says in which procedure something was changed
   t.is(note, 'เรื่องที่ตรวจสอบ: เงินยืม · ตัวอย่าง: สุ่ม 20 ฉบับ → ทุกสัญญา')
 })
 
-test('two who edit one procedure at once both find their words', async (t) => {
+test('when two users edit one procedure at once, the conflict page shows both texts', async (t) => {
   const {head, aide, base} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure())
   const [row] = await items(aide, base)
@@ -100,7 +100,7 @@ test('two who edit one procedure at once both find their words', async (t) => {
   t.regex(late.text, /name="version" value="2"/)
 })
 
-test('what is wrong in a procedure is told at once, and only the team is asked to do it', async (t) => {
+test('all errors of a procedure are reported together, and its assignee must be a team member', async (t) => {
   const {deps, aide, unit, base} = await programmed(t)
   const wrong = await aide.client.post(
     `${base}/procedures`,
@@ -114,7 +114,7 @@ test('what is wrong in a procedure is told at once, and only the team is asked t
   t.regex(problemsOf(sent.text), /ไม่ได้อยู่ในคณะผู้ตรวจสอบ/)
 })
 
-test('who wrote a word of a programme never approves it, and with a colleague there is no second look', async (t) => {
+test('a co-author cannot approve a work programme, and no self-check is allowed while a colleague can review it', async (t) => {
   const {head, aide, aideId, base, notify, state} = await programmed(t)
   await notify()
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
@@ -149,7 +149,7 @@ test('who wrote a word of a programme never approves it, and with a colleague th
   t.regex(both.text, /ทบทวนซ้ำด้วยตนเองได้ตั้งแต่/)
 })
 
-test('a reviewer sends a programme back with words, which stand until its preparers sign the next version', async (t) => {
+test('a reviewer returns a programme with a comment, which stays visible until the next version is submitted', async (t) => {
   const {head, aide, aideId, base, notify, state} = await programmed(t)
   await notify()
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
@@ -192,7 +192,7 @@ test('a reviewer sends a programme back with words, which stand until its prepar
   t.is(await state(), 'programme-approved')
 })
 
-test('a new auditor or day asks for no new signature, and what was changed since it was read is not signed', async (t) => {
+test('changing a procedure’s assignee or due date needs no new sign-off, and approving outdated content is rejected', async (t) => {
   const {head, aide, aideId, headId, base, notify} = await programmed(t)
   await notify()
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
@@ -212,7 +212,7 @@ test('a new auditor or day asks for no new signature, and what was changed since
   t.like(await read(head, base), {state: {label: 'อนุมัติแล้ว'}})
 })
 
-test('a signature under which something is still missing takes effect as soon as it is put right', async (t) => {
+test('a programme approved with an unassigned procedure takes effect as soon as the procedure is assigned', async (t) => {
   const {head, aide, aideId, base, notify, state} = await programmed(t)
   await notify()
   await send(t, aide, `${base}/procedures`, procedure())
@@ -226,7 +226,7 @@ test('a signature under which something is still missing takes effect as soon as
   t.is(await state(), 'programme-approved')
 })
 
-test('signed before the notice went out, a programme takes effect by hand after it', async (t) => {
+test('a programme approved before the audit notice was sent is put into effect manually afterwards', async (t) => {
   const {head, aide, aideId, base, notify, state} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
   await send(t, aide, `${base}/submission`)
@@ -238,7 +238,7 @@ test('signed before the notice went out, a programme takes effect by hand after 
   t.is(await state(), 'programme-approved')
 })
 
-test('a single auditor looks again only after the days set, by the whole checklist', async (t) => {
+test('a sole auditor can self-check a programme only after the waiting period, and must complete the whole checklist', async (t) => {
   const {deps, head, headId, base, notify, state} = await programmed(t, {alone: true})
   await notify()
   await send(t, head, `${base}/procedures`, procedure({officialId: headId}))
@@ -261,7 +261,7 @@ test('a single auditor looks again only after the days set, by the whole checkli
   t.is(signature.checks.length, checklist.length)
 })
 
-test('a single auditor’s programme is reviewed by a peer, who reads his engagement and nothing else', async (t) => {
+test('a sole auditor’s programme is reviewed by a peer reviewer, who can read only that engagement', async (t) => {
   const office = await programmed(t, {alone: true})
   const {deps, head, headId, base, notify, state, engagement, unit, agency} = office
   const other = await opened(deps, head.caller, unit, agency, 'งานอื่น')
@@ -293,7 +293,7 @@ test('a single auditor’s programme is reviewed by a peer, who reads his engage
   t.like((await read(head, base)).signatures[0], {name: 'ผู้สอบทานจากนครพนม', holds: true})
 })
 
-test('whoever served at the agency within the year reviews nothing of it, and the page says why', async (t) => {
+test('an auditor who worked at the agency within the past year cannot review its programme, and the page gives the reason', async (t) => {
   const {deps, head, headId, aide, aideId, agency, base, notify, state} = await programmed(t)
   await notify()
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
@@ -310,7 +310,7 @@ test('whoever served at the agency within the year reviews nothing of it, and th
   t.is(await state(), 'notified')
 })
 
-test('the agency and strangers find nothing of it, and who is not on the team is told so', async (t) => {
+test('the work programme is hidden from the auditee and HR, and is read-only for auditors outside the team', async (t) => {
   const {deps, aide, staff, unit, agency, base, address: path} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure())
   const agencySide = [
@@ -330,7 +330,7 @@ test('the agency and strangers find nothing of it, and who is not on the team is
   t.is((await read(governor, base)).add, null)
 })
 
-test('the library is kept by subject, taken from, and last year’s programme comes in one step', async (t) => {
+test('library procedures can be searched by subject and added to a programme, and the previous programme is copied in one step', async (t) => {
   const {deps, head, aide, aideId, unit, agency, base} = await programmed(t)
   const library = '/audit/procedures'
   await send(t, head, library, procedure({subject: 'ยานพาหนะ'}))
@@ -364,7 +364,7 @@ test('the library is kept by subject, taken from, and last year’s programme co
   t.is((await read(head, base)).copy, null, 'nothing came before')
 })
 
-test('a procedure that comes from an earlier engagement asks anew for its population', async (t) => {
+test('a procedure copied to the library or to a later engagement has its population cleared', async (t) => {
   const {deps, head, unit, agency, base} = await programmed(t)
   await send(t, head, `${base}/procedures`, procedure())
   const [own] = await items(head, base)
@@ -378,7 +378,7 @@ test('a procedure that comes from an earlier engagement asks anew for its popula
   t.regex((await head.client.get(next)).text, /ประชากร<\/dt><dd><span class="quiet">ยังไม่ระบุ/)
 })
 
-test('a programme of a hundred procedures asks as much of the database as one of three', async (t) => {
+test('a programme with a hundred more procedures takes no more queries', async (t) => {
   const {deps, aide, base, engagement} = await programmed(t)
   const counted = countQueries(deps)
   const asked = async () => {

@@ -27,7 +27,7 @@ const ill = (officialId: string, fromDay: string, toDay: string) => ({
 const leaves = '/audit/schedule/leaves'
 const november = {fromDay: '1/11/2570', toDay: '19/11/2570', personDays: '15'}
 
-test('a proposal stores nothing, and the ticked items are saved as they were shown', async (t) => {
+test('viewing a proposed schedule stores nothing, and accepting it saves the ticked items exactly as shown', async (t) => {
   const {deps, chief, auditor, governor} = await yearToSchedule(t, {items: 3, auditors: 2})
   const page = await read(chief, proposalYear)
   t.regex(page.items[0].about, /ความเสี่ยงสูง · แผนกำหนด พ\.ย\. ธ\.ค\./)
@@ -45,7 +45,7 @@ test('a proposal stores nothing, and the ticked items are saved as they were sho
   t.false((await read(auditor, scheduleYear)).timeline.isMovable)
 })
 
-test('a stale proposal is refused, and the new one is shown in its place', async (t) => {
+test('an outdated schedule proposal is rejected, and the current proposal is shown instead', async (t) => {
   const {deps, chief, head} = await toPlace(t)
   const form = accepting(await read(chief, proposalYear))
   await send(t, chief, leaves, ill(head, '1/11/2570', '2/11/2570'))
@@ -55,7 +55,7 @@ test('a stale proposal is refused, and the new one is shown in its place', async
   t.deepEqual(await stored(deps), [])
 })
 
-test('kin and a declared interest keep auditors from an item that has no engagement yet', async (t) => {
+test('the proposal excludes auditors with a relative or a declared interest at the agency, even before the engagement exists', async (t) => {
   const {chief, auditor, agency} = await yearToSchedule(t, {items: 1, auditors: 2})
   const other = auditor.caller.actor.officialId
   await send(t, chief, `/audit/auditors/${chief.caller.actor.officialId}/kin`, relativeAt(agency))
@@ -75,7 +75,7 @@ test('kin and a declared interest keep auditors from an item that has no engagem
   t.notRegex((await chief.client.get(proposalYear)).text, /ร้านใจดี|สมหญิง/)
 })
 
-test('an audit waits for the end of its auditor’s look-back', async (t) => {
+test('the proposal schedules an audit after its auditor’s cooling-off period ends', async (t) => {
   const {deps, chief, other, agency} = await toPlace(t)
   const posting = await deps.db
     .selectFrom('officialPosting')
@@ -102,7 +102,7 @@ test('nobody is proposed both to advise an agency and to audit it', async (t) =>
   await send(t, chief, page.action, accepting(page))
 })
 
-test('after an illness the past stays, and the lost days are made up, also those before it was recorded', async (t) => {
+test('rescheduling after sick leave keeps the days already worked and replaces the lost days, including backdated ones', async (t) => {
   const {deps, chief, head, other, place} = await toPlace(t)
   for (const id of [head, other]) await place(id, november)
   deps.clock.today = () => '2027-11-10'
@@ -119,7 +119,7 @@ test('after an illness the past stays, and the lost days are made up, also those
 })
 
 for (const cause of ['is barred', 'has left'])
-  test(`the running slot of somebody who ${cause} ends, and another takes over`, async (t) => {
+  test(`when an auditor ${cause}, the proposal ends their current slot and assigns the remaining days to another auditor`, async (t) => {
     const {deps, chief, auditor, head, other, place, agency} = await toPlace(t)
     for (const id of [head, other]) await place(id, november)
     deps.clock.today = () => '2027-11-10'
@@ -132,7 +132,7 @@ for (const cause of ['is barred', 'has left'])
     t.deepEqual(await stored(deps), [`2027-11-01 2027-11-09 7 ${other}`, `2027-11-01 2027-12-01 23 ${head}`])
   })
 
-test('an ordered audit displaces planned work, and is not accepted without that move', async (t) => {
+test('a specially ordered audit displaces planned work, and cannot be accepted without also moving that work', async (t) => {
   const {deps, chief, head, other, place, special} = await toPlace(t)
   for (const id of [head, other]) await place(id, november)
   deps.clock.today = () => '2027-11-01'
@@ -146,7 +146,7 @@ test('an ordered audit displaces planned work, and is not accepted without that 
   t.like(await read(chief, scheduleYear), {unplaced: {length: 0}, mend: null})
 })
 
-test('what does not fit says why, and a wrong day stands at its field', async (t) => {
+test('the proposal explains why an audit cannot be scheduled, and reports an invalid start date at its field', async (t) => {
   const {chief} = await toPlace(t)
   const from = (day: string) => read(chief, `${proposalYear}&from=${day}&month=x&by=x`)
   const late = await from('27/12/2570')

@@ -68,7 +68,7 @@ const anySituation = fc
       .filter(({personDays}) => personDays > 0),
   }))
 
-test('whatever the year looks like, an independent checker finds no fault, and the proposal is always the same', (t) => {
+test('for any input, the proposed schedule passes an independent checker and is deterministic', (t) => {
   fc.assert(
     fc.property(anySituation, (situation) => {
       const proposal = propose(situation)
@@ -96,31 +96,31 @@ const work = (what: string, more: Partial<Work> = {}): Work => ({
 })
 const high = {risk: 300, level: 'high'} as const
 
-/** Who begins what on which day. */
+/** Proposes a schedule and returns each new slot as a string of audit, auditor and start date. */
 const starts = (works: Work[], more: Partial<Situation> = {}) =>
   propose({works, auditors: people, slots: [], leaves: [], calendar, span, isAnew: false, ...more}).items.flatMap(
     ({work: {what}, additions}) => additions.map((slot) => `${what} ${slot.officialId} ${slot.fromDay.slice(5)}`),
   )
 
-test('a high risk gets the first days, and the rest spread over the months', (t) => {
+test('a high-risk audit is scheduled first, and the other audits are spread over the months', (t) => {
   t.deepEqual(starts([work('x'), work('y'), work('z', high)]), ['z a 10-01', 'x a 11-01', 'y a 12-01'])
 })
 
-test('work that has a choice leaves a month to work that has none', (t) => {
+test('an audit with several possible months leaves a month free for an audit that has only that month', (t) => {
   t.deepEqual(starts([work('x', high), work('y', {months: [10], unplaced: 19})]), ['x a 11-01', 'y a 10-01'])
 })
 
-test('work without a team goes to those who have least, and a team is joined only if it has too few days', (t) => {
+test('an audit without a team goes to the least busy auditors, and a team gets another auditor only if it lacks free days', (t) => {
   const who = (works: Work[]) => starts(works).map((each) => each.slice(0, 3))
   t.deepEqual(who([work('x', {team: []}), work('y', {team: []})]), ['x a', 'x b', 'y c', 'y d'])
   t.deepEqual(who([work('x', {months: [10], unplaced: 20})]), ['x a', 'x b'])
 })
 
-test('what the plan has audited twice is audited in both of its months', (t) => {
+test('an audit that is planned twice a year is scheduled in both of its months', (t) => {
   t.deepEqual(starts([work('x', {months: [10, 12], times: 2})]), ['x a 10-01', 'x a 12-01'])
 })
 
-test('an ordered audit takes free auditors, and else displaces the lowest risk', (t) => {
+test('a specially ordered audit uses free auditors, or else displaces the audit with the lowest risk', (t) => {
   const slots = people.map((id, at) => ({
     id,
     what: at < 2 ? 'x' : 'y',
@@ -139,7 +139,7 @@ test('an ordered audit takes free auditors, and else displaces the lowest risk',
   t.deepEqual(starts(works, {slots: slots.slice(2), isAnew: true}), ['z a 10-01', 'z b 10-01'])
 })
 
-test('the first days when all are free are those that trying every day finds', (t) => {
+test('the search for a team’s first common free period agrees with a brute-force search', (t) => {
   const days = Array.from({length: 123}, (_, at) => addDays(span.fromDay, at)).filter((each) =>
     workingDaysIn({fromDay: each, toDay: each}, calendar),
   )
@@ -158,7 +158,7 @@ test('the first days when all are free are those that trying every day finds', (
   t.pass()
 })
 
-test('a short name drops what all titles begin with, ends with a word, and tells like titles apart', (t) => {
+test('a shortened title drops the common prefix, ends at a word boundary, and keeps similar titles distinct', (t) => {
   const titles = [
     'ตรวจสอบการเงินและบัญชี',
     'ตรวจสอบการใช้รถราชการและน้ำมันเชื้อเพลิง',

@@ -8,7 +8,7 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const land = 'สำนักงานที่ดินจังหวัดมุกดาหาร'
 const way = {route: 'governor', note: ''}
 
-test('a subject chosen for an item of the plan gives it its name and agency', async (t) => {
+test('a plan item’s name and agency default to those of its auditable area', async (t) => {
   const office = await planned(t)
   const {auditor, plan, road, well} = office
   await send(t, auditor, `${plan}/items`, item(office, {auditableId: idIn(road), what: ' ', agencyId: ''}))
@@ -21,7 +21,7 @@ test('a subject chosen for an item of the plan gives it its name and agency', as
   for (const field of ['what', 'agencyId']) t.regex(bare.text, new RegExp(`href="#f-${field}"`))
 })
 
-test('an item is refused for another agency than that of its subject, together with its other errors', async (t) => {
+test('a plan item whose agency differs from its auditable area’s is rejected, and its other errors are reported too', async (t) => {
   const office = await planned(t)
   const {auditor, plan, road, id} = office
   const elsewhere = {auditableId: idIn(road), agencyId: id(land)}
@@ -37,7 +37,7 @@ test('an item is refused for another agency than that of its subject, together w
   await send(t, auditor, edit, item(office, {...elsewhere, version: '1'}))
 })
 
-test('the same holds for an item of the long-term plan', async (t) => {
+test('a long-term plan item takes its name and agency from its auditable area, and a different agency is rejected', async (t) => {
   const {chief, id} = await auditOffice(t)
   const road = await send(t, chief, '/audit/universe', thing(id(treasury)))
   const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2571', toYear: '2574', strategy: 'ครบ'})
@@ -51,7 +51,7 @@ test('the same holds for an item of the long-term plan', async (t) => {
   t.is((await chief.client.post(`${road}/removal`, {})).status, 409, 'what a plan names stays')
 })
 
-test('the page where a plan is proposed says what speaks against it', async (t) => {
+test('a plan’s submission page lists the warnings about the plan', async (t) => {
   const office = await planned(t)
   const {deps, chief, plan, road, well, id} = office
   const against = async () => {
@@ -80,7 +80,7 @@ test('the page where a plan is proposed says what speaks against it', async (t) 
   t.is((await chief.client.get(`${plan}/proposal`)).status, 409, 'no form for what is no draft')
 })
 
-test('the pages where a charter and a long-term plan are proposed say that they were sent back', async (t) => {
+test('the submission pages of a charter and a long-term plan link to the previously returned request', async (t) => {
   const {deps, chief, governor, id} = await auditOffice(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2571', toYear: '2574', strategy: 'ครบ'})

@@ -15,7 +15,7 @@ async function renameAll(t: Parameters<typeof send>[0], {staff, agency, unit, au
   for (const id of auditors) await deps.db.updateTable('official').set({surname: 'มั่นคง'}).where('id', '=', id).execute()
 }
 
-test('units and auditors that are renamed while a plan is up do not hold it up, and the paper says what it said', async (t) => {
+test('renaming units and auditors while a plan awaits approval does not block it, and the request keeps the old names', async (t) => {
   const office = await planned(t)
   const {auditor, governor, plan, propose} = office
   await send(t, auditor, `${plan}/items`, item(office))
@@ -29,7 +29,7 @@ test('units and auditors that are renamed while a plan is up do not hold it up, 
   t.notRegex(text, /มั่นคง/)
 })
 
-test('so does neither a long-term plan nor a charter wait for its unit that is renamed', async (t) => {
+test('renaming units does not block the approval of a long-term plan or a charter', async (t) => {
   const office = await planned(t)
   const {auditor, chief, governor, agency} = office
   const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
@@ -46,7 +46,7 @@ test('so does neither a long-term plan nor a charter wait for its unit that is r
   for (const paper of papers) await send(t, governor, `${paper}/signature`, approval)
 })
 
-test('another agency or another auditor in the place of one holds the paper up, whatever they are called', async (t) => {
+test('replacing a plan item’s agency or auditor after submission blocks the approval', async (t) => {
   const office = await planned(t)
   const {deps, auditor, governor, plan, propose, id, auditors} = office
   await send(t, auditor, `${plan}/items`, item(office, {auditors: [auditors[0] ?? '']}))
@@ -65,7 +65,7 @@ test('another agency or another auditor in the place of one holds the paper up, 
   await send(t, governor, `${paper}/signature`, approval)
 })
 
-test('a plan that was approved before a renaming bears the names of its day, even if it is recorded later', async (t) => {
+test('a plan approved before a renaming shows the names as of its approval date, even if it is recorded later', async (t) => {
   const {chief, staff, agency, auditors, plan, record} = await unitWithPast(t)
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
   const naming = {manner: 'change', since: '15/1/2570', version: '1', ministry: 'กระทรวงการคลัง'}

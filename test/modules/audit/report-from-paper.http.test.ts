@@ -16,7 +16,7 @@ const proposal = {route: 'governor', note: ''}
 const annualForm = '/audit/annual-reports/from-paper'
 const sending = {others: 'สตง.', letter: 'ยส 1/9', sentOn: '15/1/2570', way: 'letter'}
 
-/** Sends forms as the head of the unit, each expecting a status. */
+/** Returns a function that submits a form as the chief auditor and asserts the response status. */
 const sender =
   (t: ExecutionContext, {chief}: Pick<Answered, 'chief'>) =>
   async (status: number, path: string, fields: Record<string, string>, files: (typeof scan)[] = []) => {
@@ -32,7 +32,7 @@ async function movedIn(t: ExecutionContext) {
   return {...office, engagement, row, form: `${engagement}/report/from-paper`, post: sender(t, office)}
 }
 
-test('last year’s report from paper shows only its scan, and is corrected and withdrawn at its mark', async (t) => {
+test('last year’s annual report recorded from paper shows only its scan, and the entry can be corrected and withdrawn', async (t) => {
   const {deps, chief, auditor, post, row} = await movedIn(t)
   await past(deps, (db) => db.updateTable('annualAuditPlan').set({fiscalYear: 2569}).execute())
   const {provinceId} = await row()
@@ -62,7 +62,7 @@ test('last year’s report from paper shows only its scan, and is corrected and 
   t.is(await post(303, annualForm, paper, [scan]), report)
 })
 
-test('an audit reported on paper counts as done by its true days, and what was never typed is no breach', async (t) => {
+test('an audit reported on paper counts as completed on its actual dates, and details that were never entered cause no breach', async (t) => {
   const {deps, chief, engagement, form, post} = await movedIn(t)
   await post(303, `${engagement}/report/edit`, {summary: 'ร่างที่พิมพ์ไว้', rating: ''})
   t.true((await chief.client.get(engagement)).text.includes(form))
@@ -93,7 +93,7 @@ test('an audit reported on paper counts as done by its true days, and what was n
     t.is((await chief.client.get(path)).status, 200, path)
 })
 
-test('the days of a report from paper are corrected in order, and it is withdrawn until something rests on it', async (t) => {
+test('a paper report’s dates can be corrected if they stay in sequence, and the report can be withdrawn until later steps depend on it', async (t) => {
   const {chief, engagement, form, post, row} = await movedIn(t)
   await post(303, form, reported, [scan])
   await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
@@ -113,7 +113,7 @@ test('the days of a report from paper are corrected in order, and it is withdraw
   await post(409, (await marksOf(chief.client, engagement))[1]?.withdraw ?? '', {reason})
 })
 
-test('an audit that has findings here is not reported from paper', async (t) => {
+test('a report cannot be recorded from paper for an audit that has findings in Mukda', async (t) => {
   const {deps, chief, engagement, form, post, row} = await movedIn(t)
   const {id} = await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()
   const tie = (engagementId: string | null) =>
@@ -126,7 +126,7 @@ test('an audit that has findings here is not reported from paper', async (t) => 
   await post(303, form, paper, [scan])
 })
 
-test('an audit that began here is not reported from paper', async (t) => {
+test('a report cannot be recorded from paper for an audit that was started in Mukda', async (t) => {
   const office = await audited(t, {state: 'fieldwork'})
   const paper = {...reported, version: String((await office.engagement()).version)}
   t.regex(await sender(t, office)(409, `${office.address}/report/from-paper`, paper, [scan]), /ใช้ได้เฉพาะ/)
@@ -146,7 +146,7 @@ function pen(t: ExecutionContext, office: Answered) {
   }
 }
 
-test('a pen signature under a report is taken back until it is amended or sent out', async (t) => {
+test('a report’s paper signature can be withdrawn until the report is amended or distributed', async (t) => {
   const office = await answered(t)
   const {deps, report, engagement, rowOf, finding, address} = office
   const {post, sign, takeBack} = pen(t, office)
@@ -174,7 +174,7 @@ test('a pen signature under a report is taken back until it is amended or sent o
   t.regex(await takeBack(409, second), /มีการบันทึกขั้นตอนถัดไปแล้ว/)
 })
 
-test('a pen signature under an annual report is taken back; that of an amendment leaves the first day', async (t) => {
+test('an annual report’s paper signature can be withdrawn, and withdrawing an amendment’s signature keeps the original date', async (t) => {
   const office = await answered(t)
   const {post, sign, takeBack} = pen(t, office)
   const stored = () => office.deps.db.selectFrom('annualAuditReport').selectAll().executeTakeFirst()

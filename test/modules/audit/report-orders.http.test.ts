@@ -10,7 +10,10 @@ import {penOf} from '../../support/services/pen.ts'
 
 const ofAgency = (finding: string) => `/audits/findings/${idIn(finding)}`
 
-/** On 15 January, orders for 12 February and 31 May go up, about two findings that are due on 31 March. */
+/**
+ * Sets up a report submitted on 15 January, with proposed orders due on 12 February and 31 May for two findings that
+ * are due on 31 March.
+ */
 async function proposed(t: ExecutionContext) {
   const office = await answered(t, {state: 'fieldwork'})
   const {deps, chief, governor, address, report, finding, agency: agencyId} = office
@@ -46,14 +49,14 @@ async function proposed(t: ExecutionContext) {
   }
 }
 
-test('the report has each order in one paragraph, and its day under the finding', async (t) => {
+test('the report prints each order as one paragraph, and shows the order’s due date under its finding', async (t) => {
   const {chief, paper, printed} = await proposed(t)
   t.regex(await printed('print'), /กำหนดแล้วเสร็จ 12 กุมภาพันธ์ พ.ศ. 2570 เมื่อสั่งการตามที่เสนอ/)
   t.notRegex(await printed('print'), /กำหนดแล้วเสร็จ 31 มีนาคม/)
   t.regex(JSON.stringify(await read(chief, paper)), /"ข้อ 1","text":"ให้[^"]*ผู้รับผิดชอบ[^"]*กุมภาพันธ์[^"]*ข้อตรวจพบที่/)
 })
 
-test('an amended report and its letter give an extended deadline, and order nothing that is closed', async (t) => {
+test('an amended report and its covering letter show an extended deadline, and order no action on a closed finding', async (t) => {
   const {chief, governor, report, paper, propose, printed, days, extend, verify, close, turnTo} = await proposed(t)
   await send(t, governor, `${paper}/signature`, ordered)
   await extend('31/8/2570')
@@ -73,7 +76,7 @@ test('an amended report and its letter give an extended deadline, and order noth
   t.regex(await printed('print?edition=1'), /12 กุมภาพันธ์.*ให้เรียกเงินคืน/)
 })
 
-test('an extension between the signature and its recording raises the alert', async (t) => {
+test('an extension granted between the governor’s paper signature and its recording raises an alert once the signature is recorded', async (t) => {
   const {pen, alerts, days, extend, turnTo} = await proposed(t)
   turnTo('2027-01-19')
   await extend('30/4/2570')
@@ -83,7 +86,7 @@ test('an extension between the signature and its recording raises the alert', as
   t.regex(await alerts(), /ขยายเวลา.*30/)
 })
 
-test('a day that had passed at the signature moves no deadline', async (t) => {
+test('an order whose due date had already passed when it was signed does not change the finding’s deadline', async (t) => {
   const {chief, report, paper, pen, printed, days, turnTo} = await proposed(t)
   turnTo('2027-02-15')
   await pen.record('order', '15/2/2570')
@@ -99,7 +102,7 @@ test('a day that had passed at the signature moves no deadline', async (t) => {
   t.deepEqual(await days(), ['2027-02-12', '2027-05-31'])
 })
 
-test('the chief records the day that the governor wrote, also when it has passed', async (t) => {
+test('the chief auditor can record a due date that the governor wrote in a comment, even if that date has passed', async (t) => {
   const {chief, governor, head, notice, report, paper, propose, printed, alerts, days, turnTo} = await proposed(t)
   await send(t, governor, `${paper}/signature`, {...ordered, words: 'ข้อ 2 ให้เสร็จภายใน 15 มีนาคม'})
   for (const path of [paper, report, `${report}/letter`])
@@ -124,7 +127,7 @@ test('the chief records the day that the governor wrote, also when it has passed
   t.deepEqual(await days(), ['2027-02-12', '2027-03-15'])
 })
 
-test('the agency reads its steps by day, that a finding is verified, and what a closed one owes', async (t) => {
+test('the auditee sees a finding’s follow-up steps by date, its verification, and any money still owed after closure', async (t) => {
   const {chief, head, second, pen, verify, close} = await proposed(t)
   await pen.record('order', '15/1/2570')
   await resend(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned: '12,000', onDay: '10/1/2570'})

@@ -12,7 +12,7 @@ const pasted = (word: string) => `พบดังนี้\r\n๑.\t${word}\r\n�
 const laidOut = (word: string) =>
   new RegExp(`<span>๑\\.</span> <span>${word}</span>.*?>&lt;${word}&gt;</td><td[^>]*class="number"`, 's')
 
-test('lists and tables of a finding and its answer stand on every page and paper, and in Word', async (t) => {
+test('lists and tables pasted into a finding or its response keep their formatting on every page, in print and in Word', async (t) => {
   const office = await hearing(t)
   const {auditor, contact, governor, report, address} = office
   const id = await office.issued({recommendation: pasted('เสนอ')})
@@ -35,7 +35,7 @@ test('lists and tables of a finding and its answer stand on every page and paper
   for (const path of [edition, `${edition}/print`]) await shows(governor, path, 'เสนอ', 'แก้')
 })
 
-test('a working paper and an urgent report keep them too', async (t) => {
+test('pasted lists and tables keep their formatting in a working paper and an urgent report', async (t) => {
   const {auditor, address, add} = await hearing(t)
   const paper = await send(t, auditor, `${address}/papers`, {reference: 'A-1', title: 'ฎีกา', result: pasted('พบ')})
   const finding = await add({severity: 'ร้ายแรง', seriousNotedOn: '15/1/2570', conditionFound: pasted('พบ')})
@@ -43,7 +43,7 @@ test('a working paper and an urgent report keep them too', async (t) => {
     t.regex((await auditor.client.get(path)).text, laidOut('พบ'), path)
 })
 
-test('the report names agency, team and the samples that working papers hold', async (t) => {
+test('the report names the agency, the team and the samples used in the working papers', async (t) => {
   const {deps, auditor, report, engagement, unit} = await hearing(t)
   const ledger = await ledgerOf(deps, await engagement(), 'payments', [{}, {}, {}])
   const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ'}
@@ -79,7 +79,7 @@ async function decided(t: ExecutionContext, outcome: Record<string, string>) {
   return {...office, letter, sends}
 }
 
-test('the covering letter has the orders, and stays as it went to the agency', async (t) => {
+test('the covering letter contains the governor’s orders, and no longer changes once it is sent to the auditee', async (t) => {
   const {auditor, stranger, report, letter, sends, bring} = await decided(t, {...ordered, words: 'ให้เร่งรัด'})
   t.is((await read(auditor, report)).coveringLetter, letter)
   t.is((await stranger.client.get(letter)).status, 404)
@@ -92,7 +92,7 @@ test('the covering letter has the orders, and stays as it went to the agency', a
   t.like(await read(auditor, letter), {letter: 'มห 2', title: 'แจ้งผลการตรวจสอบการเบิกจ่าย'})
 })
 
-test('a mistyped number of the letter is put right in the distribution list; an amended report needs a new one', async (t) => {
+test('a mistyped covering letter number is corrected in the distribution list, and an amended report needs a new letter', async (t) => {
   const {auditor, chief, governor, address, report, letter, sends, sendsUp} = await decided(t, ordered)
   await sends('มห 2')
   await sends('มห 20')
@@ -105,7 +105,7 @@ test('a mistyped number of the letter is put right in the distribution list; an 
   t.like(await read(auditor, letter), {letter: null, enclosed: 'รายงานผลการตรวจสอบ ฉบับที่ 2 จำนวน 1 ชุด'})
 })
 
-test('the letter is mailed with the report once it has its number', async (t) => {
+test('the covering letter is emailed with the report only once the letter has a number', async (t) => {
   const {deps, auditor, engagementId, sends} = await decided(t, ordered)
   async function enclosed() {
     const report = (await auditMail.papers(deps, auditor.caller, engagementId)).find(({name}) => name === 'report')
@@ -116,7 +116,7 @@ test('the letter is mailed with the report once it has its number', async (t) =>
   t.is(await enclosed(), 2)
 })
 
-test('orders that the governor did not give are not in the letter', async (t) => {
+test('the covering letter omits the proposed orders if the governor only took note', async (t) => {
   const {auditor, letter} = await decided(t, takenNote)
   t.notRegex(await textOf(auditor, letter), /สั่งการ|ให้เรียกเงินคืน|ที่ดิน/)
 })
@@ -134,7 +134,7 @@ test('the follow-up report mentions a withdrawn finding with its reason, and doe
   t.notRegex(await textOf(office.chief, period('16/1/2570')), /ถอน/)
 })
 
-test('the report bears the name of the head who proposed it, and its letter that of who decided', async (t) => {
+test('the report shows the name of the chief auditor who submitted it, and the covering letter shows the name of its approver', async (t) => {
   const {auditor, chief, governor, report, letter} = await decided(t, ordered)
   for (const [path, {caller}] of [
     [`${report}/print`, chief],
@@ -147,7 +147,7 @@ test('the report bears the name of the head who proposed it, and its letter that
   }
 })
 
-test('a new order begins with the first recommendation that has none', async (t) => {
+test('the form for a new order is prefilled with the first recommendation that has no order yet', async (t) => {
   const {auditor, agency, report, add, issued} = await hearing(t)
   await add({recommendation: 'ให้เรียกเงินคืน'})
   await issued({recommendation: 'ให้ทำทะเบียนคุม'})
@@ -160,7 +160,7 @@ test('a new order begins with the first recommendation that has none', async (t)
   t.falsy(await suggested())
 })
 
-test('the report begins with its origin and the proposed orders, and stays as it was signed', async (t) => {
+test('the report begins with the audit’s origin and the proposed orders, and does not change after it is signed', async (t) => {
   const office = await hearing(t)
   const {deps, auditor, governor, report, agency} = office
   const order = (specialLetter: string) =>

@@ -13,7 +13,9 @@ const order = (agencyId: string, more: Record<string, string> = {}) => ({
   ...more,
 })
 
-/** Writes a report with these orders and sends it up. @returns the address of its paper */
+/**
+ * Writes a report with these proposed orders, submits it to the governor, and returns the path of the approval request.
+ */
 async function sentUpOrdering(
   t: ExecutionContext,
   {auditor, chief, report}: Answered,
@@ -24,7 +26,7 @@ async function sentUpOrdering(
   return send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
 }
 
-test('a report goes to the governor with its orders, and his decision begins the follow-up', async (t) => {
+test('a report is submitted to the governor with proposed orders, and the governor’s decision starts the follow-up', async (t) => {
   const office = await answered(t)
   const {chief, auditor, governor, agency, report, rowOf, finding, engagement} = office
   t.is((await auditor.client.post(`${report}/orders`, order(agency))).status, 409, 'not before there is a report')
@@ -61,7 +63,7 @@ test('a report goes to the governor with its orders, and his decision begins the
   t.notRegex(printed, /แก้ภายหลัง/)
 })
 
-test('sent back, the engagement stands before its report, and the next edition begins with all of its words', async (t) => {
+test('returning a report moves the engagement back to the response stage, and creates a new draft with the same content', async (t) => {
   const office = await answered(t)
   const {chief, auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
@@ -87,7 +89,7 @@ test('sent back, the engagement stands before its report, and the next edition b
   )
 })
 
-test('an agency sees what the governor orders it to do, once he has, and nothing he orders others', async (t) => {
+test('an auditee sees the governor’s orders only after they are signed, and never the orders for other agencies', async (t) => {
   const office = await answered(t)
   const {auditor, governor, staff, agency, id, engagementId, report} = office
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
@@ -118,7 +120,7 @@ test('a governor who only takes note gives none of the proposed orders, and the 
   t.regex((await read(auditor, report)).ordersTitle, /ไม่ได้สั่งการ/)
 })
 
-test('recalled by who proposed it, the same edition is a draft again', async (t) => {
+test('a recalled report becomes a draft again without a new version', async (t) => {
   const office = await answered(t)
   const paper = await sentUp(t, office)
   await send(t, office.chief, `${paper}/recall`, {reason: 'แก้ตัวเลข', version: '1'})
@@ -128,7 +130,7 @@ test('recalled by who proposed it, the same edition is a draft again', async (t)
   t.is(page.editions.length, 1)
 })
 
-test('a report dated before fieldwork ended is refused, and so is one over a gate', async (t) => {
+test('a report cannot be submitted before the end of fieldwork, or while a prerequisite is unmet', async (t) => {
   const office = await answered(t)
   const {deps, chief, auditor, report, engagementId, bring} = office
   await send(t, auditor, `${report}/edit`, {summary: 'เร็วไป', rating: '', version: '0'})
@@ -145,7 +147,7 @@ test('a report dated before fieldwork ended is refused, and so is one over a gat
   t.is((await office.engagement()).state, 'response', 'nothing of it stands')
 })
 
-test('work that no other auditor could review is disclosed in the report, and then is no self-review', async (t) => {
+test('a self-checked working paper is disclosed in the report, and then does not count as a self-review', async (t) => {
   const office = await answered(t)
   const {deps, auditor, governor, report, engagement} = office
   const row = await engagement()
@@ -180,7 +182,7 @@ test('work that no other auditor could review is disclosed in the report, and th
   t.like(JSON.parse((await engagement()).atReport ?? ''), {workingPapersUnreviewed: 0, workingPapersSelfReviewed: 0})
 })
 
-test('of two who write one report, the second sees both', async (t) => {
+test('when two users edit one report, the second gets a conflict that shows both texts', async (t) => {
   const {chief, auditor, report} = await answered(t)
   await send(t, auditor, `${report}/edit`, {summary: 'เริ่มต้น', rating: '', version: '0'})
   await send(t, chief, `${report}/edit`, {summary: 'ของหัวหน้า', rating: '', version: '1'})
@@ -190,7 +192,7 @@ test('of two who write one report, the second sees both', async (t) => {
   t.regex(second.text, /ของผู้ตรวจ/)
 })
 
-test('advice is reported by its answer, and nothing is followed up', async (t) => {
+test('a consulting engagement’s report contains the advice, and no follow-up stage begins', async (t) => {
   const office = await answered(t)
   await office.bring({
     kind: 'consulting',
@@ -205,7 +207,7 @@ test('advice is reported by its answer, and nothing is followed up', async (t) =
   t.like(await office.engagement(), {state: 'final-report', reportDecidedOn: '2027-01-15'})
 })
 
-test('the letter with the draft has every issued finding and the day of the answer; nobody outside reads a report', async (t) => {
+test('the draft report’s letter lists the issued findings and the response due date; other roles cannot read the report', async (t) => {
   const office = await answered(t)
   const {staff, id, auditor, report} = office
   await sentUp(t, office)

@@ -19,43 +19,43 @@ const openWays = (of: ReviewParams) =>
     .filter(({open}) => open)
     .map(({way}) => way)
 
-test('another auditor of the unit reviews, and then nobody looks a second time at his own work', (t) => {
+test('when another auditor of the unit can review, a self-check is not allowed', (t) => {
   t.deepEqual(openWays(asked()), ['colleague'])
   t.is(reviewMethodOf(asked(), 'malee'), 'colleague')
   t.is(reviewMethodOf(asked(), 'somchai'), null)
 })
 
-test('an auditor known as a preparer by his official record alone does not review', (t) => {
+test('an auditor who is listed as a preparer by official ID instead of account ID cannot review', (t) => {
   const anan = {accountId: 'anan', officialId: 'o-anan'}
   const three = asked({auditors: [somchai, malee, anan], preparerIds: ['somchai', 'o-malee']})
   t.is(reviewMethodOf(three, 'malee'), null)
   t.is(reviewMethodOf(three, 'anan'), 'colleague')
 })
 
-test('a single auditor looks again himself once the days are over, and not a day before', (t) => {
+test('a sole auditor may self-check only once the waiting period has passed', (t) => {
   const alone = asked({auditors: [somchai], today: '2027-01-12'})
   t.is(reviewMethodOf(alone, 'somchai'), null)
   t.is(reviewMethods(alone).at(-1)?.reason.key, 'reviewWay.closed.tooEarly')
   t.is(reviewMethodOf({...alone, today: '2027-01-13'}, 'somchai'), 'second-look')
 })
 
-test('where a peer was asked, he reviews and a single auditor does not', (t) => {
+test('when a peer reviewer is appointed, the peer reviews and a sole auditor may not self-check', (t) => {
   const peered = asked({auditors: [somchai], peers: [{accountId: 'peer'}]})
   t.deepEqual(openWays(peered), ['peer'])
   t.is(reviewMethodOf(peered, 'peer'), 'peer')
   t.is(reviewMethodOf(peered, 'somchai'), null)
 })
 
-test('a preparer who is also named as a peer is none', (t) => {
+test('a preparer who is also appointed as peer reviewer does not count as a peer', (t) => {
   t.is(reviewMethodOf(asked({auditors: [somchai], peers: [{accountId: 'somchai'}]}), 'somchai'), 'second-look')
 })
 
-test('nothing is reviewed before its preparer has signed it, and the reason says so', (t) => {
+test('no review method is available before the preparer has signed, and each gives that reason', (t) => {
   const ways = reviewMethods(asked({preparedOn: null}))
   t.true(ways.every(({open, reason}) => !open && reason.key === 'reviewWay.closed.notPrepared'))
 })
 
-test('whatever the unit and its peers, somebody can review in time, and no preparer but on a second look', (t) => {
+test('for any auditors and peers, someone can review after the waiting period, and a preparer only by a self-check', (t) => {
   const ids = ['a', 'b', 'c', 'd']
   const some = fc.subarray(ids)
   fc.assert(

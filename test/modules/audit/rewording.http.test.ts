@@ -52,7 +52,7 @@ async function issueMemorandum(
   t.regex((await documentOf(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
 }
 
-test('the memoranda of planning and of the year are reworded, and get their number after the decision', async (t) => {
+test('the memoranda of plans, charter and annual report can be reworded, and get their number after the decision', async (t) => {
   const office = await planned(t)
   const {auditor, chief, agency, plan} = office
   await rewordAs(t, chief, auditor, {print: '/audit/risk/print?year=2571'})
@@ -71,7 +71,7 @@ test('the memoranda of planning and of the year are reworded, and get their numb
   await issueMemorandum(t, office, report, takenNote)
 })
 
-test('the report and the letters about its findings are reworded, and take their scans', async (t) => {
+test('the audit report and the letters about its findings can be reworded, and accept their signed scans', async (t) => {
   const office = await hearing(t)
   const {auditor, chief, governor, report, address} = office
   const id = await office.issued({severity: 'ร้ายแรง', seriousNotedOn: today})
@@ -108,7 +108,7 @@ test('the report and the letters about its findings are reworded, and take their
   t.is((await read(auditor, `${edition}/letter`)).form.fields.letter.value, 'มห 3')
 })
 
-test('the draft report is printed before it has a number, and signed papers keep the names of their day', async (t) => {
+test('the draft report’s letter can be printed before it has a number, and signed documents keep the names as of signing', async (t) => {
   const office = await engagementOffice(t)
   const {deps, chief, auditor, engagement, agency, people} = office
   t.is((await read(chief, engagement)).prints[0].href, `${engagement}/notice/print`)
@@ -138,7 +138,7 @@ test('the draft report is printed before it has a number, and signed papers keep
     t.notRegex(await printedText(chief.client, `${page}/print`), /ชื่อใหม่|สกุลใหม่/, page)
 })
 
-test('a quality report and its letter are reworded, and bear the caveat until the office confirms the levels', async (t) => {
+test('a quality report and its letter can be reworded, and show a caveat until the office confirms the rating levels', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor} = office
   const page = await send(t, auditor, '/audit/quality/assessments', {year: '2569'})
@@ -159,7 +159,7 @@ test('a quality report and its letter are reworded, and bear the caveat until th
 
   await sendWithScan(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: today}, print)
   await assertIssued()
-  // The added sentence is no change of the findings, so an amendment can still be given up.
+  // The added sentence does not change the assessment's findings, so an amendment can still be discarded.
   await resend(t, chief, `${page}/revision`)
   await resend(t, chief, `${page}/revision/removal`)
 })

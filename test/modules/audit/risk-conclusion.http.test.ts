@@ -8,7 +8,7 @@ import {manyThings, scores, thing} from '../../support/audit/auditables.ts'
 const risk = '/audit/risk'
 const conclusion = {year: '2572', summary: 'ภาพรวม'}
 
-/** Two things scored in 2571 and copied to 2572, where a third is new. */
+/** Sets up two auditable areas that were scored in 2571 and copied to 2572, and a third area that is new in 2572. */
 async function nextYear(t: ExecutionContext) {
   const office = await planned(t)
   const {chief, agency} = office
@@ -19,7 +19,7 @@ async function nextYear(t: ExecutionContext) {
   return {...office, road, well, fresh, carry}
 }
 
-test('an assessment is concluded only when every subject is scored or its last score is carried on', async (t) => {
+test('a risk assessment can be finalised only when every auditable area is scored or has its last score carried forward', async (t) => {
   const {chief, auditor, road, well, fresh, carry} = await nextYear(t)
   await send(t, auditor, `${road}/risk`, scores('1'))
   const early = await chief.client.post(`${risk}/conclusion`, conclusion)
@@ -44,7 +44,7 @@ test('an assessment is concluded only when every subject is scored or its last s
   await send(t, chief, `${risk}/conclusion`, conclusion)
 })
 
-test('a score takes the place of one carried on, and a copy carries nothing on by itself', async (t) => {
+test('a new score replaces a carried-forward score, and copying the audit universe carries no score forward', async (t) => {
   const {chief, road, well, carry} = await nextYear(t)
   await send(t, chief, `${risk}/carry`, carry([road, well]))
   await send(t, chief, `${road}/risk`, scores('1'))
@@ -56,7 +56,7 @@ test('a score takes the place of one carried on, and a copy carries nothing on b
   t.regex((await read(chief, href)).carried.words, /2571/, 'from the year in which it was given')
 })
 
-test('a score of another scale is not carried on, and an empty year is not concluded', async (t) => {
+test('a score on a different scale cannot be carried forward, and a year without auditable areas cannot be finalised', async (t) => {
   const {chief, road, carry} = await nextYear(t)
   const weights = {strategy: '0.20', operations: '0.20', finance: '0.20', compliance: '0.20', knowledge: '0.20'}
   await send(t, chief, `${risk}/basis`, {...weights, fromYear: '2572', scale: '5', highFrom: '3.5', reason: 'ห้าระดับ'})
@@ -66,7 +66,7 @@ test('a score of another scale is not carried on, and an empty year is not concl
 
 type Line = {outcome: string; said: string; rule: {title: string}}
 
-test('the rule on high risks is not met by an assessment that was concluded with one of thirteen', async (t) => {
+test('the rule on high risks is breached if the assessment was finalised with only one of thirteen areas scored', async (t) => {
   const {deps, unit, chief, id} = await auditOffice(t)
   const plan = await send(t, chief, '/audit/plans', {year: '2571'})
   const line = async (): Promise<Line> => {
@@ -76,7 +76,7 @@ test('the rule on high risks is not met by an assessment that was concluded with
   }
   t.is((await line()).outcome, 'breached', 'nor by an empty universe')
   await manyThings(deps, unit, 13, (at) => (at === 0 ? {risk: 100, assessors: 1} : {}))
-  // as an earlier version allowed
+  // Finalises the assessment with unscored areas, as an earlier release allowed.
   await deps.db.updateTable('riskAssessment').set({completedOn: '2027-01-10', completedByName: 'หัวหน้า'}).execute()
   t.is((await line()).outcome, 'breached')
   t.regex((await line()).said, /12 เรื่อง/)
@@ -86,12 +86,12 @@ test('the rule on high risks is not met by an assessment that was concluded with
     t.regex((await chief.client.get(page)).text, /ยังไม่มีคะแนน 12 จาก 13 เรื่อง/, page)
 })
 
-test('the governor signs a plan that tells of unscored subjects, and one that went up without telling', async (t) => {
+test('the governor can sign a plan that discloses unscored areas, and also an older request without that disclosure', async (t) => {
   const office = await planned(t)
   const {deps, chief, governor, plan, propose} = office
   await send(t, chief, `${plan}/items`, item(office))
   const silent = await propose()
-  // as an earlier version proposed it
+  // Simulates a request from an earlier release, which did not mention unscored areas.
   await deps.db.updateTable('riskAssessment').set({things: 3}).execute()
   await send(t, governor, `${silent}/signature`, approval)
   await send(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
@@ -100,7 +100,7 @@ test('the governor signs a plan that tells of unscored subjects, and one that we
   await send(t, governor, `${telling}/signature`, approval)
 })
 
-test('a plan claims to follow from a risk assessment only if one was concluded', async (t) => {
+test('a plan’s memorandum says that it is based on a risk assessment only if the assessment was finalised', async (t) => {
   const office = await planned(t)
   const {deps, chief, governor, plan, propose} = office
   await send(t, chief, `${plan}/items`, item(office))
@@ -112,7 +112,8 @@ test('a plan claims to follow from a risk assessment only if one was concluded',
   const unassessed = await propose()
   t.notRegex((await governor.client.get(unassessed)).text, /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
   await send(t, governor, `${unassessed}/signature`, approval)
-  // an earlier version kept no word of it, and its papers must read as they were proposed
+  // An earlier release did not store whether the assessment was finalised, and its requests must keep their original
+  // wording.
   const earlier = await planApproval.draw(deps.db, idIn(plan), {})
   t.regex(earlier?.document.opening ?? '', /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
 })

@@ -38,7 +38,7 @@ async function universe(t: ExecutionContext, count = 3) {
   return {...office, ids, a, b, c, stored}
 }
 
-test('one form scores many subjects, and shows each auditor the other’s scores and where they differ', async (t) => {
+test('the scoring grid saves many auditable areas at once, and shows each auditor a colleague’s scores with the differences marked', async (t) => {
   const {chief, auditor, governor, a, b, c, stored} = await universe(t)
   await send(t, auditor, page, {...row(a, '๓2321', {reason: '<b>วงเงินสูง</b>'}), ...row(b, '11111'), ...row(c, '')})
   await send(t, chief, page, {...row(a, '32121'), ...row(b, '11111')})
@@ -56,7 +56,7 @@ test('one form scores many subjects, and shows each auditor the other’s scores
   t.is((await governor.client.post(page, row(c, '11111'))).status, 403)
 })
 
-test('a grid with wrong cells is refused whole, with each at its cell and all that was typed', async (t) => {
+test('a scoring grid with invalid cells saves nothing, marks each error at its cell, and preserves the input', async (t) => {
   const {chief, a, b, c, stored} = await universe(t)
   const refused = await chief.client.post(page, {
     ...row(a, '12x41'),
@@ -79,7 +79,7 @@ test('a grid with wrong cells is refused whole, with each at its cell and all th
     t.is((await chief.client.post(page, odd)).status, 422)
 })
 
-test('two auditors who save at once lose nothing', async (t) => {
+test('when two auditors save the scoring grid at once, both sets of scores are stored', async (t) => {
   const {chief, auditor, ids, stored} = await universe(t, 6)
   const all = (digits: string, of: string[]) => Object.assign({}, ...of.map((id) => row(id, digits)))
   await Promise.all([
@@ -89,7 +89,7 @@ test('two auditors who save at once lose nothing', async (t) => {
   t.deepEqual(await stored(), Array(6).fill({risk: 200, assessors: 2}))
 })
 
-test('a second tab leaves alone what it did not change, and is told of what both changed', async (t) => {
+test('saving a stale scoring grid does not overwrite rows that it left unchanged, and reports rows that both tabs changed', async (t) => {
   const {chief, a, b, stored} = await universe(t)
   await send(t, chief, `/audit/universe/${a}/risk`, scores('1', {reason: 'บรรทัดแรก\r\nบรรทัดสอง', evidence: 'รายงาน'}))
   const old = {was: (await rowOf(chief, a)).own.was.value, reason: 'บรรทัดแรก\r\nบรรทัดสอง'}
@@ -104,7 +104,7 @@ test('a second tab leaves alone what it did not change, and is told of what both
   t.like(await stored(), [{risk: 300}])
 })
 
-test('what is concluded is shown without fields, and a grid sent too late comes back as typed', async (t) => {
+test('a finalised assessment’s grid is read-only, and a late submission is rejected with its input preserved', async (t) => {
   const {auditor, road} = await planned(t)
   t.notRegex((await auditor.client.get(page)).text, /class="scoring-score"/)
   const late = await auditor.client.post(page, row(idIn(road), '12121', {reason: 'มาช้า'}))
@@ -112,7 +112,7 @@ test('what is concluded is shown without fields, and a grid sent too late comes 
   t.regex(late.text, /มาช้า<\/textarea>/)
 })
 
-test('300 subjects come in three pages, each once, with as many queries as three', async (t) => {
+test('300 auditable areas appear once each across three grid pages, with as many queries as for three areas', async (t) => {
   const {deps, unit, chief} = await universe(t)
   const queries = countQueries(deps)
   const cost = async () => {
@@ -136,7 +136,7 @@ test('300 subjects come in three pages, each once, with as many queries as three
   t.truthy((await read(chief, page)).conclude)
 })
 
-test('last year stands beside the scores, and what others found raises the suggested ones', async (t) => {
+test('the grid shows last year’s scores, and external findings raise the suggested scores', async (t) => {
   const {deps, chief, agency, road, id} = await planned(t)
   await send(t, chief, '/audit/universe/copies/2572')
   const elsewhere = thing(id('สำนักงานที่ดินจังหวัดมุกดาหาร'), {year: '2572', lastAuditedOn: '1/1/2570'})
@@ -165,7 +165,7 @@ test('last year stands beside the scores, and what others found raises the sugge
   t.is(await suggested(copy), '3 3 1 3 3')
 })
 
-test('a year that is scored but not concluded is no fault of the audit trail', async (t) => {
+test('a risk assessment that is scored but not finalised passes audit trail verification', async (t) => {
   const {deps, auditor, a} = await universe(t)
   await send(t, auditor, page, row(a, '32321'))
   const {problems} = await verifyTrail(deps, {modules: deps.modules})

@@ -6,19 +6,19 @@ const seeded = {seed: 2571, numRuns: 200}
 const clean = {lastAuditedOn: null, openFindings: 0, followed: 0, audits: [], others: [], othersAtAgency: []}
 const plain = {fiscalYear: 2571, scale: 5, size: null, last: null}
 
-test('the years since the last audit are fiscal years', (t) => {
+test('the suggested score counts the time since the last audit in fiscal years', (t) => {
   const of = (lastAuditedOn: string | null) => suggestionOf({...plain, track: {...clean, lastAuditedOn}}).operations
   t.deepEqual([null, '2025-09-30', '2025-10-01', '2026-09-30', '2026-10-01'].map(of), [5, 5, 3, 3, 1])
 })
 
-test('budgets fall into thirds, and equal ones into the same', (t) => {
+test('budgets are ranked into thirds, and equal budgets get the same rank', (t) => {
   const budgets = [60, 10, null, 30, 20, 50, 40]
   t.deepEqual(budgets.map(sizesAmong(budgets)), [2, 0, null, 1, 0, 2, 1])
   t.deepEqual([7, 7, 7].map(sizesAmong([7, 7, 7])), [0, 0, 0])
   t.is(sizesAmong([1, 2])(2), null)
 })
 
-test('one more finding never lowers a suggestion, which stays on the scale', (t) => {
+test('an additional finding never lowers a suggested score or takes it above the scale', (t) => {
   const score = fc.integer({min: 1, max: 3})
   const grounds = fc.record({
     scale: fc.constantFrom(3, 5),

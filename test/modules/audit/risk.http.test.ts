@@ -15,7 +15,7 @@ async function scored(t: ExecutionContext) {
 
 type Row = {name: string; rank: number; risk: {label: string}; assessors: number}
 
-test('each auditor has one opinion of a thing, and gives it again in place of the one before', async (t) => {
+test('each auditor has one set of scores per auditable area, and scoring again replaces it', async (t) => {
   const {chief, auditor, road} = await scored(t)
   await send(t, auditor, `${road}/risk`, scores('1', {reason: 'ความเห็นแรก'}))
   await send(t, auditor, `${road}/risk`, scores('3', {reason: 'ความเห็นที่สอง', evidence: 'รายงาน สตง.'}))
@@ -39,7 +39,7 @@ test('each auditor has one opinion of a thing, and gives it again in place of th
     t.regex(wrong.text, new RegExp(`href="#f-${field}(-0)?"`), field)
 })
 
-test('what was concluded is scored no more until it is opened again, and the history says who did both', async (t) => {
+test('a finalised risk assessment cannot be scored until it is reopened, and both actions are recorded', async (t) => {
   const {chief, auditor, governor, road} = await scored(t)
   const conclusion = {year, summary: 'หนึ่งเรื่อง'}
   await send(t, auditor, `${road}/risk`, scores('3'))
@@ -57,7 +57,7 @@ test('what was concluded is scored no more until it is opened again, and the his
   t.regex(trail, /การประเมินความเสี่ยง พ\.ศ\. 2571/)
 })
 
-test('the ranking goes on over the pages, each thing once, the highest first', async (t) => {
+test('the risk ranking continues across pages, highest first, and lists each auditable area once', async (t) => {
   const {deps, unit, chief} = await scored(t)
   await manyThings(deps, unit, 120, (at) => ({name: `เรื่อง ${at}`, risk: 100 + ((at * 37) % 60), assessors: 1}))
   const rows: Row[] = []
@@ -87,7 +87,7 @@ const basis = (fromYear: string, more: Record<string, string | string[]> = {}) =
   ...more,
 })
 
-test('what is settled from a later year holds from then on, for its scores, levels and remit', async (t) => {
+test('planning criteria for a later year apply to scores, risk levels and remit only from that year on', async (t) => {
   const {chief, auditor, id, road} = await scored(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const later = await send(t, auditor, '/audit/universe', thing(agency, {year: '2573'}))

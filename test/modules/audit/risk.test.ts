@@ -24,7 +24,7 @@ import {readInput} from '#web/forms/field-set.ts'
 
 type Scores = Record<(typeof factorKeys)[number], number>
 
-/** Whole hundredths that add up to a hundred. */
+/** Generates five whole-number weights, in hundredths, that add up to 100. */
 const weights = fc
   .array(fc.integer({min: 0, max: 100}), {minLength: 4, maxLength: 4})
   .map((cuts) => [0, ...[...cuts].sort((a, b) => a - b), 100])
@@ -38,7 +38,7 @@ const scoresUpTo = (scale: number) =>
     .array(fc.integer({min: 1, max: scale}), {minLength: 5, maxLength: 5})
     .map((of) => Object.fromEntries(factorKeys.map((key, at) => [key, of[at]])) as Scores)
 
-test('a risk lies between the lowest and the highest score, and is the weighted mean to the hundredth', (t) => {
+test('a risk score is the weighted mean of the factor scores in hundredths, and lies between the lowest and the highest', (t) => {
   fc.assert(
     fc.property(factors, scoresUpTo(5), (of, scores) => {
       const risk = riskOf(scores, {factors: of})
@@ -51,7 +51,7 @@ test('a risk lies between the lowest and the highest score, and is the weighted 
   )
 })
 
-test('a higher score never makes a lower risk, nor a higher risk a lower level', (t) => {
+test('raising a factor score never lowers the risk score or the risk level', (t) => {
   const rank = {low: 0, medium: 1, high: 2}
   fc.assert(
     fc.property(
@@ -68,7 +68,7 @@ test('a higher score never makes a lower risk, nor a higher risk a lower level',
   )
 })
 
-test('a list narrowed to a level holds what bears that level', (t) => {
+test('the bounds used to filter by risk level agree with the level that each score gets', (t) => {
   fc.assert(
     fc.property(fc.integer({min: 100, max: 500}), fc.integer({min: 100, max: 500}), (risk, highFrom) => {
       const bounds = boundsOf({highFrom})
@@ -77,7 +77,7 @@ test('a list narrowed to a level holds what bears that level', (t) => {
   )
 })
 
-test('what several hold is between them, whoever spoke first, and nobody’s opinion is none', (t) => {
+test('the mean of several auditors’ scores lies within their range, ignores their order, and is null without scores', (t) => {
   t.is(meanRisk([]), null)
   t.is(meanRisk([201, 202]), 202, 'half up')
   fc.assert(
@@ -110,7 +110,7 @@ const wrongInOpinion = (scale: 3 | 5, body: Record<string, unknown>) =>
     .problemsWith([])
     .map(({field}) => field)
 
-test('weights make exactly one, or are refused with what they make', (t) => {
+test('factor weights must add up to exactly 1.00, and the error states their actual sum', (t) => {
   fc.assert(fc.property(weights, (of) => t.deepEqual(told(typedBasis(of)), [])))
   const any = fc.array(fc.integer({min: 0, max: 100}), {minLength: 5, maxLength: 5})
   fc.assert(
@@ -135,7 +135,7 @@ test('weights make exactly one, or are refused with what they make', (t) => {
   ])
 })
 
-test('every factor is scored from one to the scale, and all that is missing is told', (t) => {
+test('each factor score must be a whole number from 1 to the scale’s maximum, and all missing scores are reported', (t) => {
   const input = {strategy: '1', operations: '3', finance: '2', compliance: '3', knowledge: '1', reason: 'ก'}
   t.deepEqual(wrongInOpinion(3, input), [])
   for (const odd of ['0', '4', '1.5', '-1', 'สูง', ' ', '1e0x', ['1', '2']])
@@ -143,7 +143,7 @@ test('every factor is scored from one to the scale, and all that is missing is t
   t.deepEqual(wrongInOpinion(5, {}), [...factorKeys, 'reason'])
 })
 
-test('a fiscal year is planned by what was settled last of all that begins with it or before', (t) => {
+test('a fiscal year uses the latest planning criteria that start in or before that year', (t) => {
   const row = (id: string, fromYear: number, highFrom: number, unitId = 'u') => ({
     ...{id, unitId, fromYear, highFrom, scale: 5, reason: '', recordedAt: '', recordedByName: ''},
     factors: JSON.stringify(shippedBasis.factors),
@@ -156,7 +156,7 @@ test('a fiscal year is planned by what was settled last of all that begins with 
   t.is(basisFor(rows, 'u', 2580).highFrom, 202)
 })
 
-test('capacity is what auditors have less what is asked: another audit takes its days, another auditor brings his', (t) => {
+test('remaining capacity falls by each added audit’s person-days, and rises by each added auditor’s available days', (t) => {
   const days = fc.integer({min: 0, max: 60})
   const spent = fc.record({
     auditors: fc.integer({min: 1, max: 9}),
@@ -177,7 +177,7 @@ test('capacity is what auditors have less what is asked: another audit takes its
   )
 })
 
-test('working days of a fiscal year are its weekdays without its holidays, as a plain count finds them', (t) => {
+test('a fiscal year’s working days equal a day-by-day count of the weekdays that are not holidays', (t) => {
   const day = fc.date({min: new Date('2026-10-01'), max: new Date('2027-09-30'), noInvalidDate: true})
   fc.assert(
     fc.property(fc.array(day, {maxLength: 30}), (dates) => {

@@ -33,7 +33,7 @@ async function desk(t: ExecutionContext) {
 const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>
   populationIn(readTable(laidOut(table, forms), populationForm(heading), {today: '2026-12-01'}), '').lines
 
-once('a register gives the sample of its pasted items in every layout, once what is left out was seen', async (t) => {
+once('a workbook in any layout gives the same sample as its pasted items, once any skipped rows are confirmed', async (t) => {
   const {client, address, send, sample} = await desk(t)
   await send(register, [], {population: 'list', lines: items.join('\n')})
   const {drawn} = await sample()
@@ -46,7 +46,7 @@ once('a register gives the sample of its pasted items in every layout, once what
   }
 })
 
-quick(test)('titles, totals, signatures and repeated headings are no items in any mixture', (t) => {
+quick(test)('title, total, signature and repeated header rows are excluded from the population in any combination', (t) => {
   const second = {headings: ['ผู้เบิก', ...register.headings], rows: register.rows.map((cells) => ['คลัง', ...cells])}
   for (const forms of mixtures) {
     for (const table of [register, second]) t.deepEqual(linesOf(table, forms, 'เลขที่ฎีกา'), items, forms.join())
@@ -78,14 +78,14 @@ quick(test)('items that only look like notes or totals stay in the population', 
   t.is(linesOf({...register, rows: [['#1'], ['(2) ค่าน้ำ'], ...register.rows]}, [], '')?.length, 14)
 })
 
-quick(test)('a list of one column is not passed over for a wider sheet after it, which is named', (t) => {
+quick(test)('a single-column first sheet is used even if a wider sheet follows, and a warning names the other sheet', (t) => {
   const list = laidOut({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
   const table = readTable([...list, ...laidOut(register, [])], populationForm(''), {today: '2026-12-01'})
   t.is(populationIn(table, 'ก').source, 'ก · ฎีกา')
   t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
 })
 
-test('an unknown heading is asked and remembered, and changes no other heading', async (t) => {
+test('an unknown column name causes a question, whose answer is saved and applies only to that name', async (t) => {
   const {client, address, send, sample} = await desk(t)
   const {location} = await send(register, [], {column: 'เรื่อง'})
   t.is((await answerAt(client, location, {รายการ: 'item'})).location, address)
@@ -96,7 +96,7 @@ test('an unknown heading is asked and remembered, and changes no other heading',
   t.is((await sample()).source, 'ก.xlsx · เลขที่ฎีกา')
 })
 
-once('nothing is drawn from a population with an error cell, or from too small a one', async (t) => {
+once('no sample is drawn if the population has an error cell or is smaller than the sample size', async (t) => {
   const {client, send, sample} = await desk(t)
   const broken = {...register, rows: [...register.rows, ['#N/A']]}
   for (const {status, text} of [

@@ -7,7 +7,7 @@ import {samples} from '../../support/services/files.ts'
 const asked = {population: 'numbers', count: '500', lines: '', column: '', method: 'random', size: '10', seed: ''}
 type Drawn = {number: number; text: string | null}
 
-test('a sample is drawn with a seed that is kept, and the same seed draws the same again', async (t) => {
+test('a sample’s seed is stored, and the same seed draws the same sample again', async (t) => {
   const {auditor, paper, read} = await fieldwork(t)
   const path = await paper()
   const draw = async (more: Record<string, string> = {}) => {
@@ -32,7 +32,7 @@ test('a sample is drawn with a seed that is kept, and the same seed draws the sa
   )
 })
 
-test('a sample is drawn from a pasted list or a column of a workbook, with the words of each item', async (t) => {
+test('a sample can be drawn from a pasted list or a workbook column, and shows each item’s text', async (t) => {
   const {auditor, paper, read} = await fieldwork(t)
   const path = await paper()
   const lines = ['ฎีกา 1', '', ' ฎีกา 2 ', 'ฎีกา 3'].join('\r\n')
@@ -60,7 +60,7 @@ test('a sample is drawn from a pasted list or a column of a workbook, with the w
   t.is(again.source, 'ทะเบียน.xlsx · ชื่อ')
 })
 
-test('a sample that cannot be drawn says why at its fields, and what was typed stays', async (t) => {
+test('invalid sampling parameters are reported at their fields', async (t) => {
   const {auditor, paper} = await fieldwork(t)
   const path = await paper()
   const send = (more: Record<string, string>) =>

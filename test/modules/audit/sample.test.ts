@@ -18,7 +18,7 @@ test('the same population, size, method and seed give the same sample', (t) => {
   fc.assert(fc.property(draws, (draw) => t.deepEqual(drawSample(draw), drawSample({...draw}))))
 })
 
-test('a sample has the size asked for, each item once, all of the population and in its order', (t) => {
+test('a sample has the requested size, and its items are distinct, sorted and within the population', (t) => {
   fc.assert(
     fc.property(draws, (draw) => {
       const drawn = drawSample(draw)
@@ -33,7 +33,7 @@ test('a sample has the size asked for, each item once, all of the population and
   )
 })
 
-test('a sample by interval goes on in even steps', (t) => {
+test('an interval sample is evenly spaced', (t) => {
   fc.assert(
     fc.property(draws, (draw) => {
       const drawn = drawSample({...draw, method: 'interval'})
@@ -44,18 +44,18 @@ test('a sample by interval goes on in even steps', (t) => {
   )
 })
 
-test('a sample of everything is everything', (t) => {
+test('a sample as large as the population contains every item', (t) => {
   for (const method of sampleMethods)
     t.deepEqual(drawSample({count: 5, size: 5, method, seed: '1'}), [1, 2, 3, 4, 5], method)
 })
 
-// worked out by another program that follows docs/reference/sampling.md
-test('what was drawn once is drawn for ever: the way of drawing does not change', (t) => {
+// The expected values were calculated by an independent program that follows docs/reference/sampling.md.
+test('a fixed seed gives the same sample in every release', (t) => {
   t.deepEqual(drawSample({count: 1000, size: 5, method: 'random', seed: '2570'}), [183, 206, 613, 817, 843])
   t.deepEqual(drawSample({count: 1000, size: 5, method: 'interval', seed: '2570'}), [123, 323, 523, 723, 923])
 })
 
-test('over many seeds every item is drawn about as often', (t) => {
+test('over many seeds, every item is drawn about equally often', (t) => {
   for (const method of sampleMethods) {
     const times = new Array<number>(20).fill(0)
     for (let seed = 0; seed < 4000; seed++)

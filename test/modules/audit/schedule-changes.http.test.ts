@@ -30,7 +30,7 @@ async function desk(t: ExecutionContext) {
   }
 }
 
-test('the team of a notified audit moves together, and each member passes the checks', async (t) => {
+test('after the audit notice, moving one slot moves the whole team, and each member is checked for conflicts', async (t) => {
   const {chief, head, other, place, move, days, notify} = await desk(t)
   await place(head, november(8, 12))
   await place(other, november(3, 5))
@@ -49,7 +49,7 @@ test('the team of a notified audit moves together, and each member passes the ch
   t.deepEqual(await days(), ['15-19:5', '18-22:3'])
 })
 
-test('a refused move asks for the reason first, and proposes the recorded reason for the same kind of conflict', async (t) => {
+test('a conflicting move shows the reason field first, prefilled only if the slot has a reason for the same kind of conflict', async (t) => {
   const {chief, head, place, slots, special} = await desk(t)
   await send(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'vacation', ...november(11, 11)})
   await send(t, chief, '/audit/schedule/slots', placing(await special('งานพิเศษ'), head, november(22, 23)))
@@ -64,7 +64,7 @@ test('a refused move asks for the reason first, and proposes the recorded reason
   t.notRegex(await move({...november(9, 12, 3), reason: ''}), /ลาเพียงวันเดียว/, 'a cleared reason stays empty')
 })
 
-test('the letter with new days is archived in the wording of the head', async (t) => {
+test('the letter about new audit dates is archived with the chief auditor’s edited wording', async (t) => {
   const {chief, auditor, head, place, move, notify, engagement} = await desk(t)
   await place(head, november(1, 5))
   await notify()
@@ -75,7 +75,7 @@ test('the letter with new days is archived in the wording of the head', async (t
   await assertIssued()
 })
 
-test('a move offers a letter with the new days until one is recorded, and the notice stays', async (t) => {
+test('moving a notified audit offers a letter with the new dates until one is recorded, and leaves the original notice unchanged', async (t) => {
   const {deps, chief, head, place, move, notify, engagement} = await desk(t)
   await place(head, november(1, 5))
   await notify()
@@ -104,7 +104,7 @@ test('a move offers a letter with the new days until one is recorded, and the no
   t.is((await move(november(1, 5))).location, form, 'going back is news too')
 })
 
-test('slots that no working day parts become one, unless they were split', async (t) => {
+test('an auditor’s slots with no working day between them are merged, unless they were split deliberately', async (t) => {
   const {chief, head, other, place, days, slots, move} = await desk(t)
   await place(head, november(1, 5))
   await place(head, november(15, 16))
@@ -129,7 +129,7 @@ test('a new holiday flags a slot until it is saved again', async (t) => {
   t.false(await isFlagged())
 })
 
-test('an ordered audit has a last day, which stands on Today, bounds its days and is not put off unseen', async (t) => {
+test('a specially ordered audit’s due date appears on Today and limits its slots, and postponing the date raises an alert', async (t) => {
   const {chief, governor, agency, head, slots} = await desk(t)
   const order = {
     title: 'ตรวจกรณีร้องเรียน',
@@ -156,7 +156,7 @@ test('an ordered audit has a last day, which stands on Today, bounds its days an
   t.regex(await textOf(governor, '/alerts'), /กำหนดเดิม 20 ม\.ค\. 2570/)
 })
 
-test('the printed schedule names the work that it lacks, and years whose holidays are unknown', async (t) => {
+test('the printed schedule lists unscheduled work, and warns about years without a holiday table', async (t) => {
   const {chief, head, place} = await desk(t)
   await place(head, november(1, 5))
   t.regex(await textOf(chief, '/audit/schedule/print?year=2571'), /ยังไม่ได้หักวันหยุด.*ยังไม่ได้จัดลงปฏิทิน.*25 คนวัน/s)

@@ -12,7 +12,7 @@ const november = (from: number, to: number) => ({
   personDays: String(to - from + 1),
 })
 
-/** Sends the forms of slots as the chart's script does. */
+/** Sets up a schedule, with functions that submit slot forms as the Gantt chart's script does. */
 async function chart(t: ExecutionContext) {
   const office = await toPlace(t)
   const {deps, chief} = office
@@ -35,7 +35,7 @@ async function chart(t: ExecutionContext) {
   }
 }
 
-test('undoing a move of a notified audit brings the whole team back, and no letter is due any more', async (t) => {
+test('undoing the move of a notified audit restores the whole team’s slots, and no letter about new dates is due', async (t) => {
   const {chief, engagement, head, other, place, moveFirst, save, days} = await chart(t)
   await place(head, november(1, 5))
   await place(other, november(3, 5))
@@ -70,7 +70,7 @@ test('undoing separates merged slots, and restores the reason of an accepted war
   t.is(await undo(moved.undo), 409)
 })
 
-test('undo is refused for an auditor, for bad input, and if the previous auditor is barred by now', async (t) => {
+test('undo is rejected for an ordinary auditor, for invalid input, and if the slot’s previous auditor now has an impairment', async (t) => {
   const {auditor, agency, head, other, place, moveFirst, undo, slots} = await chart(t)
   await place(other, november(1, 5))
   const {undo: sent} = await moveFirst({...november(1, 5), officialId: head})
@@ -102,7 +102,7 @@ test('only the head of the unit gets the chart’s editor, and only in the view 
   }
 })
 
-test('the workbook has slots by month, unscheduled days and absences without their kind', async (t) => {
+test('the schedule’s Excel export lists slots by month, unscheduled days, and absences without their type', async (t) => {
   const {chief, auditor, head, other, place} = await toPlace(t)
   await place(head, {fromDay: '29/11/2570', toDay: '3/12/2570', personDays: '5'})
   await send(t, chief, '/audit/schedule/leaves', {officialId: other, kind: 'training', note: 'ลับ', ...november(2, 3)})

@@ -10,7 +10,7 @@ import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.t
 const leaves = '/audit/schedule/leaves'
 const days = {fromDay: '1/11/2570', toDay: '2/11/2570'}
 
-test('leave in the schedule is the personnel record, and is changed there only until it is decided', async (t) => {
+test('leave entered in the audit schedule is stored as personnel leave, and is editable in the schedule only until it is decided', async (t) => {
   const {auditor, chief, governor, other} = await toPlace(t)
   await send(t, auditor, leaves, {officialId: other, kind: 'sick', ...days, note: 'ผ่าฟันคุด'})
   const [{id, note}] = (await read(auditor, scheduleYear)).leaves
@@ -26,7 +26,7 @@ test('leave in the schedule is the personnel record, and is changed there only u
   t.is((await auditor.client.post(`${leaves}/${id}`, {kind: 'training', ...days, version: '3'})).status, 409)
 })
 
-test('training stays in the schedule, moves when its kind is changed, and other leave takes days too', async (t) => {
+test('training stays in the audit schedule unless its type is changed to leave, and leave from the personnel register also reduces capacity', async (t) => {
   const {deps, auditor, other} = await toPlace(t)
   await send(t, auditor, leaves, {officialId: other, kind: 'training', ...days, note: ''})
   const [{id}] = (await read(auditor, scheduleYear)).leaves
@@ -49,7 +49,7 @@ test('training stays in the schedule, moves when its kind is changed, and other 
 })
 
 for (const format of earlyFormats)
-  test.serial(`auditors' leave of release ${format} moves into the record of leave, and training stays`, async (t) => {
+  test.serial(`upgrading release ${format} moves auditors' leave to the personnel leave records, and keeps training in the schedule`, async (t) => {
     const db = await releasedDatabase(t, format)
     const {id: officialId} = await db.selectFrom('official').select('id').orderBy('id').executeTakeFirstOrThrow()
     const rows = ['vacation', 'sick', 'training', 'other-work'].map((kind, at) => ({

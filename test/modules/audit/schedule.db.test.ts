@@ -29,7 +29,7 @@ const slotOf = ({fromDay, length, part}: {fromDay: string; length: number; part:
   personDays: Math.max(1, Math.round(part * length)),
 })
 
-quick(test)('a number spread by weights is still the number, and nothing goes where no weight is', (t) => {
+quick(test)('distributing a total by weights preserves the total, and gives nothing to a zero weight', (t) => {
   fc.assert(
     fc.property(fc.nat(400), fc.array(fc.nat(31), {minLength: 1, maxLength: 14}), (total, weights) => {
       const parts = spread(total, weights)
@@ -43,7 +43,7 @@ quick(test)('a number spread by weights is still the number, and nothing goes wh
   )
 })
 
-quick(test)('the person-days of a slot by month are those of the slot', (t) => {
+quick(test)('a slot’s monthly person-days add up to the slot’s total', (t) => {
   fc.assert(
     fc.property(slot, (input) => {
       const own = slotOf(input)
@@ -56,13 +56,13 @@ quick(test)('the person-days of a slot by month are those of the slot', (t) => {
   )
 })
 
-quick(test)('days in spans that lie over one another are counted once', (t) => {
+quick(test)('working days in overlapping periods are counted once', (t) => {
   const span = {fromDay: '2027-11-01', toDay: '2027-11-05'}
   t.is(workingDaysInAny([span, {fromDay: '2027-11-03', toDay: '2027-11-08'}, span], calendar), 6)
 })
 
 quick(test)(
-  'splitting a slot keeps its days and its person-days, and leaves neither part without work or with too much',
+  'splitting a slot preserves its dates and person-days, and each part gets at least one person-day and no more than its length',
   (t) => {
     fc.assert(
       fc.property(slot, fc.nat(58), (input, after) => {
@@ -81,7 +81,7 @@ quick(test)(
   },
 )
 
-quick(test)('what lies over another slot of the same auditor is never free of problem and warning', (t) => {
+quick(test)('a slot gets an overlap error or warning exactly when it overlaps another slot of the same auditor', (t) => {
   fc.assert(
     fc.property(slot, slot, fc.boolean(), (one, other, same) => {
       const there = {...slotOf(other), officialId: 'a', engagementId: same ? 'x' : 'y', title: 'อีกงาน'}
@@ -123,7 +123,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   {weight: 1, arbitrary: fc.record({verb: fc.constant('remove' as const), which: fc.nat(9)})},
 )
 
-test('whatever is placed, moved, split and removed: no two slots of an auditor lie over one another without a reason', async (t) => {
+test('after any sequence of schedule changes, an auditor’s slots overlap only with a recorded reason', async (t) => {
   const {deps, chief, head, other, what, special} = await toPlace(t)
   const works = [what, await special('ตรวจสอบ ก'), await special('ตรวจสอบ ข')]
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()

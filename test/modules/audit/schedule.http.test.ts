@@ -5,7 +5,7 @@ import {placing, scheduleYear, slotsShown, toPlace} from '../../support/audit/sc
 import {officialIn} from '../../support/personnel/officials.ts'
 import {countQueries} from '../../support/queries.ts'
 
-test('an audit is placed with an auditor: it stands in his months, and he is on its team as its lead', async (t) => {
+test('scheduling an audit shows its person-days in the auditor’s months, and makes the first auditor the team lead', async (t) => {
   const {chief, head, other, place, engagement, governor} = await toPlace(t)
   t.is(await place(head, {fromDay: '16/11/2570', toDay: '15/12/2570', personDays: '20'}), scheduleYear)
   const page = await read(governor, scheduleYear)
@@ -30,7 +30,7 @@ test('an audit is placed with an auditor: it stands in his months, and he is on 
   t.is(file.objectives.length, 1)
 })
 
-test('an item of the plan is opened by placing it', async (t) => {
+test('scheduling a plan item opens its engagement', async (t) => {
   const {chief, head, plan, agency, auditors, governor} = await toPlace(t)
   await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
   await send(t, chief, `${plan}/items`, item({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ', months: ['1']}))
@@ -49,7 +49,7 @@ test('an item of the plan is opened by placing it', async (t) => {
   t.is((await chief.client.post('/audit/schedule/slots', placing(what, head, days))).status, 409, 'it is open now')
 })
 
-test('what is wrong with a slot stands at its field, and what was typed stays', async (t) => {
+test('a slot’s validation errors are shown at their fields', async (t) => {
   const {chief, deps, id, head, what, place} = await toPlace(t)
   const post = (more: Record<string, string | string[]>, officialId = head) =>
     chief.client.post('/audit/schedule/slots', placing(what, officialId, more))
@@ -66,7 +66,7 @@ test('what is wrong with a slot stands at its field, and what was typed stays', 
   t.regex(problemsOf((await post({fromDay: '30/11/2570', toDay: '30/12/2570'})).text), /มีกำหนดปฏิบัติงานนี้อยู่แล้ว/)
 })
 
-test('whoever worked at the agency within a year is refused until the day it has passed', async (t) => {
+test('an auditor who worked at the agency cannot be scheduled until the one-year cooling-off period has ended', async (t) => {
   const {chief, deps, unit, what, id} = await toPlace(t)
   const late = await officialIn(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สี่'})
   const posting = await deps.db
@@ -87,7 +87,7 @@ test('whoever worked at the agency within a year is refused until the day it has
   t.is((await chief.client.post('/audit/schedule/slots', placing(what, late, after))).status, 303)
 })
 
-test('leave, another engagement, too many days and other months are warned of, and placed for a reason', async (t) => {
+test('leave, another engagement, excess days and unplanned months each cause a warning, which can be overridden with a reason', async (t) => {
   const {chief, auditor, head, place, special, what} = await toPlace(t)
   const leave = {officialId: head, kind: 'vacation', fromDay: '8/11/2570', toDay: '9/11/2570', note: ''}
   await send(t, chief, '/audit/schedule/leaves', leave)
@@ -117,7 +117,7 @@ test('leave, another engagement, too many days and other months are warned of, a
   t.regex(problemsOf(outside.text), /แผนที่อนุมัติไม่ได้กำหนดให้ตรวจในเดือน ก\.พ\./)
 })
 
-test('a slot is moved, given to another, split and removed; who saw an older one is told', async (t) => {
+test('a slot can be moved, reassigned, split and removed, and a stale edit gets a conflict', async (t) => {
   const {chief, auditor, head, other, place} = await toPlace(t)
   await place(head)
   const [slot] = await slotsShown(chief)
@@ -140,7 +140,7 @@ test('a slot is moved, given to another, split and removed; who saw an older one
   t.is((await chief.client.get(path)).status, 404)
 })
 
-test('an auditor records his own leave and the head anybody’s; it is changed, removed, and never twice', async (t) => {
+test('auditors record their own leave and the chief auditor anyone’s; leave can be edited and removed, but cannot overlap', async (t) => {
   const {chief, auditor, governor, head, other} = await toPlace(t)
   const leave = (officialId: string, more = {}) => ({
     officialId,
@@ -175,7 +175,7 @@ test('an auditor records his own leave and the head anybody’s; it is changed, 
   t.deepEqual([own.working, own.away, own.left], [22, 5, 17])
 })
 
-test('plan against actual: items and person-days by quarter, beside what was begun and worked', async (t) => {
+test('the comparison page shows each quarter’s planned items and person-days beside the audits started and days worked', async (t) => {
   const {chief, deps, head, engagement, unit} = await toPlace(t)
   const id = engagement.split('/').at(-1) ?? ''
   await deps.db.updateTable('engagement').set({startedOn: '2027-11-02'}).where('id', '=', id).execute()
@@ -199,7 +199,7 @@ test('plan against actual: items and person-days by quarter, beside what was beg
   t.regex((await chief.client.get('/audit/schedule/comparison?year=2571')).text, /<svg class="bars"/)
 })
 
-test('my work: what begins within fourteen days, and what should have begun', async (t) => {
+test('the home page lists audits that start within fourteen days, and audits that should already have started', async (t) => {
   const {deps, chief, head, place, special} = await toPlace(t)
   await place(head)
   const day = async (today: string) => {
@@ -215,13 +215,13 @@ test('my work: what begins within fourteen days, and what should have begun', as
   t.truthy(special)
 })
 
-test('a year without a table of holidays is said', async (t) => {
+test('the schedule warns about a year without a holiday table', async (t) => {
   const {chief} = await toPlace(t)
   const page = await read(chief, '/audit/schedule?year=2599')
   t.regex(page.notices[0].title, /ยังไม่มีตารางวันหยุดราชการปี พ\.ศ\. 2598, 2599/)
 })
 
-test('the schedule is the audit unit’s and the governor’s: nobody else finds it', async (t) => {
+test('the audit schedule is hidden from everyone except the audit unit and the governor', async (t) => {
   const {staff, head, place, id, chief} = await toPlace(t)
   await place(head)
   const [slot] = await slotsShown(chief)
@@ -242,7 +242,7 @@ test('the schedule is the audit unit’s and the governor’s: nobody else finds
   }
 })
 
-test('however much is placed, the year is read in the same few queries', async (t) => {
+test('the number of queries for a year’s schedule does not grow with the number of slots', async (t) => {
   const {deps, chief, head, other, place, special} = await toPlace(t)
   await place(head)
   await chief.client.get(scheduleYear)
@@ -260,7 +260,7 @@ test('however much is placed, the year is read in the same few queries', async (
   t.true(few <= 14, String(few))
 })
 
-test('a year without work is not called fully scheduled', async (t) => {
+test('a year without audits is shown as empty, not as fully scheduled', async (t) => {
   const {chief} = await auditOffice(t)
   t.regex((await chief.client.get('/audit/schedule')).text, /ปีนี้ยังไม่มีงานให้จัดเวลา/)
 })

@@ -19,8 +19,8 @@ const days = ['2027-01-15', '2027-01-17', '2027-01-18', '2027-01-25']
 const verbs = ['edit', 'sample', 'sign', 'review', 'note', 'answer', 'clear', 'leave', 'return'] as const
 
 /**
- * Signing and reviewing are more frequent than other actions, and mostly done by the first auditor, who started the
- * paper.
+ * Extra entries that make signing and reviewing more likely than other actions. Most steps are taken by the first
+ * auditor, who created the working paper.
  */
 const often = ['sign', 'sign', 'review', 'review', 'review', 'review'] as const
 
@@ -36,8 +36,8 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
 )
 
 /**
- * Makes sure that each way occurs at least once: signed by the first auditor, then reviewed ten days later by another
- * or by himself.
+ * Builds a fixed example in which the first auditor signs and `who` reviews ten days later. These examples ensure that
+ * every review method occurs at least once.
  */
 const signedThen = (absent: number[], who: number): [number[], Step[]] => [
   absent,
@@ -47,7 +47,7 @@ const signedThen = (absent: number[], who: number): [number[], Step[]] => [
   ],
 ]
 
-test('no sequence of allowed actions leaves a paper reviewed by who had a hand in it, but a disclosed second look', async (t) => {
+test('no sequence of allowed actions lets a co-author review a working paper, except by a disclosed self-check', async (t) => {
   const {deps, chief, auditor, engagementId} = await fieldwork(t)
   const outsider = await peer(deps, engagementId, chief.client)
   const people = [auditor, chief, outsider]

@@ -7,7 +7,7 @@ import {parseSheet} from '../../support/formats/sheet.ts'
 import {newOffice} from '../../support/new-office.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
-test('a new office is led to what it lacks before it types anything', async (t) => {
+test('in a new office, audit forms link to their missing prerequisites before anything is typed', async (t) => {
   const {deps, as, addUnits} = await newOffice(t)
   await addUnits()
   const units = await deps.db.selectFrom('unit').selectAll().execute()
@@ -42,7 +42,7 @@ test('a new office is led to what it lacks before it types anything', async (t) 
   t.regex(concluded.text, /<li><a href="\/audit\/universe/)
 })
 
-test('reviews count the auditors of the register, with or without an account', async (t) => {
+test('the auditors who count as possible reviewers come from the personnel register, whether or not they have an account', async (t) => {
   const {deps, unit, staff, chief, auditor, paper, sign, review} = await fieldwork(t)
   const page = await paper(chief)
   await sign(chief, page)
@@ -51,7 +51,7 @@ test('reviews count the auditors of the register, with or without an account', a
   t.regex((await chief.client.get(page)).text, /ผู้ตรวจสอบภายในอีก 1 คนยังไม่มีบัญชี/)
 })
 
-test('an example workbook is imported once its row has an agency, and not before', async (t) => {
+test('an import template’s example row is imported only after an agency is filled in', async (t) => {
   const {chief, plan, deps} = await unitWithPast(t)
   for (const [path, table, count] of [
     [`${plan}/import`, 'planItem', 1],
@@ -70,7 +70,7 @@ test('an example workbook is imported once its row has an agency, and not before
   }
 })
 
-test('the secretary of a new office is led from an empty risk plan to its first risk', async (t) => {
+test('in a new office, an empty risk plan links the internal control secretary to the form for the first risk', async (t) => {
   const {deps, as, addUnits} = await newOffice(t)
   await addUnits()
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()

@@ -19,7 +19,7 @@ const draftMark = /\(ร่าง\)/
 const scan = {field: 'scan', name: 'ต้นฉบับ.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF\n')}
 
 for (const kind of ['declared', 'kin'])
-  test(`a disclosure is drafted, signed, and archived with its number and scan (${kind})`, async (t) => {
+  test(`an impairment disclosure is drafted, signed, and archived with its number and scan (${kind})`, async (t) => {
     const {chief, auditor, governor, engagement, agency} = await opened(t)
     const team = `${engagement}/team`
     const officialId = chief.caller.actor.officialId ?? ''
@@ -88,7 +88,7 @@ test('a working paper is marked as a draft until it is reviewed, and has a clean
 })
 
 for (const departure of ['retirement', 'transfer'])
-  test(`after a ${departure} the successor signs, although the role of the former head has not ended`, async (t) => {
+  test(`after the chief auditor's ${departure} the successor is named as signer, even if the former role assignment has not ended`, async (t) => {
     const {deps, id, unit, staff, chief, auditor} = await auditOffice(t)
     const signerName = async () => (await read(auditor, '/audit/schedule/print')).signerName
     t.is(await signerName(), 'หัวหน้าตรวจสอบ')
@@ -101,7 +101,7 @@ for (const departure of ['retirement', 'transfer'])
     t.is(await signerName(), 'หัวหน้าคนใหม่')
   })
 
-test('the objections to a plan are printed on its draft and its routing slip, but are not archived', async (t) => {
+test('the warnings about a plan are printed on its draft and its approval slip, but not on the archived plan', async (t) => {
   const office = await planned(t)
   const {chief, auditor, governor, plan, agency} = office
   await send(t, chief, `${plan}/items`, item(office))
@@ -130,7 +130,7 @@ test('a response that comes after the report was proposed is printed on the rout
   t.regex(await printedText(office.governor.client, print), /ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย.*ใบสำคัญมีครบ/)
 })
 
-test('the signer is told of a notice without audit days, and of scheduled days after a retirement', async (t) => {
+test('the printed notice warns if it has no audit dates, and the printed schedule warns of days after an auditor’s retirement', async (t) => {
   const {deps, chief, auditor, other, engagement, place} = await toPlace(t)
   const notice = () => printedText(chief.client, `${engagement}/notice/print`)
   const schedule = () => printedText(chief.client, '/audit/schedule/print?year=2571')
@@ -142,7 +142,7 @@ test('the signer is told of a notice without audit days, and of scheduled days a
   t.regex(await schedule(), /พ้นจากหน่วย/)
 })
 
-test('the verb of a title is not repeated, except in a request that was proposed with it', async (t) => {
+test('a report does not repeat the word for "audit" before the engagement’s title, unless its request was submitted that way', async (t) => {
   const office = await hearing(t)
   const {
     deps: {db},
@@ -158,7 +158,7 @@ test('the verb of a title is not repeated, except in a request that was proposed
   t.is((await reportApproval.draw(db, engagementId))?.title, title)
 })
 
-test('a request to amend a finding quotes the title only if it was frozen with the quotation', async (t) => {
+test('a request to amend a finding puts the audit’s title in quotation marks only if it was submitted that way', async (t) => {
   const office = await hearing(t)
   const id = idIn(await office.amends(await office.issued()))
   const draw = (names?: Record<string, string>) => editionApproval.draw(office.deps.db, id, names)

@@ -12,7 +12,10 @@ const span = spanOfYear(2571)
 const calendar = calendarOf([], [2027, 2028])
 const openMonths: number[] = [...fiscalMonths]
 
-/** `departures` has, for each auditor, the number of days into the year after which he is gone, or null if he stays. */
+/**
+ * Builds an audit unit with its monthly capacity. `departures` gives, for each auditor, the number of days into the
+ * year at which the auditor leaves, or null if the auditor stays.
+ */
 function unitWith(departures: readonly (number | null)[]) {
   const auditors = departures.map((_, at) => `auditor ${at}`)
   const leaves = departures.flatMap((days, at) =>
@@ -33,7 +36,10 @@ const audit = (id: string, personDays: number, more: Partial<NewDemand> = {}): N
   ...more,
 })
 
-/** A unit and audits that need at most this share of its working days. Most of the audits want the first quarter. */
+/**
+ * Generates an audit unit and audits that need at most `share` of its working days. Most of the audits prefer the first
+ * quarter.
+ */
 const anyYear = (share: number) =>
   fc
     .record({
@@ -75,7 +81,7 @@ test('if the year has room for the audits, no period gets more person-days than 
   )
 })
 
-test('the schedule’s proposal places every day of a spread plan that needs two thirds of the working days', (t) => {
+test('a plan spread over the months can be fully scheduled if it needs at most two thirds of the working days', (t) => {
   const unplaced = fc.sample(anyYear(2 / 3), {seed: 2571, numRuns: 40}).flatMap(({audits, auditors, leaves}) => {
     const works = audits.map(({id, personDays, months, times}) => ({
       ...{what: id, unplaced: personDays, months, times, isOrdered: false, risk: null, level: null},
@@ -104,7 +110,7 @@ test('an auditor who has left or is barred adds nothing to the capacity', (t) =>
   t.deepEqual(monthsOf(null, ['auditor 1']), [10, 11])
 })
 
-test('an audit for which the year has no room gets all months', (t) => {
+test('an audit that exceeds the year’s capacity is marked as not fitting and is assigned all months', (t) => {
   const chosen = spreadOverMonths(unitWith([60]), [[audit('small', 10)], [audit('large', 60)]])
   t.like(chosen.get('small'), {fits: true})
   t.deepEqual(chosen.get('large'), {months: openMonths, fits: false})

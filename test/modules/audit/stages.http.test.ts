@@ -11,7 +11,7 @@ import {programOf} from '../../support/services/tokens.ts'
 
 type Typed = Record<string, string | string[]>
 
-/** An engagement that came this far by the single forms. */
+/** Sets up an engagement and advances it to `state` through the individual step forms. */
 async function officeAt(t: ExecutionContext, state: EngagementState) {
   const office = await engagementOffice(t)
   for (const {come} of stages.slice(0, stages.findIndex((each) => each.state === state) + 1)) await come(t, office)
@@ -20,7 +20,7 @@ async function officeAt(t: ExecutionContext, state: EngagementState) {
   return {...office, ...office.people, ofFinding, responses: `/audits/${idIn(office.engagement)}/responses`}
 }
 
-/** A form as it is shown now, to be sent with what is typed over it. */
+/** Opens a form, and returns its current values with functions that submit those values plus overrides. */
 async function open(who: Staff, path: string) {
   const {form, action}: {form: FormModel; action: string} = await read(who, path)
   const values = form.list.map(({name, kind, value, options}) => [
@@ -42,7 +42,7 @@ const idOf = ({caller}: Staff) => caller.actor.officialId ?? ''
 const prepared = {fromDay: '8/11/2570', toDay: '10/11/2570', scope: 'ปี 2570', letter: 'มห 1'}
 const interest = {what: 'ญาติเป็นผู้รับจ้าง', declaredOn: today}
 
-test('a preparation names all that the notice lacks at once, and saves nothing', async (t) => {
+test('the preparation form reports all fields missing for the audit notice together, and saves nothing', async (t) => {
   const {chief, auditor, engagement, deps} = await officeAt(t, 'planned')
   const form = await open(chief, `${engagement}/preparation`)
   const empty = await form.post({team: [], onDay: '16/1/2570'})
@@ -58,7 +58,7 @@ test('a preparation names all that the notice lacks at once, and saves nothing',
   t.deepEqual(await deps.db.selectFrom('engagementMember').selectAll().execute(), [])
 })
 
-test('the plan’s auditors are the team, apart from one who is barred', async (t) => {
+test('the team defaults to the plan item’s auditors, except any auditor with an impairment', async (t) => {
   const {chief, auditor, engagement, auditors} = await officeAt(t, 'planned')
   t.deepEqual((await open(chief, `${engagement}/preparation`)).shown.team, auditors)
   await send(t, auditor, `${engagement}/team/impairments`, interest)
@@ -67,7 +67,7 @@ test('the plan’s auditors are the team, apart from one who is barred', async (
   t.deepEqual(wrongFields(await form.post({...prepared, team: auditors})), ['team'])
 })
 
-test('the schedule’s warnings are answered for each auditor, and an answer survives other errors', async (t) => {
+test('scheduling warnings must be accepted for each auditor, and stay on the form when other fields have errors', async (t) => {
   const {chief, engagement, auditors, deps} = await officeAt(t, 'planned')
   const form = await open(chief, `${engagement}/preparation`)
   const accept = auditors.map((id) => `${id}.outsideMonths`)
@@ -86,7 +86,7 @@ test('the schedule’s warnings are answered for each auditor, and an answer sur
   t.deepEqual(await deps.db.selectFrom('engagementSlot').select(['personDays', 'reason']).execute(), [slot, slot])
 })
 
-test('a preparation is saved without the notice, which later goes out with the same days and another lead', async (t) => {
+test('a preparation can be saved without sending the notice, which is sent later with the same dates and a different lead', async (t) => {
   const office = await officeAt(t, 'planned')
   const {chief, auditor, engagement, deps} = office
   const first = await open(chief, `${engagement}/preparation`)
@@ -99,7 +99,7 @@ test('a preparation is saved without the notice, which later goes out with the s
   t.regex((await read(chief, `${engagement}/notice/print`)).team[0], /สอง.*หัวหน้าคณะ/)
 })
 
-test('a notice without audit days, or with days that have passed, is asked back once', async (t) => {
+test('a notice with no audit dates or with past dates needs one extra confirmation', async (t) => {
   const {chief, engagement, deps} = await officeAt(t, 'planned')
   await (await open(chief, `${engagement}/preparation`)).post({scope: 'ปี 2570', notify: ''})
   deps.clock.today = () => '2027-11-09'
@@ -115,7 +115,7 @@ test('a notice without audit days, or with days that have passed, is asked back 
   t.is((await form.post({letter: 'มห 1', confirmed})).status, 303)
 })
 
-test('a member affirms his independence once, and not against his own declaration', async (t) => {
+test('a team member can affirm independence only once, and not after declaring an impairment', async (t) => {
   const {chief, auditor, engagement} = await officeAt(t, 'notified')
   const {action} = (await read(chief, `${engagement}/team`)).affirm
   await send(t, chief, action)
@@ -124,7 +124,7 @@ test('a member affirms his independence once, and not against his own declaratio
   t.like((await read(chief, `${engagement}/team`)).members, [{affirmedOn: '2027-01-15'}, {affirmedOn: null}])
 })
 
-test('only a person signs with a tick, only what is complete, and he cannot review it', async (t) => {
+test('the sign-off checkbox is refused for an API token and for incomplete work, and the signer cannot then review the work', async (t) => {
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
   const program = await programOf(auditor.client)
   const paper = {...written, reference: 'A-1', sign: 'yes'}
@@ -159,7 +159,7 @@ test('a field that a later step needs is not called optional', async (t) => {
   }
 })
 
-test('ending fieldwork with the draft passes both gates, or saves nothing', async (t) => {
+test('the wrap-up form ends fieldwork and issues the draft report only if the prerequisites of both are met, and otherwise saves nothing', async (t) => {
   const office = await officeAt(t, 'fieldwork')
   const {chief, engagement, agency, deps} = office
   const path = `${engagement}/wrap-up`
@@ -183,7 +183,7 @@ test('ending fieldwork with the draft passes both gates, or saves nothing', asyn
   t.is((await stateOf(office)).state, 'draft-report')
 })
 
-test('only the agency’s head confirms the one response, as he read it and in its writer’s name', async (t) => {
+test('only the unit head confirms the combined response, a stale confirmation is rejected, and the author’s name is kept', async (t) => {
   const {contact, head, auditor, staff, id, responses, ofFinding, deps} = await officeAt(t, 'response')
   const stranger = await staff('unit-head', 'หน่วยอื่น', {unitId: id('สำนักงานจังหวัดมุกดาหาร')})
   for (const who of [auditor, stranger]) t.is((await who.client.get(responses)).status, 404)
@@ -236,7 +236,7 @@ test('the contact is told if the agency’s head has no account to confirm a res
   t.regex((await contact.client.get(responses)).text, /ยังไม่มีบัญชีผู้ใช้/)
 })
 
-test('the report goes up only from the head, after the agency was heard and its objection has a reply', async (t) => {
+test('only the chief auditor submits the report, after the auditee has responded and any objection has a reply', async (t) => {
   const office = await officeAt(t, 'response')
   const {chief, auditor, head, engagement, responses, ofFinding, deps} = office
   const path = `${engagement}/reporting`
@@ -267,7 +267,7 @@ test('the report goes up only from the head, after the agency was heard and its 
   t.deepEqual(await orders(), [])
 })
 
-test('the closing page closes nothing without evidence, and the engagement only for its head', async (t) => {
+test('the closing form requires evidence to close a finding, and closes the engagement only for the chief auditor', async (t) => {
   const office = await officeAt(t, 'follow-up')
   const {chief, auditor, engagement, ofFinding, made} = office
   const path = `${engagement}/closing`
@@ -308,7 +308,7 @@ test('a finding that was verified earlier is closed without a second verificatio
   t.is((await read(chief, engagement)).gate, null)
 })
 
-test('an audit outside the plan gets its objective on the same page', async (t) => {
+test('the preparation form of an unplanned audit also requires an objective', async (t) => {
   const {chief, agency} = await officeAt(t, 'planned')
   const special = {title: 'ตรวจเงินสด', agencyId: agency, kind: 'compliance', specialReason: 'ผู้ว่าสั่ง', personDays: '2'}
   const engagement = await send(t, chief, '/audit/engagements', special)
@@ -325,7 +325,7 @@ test('recording the opening meeting starts the fieldwork', async (t) => {
   t.deepEqual(await deps.db.selectFrom('engagement').select('state').execute(), [{state: 'fieldwork'}])
 })
 
-test('fieldwork starts and ends on the pages of its stages before the minutes are written', async (t) => {
+test('the opening and wrap-up forms start and end fieldwork even without meeting minutes', async (t) => {
   const office = await officeAt(t, 'programme-approved')
   const {deps, chief, engagement} = office
   t.is((await (await open(chief, `${engagement}/opening`)).post()).status, 303)
@@ -337,7 +337,7 @@ test('fieldwork starts and ends on the pages of its stages before the minutes ar
   t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)
 })
 
-test('a report is written on one page, which needs the conclusions only to send it up', async (t) => {
+test('the reporting form saves a draft without conclusions, but requires them to submit the report', async (t) => {
   const {chief, engagement} = await officeAt(t, 'response')
   t.notRegex((await chief.client.get(`${engagement}/report`)).text, /report\/edit/)
   const form = await open(chief, `${engagement}/reporting`)

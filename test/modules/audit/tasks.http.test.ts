@@ -15,13 +15,13 @@ import {officialIn} from '../../support/personnel/officials.ts'
 
 type Group = {id: string; items: {label: string; note: string | null}[]}
 
-/** The tasks that match, each with the group it stands in and the name of its record. */
+/** Lists the user's home page tasks that match `what`, each as its date group, label and record name. */
 const listed = async (who: Staff, what: RegExp): Promise<string[]> =>
   (await read(who, '/')).days.flatMap(({id, items}: Group) =>
     items.map(({label, note}) => `${id} ${label}: ${note?.split(' · ')[0]}`).filter((line) => what.test(line)),
   )
 
-test("an auditor's procedures stand by day, today's first, until their papers are signed", async (t) => {
+test('an auditor’s procedures are listed as tasks by due date, today’s first, until their working papers are signed', async (t) => {
   const {deps, auditor, chief, governor, engagementId, engagement} = await auditedAgency(t)
   const procedure = async (subject: string, dueOn: string | null, more: object = {}) => {
     const row = {id: newId(), engagementId, position: 1, subject, purpose: 'ก', what: 'ก', dueOn, version: 1}
@@ -55,7 +55,7 @@ test("an auditor's procedures stand by day, today's first, until their papers ar
   t.deepEqual((await read(governor, '/')).days, [])
 })
 
-test('an engagement stands with whoever leads it, until it is over', async (t) => {
+test('an engagement is a task for its lead until it is closed or cancelled', async (t) => {
   const {auditor, chief, bring} = await auditedAgency(t)
   const led = (who: Staff) => listed(who, /ปฏิบัติหน้าที่หัวหน้าคณะ/)
   t.deepEqual([await led(chief), await led(auditor)], [['undated ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
@@ -65,7 +65,7 @@ test('an engagement stands with whoever leads it, until it is over', async (t) =
   t.deepEqual(await led(chief), [])
 })
 
-test('a review note waits for the preparer, and its answer for the reviewer', async (t) => {
+test('a review note is a task for the preparer, and once answered it is a task for the reviewer', async (t) => {
   const {deps, auditor, chief, address: path, engagement} = await auditedAgency(t)
   const {accountId} = auditor.caller.actor
   const paper = await paperOf(deps, await engagement(), 'A-1', {
@@ -83,7 +83,7 @@ test('a review note waits for the preparer, and its answer for the reviewer', as
   t.deepEqual(await both(), [0, 0])
 })
 
-test("an agency's answer comes to the team once its head has confirmed it, until the auditors reply", async (t) => {
+test('an auditee’s objection is a task for the team from the unit head’s confirmation until the auditors reply', async (t) => {
   const {deps, unit, staff, auditor, contact, head, issued} = await auditedAgency(t)
   const outside = await staff('auditor', 'นอกคณะ', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const id = await issued()
@@ -99,7 +99,7 @@ test("an agency's answer comes to the team once its head has confirmed it, until
   t.deepEqual(await came(auditor), [])
 })
 
-test('a reply is owed by all auditors, a tort case by the one in charge, and by the head when it is overdue', async (t) => {
+test('a due reply is a task for all auditors; a tort case is a task for the auditor in charge, and also for the chief auditor when overdue', async (t) => {
   const {auditor, chief, agency} = await auditedAgency(t)
   const finding = await send(
     t,
@@ -116,7 +116,7 @@ test('a reply is owed by all auditors, a tort case by the one in charge, and by 
   t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ติดตามความรับผิดทางละเมิด: ถนน'], []])
 })
 
-quick(onceOf(test))('every task stands in the list exactly once, whatever its day', (t) => {
+quick(onceOf(test))('every task appears on Today exactly once, whatever its due date', (t) => {
   const today = '2027-01-15'
   const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
   fc.assert(

@@ -22,7 +22,7 @@ async function office(t: ExecutionContext) {
   const assign = (officialId: string, role = 'member', fromDay = today) =>
     chief.client.post(`${team}/members`, {officialId, role, fromDay})
   const page = () => read(chief, team)
-  /** An official's history: posted to a unit, and then to the audit unit from a day on. */
+  /** Backdates an official's postings: in `unitId` at first, and in the audit unit from the date `on`. */
   const cameFrom = async (officialId: string, unitId: string, on: string) => {
     const {deps} = made
     await deps.db.updateTable('officialPosting').set({validFrom: on}).where('officialId', '=', officialId).execute()
@@ -41,7 +41,7 @@ type Line = {name: string; impairments: Record<string, string | null | {label: s
 const linesOf = (page: {independence: Line[]}, name: RegExp) =>
   page.independence.find((each) => name.test(each.name))?.impairments ?? []
 
-test('the chief auditor assigns a lead and a member, once each; the gate is then free of them', async (t) => {
+test('the chief auditor assigns a lead and a member once each, after which the team no longer blocks the start of fieldwork', async (t) => {
   const {chief, auditor, team, engagement, head, second, assign, page} = await office(t)
   t.regex((await chief.client.get(team)).text, /ยังไม่ได้มอบหมายผู้ตรวจสอบ/)
   t.is((await chief.client.get(`${team}/members/new`)).status, 200)
@@ -59,14 +59,14 @@ test('the chief auditor assigns a lead and a member, once each; the gate is then
   t.is((await auditor.client.get(`${team}/members/new`)).status, 403)
 })
 
-test('only the auditors of the unit are assigned', async (t) => {
+test('only auditors of the audit unit can be assigned to a team', async (t) => {
   const {deps, id, assign} = await office(t)
   const elsewhere = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
   t.regex(problemsOf((await assign(elsewhere)).text), /ผู้ตรวจสอบ/)
   t.is((await assign('x')).status, 422)
 })
 
-test('an auditor who is not on the team reads, and is told why he may not write', async (t) => {
+test('an auditor who is not on the team cannot edit the engagement and is shown why', async (t) => {
   const {auditor, chief, engagement, second, assign} = await office(t)
   const plan = {scope: 'ปีงบประมาณ 2570', criteria: '', risks: '', version: '1'}
   const refused = await auditor.client.post(`${engagement}/plan`, plan)
@@ -78,7 +78,7 @@ test('an auditor who is not on the team reads, and is told why he may not write'
   t.is((await chief.client.post(`${engagement}/plan`, {...plan, version: '2'})).status, 303, 'the head always may')
 })
 
-test('the lead is changed from today on; who led stays as a member; a stale page is told', async (t) => {
+test('a change of lead applies from today, the former lead stays as a member, and a stale form gets a conflict', async (t) => {
   const {deps, chief, head, second, assign, page} = await office(t)
   await assign(second, 'lead', '1/1/2570')
   await assign(head, 'member', '1/1/2570')
@@ -96,7 +96,7 @@ test('the lead is changed from today on; who led stays as a member; a stale page
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('an auditor removed in the middle leaves his papers; the page says what he leaves open', async (t) => {
+test('an auditor removed mid-engagement loses write access, and the team page lists their unfinished work', async (t) => {
   const {deps, chief, auditor, engagement, team, second, assign, page} = await office(t)
   await assign(second, 'lead', '1/1/2570')
   const engagementId = idIn(engagement)
@@ -135,7 +135,7 @@ test('an auditor removed in the middle leaves his papers; the page says what he 
   t.is((await chief.client.post(`${team}/members/${newId()}/removal`, {version: '1'})).status, 404)
 })
 
-test('a look-back bars, with its reason at the field, whatever is disclosed; a day over a year does not', async (t) => {
+test('an auditor who served at the agency within the past year cannot be assigned, but one who left a day earlier can', async (t) => {
   const {id, chief, team, head, second, assign, cameFrom, page} = await office(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   await cameFrom(second, agency, '2026-01-16')
@@ -148,7 +148,7 @@ test('a look-back bars, with its reason at the field, whatever is disclosed; a d
   t.like(linesOf(await page(), /สอง/)[0], {disclose: null, state: {label: 'มอบหมายไม่ได้', tone: 'attention'}})
 })
 
-test('a posting in a group under the agency, or in an agency since merged into it, is found in the records', async (t) => {
+test('the cooling-off check includes postings in a group under the agency and in an agency since merged into it', async (t) => {
   const {deps, id, chief, head, second, cameFrom, merge} = await office(t)
   const agencyId = id('สำนักงานจังหวัดมุกดาหาร')
   const ordered = await send(t, chief, '/audit/engagements', {
@@ -175,7 +175,7 @@ test('a posting in a group under the agency, or in an agency since merged into i
   t.is(await lookBacks(/หนึ่ง/), 1)
 })
 
-test('work planned for after the year cannot start within it', async (t) => {
+test('work scheduled for after an auditor’s cooling-off year cannot start within that year', async (t) => {
   const {deps, chief, agency, second, cameFrom} = await office(t)
   await cameFrom(second, agency, '2026-06-01')
   const work = await send(t, chief, '/audit/engagements', {
@@ -212,7 +212,7 @@ test('work planned for after the year cannot start within it', async (t) => {
   t.regex(problemsOf(start.text), /เหตุ/)
 })
 
-test('the chief auditor’s own look-back cannot be disclosed away', async (t) => {
+test('disclosure does not lift the chief auditor’s own cooling-off period', async (t) => {
   const {id, chief, team, head, assign, cameFrom} = await office(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   await cameFrom(head, agency, '2026-06-01')
@@ -223,7 +223,7 @@ test('the chief auditor’s own look-back cannot be disclosed away', async (t) =
   t.is((await assign(head)).status, 422)
 })
 
-test('who becomes impaired on the team is shown to be removed, and the gate is shut', async (t) => {
+test('a team member who becomes impaired is marked for removal and blocks the start of fieldwork', async (t) => {
   const {chief, auditor, engagement, team, second, assign} = await office(t)
   await assign(second, 'lead')
   const declared = {what: 'ได้รับการทาบทามให้ไปดำรงตำแหน่งที่หน่วยรับตรวจ', declaredOn: today}
@@ -243,7 +243,7 @@ test('who becomes impaired on the team is shown to be removed, and the gate is s
   t.is((await auditor.client.get(`${team}/impairments/new`)).status, 200)
 })
 
-test('words an auditor declares are for him, his head and the governor; the unit hears that there is something', async (t) => {
+test('only the auditor, the chief auditor and the governor read a declared impairment; other auditors see only that it exists', async (t) => {
   const {deps, chief, auditor, governor, staff, unit, team, engagement} = await office(t)
   const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const secret = 'คู่สมรสเป็นผู้รับจ้างของหน่วยงานนี้'
@@ -259,7 +259,7 @@ test('words an auditor declares are for him, his head and the governor; the unit
   t.false((await third.client.get('/trail')).text.includes(secret))
 })
 
-test('the chief auditor discloses his own, with a safeguard and a letter; then he may be assigned, and it is printed', async (t) => {
+test('the chief auditor can be assigned after disclosing their own impairment with a safeguard and a letter, and the disclosure can be printed', async (t) => {
   const {chief, auditor, governor, team, head, assign, page} = await office(t)
   await send(t, chief, `${team}/impairments`, {what: 'เคยเป็นที่ปรึกษาโครงการนี้', declaredOn: today})
   t.is((await assign(head)).status, 422)
@@ -283,7 +283,7 @@ test('the chief auditor discloses his own, with a safeguard and a letter; then h
   t.regex((await read(governor, print)).signerName, /หนึ่ง/)
 })
 
-test('kin are kept by the auditor and his head, seen by nobody else; at the agency they bar', async (t) => {
+test('only the auditor and the chief auditor see an auditor’s relatives, and a relative at the agency bars assignment', async (t) => {
   const {deps, id, chief, auditor, governor, staff, unit, team, second, assign, page} = await office(t)
   const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const path = `/audit/auditors/${second}/kin`
@@ -318,7 +318,7 @@ test('kin are kept by the auditor and his head, seen by nobody else; at the agen
   t.is((await assign(second)).status, 303)
 })
 
-test('duties recorded of an auditor, and advice he gave the agency, are found', async (t) => {
+test('the impairment check finds an auditor’s other duties and consulting work for the agency', async (t) => {
   const {chief, head, second, agency, assign, page} = await office(t)
   await send(t, chief, `/audit/auditors/${head}/duties`, {
     kind: 'committee',
@@ -339,7 +339,7 @@ test('duties recorded of an auditor, and advice he gave the agency, are found', 
   t.regex(problemsOf((await assign(second)).text), /ให้คำปรึกษาการควบคุมภายใน/)
 })
 
-test('impairments of many auditors are found in one query, and the page in as many for one as for many', async (t) => {
+test('impairments of many auditors load in one query, and the team page’s query count does not grow with the auditors', async (t) => {
   const {deps, chief, unit, engagement, team} = await office(t)
   const row = await visibleEngagement(deps.db, chief.caller.ability, idIn(engagement))
   if (!row) throw new Error('no engagement')
@@ -358,7 +358,7 @@ test('impairments of many auditors are found in one query, and the page in as ma
   t.is(queries.count(), few)
 })
 
-test('who is to join later stands before the gate as those who are there, once the work begins sooner than planned', async (t) => {
+test('a future team member’s cooling-off period blocks fieldwork if the work begins sooner than planned', async (t) => {
   const {deps, chief, agency, engagement, head, second, assign, cameFrom} = await office(t)
   await cameFrom(second, agency, '2026-07-01')
   const slot = {what: `engagement.${idIn(engagement)}`, officialId: head, toDay: '12/11/2570', personDays: '3'}
@@ -371,7 +371,7 @@ test('who is to join later stands before the gate as those who are there, once t
   t.regex((await blocksOf(chief, engagement)).join(), /มีเหตุบั่นทอนความเป็นอิสระที่ยังไม่ได้จัดการ 1 เรื่อง/)
 })
 
-test('the chief auditor who served at the agency within the year signs nothing of its audit, though he need not be on the team', async (t) => {
+test('a chief auditor who served at the agency within the past year cannot sign anything in its audit, even when not on the team', async (t) => {
   const {chief, agency, engagement, head, cameFrom} = await office(t)
   await cameFrom(head, agency, '2026-07-01')
   await send(t, chief, `${engagement}/programme/procedures`, procedure())

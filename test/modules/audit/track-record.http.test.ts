@@ -12,7 +12,9 @@ const list = '/audit/universe'
 const road = 'โครงการปรับปรุงถนน'
 type Listed = {href: string; name: string; lastAuditedOn: string | null}
 
-/** An engagement for the road of 2571, whose course a test sets. */
+/**
+ * Sets up an engagement for the road project of fiscal year 2571, with functions that set its status and add findings.
+ */
 async function underWay(t: ExecutionContext) {
   const office = await opened(t)
   const {deps, chief, engagement, agency} = office
@@ -46,7 +48,7 @@ async function underWay(t: ExecutionContext) {
 
 const ended = {state: 'follow-up', fieldworkEndedOn: '2026-12-18'} as const
 
-test('a thing was last audited when the fieldwork of its engagement ended', async (t) => {
+test('an auditable area’s last audit date is the end date of its engagement’s fieldwork', async (t) => {
   const {bring, listed, chief, engagement, road: path} = await underWay(t)
   t.is((await listed(2571)).lastAuditedOn, null, 'planned is not audited')
   await bring(ended)
@@ -61,7 +63,7 @@ test('a thing was last audited when the fieldwork of its engagement ended', asyn
   t.is((await listed(2571)).lastAuditedOn, null)
 })
 
-test('a thing is the same in the next years, copied, renamed or typed anew, and what was typed counts too', async (t) => {
+test('an auditable area keeps its audit history in later years when copied, renamed or re-entered, and manually entered history also counts', async (t) => {
   const {bring, found, listed, said, chief, agency} = await underWay(t)
   await send(t, chief, `${list}/copies/2572`)
   await bring(ended)
@@ -82,7 +84,7 @@ test('a thing is the same in the next years, copied, renamed or typed anew, and 
   t.regex((await read(chief, plan)).matrix.rows[0].track, /5 ม\.ค\. 2570 · ข้อตรวจพบค้าง 3 ข้อ/)
 })
 
-test('the sheet has the same facts, and brought into another year it counts no finding twice', async (t) => {
+test('the export includes the audit history, and importing it into another year counts no finding twice', async (t) => {
   const {bring, found, listed, said, chief, agency} = await underWay(t)
   await bring(ended)
   await found('issued', 'issued')
@@ -101,7 +103,7 @@ test('the sheet has the same facts, and brought into another year it counts no f
   })
 })
 
-test('an engagement outside the plan counts for the thing it is tied to, until it is untied', async (t) => {
+test('an unplanned engagement counts for the auditable area it is linked to, until it is unlinked', async (t) => {
   const {chief, auditor, governor, agency, engagementId, id} = await audited(t, ended)
   const path = await send(t, chief, list, thing(agency))
   const other = await send(t, chief, list, thing(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))

@@ -32,7 +32,7 @@ async function desk(t: ExecutionContext) {
   return {...office, send, rowsAt}
 }
 
-once('the universes that offices keep give their right results', async (t) => {
+once('each sample audit universe workbook imports with the expected row errors', async (t) => {
   const {send, rowsAt} = await desk(t)
   const good = ['', '', '', '', '']
   const name = 'ชื่อโครงการ/กิจกรรม'
@@ -54,7 +54,7 @@ once('the universes that offices keep give their right results', async (t) => {
   }
 })
 
-once('the example file gives the same items in every layout and mixture', async (t) => {
+once('the example file yields the same items in every layout and combination of layouts', async (t) => {
   const {deps, auditor, send, rowsAt} = await desk(t)
   const example = await fetch(`${auditor.client.url}/audit/universe/import/example.xlsx`, {
     headers: {cookie: auditor.cookie},
@@ -73,7 +73,7 @@ once('the example file gives the same items in every layout and mixture', async 
   for (const forms of mixtures) t.deepEqual(values(forms), values([]), forms.join())
 })
 
-once('agencies may stand between the rows or in the title, and a table without kinds is asked for one', async (t) => {
+once('agencies are read from subheading rows or the title, and a missing type column prompts for a type', async (t) => {
   const {auditor, id, send, rowsAt} = await desk(t)
   const between = await send(csv('ชื่อ,ประเภท,วงเงิน', treasury, 'ก,Assets,1', `2. ${health}`, 'ข,Assets,2'))
   t.like(await rowsAt(between), [{input: {agencyId: id(treasury)}}, {input: {agencyId: id(health)}}])
@@ -82,13 +82,13 @@ once('agencies may stand between the rows or in the title, and a table without k
   t.like(await rowsAt(location), [{agency: health, input: {kind: 'project'}}])
 })
 
-once('millions and percentages are not taken for baht', async (t) => {
+once('columns in millions or percentages are not read as baht', async (t) => {
   const {send, rowsAt} = await desk(t)
   const file = csv('หน่วยงาน,ประเภท,ชื่อ,งบประมาณ (ล้านบาท),เบิกจ่าย (ร้อยละ),ผลการเบิกจ่าย (%)', `${health},Assets,ก,4.85,2,2`)
   t.like(await rowsAt(await send(file)), [{input: {budget: null, disbursed: null}}])
 })
 
-test('an unknown heading and word are asked once and remembered, for the auditors alone', async (t) => {
+test('the import asks once about an unknown heading or value, and saves the choice for auditors only', async (t) => {
   const {auditor, chief, staff, id, send} = await desk(t)
   const {client} = auditor
   const file = csv('หน่วยงาน,ประเภท,สิ่งที่จะดู', 'สสจ.,Assets,ก', 'สสจ.,Assets,ข', `${treasury},Assets,ค`)

@@ -47,7 +47,7 @@ async function preview(t: ExecutionContext, who: Staff, bytes: Uint8Array, name?
 const outcomes = (items: Shown[]) =>
   [...items].sort((a, b) => a.row - b.row).map(({badge, problems}) => [badge.label, ...problems])
 
-test('a workbook is shown row by row before it takes effect: new, there already, or refused with every reason', async (t) => {
+test('the preview marks each row as new, existing, or rejected with all its errors, and adds nothing', async (t) => {
   const {auditor, id} = await auditOffice(t)
   await send(t, auditor, list, thing(id(treasury), {name: 'โครงการ ถนน'}))
   const bad = {kind: 'ปราสาท', budgetSource: 'ธนาคาร', budget: 'มาก', lastAuditedOn: '31/2/2568', openFindings: 'สอง'}
@@ -77,7 +77,7 @@ test('a workbook is shown row by row before it takes effect: new, there already,
   t.is((await read(auditor, `${list}?year=2571`)).total, 1, 'nothing has happened yet')
 })
 
-test('what is new comes in whole and once; the rest is left alone', async (t) => {
+test('applying an import adds each new row once and skips the rejected rows', async (t) => {
   const {auditor, governor} = await auditOffice(t)
   const {address} = await preview(t, auditor, await fileOf([row('หนึ่ง'), row('สอง', {kind: 'ปราสาท'}), row('สาม')]))
   t.is((await governor.client.post(`${address}/application`)).status, 403, 'the governor reads, and drafts nothing')
@@ -105,7 +105,7 @@ test('an import that is discarded leaves nothing behind', async (t) => {
   t.is((await read(auditor, `${list}?year=2571`)).total, 0)
 })
 
-test('a file that is none, is empty or lacks a column is refused at the file', async (t) => {
+test('an unreadable or empty file, or one that lacks a column, is rejected with an error at the file field', async (t) => {
   const {auditor} = await auditOffice(t)
   const lacking = writeWorkbook({sheet: 'x', headings: ['หน่วยรับตรวจ', 'งบประมาณ'], rows: [['ก', 1]]})
   const refused = await sendAsProgram(auditor, `${list}/import`, {year: '2571'}, await lacking)
@@ -127,7 +127,7 @@ test('a file that is none, is empty or lacks a column is refused at the file', a
   t.is((await upload(auditor, await fileOf([row('ก')]), 'x.xlsx', {year: 'ปีหน้า'})).status, 422)
 })
 
-test('titles above the headings, other headings and a text file are understood as well', async (t) => {
+test('the import accepts title rows above the headings, alternative headings and CSV files', async (t) => {
   const {auditor} = await auditOffice(t)
   const titled = await writeWorkbook({
     sheet: 'x',
@@ -139,7 +139,7 @@ test('titles above the headings, other headings and a text file are understood a
   t.deepEqual(outcomes((await preview(t, auditor, csv, 'ขอบเขต.csv')).items), [['ใหม่']])
 })
 
-test('a formula that was never calculated and a cell that holds an error are told, not guessed', async (t) => {
+test('an uncalculated formula and an error cell are reported as row errors', async (t) => {
   const {auditor} = await auditOffice(t)
   const text = (value: string) => `<c t="inlineStr"><is><t>${value}</t></is></c>`
   const heads = ['หน่วยรับตรวจ', 'ประเภท', 'ชื่อโครงการ/กิจกรรม', 'งบประมาณ (บาท)'].map(text).join('')
@@ -156,7 +156,7 @@ test('a formula that was never calculated and a cell that holds an error are tol
   for (const told of [formula?.[1], error?.[1]]) t.regex(told ?? '', /^งบประมาณ \(บาท\): /)
 })
 
-test('what was exported and is imported again is there already, in either language', async (t) => {
+test('re-importing an export marks every row as existing, in either language', async (t) => {
   const {deps, unit, auditor, id} = await auditOffice(t)
   const {cookie, client} = auditor
   const kinds = [
@@ -192,7 +192,7 @@ test('what was exported and is imported again is there already, in either langua
   }
 })
 
-test('five thousand rows are shown and come in', async (t) => {
+test('five thousand rows can be previewed and imported', async (t) => {
   const {auditor} = await auditOffice(t)
   const rows = Array.from({length: 5000}, (_, at) => row(`โครงการที่ ${at}`, {detail: 'รายละเอียด'.repeat(20)}))
   const {address, total} = await preview(t, auditor, await fileOf(rows))
@@ -203,7 +203,7 @@ test('five thousand rows are shown and come in', async (t) => {
   t.is((await read(auditor, `${list}?year=2571`)).total, 5000)
 })
 
-test('more than a year can hold is refused at the file', async (t) => {
+test('a file with more than the 20,000 items allowed per year is rejected', async (t) => {
   const {auditor} = await auditOffice(t)
   const rows = Array.from({length: 20_001}, (_, at) => row(`โครงการที่ ${at}`))
   const sent = await upload(auditor, await fileOf(rows))
@@ -211,7 +211,7 @@ test('more than a year can hold is refused at the file', async (t) => {
   t.regex(problemsOf(sent.text), /20,000/)
 })
 
-test('an item that is there already with another budget is named with that column', async (t) => {
+test('the preview names the differing column when an existing item has another budget', async (t) => {
   const {chief} = await auditOffice(t)
   const {address} = await preview(t, chief, await fileOf([row('ฝาย'), row('ถนน')]))
   await send(t, chief, `${address}/application`)

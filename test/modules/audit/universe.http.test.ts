@@ -32,7 +32,7 @@ async function exported({client, cookie}: Staff, path: string) {
   return rows.slice(1).map(({cells}) => cells)
 }
 
-test('a thing is added with its money, changed, and removed again', async (t) => {
+test('an auditable area can be added with its budget, edited and removed', async (t) => {
   const {auditor, agency, add} = await universe(t)
   const path = await add({disbursed: '250,000.50', openFindings: '๒', lastAuditedOn: '15 มี.ค. 2568'})
   const page = await auditor.client.get(path)
@@ -47,7 +47,7 @@ test('a thing is added with its money, changed, and removed again', async (t) =>
   t.is((await read(auditor, `${list}?year=2571`)).total, 0)
 })
 
-test('of two who change one thing the second is told, and what he typed is still there', async (t) => {
+test('when two users edit one auditable area, the second gets a conflict and keeps the input', async (t) => {
   const {auditor, chief, agency, add} = await universe(t)
   const path = await add()
   t.is((await auditor.client.post(path, {...thing(agency, {name: 'ของคนแรก'}), version: '1'})).status, 303)
@@ -58,7 +58,7 @@ test('of two who change one thing the second is told, and what he typed is still
   t.is((await read(chief, path)).title, 'ของคนแรก')
 })
 
-test('everything that is wrong is told at once, each at its field', async (t) => {
+test('all validation errors are shown at once, each at its field', async (t) => {
   const {auditor, agency} = await universe(t)
   const wrong = {...thing(agency), kind: 'castle', name: ' ', budgetSource: 'bank', budget: 'มาก', disbursed: '-5'}
   const sent = await auditor.client.post(list, {
@@ -92,7 +92,7 @@ test('everything that is wrong is told at once, each at its field', async (t) =>
     t.is((await auditor.client.post(list, {...thing(agency), ...odd})).status, 422, JSON.stringify(odd))
 })
 
-test('the same form sent twice adds one thing', async (t) => {
+test('submitting the same form twice adds one auditable area', async (t) => {
   const {auditor, agency} = await universe(t)
   const form = {...thing(agency), submission: newId()}
   const first = await auditor.client.post(list, form)
@@ -101,7 +101,7 @@ test('the same form sent twice adds one thing', async (t) => {
   t.is((await read(auditor, `${list}?year=2571`)).total, 1)
 })
 
-test('money of a department lies outside the unit’s remit, and that of the province within', async (t) => {
+test('a department’s budget is outside the audit unit’s remit, and the province’s budget is within it', async (t) => {
   const {auditor, add} = await universe(t)
   const outside = await add({budgetSource: 'department', name: 'ระบบของกรม'})
   await add({name: 'โครงการของจังหวัด'})
@@ -116,7 +116,7 @@ test('money of a department lies outside the unit’s remit, and that of the pro
   )
 })
 
-test('a list is searched and narrowed, and each narrowing is a chip that leads back', async (t) => {
+test('the list can be searched and filtered, and each filter has a chip that removes it', async (t) => {
   const {auditor, id, add} = await universe(t)
   await add({name: 'โครงการถนนสายบุญ'})
   await add({name: 'การใช้รถราชการ', kind: 'vehicles', budgetSource: 'interior'})
@@ -146,7 +146,7 @@ test('a list is searched and narrowed, and each narrowing is a chip that leads b
   t.regex(none.text, /ไม่พบรายการตามเงื่อนไข/)
 })
 
-test('over the pages every thing comes once, in the order of agencies and names', async (t) => {
+test('paging lists every auditable area once, sorted by agency and name', async (t) => {
   const {deps, unit, chief} = await universe(t)
   const words = ['ก่อสร้าง', 'เกษตร', 'แกะ', 'กุ้ง', 'ไก่', 'ขนส่ง']
   await manyThings(deps, unit, 120, (at, agencies) => ({
@@ -187,7 +187,7 @@ test('the export holds exactly what the list shows, and a formula in a name is t
   t.is(said.length, 3, 'whoever took the universe along stands in the trail')
 })
 
-test('a year begins with what stood in the one before, once, and without what belonged to closed agencies', async (t) => {
+test('copying the previous year adds each auditable area once and skips those of closed agencies', async (t) => {
   const {chief, auditor, id, add, staff, merge} = await universe(t)
   const road = await add({name: 'โครงการถนน'})
   await auditor.client.post(`${road}/risk`, scores('3'))
@@ -212,7 +212,7 @@ test('a year begins with what stood in the one before, once, and without what be
   t.true([403, 404].includes((await head.client.post(`${list}/copies/2573`, {})).status))
 })
 
-test('copying from last year is offered as long as something is left to copy, whatever it was renamed to since', async (t) => {
+test('copying from last year is offered only while uncopied areas remain, and a renamed copy still counts as copied', async (t) => {
   const {chief, id, add, merge} = await universe(t)
   const offered = async () => (await read(chief, `${list}?year=2572`)).copy !== null
   t.false(await offered(), 'last year is empty')
@@ -234,7 +234,7 @@ test('copying from last year is offered as long as something is left to copy, wh
   t.false(await offered(), 'its agency is closed')
 })
 
-test('a page of the list costs three queries however much there is, and its beginning two until something changes', async (t) => {
+test('a list page takes three queries at any list size, and the first page takes two until the data changes', async (t) => {
   const {deps, unit, chief, add} = await universe(t)
   await manyThings(deps, unit, 60, (at) => ({name: `เรื่อง ${at}`}))
   const beginning = `${list}?year=2571`
@@ -258,7 +258,7 @@ test('a page of the list costs three queries however much there is, and its begi
   t.true((await read(chief, `${beginning}&kind=project`)).items.some(({name}: Item) => name === 'กกก เรื่องใหม่'))
 })
 
-test('filters are a page of their own, or a part of the list for a script', async (t) => {
+test('the filters are served as a full page, or as a fragment for an htmx request', async (t) => {
   const {auditor, agency, add} = await universe(t)
   await add()
   const address = /href="([^"]+filters[^"]*)"/.exec(
@@ -273,7 +273,7 @@ test('filters are a page of their own, or a part of the list for a script', asyn
   t.regex(part.text, /<details class="list-filters" id="filters" open>/)
 })
 
-test('a program that reads only the plain file name of a workbook gets the real one where that is ASCII', async (t) => {
+test('the export’s plain filename parameter is the real file name when that name is ASCII', async (t) => {
   const {chief} = await auditOffice(t)
   const named = async (lang: string) =>
     (await chief.client.get(`${list}/export.xlsx?year=2571&lang=${lang}`)).headers.get('content-disposition') ?? ''

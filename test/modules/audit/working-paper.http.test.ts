@@ -40,7 +40,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
   t.is((await chief.client.get(`/audit/papers/${path.split('/').at(-1)}`)).location, path)
 })
 
-test('the button to sign is for who may: others who write there are told why they may not', async (t) => {
+test('the sign button appears only for users who may sign, and other auditors are shown why they may not', async (t) => {
   const {auditor, chief, deps, engagementId, paper, sign, read} = await fieldwork(t)
   const address = await paper(chief)
   const offered = await read(chief, address)
@@ -59,7 +59,7 @@ test('the button to sign is for who may: others who write there are told why the
   t.regex(barred.waits.title, /เหตุบั่นทอนความเที่ยงธรรม/)
 })
 
-test('a change after the signatures makes it a draft, and they stay with what they said then', async (t) => {
+test('editing a signed working paper returns it to draft, and each signature keeps the text that was signed', async (t) => {
   const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
   const path = await paper()
   await sign(auditor, path)
@@ -78,7 +78,7 @@ test('a change after the signatures makes it a draft, and they stay with what th
   t.regex((await chief.client.get(path)).text, /ณ การแก้ไขครั้งที่ 1/)
 })
 
-test('of two who edit one paper the second sees both texts, and loses none', async (t) => {
+test('when two users edit one working paper, the second sees both texts and neither text is lost', async (t) => {
   const {auditor, chief, paper, read} = await fieldwork(t)
   const path = await paper()
   const {version} = await read(auditor, path)
@@ -114,7 +114,7 @@ test('a procedure of the programme leads to its working paper, with its subject 
   t.regex(note, /: เงินยืม → /, 'the history tells of the procedure it belonged to')
 })
 
-test('everything wrong with a paper is told at once at its fields, and a reference is used once', async (t) => {
+test('all errors in a working paper are shown at once at their fields, and a reference must be unique', async (t) => {
   const {auditor, papers, paper} = await fieldwork(t)
   await paper()
   const wrong = await auditor.client.post(papers, {...written, reference: 'หนึ่ง', title: ''})
@@ -127,7 +127,7 @@ test('everything wrong with a paper is told at once at its fields, and a referen
   t.is((await auditor.client.getJson(`${papers}/new`)).json().form.fields.reference.value, 'A-2')
 })
 
-test('what is missing keeps a paper from being signed, and one begun by mistake can be taken out', async (t) => {
+test('an incomplete working paper cannot be signed, and only an unsigned one can be removed', async (t) => {
   const {auditor, papers, paper, sign, read} = await fieldwork(t)
   const path = await paper(auditor, {conclusion: '', result: ''})
   t.is((await sign(auditor, path)).status, 409)
@@ -139,7 +139,7 @@ test('what is missing keeps a paper from being signed, and one begun by mistake 
   t.is((await auditor.client.post(`${signed}/removal`)).status, 409, 'not one that was signed')
 })
 
-test('papers are written in fieldwork and until the report is final, and the page says why not otherwise', async (t) => {
+test('working papers are editable from fieldwork until the final report, and at other times the page explains why not', async (t) => {
   const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign, review} = await fieldwork(t)
   const planned = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'planned')
   t.is((await chief.client.post(`/audit/engagements/${planned}/papers`, {...written, reference: 'A-1'})).status, 409)
@@ -154,7 +154,7 @@ test('papers are written in fieldwork and until the report is final, and the pag
   t.regex((await auditor.client.get(path)).text, /เสนอรายงานแล้ว/)
 })
 
-test('an auditor who is not on the team reads and reviews, and is told why he may not write', async (t) => {
+test('an auditor who is not on the team can read working papers, and is shown why they cannot add one', async (t) => {
   const {deps, auditor, papers, engagementId} = await fieldwork(t)
   const {officialId} = auditor.caller.actor
   await deps.db
@@ -169,7 +169,7 @@ test('an auditor who is not on the team reads and reviews, and is told why he ma
   t.regex(refused.text, /ไม่ได้อยู่ในคณะผู้ตรวจสอบ/)
 })
 
-test('a reviewer asks, the preparer answers, the reviewer clears, and only then it is reviewed', async (t) => {
+test('review sign-off is blocked until the preparer answers a review note and the reviewer clears it', async (t) => {
   const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
   const path = await paper()
   await sign(auditor, path)
@@ -187,7 +187,7 @@ test('a reviewer asks, the preparer answers, the reviewer clears, and only then 
   t.is((await review(chief, path)).status, 303)
 })
 
-test('who wrote in a paper does not review it, and a peer does', async (t) => {
+test('an auditor who edited a working paper cannot review it, but a peer reviewer can', async (t) => {
   const {deps, auditor, chief, engagementId, paper, sign, review, read} = await fieldwork(t)
   const path = await paper()
   const {version} = await read(chief, path)
@@ -200,7 +200,7 @@ test('who wrote in a paper does not review it, and a peer does', async (t) => {
   t.is((await read(chief, path)).signatures[0].way, 'สอบทานโดยผู้ตรวจสอบจากภายนอก')
 })
 
-test('a peer sees and reviews the engagement he was asked for, and nothing else', async (t) => {
+test('a peer reviewer can read only the assigned engagement and cannot edit its working papers', async (t) => {
   const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign} = await fieldwork(t)
   const path = await paper()
   await sign(auditor, path)
@@ -216,7 +216,7 @@ test('a peer sees and reviews the engagement he was asked for, and nothing else'
   t.is((await chief.client.get(crossed)).status, 404, 'a paper stands in its own engagement only')
 })
 
-test('nobody outside the audit unit sees a paper, an agency least of all', async (t) => {
+test('working papers are hidden from roles outside the audit unit, including the auditee', async (t) => {
   const {auditor, staff, id, papers, paper} = await fieldwork(t)
   const path = await paper()
   const strangers = [
@@ -242,7 +242,7 @@ test('nobody outside the audit unit sees a paper, an agency least of all', async
   }
 })
 
-test('an auditor who is alone looks again after the days the office set, by a checklist, and it is told so', async (t) => {
+test('a sole auditor can self-check with a checklist after the configured waiting period, and the sign-off is labelled as a self-check', async (t) => {
   const {deps, auditor, chief, paper, sign, review, read} = await fieldwork(t)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', chief.accountId).execute()
   const path = await paper()
@@ -259,7 +259,7 @@ test('an auditor who is alone looks again after the days the office set, by a ch
   t.is(signature.checklist.length, 6)
 })
 
-test('papers and findings point to one another, shown at both ends', async (t) => {
+test('a cross-reference between working papers is shown at both ends and can be removed from either', async (t) => {
   const {auditor, engagementId, paper, read} = await fieldwork(t)
   const first = await paper()
   const second = await paper()
@@ -276,7 +276,7 @@ test('papers and findings point to one another, shown at both ends', async (t) =
   t.is((await read(auditor, first)).references.length, 0)
 })
 
-test('the papers stand in the order of the file, are filtered and paged, in the same few queries for many', async (t) => {
+test('working papers are sorted by reference, filtered and paged with a constant number of queries', async (t) => {
   const {deps, auditor, engagementId, unit, papers, paper, read} = await fieldwork(t)
   await paper()
   await read(auditor, papers)
@@ -311,7 +311,7 @@ test('the papers stand in the order of the file, are filtered and paged, in the 
   t.is((await read(auditor, `${papers}?mine=yes&after=A-0050.000`)).items.length, 10)
 })
 
-test('a paper with much on it asks as often as one with nothing', async (t) => {
+test('a working paper with many notes and cross-references loads in a bounded number of queries', async (t) => {
   const {deps, auditor, chief, engagementId, paper, read} = await fieldwork(t)
   const bare = await paper()
   const full = await paper()

@@ -7,7 +7,7 @@ import {written} from '../../support/audit/working-papers.ts'
 
 const files = [{...scan, field: 'files'}]
 
-test('an auditor deletes what came with an answer or progress, but not the last evidence of a verdict', async (t) => {
+test('an auditor can delete attachments of a response or progress report, but not the last evidence for a verification', async (t) => {
   const {auditor, contact, head, issued, rowOf, address, deps} = await auditedAgency(t)
   const id = await issued()
   const page = `/audit/findings/${id}`
@@ -39,7 +39,7 @@ test('an auditor deletes what came with an answer or progress, but not the last 
   t.regex(text, /ลบไฟล์ที่หน่วยรับตรวจส่งผิด/)
 })
 
-test('the team deletes a file of one request, and its receipt stays; a working paper keeps its evidence', async (t) => {
+test('the team can delete a file from a document request and the receipt stays, but a file used as evidence cannot be deleted', async (t) => {
   const {auditor, contact, address, bring} = await auditedAgency(t)
   await bring({notifiedOn: '2026-11-01'})
   const items = async () => (await read(auditor, `${address}/requests`)).items

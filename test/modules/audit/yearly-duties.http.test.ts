@@ -21,7 +21,7 @@ const reason = 'พิมพ์ผิด'
 const statesOf = async (deps: Deps, rule: string, subjectId?: string) =>
   (await checkedResults({deps, ...(subjectId && {subjectId})}, rule, {full: true})).map(({state}) => state)
 
-test('a confirmation without a year answers the oldest overdue year, and can be corrected and withdrawn', async (t) => {
+test('an independence confirmation without a year counts for the oldest overdue year, and can be corrected and withdrawn', async (t) => {
   const {deps, chief, owner, unit} = await yearlyOffice(t)
   const path = `/audit/units/${unit}/confirmation`
   setToday(deps, '2028-10-05')
@@ -37,7 +37,7 @@ test('a confirmation without a year answers the oldest overdue year, and can be 
   t.deepEqual(await statesOf(deps, independence), ['open', 'open', 'due'])
 })
 
-test('only the auditor corrects or withdraws an acknowledgement', async (t) => {
+test('only the auditor can correct or withdraw their acknowledgement of the code of ethics', async (t) => {
   const {deps, auditor, owner, auditorId, auditorPage} = await yearlyOffice(t)
   setToday(deps, '2027-10-05')
   await send(t, auditor, `${auditorPage}/acknowledgement`)
@@ -52,7 +52,7 @@ test('only the auditor corrects or withdraws an acknowledgement', async (t) => {
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['open', 'due'])
 })
 
-test('a training, also from before the upgrade, counts for the year of its date until somebody states another year', async (t) => {
+test('a training record, including one from before the upgrade, counts for the year of its date unless another year is entered', async (t) => {
   const {deps, chief, owner, auditorId, auditorPage} = await yearlyOffice(t)
   setToday(deps, '2027-10-05')
   await send(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
@@ -63,7 +63,7 @@ test('a training, also from before the upgrade, counts for the year of its date 
   t.deepEqual(await statesOf(deps, training, auditorId), ['late', 'due'])
 })
 
-test('an auditor who leaves the unit keeps the missed years and owes nothing else', async (t) => {
+test('an auditor who leaves the unit keeps the breaches of past years and has no further annual duties', async (t) => {
   const {deps, staff, id, auditorId} = await yearlyOffice(t)
   setToday(deps, '2027-10-05')
   await checkAll(deps)
@@ -93,7 +93,7 @@ test('correcting a review changes its result and the date of the charter’s las
   t.like(await deps.db.selectFrom('auditCharter').selectAll().execute(), [{reviewedOn: '2028-09-05'}])
 })
 
-test('a self-assessment that is concluded in the next year does not meet that year too', async (t) => {
+test('a self-assessment concluded in the following year does not also satisfy that year’s requirement', async (t) => {
   const {deps, chief, owner} = await yearlyOffice(t)
   const rule = 'internal-auditors/internal-assessment-yearly'
   const assessment = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
@@ -115,7 +115,7 @@ test('an external assessment that was 82 days late stays late, even before the r
   t.deepEqual(await statesOf(deps, cycle), ['late', 'due'])
 })
 
-test('an assessment is judged as of its completion: neither late typing nor removing an assessor changes that', async (t) => {
+test('an assessment is checked as of its completion date, even if it is recorded late or an assessor is removed afterwards', async (t) => {
   const {deps, chief, owner} = await yearlyOffice(t)
   const assessment = await send(t, chief, externals, external({kind: 'comptroller-general'}))
   const page = await send(t, chief, assessors, assessor())
@@ -131,7 +131,7 @@ test('an assessment is judged as of its completion: neither late typing nor remo
   t.deepEqual(await statesOf(deps, 'internal-auditors/assessors-independent-and-qualified'), ['past'])
 })
 
-test('the forms of the acknowledgement and the confirmation say when the next one is due', async (t) => {
+test('the ethics acknowledgement and independence confirmation forms state when the next one is due', async (t) => {
   const {auditor, owner, auditorPage, unit} = await yearlyOffice(t)
   t.regex(
     (await auditor.client.get(`${auditorPage}/acknowledgement`)).text,
@@ -140,7 +140,7 @@ test('the forms of the acknowledgement and the confirmation say when the next on
   t.regex((await owner.get(`/audit/units/${unit}/confirmation`)).text, /วันที่ปัจจุบัน ทั้งนี้ ต้องยืนยันครั้งถัดไปภายใน 12 เดือน/)
 })
 
-test('a year before the first check owes no ethics or training, even if an earlier release found breaches', async (t) => {
+test('ethics and training results are not counted for a year before the first check, even if an earlier release found breaches', async (t) => {
   const {deps} = await yearlyOffice(t)
   await checkAll(deps)
   await checkAll(deps, {asOf: '2026-09-30'})

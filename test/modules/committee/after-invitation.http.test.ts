@@ -7,7 +7,7 @@ import {samples} from '../../support/services/files.ts'
 const link = 'https://meet.example/j/123?pwd=secret'
 const called = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
 
-test('a called meeting goes online; members see its link, and no document or history has it', async (t) => {
+test('a meeting can be moved online after the invitation; members see its link, which stays out of documents and history', async (t) => {
   const {secretary, meeting, members, edit, post, read, end, versionOf} = await room(t, [matter()], 5)
   const path = `${meeting}/correction`
   const sendWith = async (fields: object) =>
@@ -35,7 +35,7 @@ test('a called meeting goes online; members see its link, and no document or his
   }
 })
 
-test('an invitation is typed after its meeting with its true date, and Today asks for it until then', async (t) => {
+test('an invitation can be recorded after the meeting with its actual date, and the Today page prompts for it until then', async (t) => {
   const {deps, secretary, committeeId} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', {committeeId, ...called})
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-08'}).execute()
@@ -57,7 +57,7 @@ test('printed minutes say that they are a draft until a meeting confirms them', 
   t.notRegex(await printed(), /\(ร่าง\)/)
 })
 
-test('a noted item carries a task into the minutes and onto the next agenda, but a deferred item takes none', async (t) => {
+test('a noted item can have a task, which appears in the minutes and the next agenda, but a deferred item cannot', async (t) => {
   const {secretary, meeting, items, committeeId, post, read, end, minutes} = await room(t, [matter(), matter()])
   await post(`${meeting}/opening`)
   await post(`${items[0]}/closing`, {as: 'noted'})
@@ -72,7 +72,7 @@ test('a noted item carries a task into the minutes and onto the next agenda, but
   t.regex(JSON.stringify((await read(next)).agenda[2]), /ติดตามมติ/)
 })
 
-test('a member who is recused from a follow-up reads the resolution, but the answer to its task nowhere', async (t) => {
+test('a member recused from a follow-up item can read the resolution, but cannot see the task’s answer on any page', async (t) => {
   const {deps, secretary, head, members, item, give, plan, followUps} = await resolvedMeeting(t)
   const path = await give()
   const [followUp] = await followUps(await plan())
@@ -96,7 +96,10 @@ test('a member who is recused from a follow-up reads the resolution, but the ans
   t.regex((await members[2]?.client.get(item))?.text ?? '', /เห็นชอบแผนจำหน่ายพัสดุ/)
 })
 
-/** A letter of oversight that is followed up on the agenda of a meeting that is called for today. */
+/**
+ * Sets up an oversight letter with a follow-up item on the agenda of today's meeting. One member is recused from that
+ * item.
+ */
 async function followedLetter(t: ExecutionContext) {
   const office = await resolvedMeeting(t, {}, 'good-governance')
   const {secretary, members, committeeId, treasuryId, plan, followUps} = office
@@ -111,7 +114,7 @@ async function followedLetter(t: ExecutionContext) {
   return {...office, project, path, next, followUp, answerForm: `${project}/letters/${id}/answer`}
 }
 
-test('a member who is recused from the follow-up of a letter reads the letter, but its answer nowhere', async (t) => {
+test('a member recused from the follow-up of an oversight letter can read the letter, but cannot see its answer on any page', async (t) => {
   const {deps, secretary, head, members, committeeId, project, path} = await followedLetter(t)
   const scan = {field: 'files', name: 'ป้ายหาย.pdf', bytes: samples.pdf}
   t.is((await head.upload(`${path}/answer`, {answer: 'ป้ายหายไป', version: '1'}, scan)).status, 303)
@@ -129,7 +132,7 @@ test('a member who is recused from the follow-up of a letter reads the letter, b
   t.is((await members[2]?.client.get(file.href))?.status, 404)
 })
 
-test('a secretary whom the follow-up of a letter concerns cannot open the forms of its answer', async (t) => {
+test('a secretary who is a party to a letter’s follow-up item cannot open the letter’s answer forms', async (t) => {
   const {deps, secretary, followUp, answerForm} = await followedLetter(t)
   await send(t, secretary, answerForm, {answeredOn: '14/1/2570', answer: 'ป้ายหายไป', version: '1'})
   t.is((await secretary.get(answerForm)).status, 200)

@@ -12,7 +12,9 @@ const pdf = (name: string, field = 'files') => ({
   bytes: Buffer.concat([samples.pdf, Buffer.from(`%${name}`)]),
 })
 
-/** The treasury has answered with a.pdf, and the next meeting is called for today. */
+/**
+ * Sets up a task that the treasury has answered with a.pdf, and sends the notice for the next meeting, which is today.
+ */
 async function answered(t: ExecutionContext, more = {}) {
   const office = await resolvedMeeting(t, more)
   const {deps, secretary, head, give, plan, followUps} = office
@@ -30,7 +32,7 @@ async function answered(t: ExecutionContext, more = {}) {
   return {...office, path, next, answer, files, names}
 }
 
-test('enclosures follow an answer that is corrected, withdrawn and given on paper, and members are told', async (t) => {
+test('a follow-up item’s enclosures are updated when the answer is corrected, withdrawn or recorded from paper, and members are notified', async (t) => {
   const {deps, secretary, head, path, answer, names} = await answered(t)
   t.deepEqual(await names(), ['คลัง - a.pdf'])
   await answer('b.pdf', '2', {wrongScans: (await head.getJson(path)).json().files[0].id})
@@ -58,7 +60,7 @@ test('a deferred follow-up has each file once, without the one that the secretar
   t.deepEqual(await names(), ['คลัง - b.pdf'], 'a meeting keeps what it had when it began')
 })
 
-test('the copy of a secret answer is encrypted and kept from the recused, and a docket’s is not made', async (t) => {
+test('the copied attachment of a secret answer is encrypted and hidden from recused members, and none is copied for a docket', async (t) => {
   const office = await answered(t, {secrecy: 'secret', parties: 'นายปิติ ยินดี'})
   const {deps, members, committeeId, files, plan} = office
   const [file] = await files()
@@ -71,7 +73,7 @@ test('the copy of a secret answer is encrypted and kept from the recused, and a 
   t.deepEqual(await files(), [])
 })
 
-test('the upgrade encloses the answers that came before it', async (t) => {
+test('the upgrade job copies attachments of existing answers to their follow-up items', async (t) => {
   const {deps, files, names} = await answered(t)
   const [copy] = await files()
   await deps.db.transaction().execute((db) => deleteFiles(db, [copy?.id ?? '']))

@@ -10,9 +10,9 @@ import {mailOf, withNotices} from '../../support/services/notices.ts'
 const pdf = {field: 'files', name: 'บัญชีครุภัณฑ์.pdf', bytes: samples.pdf}
 const done = {state: 'done', outcome: 'สำรวจครบ 40 รายการ', version: '1'}
 
-test('a unit’s task is on the Today of its head and contact, who answer with files and put a slip right', async (t) => {
+test('a unit’s task appears on the Today page of its head and contact, who can answer with files and correct the answer', async (t) => {
   const {secretary, head, contact, staff, give, item, meeting, members, deps} = await resolvedMeeting(t)
-  // the answer redraws minutes that its sender may not read
+  // Sends the minutes first, so that answering regenerates minutes that the answering user may not read.
   await send(t, secretary, `${await send(t, secretary, `${meeting}/minutes`)}/sending`)
   const path = await give()
   const district = await deps.db.selectFrom('unit').select('id').where('kind', '=', 'district-office').execute()
@@ -50,7 +50,7 @@ test('a unit’s task is on the Today of its head and contact, who answer with f
   t.is((await head.post(`${path}/answer`, {...done, version: '4'})).status, 409)
 })
 
-test('a name that is not known reaches nobody, until the secretary gives the task its owner', async (t) => {
+test('a task assigned to an unknown name reaches no one until the secretary assigns an owner', async (t) => {
   const {deps, secretary, nobody, give, treasuryId} = await resolvedMeeting(t)
   const officialId = await officialIn(deps, treasuryId, {title: 'นาย', firstName: 'ก้อง', surname: 'เกียรติไกร'})
   const official = nobody.as((await person(deps, {officialId})).cookie)
@@ -75,7 +75,7 @@ test('the secretary is asked which of two namesakes is meant', async (t) => {
   t.true((await secretary.getJson('/resolutions/tasks')).json().items[0].hasOwner)
 })
 
-test('of a secret item only the head reads the task, and nothing of the resolution', async (t) => {
+test('only the unit head sees a task from a secret item, and without the resolution', async (t) => {
   const {head, contact, give} = await resolvedMeeting(t, {secrecy: 'secret', title: 'พัสดุสูญหาย'})
   const path = await give()
   t.is((await contact.get(path)).status, 404)
@@ -91,7 +91,7 @@ test('of a secret item only the head reads the task, and nothing of the resoluti
   t.is((await contact.get(file.href)).status, 404)
 })
 
-test('a head whom the item concerns does not get its task, and the others get only the task', async (t) => {
+test('a unit head who is a party to the item cannot see its task, and other heads see the task without the resolution', async (t) => {
   const {deps, secretary, nobody, head, give, item, treasuryId} = await resolvedMeeting(t)
   const officialId = await officialIn(deps, treasuryId, {firstName: 'ก้อง', surname: 'เกียรติไกร'})
   const party = nobody.as((await person(deps, {officialId, roles: ['unit-head'], unitId: treasuryId})).cookie)
@@ -105,7 +105,7 @@ test('a head whom the item concerns does not get its task, and the others get on
   t.is((await head.getJson(path)).json().resolution, null)
 })
 
-test('a resolution from paper reaches the unit that it names, unless its minutes are secret', async (t) => {
+test('a resolution recorded from paper is visible to the unit that it names, unless its minutes are secret', async (t) => {
   const {secretary, head, committeeId, members, plan, followUps} = await resolvedMeeting(t)
   const resolution = {'title-1': 'พัสดุสูญหาย', 'text-1': 'ให้สอบข้อเท็จจริง', 'who-1': treasury}
   const paper = {committeeId, number: '9', doneOn: '1/12/2569', signer: 'นายสมชาย ใจดี', ...resolution}
@@ -128,7 +128,7 @@ test('a resolution from paper reaches the unit that it names, unless its minutes
   t.is(await statusFor(), 404)
 })
 
-test('the owner is told of a task and reminded when it is late; so is the reader of the secretary’s letter', async (t) => {
+test('a task’s owner is emailed on assignment and when it is overdue, and the secretary’s reminder letter says it is overdue', async (t) => {
   const {deps, secretary, head, give} = await resolvedMeeting(t)
   const {soon, morning} = await withNotices(t, deps)
   const mailTo = (mails: unknown[]) =>
@@ -143,7 +143,7 @@ test('the owner is told of a task and reminded when it is late; so is the reader
   t.regex((await secretary.get(href)).text, /พ้นกำหนดเวลาแล้ว/)
 })
 
-test('a letter of oversight reaches its addressee and the next agenda, and a wrong answer is taken back', async (t) => {
+test('an oversight letter reaches its addressee and the next agenda, and a wrong answer can be withdrawn', async (t) => {
   const office = await resolvedMeeting(t, {}, 'good-governance')
   const {secretary, head, contact, staff, committeeId, treasuryId, unitId, plan, followUps} = office
   const governor = await staff('governor', 'นายเมือง ปกครอง', unitId)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {heldMeeting, type Member, send} from '../../support/committee/meetings.ts'
 import {panelOn} from '../../support/committee/member-acts.ts'
 
-test('notes and open questions go with a deferred item and come back with it, but not to the recused', async (t) => {
+test('private notes and open questions move with a deferred item and return if the meeting is reopened, except for recused members', async (t) => {
   const {deps, secretary, committeeId, meeting, items, members} = await heldMeeting(t)
   const [item = ''] = items
   const [, , {client: mali}, {client: piti}] = members as [Member, Member, Member, Member]

@@ -33,7 +33,7 @@ test('a list holds exactly the committees a role may open, for every role over e
   t.deepEqual([...sees].sort(), ['committee-secretary', 'governor', 'head-of-office', 'hr-head'])
 })
 
-test('a member reaches his committee alone, and whoever gives no seats finds nobody to give one', async (t) => {
+test('a member sees only their own committee, and only users who may appoint members can search for candidates', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')

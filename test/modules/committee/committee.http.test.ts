@@ -32,7 +32,7 @@ type Shown = {
 
 const shown = async (client: Client, path: string): Promise<Shown> => (await client.getJson(path)).json()
 
-test('a secretary establishes a committee and names its members: an official, the governor, somebody from outside', async (t) => {
+test('a secretary establishes a committee and appoints an official, the governor and an external person as members', async (t) => {
   const {deps, unitId, client, secretary, someone} = await office(t)
   const governor = await someone({roles: ['governor'], name: 'นายผู้ว่า เมืองมุก'})
   const made = await secretary.post('/committees', {...established, unitId})
@@ -73,7 +73,7 @@ test('a secretary establishes a committee and names its members: an official, th
   t.regex(html.text, /มี 1 คน ยังขาดอีก 1 คน/)
   t.regex(html.text, /มาตรา 19/)
   t.regex((await secretary.get('/committees')).text, /อ\.ก\.พ\.จังหวัดมุกดาหาร/)
-  // the governor is its chair, and with the official he reads it as a member
+  // The governor, as chair, and the official both receive the committee member role.
   const grants = deps.db.selectFrom('roleGrant').selectAll().where('role', '=', 'committee-member')
   t.deepEqual(
     (await grants.orderBy('id').execute()).map(({accountId, scopeKind}) => [accountId, scopeKind]),
@@ -82,7 +82,7 @@ test('a secretary establishes a committee and names its members: an official, th
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('what is wrong with a new member is told all at once, at the field, and what was typed stays', async (t) => {
+test('all errors in a new member form are shown at once at their fields, and the input is kept', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const path = `/committees/${await committeeIn(deps, unitId)}`
   const sent = await secretary.post(`${path}/members`, {
@@ -105,7 +105,7 @@ test('what is wrong with a new member is told all at once, at the field, and wha
   t.is((await secretary.post(`${path}/members`, {way: 'magic'})).status, 422)
 })
 
-test('who follows somebody in the middle of a term serves the rest of it, and the other is a former member', async (t) => {
+test('a mid-term replacement serves the rest of the term, and the predecessor is listed as a former member', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
   const path = `/committees/${committee}`
@@ -144,7 +144,7 @@ test('who follows somebody in the middle of a term serves the rest of it, and th
   )
 })
 
-test('another term begins as a seat of its own, and two who renew it at once do so once', async (t) => {
+test('renewing a term creates a new seat, and a duplicate renewal gets a conflict', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
   const seat = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 0})
@@ -156,7 +156,7 @@ test('another term begins as a seat of its own, and two who renew it at once do 
   t.like(then.members[0], {name: 'นางสาวจันทร์ ดีงาม', toDay: '2030-04-30'})
 })
 
-test('a member reads his committee and no other, until his seat is ended', async (t) => {
+test('a member can read only their own committee, and only until their seat ends', async (t) => {
   const {deps, unitId, secretary, client, someone} = await office(t)
   const own = await committeeIn(deps, unitId)
   const other = await committeeIn(deps, unitId, {name: 'คณะอื่น', kind: 'ethics'})
@@ -181,7 +181,7 @@ test('a member reads his committee and no other, until his seat is ended', async
   t.is((await reader.get(`/committees/${own}`)).status, 404)
 })
 
-test('the night gives a new governor the chair and its papers', async (t) => {
+test('the nightly job gives a new governor access to the committee that the governor chairs', async (t) => {
   const {deps, unitId, someone, client} = await office(t)
   const committee = await committeeIn(deps, unitId)
   await memberOf(deps, committee, {capacity: 'chair', office: 'governor', toDay: null})
@@ -196,7 +196,7 @@ test('the night gives a new governor the chair and its papers', async (t) => {
   t.is((await client.as(governor.cookie).get(`/committees/${committee}`)).status, 200)
 })
 
-test('a closed committee stands in its own list and takes no member', async (t) => {
+test('a closed committee is listed separately and accepts no new members', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
   const path = `/committees/${committee}`
@@ -213,7 +213,7 @@ test('a closed committee stands in its own list and takes no member', async (t) 
   t.is((await secretary.get(path)).status, 200)
 })
 
-test('every page and form of a committee is valid HTML in both languages, whoever has the seat', async (t) => {
+test('every committee page and form is valid HTML in both languages, for every type of member', async (t) => {
   const {deps, id, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
   const officialId = await officialIn(deps, unitId)
@@ -257,7 +257,7 @@ test('every page and form of a committee is valid HTML in both languages, whoeve
     }
 })
 
-test('an entry is corrected with what stood there before the eyes', async (t) => {
+test('the form that corrects a member is prefilled with the current values and saves the changes', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
   const expert = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1})
@@ -272,7 +272,7 @@ test('an entry is corrected with what stood there before the eyes', async (t) =>
   t.is((await secretary.post(form, {...input, ...days, fields: ['law'], otherCommittees: '0'})).status, 409)
 })
 
-test('the list asks the database as often for many committees as for few', async (t) => {
+test('the committee list runs as many queries for many committees as for few', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const add = async (count: number) => {
     for (let at = 0; at < count; at++) {

@@ -3,7 +3,7 @@ import {heldMeeting, send} from '../../support/committee/meetings.ts'
 
 const confirms = (number: number) => `รับรองรายงานการประชุม ครั้งที่ ${number}/2570`
 
-test('an agenda confirms the minutes that wait when its meeting comes, also when it was sent before an urgent one', async (t) => {
+test('an agenda’s confirmation item follows the minutes awaiting confirmation, even if an urgent meeting is held after the agenda was sent', async (t) => {
   const {secretary, members, committeeId, meeting} = await heldMeeting(t, {items: []})
   const plan = (heldOn: string) =>
     send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '13:30', place: 'ห้องเดิม'})

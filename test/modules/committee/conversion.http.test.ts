@@ -17,7 +17,7 @@ const withShell = isWindows ? test.skip : test
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
 const table = {field: 'files', name: 'งบ.xlsx', bytes: workbookOf([dayAs('d/m/yyyy')])}
 
-/** Stands in for LibreOffice: it prints this text, and then runs `ending`. */
+/** Creates a fake LibreOffice script that outputs a PDF containing `text` and then runs the shell command `ending`. */
 async function printing(t: ExecutionContext, text: string, ending = '') {
   const command = join(tempFolder(t), 'soffice')
   writeFileSync(`${command}.pdf`, await pdfOf([text]))
@@ -25,7 +25,7 @@ async function printing(t: ExecutionContext, text: string, ending = '') {
   return command
 }
 
-/** Makes retries due; with `isUpgrade`, of every file. */
+/** Runs the pending conversion retries now. With `isUpgrade`, it converts every file again. */
 async function retry(deps: Deps, isUpgrade = false) {
   const due = deps.db.updateTable('fileRendition').set({retryAt: deps.clock.now()})
   await (isUpgrade ? due : due.where('retryAt', 'is not', null)).execute()
@@ -33,7 +33,7 @@ async function retry(deps: Deps, isUpgrade = false) {
   await runJobs(deps)
 }
 
-withShell('a file waits as long as its part of LibreOffice is missing, and members learn of its pages', async (t) => {
+withShell('conversion is retried while the required LibreOffice component is missing, and members are notified once it succeeds', async (t) => {
   const {deps, secretary, member, meeting, last, pack} = await meetingWithPack(t)
   const health = async () => (await doctor(deps)).find(({name}) => name === 'libreoffice')
   const asWriter = "echo '/Creator<FEFF005700720069007400650072> %%EOF' >> Calc.pdf"
@@ -54,7 +54,7 @@ withShell('a file waits as long as its part of LibreOffice is missing, and membe
   t.is((await model(member.client, '/search?q=ยอดรวม')).groups.length, 1)
 })
 
-withShell('a conversion that is cut off is tried three times', async (t) => {
+withShell('an interrupted conversion is attempted three times', async (t) => {
   const {deps, secretary, member, last, pack} = await meetingWithPack(t)
   deps.config.libreOffice = await printing(t, 'half', 'kill $$')
   await attach(t, secretary, last, table)
@@ -75,7 +75,7 @@ test('a file with a linked picture is attached unconverted, and the secretary is
   t.regex((await pagesAt(member.client, pack)).join(), /เชื่อมโยงเนื้อหานอกไฟล์\sแนบอยู่ในไฟล์นี้/)
 })
 
-withShell('pages of an earlier version are made again, unless the meeting is over', async (t) => {
+withShell('files converted by an earlier release are converted again, unless the meeting is over', async (t) => {
   const {deps, secretary, member, meeting, secret, pack} = await meetingWithPack(t)
   deps.config.libreOffice = await printing(t, 'nonsense')
   await attach(t, secretary, secret, table)
@@ -90,7 +90,7 @@ withShell('pages of an earlier version are made again, unless the meeting is ove
   t.regex((await pagesAt(secretary, pdf)).join(), /ยอดรวม/)
 })
 
-inLibreOffice(test)('upload and invitation name what cannot be shown, and lead to converted pages', async (t) => {
+inLibreOffice(test)('the upload and invitation pages name the files that cannot be displayed, and link to converted pages', async (t) => {
   t.timeout(240_000)
   const {deps, secretary, committeeId} = await meetingWithPack(t)
   deps.config.libreOffice = 'soffice'

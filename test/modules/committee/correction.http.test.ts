@@ -9,7 +9,7 @@ import {person} from '../../support/people.ts'
 const text = (html: string) =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? '').replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
 
-test('what was recorded in the room is corrected with a reason, also in minutes that were sent, until they are confirmed', async (t) => {
+test('a meeting’s record can be corrected with a reason, even after the minutes are sent, until they are confirmed', async (t) => {
   const {deps, secretary, members, meeting, items} = await heldMeeting(t, {there: 5, items: [matter()]})
   const [item = ''] = items
   const record = `${meeting}/record`
@@ -84,7 +84,7 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
   t.is((await secretary.post(record, {...real, came})).status, 409)
 })
 
-quick(test)('whatever times a meeting really had, what happened in it keeps its order', (t) => {
+quick(test)('correcting a meeting’s start and end times keeps its events in order and within those times', (t) => {
   const at = fc.integer({min: 0, max: 10_000}).map((minutes) => new Date(minutes * 60_000).toISOString())
   const span = fc.tuple(at, at).map((pair) => {
     const [from = '', to = ''] = pair.toSorted()

@@ -6,7 +6,7 @@ import {enclosure} from '../../support/formats/pdf.ts'
 
 const three = ['หนึ่ง', 'สอง', 'สาม'].map((title) => matter({title}))
 
-test('the next item comes up by itself, and is in the minutes as not reached if nothing is recorded of it', async (t) => {
+test('the next item becomes current automatically, and is minuted as not reached if nothing is recorded for it', async (t) => {
   const {meeting, items, post, read, end} = await room(t, three)
   await post(`${meeting}/opening`)
   await post(`${items[1]}/closing`, {as: 'noted'})
@@ -18,7 +18,7 @@ test('the next item comes up by itself, and is in the minutes as not reached if 
   t.regex(JSON.stringify(noted), /ที่ประชุมรับทราบ/)
 })
 
-test('a press on the wrong item can be undone without a trace in the minutes', async (t) => {
+test('closing the wrong item can be undone without a trace in the minutes', async (t) => {
   const {meeting, items, post, edit, secretary, end} = await room(t, three)
   await post(`${meeting}/opening`)
   await post(`${items[0]}/closing`, {as: 'noted'})
@@ -28,7 +28,7 @@ test('a press on the wrong item can be undone without a trace in the minutes', a
   t.regex(JSON.stringify((await end()).parts[3].items[0]), /ไม่ได้นำขึ้นพิจารณา/)
 })
 
-test('notes open an item, and no other is closed meanwhile', async (t) => {
+test('saving discussion notes opens an item, and no other item can be closed while it is open', async (t) => {
   const {meeting, items, post, secretary, end} = await room(t, three)
   const notes = {discussion: 'ซักถาม', was: ''}
   t.is((await secretary.post(`${items[0]}/discussion`, notes)).status, 409)
@@ -39,7 +39,7 @@ test('notes open an item, and no other is closed meanwhile', async (t) => {
   t.regex(JSON.stringify((await end()).parts[3].items[0]), /ซักถาม.*ไม่ได้มีมติ/)
 })
 
-test('an item for which somebody must leave has to be started, and his phone does not lead to it', async (t) => {
+test('an item with a recused member must be opened explicitly, and that member’s live page does not link to it', async (t) => {
   const {meeting, items, post, read, secretary, members} = await room(t, [matter({parties: 'ปิติ ยินดี'}), matter()])
   t.deepEqual((await read('/')).running, [])
   await post(`${meeting}/opening`)
@@ -60,14 +60,14 @@ test('attendance is taken once for each member, and only of members', async (t) 
   t.is((await deps.db.selectFrom('attendance').select('id').execute()).length, 2)
 })
 
-test('files that come with a secret item are encrypted, also if it concerns the secretary', async (t) => {
+test('files uploaded with a secret item are encrypted, even if the secretary is a party to the item', async (t) => {
   const {deps, meeting, secretary} = await room(t, [], 0)
   const fields = matter({secrecy: 'secret', parties: 'เลขา ถนัดจด'})
   t.is((await secretary.upload(`${meeting}/items`, fields, [await enclosure('สำนวน.pdf', 'พยาน')])).location, meeting)
   t.truthy((await deps.db.selectFrom('file').select('sealed').executeTakeFirstOrThrow()).sealed)
 })
 
-test('the projector gives the printed pages, and tells a lost motion as lost', async (t) => {
+test('the projector view shows the meeting pack’s page numbers and marks a defeated motion as not passed', async (t) => {
   const {deps, meeting, post, read, secretary} = await room(t, [])
   const {location: item} = await secretary.upload(`${meeting}/items`, matter(), [await enclosure('แผน.pdf', 'ตาราง')])
   await post(`${meeting}/opening`)

@@ -6,7 +6,7 @@ import {comingMeeting, panelOn} from '../../support/committee/member-acts.ts'
 const retractionOn = async (client: Client, meeting: string): Promise<string> =>
   (await panelOn(client, meeting, '_declarations')).declarations[0].retract.action
 
-test('a declared interest recuses the member at once, and he alone takes a mistaken one back', async (t) => {
+test('declaring an interest recuses the member at once, and no other member can retract the declaration', async (t) => {
   const {secretary, mali, piti, meeting, secret} = await comingMeeting(t)
   t.is((await mali.client.post(`${secret}/declaration`, {ground: 'other'})).status, 422)
   t.is((await secretary.post(`${secret}/declaration`, {ground: 'kin'})).status, 403)
@@ -24,14 +24,14 @@ test('a declared interest recuses the member at once, and he alone takes a mista
   t.is((await mali.client.get(secret)).status, 200)
 })
 
-test('a member does not lift a recusal that the secretary recorded', async (t) => {
+test('a member cannot lift a recusal that the secretary recorded', async (t) => {
   const {deps, secretary, mali, item} = await comingMeeting(t)
   await send(t, secretary, `${item}/recusals`, {memberId: mali.id, way: 'declared', ground: 'kin'})
   const {id} = await deps.db.selectFrom('recusal').select('id').executeTakeFirstOrThrow()
   t.is((await mali.client.post(`${item}/declaration/${id}/retraction`, {})).status, 404)
 })
 
-test('taking a declaration back never readmits a member to an item that concerns him', async (t) => {
+test('retracting a declaration never readmits a member who is a party to the item', async (t) => {
   const {secretary, mali, piti, meeting, item} = await comingMeeting(t)
   for (const {client} of [mali, piti]) await send(t, client, `${item}/declaration`, {ground: 'party'})
   await send(t, piti.client, await retractionOn(piti.client, meeting))
@@ -43,7 +43,7 @@ test('taking a declaration back never readmits a member to an item that concerns
   t.is((await mali.client.get(item)).status, 404)
 })
 
-test('once the meeting has begun, only the secretary takes a declaration back', async (t) => {
+test('a member cannot retract a declaration once the meeting has begun', async (t) => {
   const {deps, mali, meeting, item} = await comingMeeting(t)
   await send(t, mali.client, `${item}/declaration`, {ground: 'kin'})
   const retraction = await retractionOn(mali.client, meeting)

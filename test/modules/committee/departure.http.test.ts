@@ -26,7 +26,7 @@ async function officeWithLeaver(t: ExecutionContext, item: Record<string, string
   }
 }
 
-test('a member who has left loses seat and access, and has them again if that was a mistake', async (t) => {
+test('a member who leaves the service loses their seat and access, and regains them if the departure is corrected', async (t) => {
   const {deps, from, path, seat, leave, change, night, opens, members} = await officeWithLeaver(t)
   await seat('elected')
   await night()
@@ -88,7 +88,7 @@ test('a member who was seated again after a return hands over only the later sea
   t.deepEqual(await of(from), [])
 })
 
-test('a seat lapses from a coming day', async (t) => {
+test('a seat can be ended from a future date without a successor', async (t) => {
   const {from, keeper, seat, kind, members} = await officeWithLeaver(t)
   const {of, pass} = await kind('committee', 'seat', keeper)
   await pass(await seat('secretary'), from, null, '2027-02-01')
@@ -96,7 +96,7 @@ test('a seat lapses from a coming day', async (t) => {
   t.deepEqual(await of(from, '2027-02-01'), [])
 })
 
-test('the secret task of somebody who has left returns to the secretary, who passes it on', async (t) => {
+test('the secret task of an official who has left returns to the secretary, who reassigns it', async (t) => {
   const {from, to, keeper, secretary, give, leave, kind, opens} = await officeWithLeaver(t, {secrecy: 'secret'})
   const task = await give({who: from.name})
   const list = '/resolutions/tasks'
@@ -112,7 +112,7 @@ test('the secret task of somebody who has left returns to the secretary, who pas
   t.like((await secretary.getJson(list)).json().items, [{hasOwner: true, who: to.name}])
 })
 
-test('the rule does not count a secretary who has left', async (t) => {
+test('the committee composition rule does not count a secretary who has left', async (t) => {
   const {deps, from, path, committeeId, secretary, seat, leave} = await officeWithLeaver(t)
   await deps.db.updateTable('committee').set({kind: 'ocsc-subcommittee'}).execute()
   await deps.db.updateTable('committeeMember').set({endedOn: '2027-01-01'}).execute()

@@ -24,7 +24,7 @@ async function decided(t: Parameters<typeof heldMeeting>[0], vote: Record<string
   return {...office, item, ids}
 }
 
-test('only who took part in an item may dissent from its resolution', async (t) => {
+test('only members who took part in an item may dissent from its resolution', async (t) => {
   const {secretary, item, ids} = await decided(t)
   const {form} = (await secretary.getJson(`${item}/dissents`)).json()
   const offered = form.fields.memberId.options.map(({value}: {value: string}) => value).filter(Boolean)
@@ -36,7 +36,7 @@ test('only who took part in an item may dissent from its resolution', async (t) 
   }
 })
 
-test('a dissent recorded for the wrong member is removed and leaves a trace, and the right one takes his place', async (t) => {
+test('a dissent recorded for the wrong member can be removed, with an audit trail event, and recorded for the right member', async (t) => {
   const {secretary, members, item, ids} = await decided(t)
   await send(t, secretary, `${item}/dissents`, {memberId: ids[1] ?? '', reason})
   t.is((await secretary.post(`${item}/dissents`, {memberId: ids[4] ?? '', reason})).status, 422, 'one voted against')
@@ -53,7 +53,7 @@ test('a dissent recorded for the wrong member is removed and leaves a trace, and
   t.regex((await secretary.get('/trail')).text, /ลบความเห็นแย้ง/)
 })
 
-test('a vote by name stays when its dissent is removed', async (t) => {
+test('a member’s roll-call vote stays when their dissent is removed', async (t) => {
   const {secretary, item, ids} = await decided(t, {way: 'by-name'})
   const {form} = (await secretary.getJson(`${item}/dissents`)).json()
   t.deepEqual(

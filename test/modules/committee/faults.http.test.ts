@@ -1,7 +1,7 @@
 import test from 'ava'
 import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
-test('where the quorum is lost in the middle of an item, it can be put off and nothing else', async (t) => {
+test('an item can only be deferred if the quorum is lost during its discussion', async (t) => {
   const {
     meeting,
     secretary,
@@ -20,7 +20,7 @@ test('where the quorum is lost in the middle of an item, it can be put off and n
   t.regex((await secretary.get(`${item}/discussion`)).text, /อภิปรายไปแล้ว/, 'what was said is kept')
 })
 
-test('of two secretaries who record the vote at once one does, and the other is told; whoever opens the room anew finds it as it was', async (t) => {
+test('when a vote is recorded twice at once, one request succeeds and the other gets a conflict that keeps its input', async (t) => {
   const {
     deps,
     meeting,
@@ -43,7 +43,7 @@ test('of two secretaries who record the vote at once one does, and the other is 
   t.is((await secretary.getJson(`${meeting}/room`)).json().members.length, before.members.length)
 })
 
-test('who comes while somebody sits for him is told that his substitute must leave first', async (t) => {
+test('a member’s arrival is rejected until their substitute has left', async (t) => {
   const {meeting, secretary, members} = await heldMeeting(t, {kind: 'working-group', items: [], there: 0})
   const memberId = members[1]?.id ?? ''
   await send(t, secretary, `${meeting}/substitutes`, {memberId, substitute: 'นายแทน ขยัน'})
@@ -54,7 +54,7 @@ test('who comes while somebody sits for him is told that his substitute must lea
   await send(t, secretary, `${meeting}/arrivals`, {memberId})
 })
 
-test('an agenda changed after the notice says so to its members, who read both versions, and which paper was withdrawn', async (t) => {
+test('when an agenda changes after the notice, members see the changes, both versions and which document was withdrawn', async (t) => {
   const {committeeId, secretary, members} = await committeeOf(t)
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
   const meeting = await send(t, secretary, '/meetings', plan)

@@ -4,7 +4,7 @@ import {send} from '../../support/committee/meetings.ts'
 
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
 
-test('an open task comes into part 3 of the next agenda, which follows its answers and keeps the secretary’s words', async (t) => {
+test('an open task appears in part 3 of the next agenda, where answers update the item without losing the secretary’s text', async (t) => {
   const {secretary, head, members, give, plan, followUps} = await resolvedMeeting(t)
   const path = await give()
   const next = await plan()
@@ -28,7 +28,7 @@ test('an open task comes into part 3 of the next agenda, which follows its answe
   t.deepEqual(await followUps(await plan('1/2/2570')), [], 'what is done comes on no further agenda')
 })
 
-test('the item goes and comes with its tasks, but stays off an agenda from which the secretary withdrew it', async (t) => {
+test('a follow-up item is added and withdrawn with its tasks, but stays off an agenda from which the secretary withdrew it', async (t) => {
   const {secretary, give, plan, followUps} = await resolvedMeeting(t)
   const next = await plan()
   const states = async () => (await followUps(next)).map(({state}) => state)
@@ -79,7 +79,7 @@ test('the follow-up of a secret item stays as secret and keeps its recusals', as
   t.is((await recused?.client.get(item.path))?.status, 404, 'also when his name is taken off it')
 })
 
-test('nothing of a docket is copied to a later agenda, or reaches an owner', async (t) => {
+test('a docket’s details are neither copied to a later agenda nor shown to the task’s owner', async (t) => {
   const {deps, head, committeeId, give, plan, followUps} = await resolvedMeeting(t)
   await deps.db.updateTable('agendaItem').set({sourceSubject: 'DocketStep', sourceId: committeeId}).execute()
   t.is((await head.get(await give())).status, 404)

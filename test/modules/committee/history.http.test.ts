@@ -4,7 +4,7 @@ import {committeeOf, heldMeeting, matter, send} from '../../support/committee/me
 
 type Change = {label: string; before: string | null; after: string | null}
 
-/** What the latest event of a record says to this reader: each field by its name, with what it was and is. */
+/** Lists the field changes that `client` sees in a record's latest event, each as "label: before → after". */
 async function latest(client: Client, subject: string, address: string): Promise<string[]> {
   const id = address.split('/').at(-1)
   const [event] = (await client.getJson(`/trail?subject=${subject}&id=${id}`)).json().items
@@ -12,7 +12,7 @@ async function latest(client: Client, subject: string, address: string): Promise
   return changes.map(({label, before, after}: Change) => `${label}: ${before} → ${after}`).sort()
 }
 
-test('the history of a meeting tells every field that was changed, as people know it', async (t) => {
+test('a meeting’s history lists every changed field with readable labels and values', async (t) => {
   const {committeeId, secretary} = await committeeOf(t)
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องเดิม'}
   const meeting = await send(t, secretary, '/meetings', plan)
@@ -28,7 +28,7 @@ test('the history of a meeting tells every field that was changed, as people kno
   ])
 })
 
-test('whom an item concerns and what was said stand in its history for whoever keeps it alone', async (t) => {
+test('an item’s history shows its parties to the secretary but not to members', async (t) => {
   const {secretary, members, items} = await heldMeeting(t)
   const [item = ''] = items
   const changed = matter({secrecy: 'secret', parties: 'นายคนนอก ไกลบ้าน', version: '1'})
@@ -39,7 +39,7 @@ test('whom an item concerns and what was said stand in its history for whoever k
   t.deepEqual(await latest(members[2]?.client ?? secretary, 'AgendaItem', item), [secrecy])
 })
 
-test('the history of a resolution tells how it was decided, and what a correction changed', async (t) => {
+test('a resolution’s history shows the vote and what a correction changed', async (t) => {
   const {deps, secretary, meeting, items} = await heldMeeting(t)
   const [item = ''] = items
   await send(t, secretary, `${meeting}/opening`)
@@ -65,7 +65,7 @@ test('the history of a resolution tells how it was decided, and what a correctio
   t.deepEqual(await latest(secretary, 'Resolution', id), ['ผ่าน: ใช่ → ไม่ใช่', 'เห็นชอบ: 4 → 2', 'ไม่เห็นชอบ: 2 → 4'])
 })
 
-test('the history of minutes tells what was written in them', async (t) => {
+test('the history of minutes shows the text that was entered', async (t) => {
   const {deps, secretary, meeting} = await heldMeeting(t)
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${meeting}/ending`)

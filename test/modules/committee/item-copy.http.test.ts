@@ -9,7 +9,7 @@ async function copiesOut(secretary: Client, meeting: string): Promise<{items: {t
   return notices.filter(({items}: {items: unknown[]}) => items.length > 0)
 }
 
-test('copies of secret papers are numbered, given to members and asked back once the meeting is over', async (t) => {
+test('copies of secret documents are numbered, issued to members and due for return once the meeting is over', async (t) => {
   const items = [matter({title: 'เรื่องลับ', secrecy: 'secret', parties: 'ปิติ ยินดี'}), matter()]
   const office = await heldMeeting(t, {items})
   const {secretary, members, meeting} = office
@@ -53,7 +53,7 @@ test('copies of secret papers are numbered, given to members and asked back once
   t.deepEqual(await copiesOut(secretary, meeting), [])
 })
 
-test('copies of an item that comes up again are kept with it there', async (t) => {
+test('numbered copies of a deferred item carry over with it to the next meeting', async (t) => {
   const office = await heldMeeting(t, {items: [matter({title: 'เรื่องลับ', secrecy: 'secret'})]})
   const {secretary, members, meeting, committeeId} = office
   const [item = ''] = office.items

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 
-test('what a member notes for himself nobody else reads, neither on a page nor in the trail', async (t) => {
+test('a member’s private note is hidden from everyone else, on pages and in the audit trail', async (t) => {
   const wording = 'ถามเรื่องงบประมาณก่อนลงมติ'
   const {deps, secretary, members, items} = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'})]})
   const [item = ''] = items

@@ -18,7 +18,10 @@ async function attach(t: ExecutionContext, client: Client, item: string, ...name
 
 const plan = (committeeId: string, heldOn: string) => ({committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุม'})
 
-/** Calls a meeting off, and plans the next. @returns that meeting and the items that were carried to it */
+/**
+ * Cancels a meeting and plans the next one.
+ * @returns the new meeting and the items that were carried over to it
+ */
 async function putOff(t: ExecutionContext, secretary: Client, meeting: string, next: Record<string, string>) {
   const {form} = (await secretary.getJson(`${meeting}/cancellation`)).json()
   await send(t, secretary, `${meeting}/cancellation`, {reason: 'น้ำท่วม', version: String(form.version)})
@@ -27,14 +30,14 @@ async function putOff(t: ExecutionContext, secretary: Client, meeting: string, n
   return {meeting: path, items: (agenda[3].items as {href: string}[]).map(({href}) => href)}
 }
 
-/** All that the trail says of an item, with every event opened. */
+/** Returns the text of an item's history, including the details of every audit trail event. */
 async function wholeHistory(client: Client, item: string): Promise<string> {
   const texts = [JSON.stringify((await client.getJson(item)).json().history)]
   for (const {href} of await trailOf(client, 'AgendaItem', item)) texts.push((await client.getJson(href)).text)
   return texts.join('\n')
 }
 
-test('papers are encrypted when their item becomes secret, and the history names them no more', async (t) => {
+test('attachments are encrypted when their item becomes secret, and the history no longer shows their names', async (t) => {
   const {deps, secretary, members, meeting, items} = await heldMeeting(t, {items: [matter(), matter()], there: 0})
   const [item = '', other = ''] = items
   const member = members[2]?.client ?? secretary
@@ -58,7 +61,7 @@ test('papers are encrypted when their item becomes secret, and the history names
   t.deepEqual((await verifyTrail(deps)).problems, [])
 })
 
-test('a paper that was withdrawn is named nowhere once its item is secret', async (t) => {
+test('a withdrawn attachment’s name appears nowhere once its item is secret', async (t) => {
   const {deps, secretary, meeting, items} = await heldMeeting(t, {there: 0})
   const [item = ''] = items
   const withdrawn = async (name: string) => {
@@ -73,7 +76,7 @@ test('a paper that was withdrawn is named nowhere once its item is secret', asyn
   t.regex((await secretary.get(meeting)).text, /ถอนเอกสารลับ 1 ฉบับ/)
 })
 
-test('who downloaded a paper is shown to himself and the secretary, and to no other member', async (t) => {
+test('a download is visible to the member who made it and to the secretary, but to no other member', async (t) => {
   const {secretary, members, items} = await heldMeeting(t, {there: 0})
   const [item = ''] = items
   const [chair, , reader] = members
@@ -90,7 +93,7 @@ test('who downloaded a paper is shown to himself and the secretary, and to no ot
   t.is((await chair.client.get(download?.href ?? '')).status, 404)
 })
 
-test('an item that is deferred takes its papers to the next meeting, and secret ones stay encrypted', async (t) => {
+test('a deferred item carries its attachments to the next meeting, and secret ones stay encrypted', async (t) => {
   const {deps, committeeId, secretary, members, meeting, items} = await heldMeeting(t, {
     items: [matter(), matter({secrecy: 'secret', parties: 'ปิติ ยินดี'})],
   })
@@ -113,7 +116,7 @@ test('an item that is deferred takes its papers to the next meeting, and secret 
   t.deepEqual(await namesOf(member, open), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'the earlier meeting keeps its own')
 })
 
-test('a paper that is attached after its item was deferred reaches the next meeting too', async (t) => {
+test('a file attached after its item was deferred is also copied to the next meeting', async (t) => {
   const {deps, committeeId, secretary, meeting, items} = await heldMeeting(t)
   const [item = ''] = items
   const next = await send(t, secretary, '/meetings', plan(committeeId, '15/2/2570'))
@@ -129,7 +132,7 @@ test('a paper that is attached after its item was deferred reaches the next meet
   t.false(await isStoredPlain(deps, 'สำนวน'))
 })
 
-test('a paper withdrawn from a carried item stays away, and secrecy reaches the earlier copies', async (t) => {
+test('an attachment withdrawn from a carried-over item does not return, and making the item secret encrypts the earlier copies', async (t) => {
   const {deps, unitId, committeeId, secretary} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   await attach(t, secretary, await send(t, secretary, `${meeting}/items`, matter()), 'สำนวนเก่า.pdf', 'สำนวนใหม่.pdf')
@@ -146,7 +149,7 @@ test('a paper withdrawn from a carried item stays away, and secrecy reaches the 
   t.false(await isStoredPlain(deps, 'สำนวน'))
 })
 
-test('a damaged paper stops neither carrying nor encrypting, and does not pass for whole', async (t) => {
+test('a corrupt attachment blocks neither carry-over nor encryption, and is reported as not copied', async (t) => {
   const {deps, committeeId, secretary} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   const item = await send(t, secretary, `${meeting}/items`, matter())
@@ -184,7 +187,7 @@ async function offeredOrder(t: ExecutionContext, fields: Record<string, string>)
   return {deps, secretary, place, makeSecret}
 }
 
-test('an offered record brings its attachments if whoever offers it says so', async (t) => {
+test('a record proposed for an agenda includes its attachments only if the proposer chooses so', async (t) => {
   const chosen = await offeredOrder(t, {withFiles: 'yes'})
   t.deepEqual(await namesOf(chosen.secretary, await chosen.place()), ['บัญชีย้าย.pdf'])
   const without = await offeredOrder(t, {})

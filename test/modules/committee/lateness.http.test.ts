@@ -15,7 +15,7 @@ test('closing a committee keeps an overdue vacancy as a breach, and drops one th
   t.deepEqual(await states(), ['not-applicable', 'past'])
 })
 
-test('a term is renewed by the successor’s corrected first day, and not by the old member’s leaving', async (t) => {
+test('the term renewal rule follows the successor’s corrected start date, not the former member’s end date', async (t) => {
   const office = await emptyCommittee(t)
   const results = () => checkedResults(office, 'civil-service/subcommittee-renewed-in-60-days')
   await office.end(await office.appoint('elected', {toDay: '2026-09-30'}), '2026-10-10')
@@ -65,7 +65,7 @@ test('minutes without the times of the meeting are incomplete', async (t) => {
   await expectState('late')
 })
 
-test('old minutes without a date are met if they were typed in time, and otherwise undecided', async (t) => {
+test('legacy minutes without a completion date meet the rule if they were recorded in time, and are otherwise undecided', async (t) => {
   const {deps, expectState} = await minutesAfterDeadline(t)
   const typedAt = (recordedAt: string) => deps.db.updateTable('minutes').set({completedOn: null, recordedAt}).execute()
   await typedAt('2027-02-15T03:00:00.000Z')

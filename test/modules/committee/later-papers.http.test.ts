@@ -5,7 +5,7 @@ import {matter, send} from '../../support/committee/meetings.ts'
 import {panelOn} from '../../support/committee/member-acts.ts'
 import {enclosure, pagesAt} from '../../support/formats/pdf.ts'
 
-test('a drafted letter follows a corrected deadline, and any other warns', async (t) => {
+test('a corrected deadline updates an unedited draft letter, and other letters show a warning', async (t) => {
   const {deps, secretary, head, give} = await resolvedMeeting(t)
   const who = 'ทุกส่วนราชการ'
   const all = `${correctionOf(await give({who}))}/all`
@@ -29,7 +29,7 @@ test('a drafted letter follows a corrected deadline, and any other warns', async
   t.deepEqual(await printed('อย่าส่ง'), [true, true, true])
 })
 
-test('the next agenda brings corrected titles, questions and, once the minutes are sent, the notes', async (t) => {
+test('the next agenda includes corrected titles, members’ questions and, once the minutes are sent, the discussion notes', async (t) => {
   const {secretary, members, committeeId, meeting, items, post, read, edit} = await room(t, [matter(), matter()])
   const [decided, deferred] = items
   const member = members[2]!.client
@@ -65,7 +65,7 @@ test('the next agenda brings corrected titles, questions and, once the minutes a
   t.is((await read(next)).changes.length, 3)
 })
 
-test('a recused member is told where his item stands, and the others that it is secret', async (t) => {
+test('a recused member sees only the number of the hidden item, and other readers see it marked as secret', async (t) => {
   const agenda = [matter(), matter({parties: 'ปิติ ยินดี', secrecy: 'secret'}), matter()]
   const {secretary, members, meeting, items, post, end} = await room(t, agenda)
   const recused = members[3]!.client

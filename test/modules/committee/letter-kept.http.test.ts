@@ -3,7 +3,7 @@ import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
-test('an invitation keeps the name under which the committee called; a postponement is a further edition of it', async (t) => {
+test('a sent invitation keeps the committee’s name at that time, and a postponement creates a new version', async (t) => {
   const {deps, secretary, meeting} = await heldMeeting(t, {there: 0, items: [matter({secrecy: 'secret'})]})
   const letter = `${meeting}/invitation`
   const before = sheetOf((await secretary.get(letter)).text)
@@ -20,7 +20,7 @@ test('an invitation keeps the name under which the committee called; a postponem
   t.is(sheetOf((await secretary.get(`${letter}?edition=1`)).text), before)
 })
 
-test('the agenda for everybody tells nothing of a secret item; its papers go out as numbered copies', async (t) => {
+test('the printed agenda reveals nothing of a secret item, whose documents are issued as numbered copies', async (t) => {
   const secret = matter({title: 'สอบสวนนายปิติ', background: 'ถูกกล่าวหาว่าทุจริต', secrecy: 'secret'})
   const {secretary, members, meeting, items} = await heldMeeting(t, {there: 0, items: [secret, matter()]})
   const agenda = await secretary.get(`${meeting}/print`)
@@ -40,7 +40,7 @@ test('the agenda for everybody tells nothing of a secret item; its papers go out
   t.is((await one?.client.get(`${copies}/print`))?.status, 403)
 })
 
-test('minutes that were sent keep who was there, whatever is recorded of the members afterwards', async (t) => {
+test('sent minutes keep their attendance list when member records change afterwards', async (t) => {
   const {deps, secretary, members, meeting, items} = await heldMeeting(t)
   const [item = ''] = items
   const dissenter = members[2]

@@ -60,7 +60,7 @@ test('every page and form of a meeting is valid HTML in both languages, before, 
   t.regex(word.headers.get('content-type') ?? '', new RegExp(wordType.replace(/[.+]/g, '.')))
 })
 
-test('a long agenda asks the database as often as a short one, for members who follow and in the room', async (t) => {
+test('the meeting, room and live pages run as many queries for a long agenda as for a short one', async (t) => {
   const {deps, meeting, secretary, members} = await heldMeeting(t, {items: [matter(), matter()]})
   const queries = countQueries(deps)
   const asked = async () => {
@@ -82,7 +82,7 @@ test('a long agenda asks the database as often as a short one, for members who f
   t.deepEqual(await asked(), few)
 })
 
-test('the list says of a meeting that it is today, and of a later one in how many days', async (t) => {
+test('the meeting list marks today’s meeting and shows the days remaining until a later one', async (t) => {
   const {committeeId, secretary} = await heldMeeting(t, {items: []})
   const plan = {committeeId, heldOn: '18/1/2570', startsAt: '09:30', place: 'ที่เดิม'}
   await send(t, secretary, '/meetings', plan)

@@ -3,7 +3,7 @@ import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/
 
 const planned = {startsAt: '09.30', place: 'ห้องประชุมแก้วมุกดา', number: ''}
 
-test('a secretary plans a meeting, makes its agenda and calls the members, who answer', async (t) => {
+test('a secretary plans a meeting, builds its agenda and invites the members, who reply', async (t) => {
   const {committeeId, secretary, members} = await committeeOf(t)
   const wrong = await secretary.post('/meetings', {committeeId, heldOn: '1/1/2570', startsAt: '25:00'})
   t.is(wrong.status, 422)
@@ -40,7 +40,7 @@ test('a secretary plans a meeting, makes its agenda and calls the members, who a
   t.is((await chair?.client.get(`${meeting}/room`))?.status, 403)
 })
 
-test('a notice later than the third day before says which day it was due, and wants to know why it is urgent', async (t) => {
+test('a notice sent less than three days before the meeting shows its due date and requires a reason for urgency', async (t) => {
   const {committeeId, secretary} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '17/1/2570'})
   const notice = {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'}
@@ -50,7 +50,7 @@ test('a notice later than the third day before says which day it was due, and wa
   await send(t, secretary, `${meeting}/notice`, {...notice, urgentReason: 'ครบกำหนดสั่งการของ ก.พ.'})
 })
 
-test('what changes after the notice is told to the members, with the title as it was', async (t) => {
+test('members see agenda changes made after the notice, including an item’s former title', async (t) => {
   const {committeeId, secretary, members} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   const item = await send(t, secretary, `${meeting}/items`, matter({title: 'ชื่อเดิม'}))
@@ -65,7 +65,7 @@ test('what changes after the notice is told to the members, with the title as it
   t.is((await secretary.post(`${item}/place`, {to: 'down'})).status, 409, 'numbers that were told stay')
 })
 
-test('a member whom an item concerns finds nothing of it, nor of its papers', async (t) => {
+test('a member who is a party to an item cannot see the item or its attachments', async (t) => {
   const {committeeId, secretary, members} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   const item = await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องลับของปิติ', parties: 'ปิติ ยินดี'}))
@@ -83,7 +83,7 @@ test('a member whom an item concerns finds nothing of it, nor of its papers', as
   for (const path of [item, paper]) t.is((await concerned?.get(path))?.status, 404, path)
 })
 
-test('an item is offered the moves that lead somewhere: alone in its part, none', async (t) => {
+test('an item offers only the possible up and down moves, and none when it is alone in its agenda part', async (t) => {
   const {committeeId, secretary} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   for (const title of ['หนึ่ง', 'สอง', 'สาม']) await send(t, secretary, `${meeting}/items`, matter({title}))
@@ -95,7 +95,7 @@ test('an item is offered the moves that lead somewhere: alone in its part, none'
   t.deepEqual(moves(4), [[]])
 })
 
-test('a meeting to which members were called is postponed with a new notice; its agenda stays, their answers do not', async (t) => {
+test('postponing a meeting after the invitation issues a new notice, keeps the agenda and clears the members’ replies', async (t) => {
   const {committeeId, secretary, members} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   const item = await send(t, secretary, `${meeting}/items`, matter())
@@ -122,7 +122,7 @@ test('a meeting to which members were called is postponed with a new notice; its
   t.like((await secretary.getJson('/')).json().coming.rows, [{label: 'เข้าประชุม', on: '2027-02-01', href: meeting}])
 })
 
-test('a meeting that is postponed by a mistyped year is asked back', async (t) => {
+test('postponing a meeting to a mistyped year asks for confirmation', async (t) => {
   const {secretary, meeting} = await heldMeeting(t, {there: 0})
   const {form} = (await secretary.getJson(`${meeting}/postponement`)).json()
   const fields = {startsAt: '09:30', place: 'ห้องประชุม', reason: 'น้ำท่วม', sentOn: '15/1/2570', letter: 'มห 0017/ว 13'}

@@ -25,7 +25,7 @@ async function office(t: ExecutionContext) {
   return {secretary, path, offered}
 }
 
-test('governor, deputy, Chief and a head are seated by post, though none has an account', async (t) => {
+test('the governor, a deputy, the Chief of the Provincial Office and an agency head can be ex officio members without accounts', async (t) => {
   const {secretary, path, offered} = await office(t)
   const options = [...(await offered('')), ...(await offered('คลังจังหวัด'))]
   for (const {value: positionId} of options)
@@ -39,7 +39,7 @@ test('governor, deputy, Chief and a head are seated by post, though none has an 
   t.is((await secretary.post(`${path}/members`, unknown)).status, 422)
 })
 
-test('a search for another post does not offer the governor, and nobody is chosen before a search', async (t) => {
+test('a search for another position does not offer the governor, and no one is preselected before a search', async (t) => {
   const {secretary, path, offered} = await office(t)
   t.deepEqual(await offered('นายอำเภอ'), [])
   t.regex((await offered('รองผู้ว่า')).map(({label}) => label).join(), /^นายสำรอง ใจดี[^,]*$/)

@@ -7,7 +7,7 @@ import {previewOf} from '../../support/services/sent-tables.ts'
 
 const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'
 
-test('members are seated as the order writes them, and namesakes only by the number of their post', async (t) => {
+test('the import matches members by their names in the order, and namesakes only by position number', async (t) => {
   const {deps, unitId, secretary, nobody, committeeId} = await committeeOf(t, {kind: 'screening', members: 0})
   const chair = await officialIn(deps, unitId, {title: 'นางสาว', firstName: 'วราภรณ์', surname: 'ปากดี'})
   const married = await officialIn(deps, unitId, {title: 'นาง', firstName: 'มาลี'})
@@ -39,7 +39,7 @@ test('members are seated as the order writes them, and namesakes only by the num
   t.deepEqual((await send('วราภรณ์ ปากดี,ประธาน', 'มาลี ใจดี,กรรมการ')).rows, {known: [2], skipped: [3]})
 })
 
-test('where the secretary is no member, the preview says that he does not vote', async (t) => {
+test('the import preview says that a secretary who is not a member has no vote', async (t) => {
   const {secretary, committeeId} = await committeeOf(t, {members: 0})
   const {html} = await previewOf(secretary, `/committees/${committeeId}/members/import`, [
     headings,

@@ -43,7 +43,7 @@ async function house(t: ExecutionContext) {
   return {deps, id, committee, on, acts}
 }
 
-test('a member sits until his seat is ended, also after the end of his term', async (t) => {
+test('a member stays on after their term expires, until the seat is ended', async (t) => {
   const {deps, committee, on} = await house(t)
   await memberOf(deps, committee, {name: 'ก', fromDay: '2021-05-01', toDay: '2024-04-30', endedOn: '2024-06-10'})
   await memberOf(deps, committee, {name: 'ข', fromDay: '2024-06-10'})
@@ -53,7 +53,7 @@ test('a member sits until his seat is ended, also after the end of his term', as
   t.deepEqual(await names('2024-06-10'), ['ข'])
 })
 
-test('the chair comes first and the secretary last, who is no member', async (t) => {
+test('the chair is listed first and the secretary last, and the secretary is not counted as a member', async (t) => {
   const {deps, committee, on} = await house(t)
   await memberOf(deps, committee, {capacity: 'secretary', name: 'ค'})
   await memberOf(deps, committee, {capacity: 'expert', name: 'ข'})
@@ -68,7 +68,7 @@ test('the chair comes first and the secretary last, who is no member', async (t)
   )
 })
 
-test('the seat of the governor is that of whoever is governor; who acts for him may stand in, and sits when there is none', async (t) => {
+test('the current governor holds the governor’s seat; an acting governor is the stand-in, or holds the seat if there is no governor', async (t) => {
   const {deps, id, committee, on, acts} = await house(t)
   await memberOf(deps, committee, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
   const deputy = await person(deps, {name: 'นายรอง คนที่หนึ่ง'})
@@ -81,7 +81,7 @@ test('the seat of the governor is that of whoever is governor; who acts for him 
   t.is(chair?.standIn?.name, 'นายรอง คนที่หนึ่ง')
 })
 
-test('the seat of a post follows its holder, with his account', async (t) => {
+test('an ex officio seat resolves to the current post holder and their account', async (t) => {
   const {deps, id, committee, on, acts} = await house(t)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
   const positionId = await transact(deps, await consoleCaller(deps), (tx) =>
@@ -97,7 +97,7 @@ test('the seat of a post follows its holder, with his account', async (t) => {
   t.like((await on('2027-01-15'))[0], {name: 'นายสมหญิง ใจดี', officialId, accountId, acting: false, counted: true})
 })
 
-test('who has a seat by his post and another by name is one member', async (t) => {
+test('a person with both an ex officio seat and a personal seat counts as one member', async (t) => {
   const {deps, id, committee, on} = await house(t)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
   const officialId = await officialIn(deps, unitId, {positionNumber: '88'})
@@ -130,7 +130,7 @@ test('the members of twenty committees are read with as many queries as those of
     t.is((await membersOn(deps.db, ids, '2027-01-15')).length, ids.length * 2)
     return queries.count()
   }
-  // what all committees share is read only the first time
+  // Warms the cache: data shared by all committees is read only on the first call.
   await asked(committees.slice(0, 1))
   t.is(await asked(committees), await asked(committees.slice(0, 2)))
 })

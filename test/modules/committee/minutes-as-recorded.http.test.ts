@@ -8,7 +8,7 @@ const lost = {way: 'show', for: '2', against: '4'}
 const assent = {way: 'assent', text: 'เห็นชอบ'}
 const plan = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
 
-test('a lost motion and the decision are two texts, which the secretary sees as they will print', async (t) => {
+test('a defeated motion and the decision taken instead are separate texts, which the secretary previews as they will print', async (t) => {
   const {deps, secretary, meeting, items, post, read, end, edit, versionOf, committeeId} = await room(t)
   const [item = ''] = items
   const vote = `${item}/resolution`
@@ -72,7 +72,7 @@ test('only what the meeting resolved is minuted as a resolution, and a lost quor
   t.is((await secretary.get(`${meeting}/minutes/print`)).text.match(/มติที่ประชุม/g)?.length, 1)
 })
 
-test('minutes tell proposals, who presided, the order, who left when, guests and posts, and follow corrections', async (t) => {
+test('minutes include proposals, who presided, the order of items, departures, guests and positions, and reflect corrections', async (t) => {
   const office = await room(t, [matter({proposal: motion}), matter()])
   const {deps, secretary, meeting, members, items, at, post, member, end, edit, minutes, versionOf} = office
   const came = members.map(({id}) => id)
@@ -114,7 +114,7 @@ test('minutes tell proposals, who presided, the order, who left when, guests and
   t.notRegex((await minutes()).present[1], /ออกจากห้อง/)
 })
 
-test('the hours at which a meeting was typed on a later day are not printed as its own', async (t) => {
+test('a meeting recorded on a later date does not print the data entry times as its own times', async (t) => {
   const {deps, meeting, members, post, end, edit, minutes} = await room(t)
   deps.clock.today = () => '2027-01-18'
   await post(`${meeting}/opening`)
@@ -139,7 +139,7 @@ test('minutes that were sent in an older wording keep it when a letter is writte
   for (const path of ['minutes', 'minutes/print']) t.regex((await secretary.get(`${meeting}/${path}`)).text, /ถ้อยคำเดิม/)
 })
 
-test('a meeting is numbered in the year of its day', async (t) => {
+test('a meeting is numbered within the year of its date', async (t) => {
   const {secretary, committeeId} = await committeeOf(t, {today: '2026-12-10'})
   const second = await send(t, secretary, '/meetings', {committeeId, ...plan, heldOn: '20/12/2569', number: '2'})
   t.falsy((await secretary.getJson('/meetings/new')).json().form.fields.number.value)
@@ -165,7 +165,7 @@ test('a corrected number reaches invitation, minutes and the next agenda, until 
   t.is((await secretary.post(path, {number: '1', reason: 'ผิด', version})).status, 409)
 })
 
-test('the items of a cancelled meeting return to their own parts, and are counted once', async (t) => {
+test('the items of a cancelled meeting keep their agenda parts in the next meeting, and are counted once', async (t) => {
   const {meeting, committeeId, post, read, edit} = await room(
     t,
     ['1', '4', '5'].map((part) => matter({part})),
@@ -182,7 +182,7 @@ test('the items of a cancelled meeting return to their own parts, and are counte
   t.is(tables[2].rows[0].cells[0].value, 3)
 })
 
-test('an invitation states the smaller quorum only if the room will apply it', async (t) => {
+test('an invitation to a reconvened meeting states the reduced quorum only if that quorum will apply', async (t) => {
   const {meeting, committeeId, post, read, edit} = await room(t, [], 1)
   await post(`${meeting}/failure`)
   for (const [heldOn, recallStated, sentences] of [

@@ -34,7 +34,7 @@ async function sitting(t: ExecutionContext, agenda?: Parameters<typeof room>[1],
   }
 }
 
-test('a vote that no longer fits the attendance is named, and corrected before the minutes are sent', async (t) => {
+test('a vote that no longer matches the attendance is flagged, and must be corrected before the minutes are sent', async (t) => {
   const {secretary, meeting, item, ids, post, edit, html, facts, versionOf} = await sitting(t)
   const choices = Object.fromEntries(ids.map((id, nth) => [`choice-${id}`, nth < 3 ? 'against' : 'for']))
   const vote = {way: 'by-name', text: motion, ...choices}
@@ -53,7 +53,7 @@ test('a vote that no longer fits the attendance is named, and corrected before t
   t.like(await facts(), {present: 5, votesFor: 3, votesAgainst: 2})
 })
 
-test('sent minutes are not confirmed while an absent member dissents in them', async (t) => {
+test('sent minutes cannot be confirmed while they record a dissent by an absent member', async (t) => {
   const {secretary, meeting, item, ids, post, read, edit, end, openNext, versionOf} = await sitting(t, undefined, 5)
   const vote = {...lost, for: '3', against: '2'}
   await post(`${item}/resolution`, vote)
@@ -72,7 +72,7 @@ test('sent minutes are not confirmed while an absent member dissents in them', a
   t.regex((await secretary.get(`${href}/vote/withdrawal`)).text, /ใช้รับรองรายงาน/)
 })
 
-test('a resolution without a count follows the corrected attendance', async (t) => {
+test('a resolution passed without a vote count takes its number present from the corrected attendance', async (t) => {
   const {meeting, item, ids, post, edit, end, facts} = await sitting(t, undefined, 5)
   await post(`${item}/resolution`, {way: 'assent', text: motion})
   await end()
@@ -81,7 +81,7 @@ test('a resolution without a count follows the corrected attendance', async (t) 
 })
 
 for (const fate of ['lost', 'deferred', 'never opened'])
-  test(`minutes whose item was ${fate} are not confirmed, and come before the next meeting once`, async (t) => {
+  test(`minutes whose confirmation item was ${fate} stay unconfirmed, and appear once on the next agenda`, async (t) => {
     const {secretary, meeting, item, post, read, edit, end, openNext} = await sitting(t)
     await post(`${item}/closing`, {as: 'noted'})
     await end()
@@ -105,7 +105,7 @@ for (const fate of ['lost', 'deferred', 'never opened'])
     await edit(path, {meetingId: third.split('/').at(-1)})
   })
 
-test('an outdated letter is marked on its item, its email form and Today, until it is issued again', async (t) => {
+test('an outdated letter is flagged on its item, its email form and the Today page, until it is reissued', async (t) => {
   const {deps, meeting, item, post, edit, end, html, idOf} = await sitting(t)
   await withMail(t, deps)
   await post(`${item}/resolution`, {...lost, for: '4', against: '2'})
@@ -126,7 +126,7 @@ test('an outdated letter is marked on its item, its email form and Today, until 
   t.deepEqual(await warned(), [true, true, false], 'a new letter has told him')
 })
 
-test('a lost motion prints before its count, and the decision after it', async (t) => {
+test('a defeated motion is printed before its vote count, and the decision after the count', async (t) => {
   const {secretary, meeting, item, post, end, html, idOf} = await sitting(t)
   const path = `${item}/resolution`
   const vote = {...lost, instead: 'ไม่อนุมัติ'}
@@ -154,7 +154,7 @@ test('those who voted for a lost motion are its dissenters', async (t) => {
   t.like(await facts(), {dissentersWithoutReason: 0})
 })
 
-test('an announcement cut off by the end is closed, under the member who was elected to preside', async (t) => {
+test('ending a meeting closes an open announcement item, and the minutes name the member elected to preside', async (t) => {
   const {secretary, meeting, item, member, end, read} = await sitting(t, [matter({part: '1'})])
   for (const nth of [0, 1]) await member('departures', nth)
   await member('presider', 2)
@@ -167,7 +167,7 @@ test('an announcement cut off by the end is closed, under the member who was ele
   t.regex(paragraphs.find((xml) => xml.includes('>1.1')) ?? '', /<w:keepNext\/>/)
 })
 
-test('an item does not arise from a meeting that was never held', async (t) => {
+test('an item from a cancelled meeting is labelled as carried over, not as a matter arising', async (t) => {
   const {meeting, committeeId, post, read, edit} = await room(t, undefined, 0)
   await edit(`${meeting}/cancellation`, {})
   const {agenda} = await read(await post('/meetings', {committeeId, ...plan}))

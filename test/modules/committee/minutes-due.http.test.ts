@@ -3,7 +3,7 @@ import {meetingRuleSubject} from '#modules/committee/meeting/meeting.rule-subjec
 import {checkAll} from '#modules/compliance'
 import {heldMeeting, send} from '../../support/committee/meetings.ts'
 
-test('minutes are due at the next meeting: nobody is late as soon as the meeting is closed', async (t) => {
+test('minutes are due at the next meeting, so they are not overdue when their own meeting ends', async (t) => {
   const {deps, committeeId, meeting, secretary} = await heldMeeting(t, {there: 5})
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${meeting}/ending`)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {confirmWithCorrections} from '../../support/committee/meeting-room.ts'
 import {heldMeeting, send} from '../../support/committee/meetings.ts'
 
-test('minutes sent to the members are confirmed by a later meeting: until one is held, their page says what comes next', async (t) => {
+test('the page of sent minutes shows the next step until a later meeting can confirm them', async (t) => {
   const {secretary, members, meeting, committeeId} = await heldMeeting(t, {items: []})
   const minutes = `${meeting}/minutes`
   await send(t, secretary, `${meeting}/opening`)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
-test('the secretary finds a remark on minutes on his first page until he has answered it', async (t) => {
+test('a comment on minutes stays on the secretary’s Today page until it is answered', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {items: []})
   const [chair, vice] = members
   if (!chair || !vice) return t.fail()
@@ -23,7 +23,7 @@ test('the secretary finds a remark on minutes on his first page until he has ans
   t.false(await waits({client: secretary}))
 })
 
-test('a remark on an item that concerns the secretary does not wait for him, because he may not read it', async (t) => {
+test('a secretary who is a party to an item gets no task for a comment on it and cannot answer the comment', async (t) => {
   const {deps, secretary, members, meeting} = await heldMeeting(t, {items: []})
   withoutReplay(deps)
   const [chair] = members

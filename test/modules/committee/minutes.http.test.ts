@@ -17,7 +17,7 @@ async function ended(t: Parameters<typeof heldMeeting>[0]) {
 }
 
 quick(test)(
-  'minutes write themselves from the room, are remarked on, and stand once a later meeting confirmed them',
+  'minutes are generated from the meeting’s record, accept comments, and are locked once a later meeting confirms them',
   async (t) => {
     const {secretary, members, meeting, minutes, committeeId, items} = await ended(t)
     t.is((await secretary.post(minutes, {})).status, 409, 'the meeting is not over')
@@ -95,7 +95,10 @@ quick(test)(
   },
 )
 
-/** Opens the committee's next meeting on the same day. @returns it, and its item that is to confirm the minutes */
+/**
+ * Opens the committee's next meeting on the same date.
+ * @returns the paths of that meeting and of its item for confirming the minutes
+ */
 async function nextMeeting(t: Parameters<typeof heldMeeting>[0], office: Awaited<ReturnType<typeof heldMeeting>>) {
   const {secretary, members, committeeId} = office
   const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
@@ -146,7 +149,7 @@ test('the meeting that confirms the minutes answers the remarks on them, or says
   t.is(badge.label, 'รับรองแล้ว')
 })
 
-test('minutes that the meeting corrected wait for the corrections, and the agenda leads to them', async (t) => {
+test('minutes approved with corrections stay unconfirmed until they are corrected, and the agenda links to them', async (t) => {
   const office = await ended(t)
   const {secretary, members, meeting, minutes} = office
   await send(t, secretary, `${meeting}/ending`)
@@ -160,7 +163,7 @@ test('minutes that the meeting corrected wait for the corrections, and the agend
   t.is((await members[0]?.client.getJson(next))?.json().agenda[1].items[0].confirm, null, 'the secretary’s affair')
 })
 
-test('a member finds on his first page minutes that wait for his remarks, until he has said something', async (t) => {
+test('sent minutes stay on a member’s Today page until the member comments or agrees', async (t) => {
   const {secretary, members, meeting, minutes} = await ended(t)
   await send(t, secretary, `${meeting}/ending`)
   await send(t, secretary, minutes)
@@ -180,7 +183,7 @@ test('a member finds on his first page minutes that wait for his remarks, until 
   t.false((await secretary.get('/')).text.includes(`href="${minutes}"`))
 })
 
-test('a task stands in the register until its outcome is recorded, and whoever left the room finds neither', async (t) => {
+test('a task stays in the register until its outcome is recorded, and a recused member sees neither it nor its resolution', async (t) => {
   const {secretary, members, items} = await ended(t)
   const [secret = ''] = items
   await send(t, secretary, `${secret}/tasks`, {what: 'แจ้งผู้เกี่ยวข้อง', who: 'สำนักงานจังหวัด', dueOn: '15/1/2570'})
@@ -197,7 +200,7 @@ test('a task stands in the register until its outcome is recorded, and whoever l
   t.is((await secretary.getJson('/resolutions/tasks')).json().items.length, 0)
 })
 
-quick(test)('words the Regulation does not use are named with those it does', (t) => {
+quick(test)('wording that departs from the official form of minutes is reported with the prescribed wording', (t) => {
   t.deepEqual(wordingsToMend(['ระเบียบวาระการประชุม', 'รายงานการประชุม', null]), [])
   t.deepEqual(wordingsToMend(['ปิดประชุมเวลา 12.00 น.', 'ตามวาระการประชุม']), [
     {said: 'ปิดประชุมเวลา', better: 'เลิกประชุมเวลา'},

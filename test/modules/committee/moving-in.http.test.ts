@@ -5,7 +5,7 @@ import {committeeOf} from '../../support/committee/meetings.ts'
 import {committeeMovesIn, membersTable} from '../../support/moving-in/committee.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
-test('a committee moves in with its members, its last meeting and the next, and is in no breach', async (t) => {
+test('an existing committee can be entered with its members, last meeting and next meeting without causing a breach', async (t) => {
   const {deps, unitId, secretary} = await committeeOf(t, {members: 0, today: '2027-01-25'})
   const officialId = await officialIn(deps, unitId, {firstName: 'สำรอง', surname: 'มั่นคง'})
   const {committee} = await committeeMovesIn(t, secretary, unitId)
@@ -18,7 +18,7 @@ test('a committee moves in with its members, its last meeting and the next, and 
   t.deepEqual(await results.where('subject', 'in', ['committee', 'meeting', 'resolution']).execute(), [])
 })
 
-test('a table with wrong rows seats nobody, and names each of them', async (t) => {
+test('a member import with invalid rows adds no one and reports each invalid row', async (t) => {
   const {deps, unitId, secretary, members} = await committeeOf(t, {members: 1})
   const path = `/committees/${await committeeIn(deps, unitId)}`
   const wrong = `${membersTable.replace('กฎหมาย', 'ดนตรี')}นายซ้ำ สองที่,ประธาน,,\n`

@@ -3,7 +3,7 @@ import {checkAll} from '#modules/compliance'
 import {committeeIn} from '../../support/committee/committees.ts'
 import {newOffice} from '../../support/new-office.ts'
 
-test('an office without a committee is led to add one, which is in no breach until a member is entered', async (t) => {
+test('an office without a committee is prompted to add one, and composition rules stay undecided until a member is entered', async (t) => {
   const {deps, as, addUnits} = await newOffice(t)
   const unitId = (await addUnits()).units.find(({kind}) => kind === 'province')?.id ?? ''
   const secretary = await as('committee-secretary', unitId)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {heldMeeting, send} from '../../support/committee/meetings.ts'
 import {typeOver} from '../../support/salary/salary.ts'
 
-test('the room of a called meeting is corrected, and a member who had answered is asked again', async (t) => {
+test('correcting the venue after the invitation asks members who had replied to reply again', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {members: 2, there: 0, items: []})
   const {client, id} = members[1]!
   await send(t, client, `${meeting}/members/${id}/reply`, {answer: 'attends'})
@@ -22,7 +22,7 @@ test('the room of a called meeting is corrected, and a member who had answered i
   t.is((await secretary.post(path, {...fields, place: 'ห้อง 2', version: '4'})).status, 409)
 })
 
-test("a notice's mistyped number and day are corrected, and nobody has to answer again", async (t) => {
+test('correcting a notice’s number and date does not require members to reply again', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {members: 2, there: 0, items: []})
   const {client, id} = members[1]!
   await send(t, client, `${meeting}/members/${id}/reply`, {answer: 'attends'})

@@ -15,7 +15,7 @@ const meetingOf = (committeeId: string) => ({
   place: 'ห้องประชุมแก้วมุกดา',
 })
 
-/** The panel on a record's page that shows its way through committees. */
+/** Finds the panel on a record's page that shows its progress through committees. */
 const panelIn = (page: {panels: {view: string; model: never}[]}) =>
   (page.panels.find(({view}) => view === 'committee/offer/_panel')?.model ?? null) as unknown as {
     make: string | null
@@ -33,7 +33,7 @@ async function overdue(t: ExecutionContext) {
   return {...office, finding, committeeId, secretary}
 }
 
-test('an overdue finding goes before a committee, which hears only what the agency was told', async (t) => {
+test('an overdue finding can be proposed to a committee, which sees only what was issued to the agency', async (t) => {
   const {deps, auditor, finding, committeeId, secretary, contact} = await overdue(t)
   const page = `/audit/findings/${finding}`
   t.is((await secretary.client.get(page)).status, 404)
@@ -66,7 +66,7 @@ test('an overdue finding goes before a committee, which hears only what the agen
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('what the secretary does not take comes back with his reason, and what nobody took may be taken back', async (t) => {
+test('a rejected agenda proposal shows the secretary’s reason, and the proposer can withdraw a pending one', async (t) => {
   const {auditor, finding, committeeId, secretary} = await overdue(t)
   const offered = {subject: 'Finding', ids: finding, committeeId}
   const page = `/audit/findings/${finding}`
@@ -84,7 +84,7 @@ test('what the secretary does not take comes back with his reason, and what nobo
   t.is((await secretary.client.getJson('/meetings/offers')).json().total, 0)
 })
 
-test('a draft order before a committee: who is in it leaves the room, and its page tells what was decided', async (t) => {
+test('putting a draft order on an agenda recuses the members named in it, and the order’s page shows the resolution', async (t) => {
   const {deps, unitId, committeeId, secretary, members} = await committeeOf(t)
   const officialId = await officialIn(deps, unitId, {title: 'นาย', firstName: 'ปิติ', surname: 'ยินดี'})
   const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
@@ -133,7 +133,7 @@ test('a draft order before a committee: who is in it leaves the room, and its pa
   t.regex(refused.text, /มีคำสั่งที่อ้างถึงมตินี้/)
 })
 
-test('an office’s agreement before a committee: HR puts it there, one person’s own never', async (t) => {
+test('HR can propose an office’s performance agreement to a committee, but never an individual’s', async (t) => {
   const {deps, unitId, committeeId, secretary} = await committeeOf(t)
   const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const agreement = await agreementRow(deps, unitId, {state: 'draft'})

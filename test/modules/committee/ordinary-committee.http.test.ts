@@ -30,7 +30,7 @@ test('in an ordinary committee the member-secretary signs and votes, and the vic
   t.notRegex(text, /อนุกรรมการ/)
 })
 
-test('the chair keeps an item that concerns the member-secretary', async (t) => {
+test('the chair manages an item to which the member-secretary is a party', async (t) => {
   const {deps, unitId, committeeId, nobody, secretary, members} = await committeeOf(t, {kind: 'ordinary', members: 2})
   const name = 'นางสุดา จดไว'
   await seat(deps, nobody, {committeeId, unitId, name, capacity: 'member-secretary'})
@@ -45,7 +45,7 @@ test('the chair keeps an item that concerns the member-secretary', async (t) => 
   t.is((await members[1]?.client.get(`${item}/edit`))?.status, 404)
 })
 
-test('its seats are imported as an order writes them', async (t) => {
+test('an ordinary committee’s seats are imported from the seat titles used in an appointment order', async (t) => {
   const {deps, secretary, committeeId} = await committeeOf(t, {kind: 'ordinary', members: 0})
   const preview = await previewOf(secretary, `/committees/${committeeId}/members/import`, [
     'ชื่อ-สกุล,ตำแหน่งในคณะ',

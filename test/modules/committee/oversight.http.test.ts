@@ -18,7 +18,7 @@ const road = {
   reason: 'วงเงินสูง',
 }
 
-/** A committee of good governance that has chosen one project. */
+/** Sets up a Good Governance Committee that has selected one project for oversight. */
 async function overseers(t: ExecutionContext) {
   const office = await committeeOf(t, {kind: 'good-governance'})
   const plan = `/committees/${office.committeeId}/oversight`
@@ -33,7 +33,7 @@ const visit = {
   found: 'nothing',
 }
 
-test('a committee of good governance chooses projects of a fiscal year and visits them, and its members read of it', async (t) => {
+test('a Good Governance Committee selects projects for a fiscal year and records site visits, which its members can read', async (t) => {
   const {deps, secretary, members, plan, project, committeeId, unitId} = await overseers(t)
   const pictures = {field: 'pictures', name: 'ถนน.png', bytes: samples.png}
   t.is((await secretary.upload(`${project}/visits`, visit, pictures)).status, 303)
@@ -57,7 +57,7 @@ test('a committee of good governance chooses projects of a fiscal year and visit
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('what is wrong with a project or a visit is told all at once, and what was typed stays', async (t) => {
+test('all errors in a project or visit form are shown at once, and the input is kept', async (t) => {
   const {secretary, plan, project} = await overseers(t)
   const chosen = await secretary.post(plan, {fiscalYear: 'ปีนี้', name: '', agency: 'แขวงทางหลวง', budget: 'มาก'})
   t.is(chosen.status, 422)
@@ -71,7 +71,7 @@ test('what is wrong with a project or a visit is told all at once, and what was 
   t.is((await secretary.post(`${project}/visits`, {...visit, members: 'ผู้อื่น'})).status, 422)
 })
 
-test('a project and a visit are put right by who saw them last, and what stood there stays in the history', async (t) => {
+test('editing a project or visit requires its latest version, and the history keeps the earlier values', async (t) => {
   const {secretary, project} = await overseers(t)
   await send(t, secretary, `${project}/edit`, {...road, budget: '12,000,000', version: '1'})
   t.is((await secretary.post(`${project}/edit`, {...road, version: '1'})).status, 409)
@@ -85,7 +85,7 @@ test('a project and a visit are put right by who saw them last, and what stood t
   t.regex(JSON.stringify(page.history), /12,500,000/)
 })
 
-test('other committees have no such work, and a closed one writes no more', async (t) => {
+test('other committee types have no project oversight, and a closed committee’s oversight is read-only', async (t) => {
   const other = await committeeOf(t, {})
   const path = `/committees/${other.committeeId}`
   t.is((await other.secretary.get(`${path}/oversight`)).status, 404)
@@ -102,7 +102,7 @@ test('other committees have no such work, and a closed one writes no more', asyn
   t.is((await secretary.post(`${project}/edit`, {...road, version: '1'})).status, 409)
 })
 
-test('advice goes to the agency by letter, and its answer is recorded with its day', async (t) => {
+test('a recommendation is sent to the agency by letter, and the answer is recorded with its date', async (t) => {
   const {secretary, members, plan, project} = await overseers(t)
   const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
   await send(t, secretary, `${project}/advice`, advice)
@@ -122,7 +122,7 @@ test('advice goes to the agency by letter, and its answer is recorded with its d
   t.is((await member.post(`${project}/advice`, advice)).status, 403)
 })
 
-test('neglect or corruption found at a visit must be told to the governor or the head of the agency', async (t) => {
+test('neglect or corruption found at a visit must be reported to the governor or the head of the agency', async (t) => {
   const {secretary, plan, project} = await overseers(t)
   await send(t, secretary, `${project}/visits`, visit)
   await send(t, secretary, `${project}/visits`, {...visit, visitedOn: '13/1/2570', found: 'neglect'})
@@ -141,7 +141,7 @@ test('neglect or corruption found at a visit must be told to the governor or the
   t.regex(told.duty.sentence, /แจ้งผู้ว่าราชการจังหวัดแล้วเมื่อวันที่ 14 มกราคม/)
 })
 
-test('the report of half a fiscal year tells what was done in it, on paper and as a Word file', async (t) => {
+test('the half-year oversight report covers the work of that period, in print and as a Word file', async (t) => {
   const {secretary, members, plan, project} = await overseers(t)
   await send(t, secretary, `${project}/visits`, {...visit, visitedOn: '30/9/2569', observations: 'ยังไม่เริ่มงาน'})
   await send(t, secretary, `${project}/visits`, {...visit, visitedOn: '1/10/2569', found: 'neglect'})
@@ -165,7 +165,7 @@ test('the report of half a fiscal year tells what was done in it, on paper and a
   t.regex(word.headers.get('content-type') ?? '', /wordprocessingml/)
 })
 
-test('what was chosen or attached by mistake is taken away, and stays in the history with its reason', async (t) => {
+test('a project or picture added by mistake can be removed, and the history keeps the reason', async (t) => {
   const {secretary, members, plan, project} = await overseers(t)
   const mistaken = await send(t, secretary, plan, {...road, name: 'โครงการที่เลือกผิด'})
   t.is((await secretary.get(`${mistaken}/removal`)).status, 200)
@@ -186,7 +186,7 @@ test('what was chosen or attached by mistake is taken away, and stays in the his
   t.is((await secretary.get(seen.pictures[0].href)).status, 404)
 })
 
-test('my work leads to what is looked into, and first to what must be told', async (t) => {
+test('My work links to project oversight, and gives the secretary a task when neglect must be reported', async (t) => {
   const {secretary, members, plan, project} = await overseers(t)
   const member = members[2]?.client ?? secretary
   const waits = async (client: typeof member) =>
@@ -268,7 +268,7 @@ test('a drafted notice is reworded and printed, and counts as sent only with its
   t.is(await printedText(secretary, `${print}?edition=1`), issued)
 })
 
-test('advice that is entered after signing is a later copy, and a letter that was never archived has no document', async (t) => {
+test('a recommendation letter recorded after signing is archived as a later copy, and an unarchived letter cannot be printed', async (t) => {
   const {deps, secretary, project} = await overseers(t)
   const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
   await send(t, secretary, `${project}/advice`, advice)

@@ -29,7 +29,7 @@ async function replace(t: ExecutionContext, secretary: Client, item: string, ...
   t.is((await secretary.upload(old.replace, {}, file)).status, 303)
 }
 
-test('after the invitation pages keep their numbers, and only those that changed need printing', async (t) => {
+test('after the invitation, pack pages keep their numbers and only changed pages need printing', async (t) => {
   const {deps, secretary, member, recused, meeting, first, secret, last, pack} = await meetingWithPack(t)
   await runJobs(deps)
   await replace(t, secretary, first, 'หนึ่ง', 'สอง', 'สาม', 'สี่')
@@ -64,7 +64,7 @@ test('after the invitation pages keep their numbers, and only those that changed
   for (const since of ['0', '99', 'x', '1&since=2']) t.is((await secretary.get(`${pack}?since=${since}`)).status, 404)
 })
 
-test('a postponement changes only the cover, and a file that is read anew makes an edition', async (t) => {
+test('a postponement changes only the cover, and a reprocessed file creates a new version of the pack', async (t) => {
   const {deps, secretary, meeting, first, pack} = await meetingWithPack(t)
   const [{id}] = (await model(secretary, first)).papers
   const rendition = deps.db.updateTable('fileRendition').where('fileId', '=', id)
@@ -77,7 +77,7 @@ test('a postponement changes only the cover, and a file that is read anew makes 
   t.is((await read(secretary, `${pack}?since=2`)).labels, 'i 1 2 3 3ก 3ข')
 })
 
-test('a draft is numbered afresh, and a change right after the invitation does not move what was printed', async (t) => {
+test('a draft pack is renumbered on every change, but page numbers are fixed as soon as the invitation is sent', async (t) => {
   const {deps, secretary, committeeId} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', {committeeId, ...plan})
   const labels = async () => (await read(secretary, `${meeting}/pack.pdf`)).labels
@@ -91,7 +91,7 @@ test('a draft is numbered afresh, and a change right after the invitation does n
   t.is(await labels(), '1 2 3 3ก 4')
 })
 
-test('minutes are in the pack once they are sent, as each reader may see them and under the same numbers', async (t) => {
+test('sent minutes are included in the pack, filtered for each reader but with the same page numbers', async (t) => {
   const items = [matter({title: 'การลงโทษ', secrecy: 'secret', parties: 'ปิติ ยินดี'}), matter({title: 'แผนพัฒนา'})]
   const office = await heldMeeting(t, {items})
   const {deps, nobody, unitId, secretary, meeting, members, committeeId} = office
@@ -139,7 +139,7 @@ test('minutes are in the pack once they are sent, as each reader may see them an
   t.is((await read(secretary, pack)).labels, '1 2 3 3ก 3ข 3ค 4', 'it was invited before packs had minutes')
 })
 
-test('the upgrade numbers the packs of called meetings, and their minutes come in as lettered pages', async (t) => {
+test('the upgrade numbers the packs of meetings with a sent invitation, and inserts the minutes as lettered pages', async (t) => {
   const {db} = await upgraded(await releasedDatabase(t, 3))
   const called = await db.selectFrom('meeting').select('id').where('state', '=', 'called').execute()
   const sections = (await Promise.all(called.map(({id}) => pageLabelsOf(db, id)))).flatMap((each) => [...each])
@@ -185,7 +185,7 @@ test('enclosures keep their numbers when one before them is withdrawn', async (t
   t.like(await papers(), [{title: '4.1-3 ค'}, {title: '4.1-4 ง'}])
 })
 
-test('the reader on a screen gets a form with its values drawn, as the pack does', async (t) => {
+test('the on-screen viewer shows a PDF form with its field values rendered, as the pack does', async (t) => {
   const {secretary, member, first} = await meetingWithPack(t)
   const pdf = await PDFDocument.create()
   const field = {Subtype: 'Widget', FT: 'Tx', Rect: [50, 50, 250, 80], V: PDFHexString.fromText('๑๒,๕๐๐ บาท')}

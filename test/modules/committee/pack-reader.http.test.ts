@@ -34,7 +34,7 @@ async function numbered(t: ExecutionContext) {
   return {...office, paper, secretPaper}
 }
 
-quick(test)('a page number is read however it is typed', (t) => {
+quick(test)('a page number is parsed with Thai or Arabic digits, a prefix or a letter suffix', (t) => {
   const ways = fc.tuple(
     fc.constantFrom('', 'หน้า ', 'P. ', '0'),
     fc.integer({min: 1, max: 9999}),
@@ -51,7 +51,7 @@ quick(test)('a page number is read however it is typed', (t) => {
   for (const typed of ['', 'ก', '-1', '<b>', '9'.repeat(99)]) t.is(typedPageLabel(typed), null)
 })
 
-test('the reader shows the pack’s page numbers, goes to a page, and says why it cannot', async (t) => {
+test('the viewer shows the pack’s page numbers and jumps to a page, or explains why the page is unavailable', async (t) => {
   const {deps, secretary, member, recused, meeting, first, secret, last, paper, secretPaper} = await numbered(t)
   t.regex((await member.client.get(meeting)).text, /ไปที่หน้า.*หน้า 3–4.*หน้า 5–5ก/s)
   t.regex((await member.client.get(first)).text, /ไปที่หน้า.*หน้า 3–4.*หน้า 5<.*หน้า 5ก</s)
@@ -99,7 +99,7 @@ test('the search names the page of a hit, unless the text was stored without pag
   t.deepEqual(await hit('สมรรถนะ'), ['', undefined])
 })
 
-test('titles are given while attaching and corrected together, for agenda, pack and search', async (t) => {
+test('enclosure titles are entered on upload and edited together, and appear in the agenda, pack and search', async (t) => {
   const {deps, secretary, member, meeting, first, pack} = await meetingWithPack(t)
   const files = [await enclosure('scan_01.pdf', 'ก'), await enclosure('scan_02.pdf', 'ข')]
   const attach = async (fileTitles: string) => (await secretary.upload(`${first}/papers`, {fileTitles}, files)).status
@@ -125,7 +125,7 @@ test('titles are given while attaching and corrected together, for agenda, pack 
   t.deepEqual(await found(member.client, 'พิมพ์ผิด'), [])
 })
 
-test('a title is encrypted with its file, and stays when that is replaced or carried over', async (t) => {
+test('an enclosure’s title is encrypted with its file, and is kept when the file is replaced or carried over', async (t) => {
   const {
     deps,
     secretary,
@@ -157,7 +157,7 @@ test('a title is encrypted with its file, and stays when that is replaced or car
   t.notRegex(await readable(), /นวน(แรก|ผิด|หลัง)/)
 })
 
-test('secret downloads are named by number, class and meeting alone', async (t) => {
+test('the file name of a secret download contains only its number, classification and meeting', async (t) => {
   const {secretary, member, meeting, secret, secretPaper} = await numbered(t)
   const rest = 'เอกสารลับ ประชุมครั้งที่ 1-2570 25 ม.ค. 2570'
   t.is(await nameAt(member.client, secretPaper.href), `4.2-1 ${rest}.pdf`)

@@ -21,7 +21,7 @@ async function wordFile(name: string, text: string) {
   return {field: 'files', name, bytes}
 }
 
-test('each member gets what he may read, under the same page numbers, and secret pages bear his name and copy', async (t) => {
+test('each member’s pack contains only what they may read, with shared page numbers, and secret pages show their name and copy number', async (t) => {
   const {deps, unitId, nobody, secretary, chair, member, recused, pack, secret} = await meetingWithPack(t)
   const whole = await pagesAt(member.client, pack)
   t.is(whole.length, 11)
@@ -53,7 +53,7 @@ test('each member gets what he may read, under the same page numbers, and secret
   t.is((await nobody.as(stranger.cookie).get(pack)).status, 404)
 })
 
-test('a member who is recused after his first download gets the item no more, and a token never does', async (t) => {
+test('a secret item is omitted from the pack of a member recused after their first download, and always for an API token', async (t) => {
   const {secretary, member, chair, pack, secret} = await meetingWithPack(t)
   t.regex((await pagesAt(member.client, pack)).join(), secretWords)
   const parties = member.name
@@ -90,7 +90,7 @@ test('the secretary prints a member’s own pack, whose secret pages are a copy 
   t.is((await secretary.post(`${meeting}/pack/paper`, {memberId: recused.accountId})).status, 422)
 })
 
-test('a PDF with a password or a flaw is named at its upload and only listed; a picture is joined, a Word file attached', async (t) => {
+test('a password-protected or corrupt PDF is reported on upload and only listed in the pack; a picture is merged and a Word file is attached', async (t) => {
   const {deps, secretary, member, last, secret, pack} = await meetingWithPack(t)
   const locked = {field: 'files', name: 'ล็อก.pdf', bytes: await pdfOf(['ก'], {userPassword: 'x'})}
   const broken = {field: 'files', name: 'เสีย.pdf', bytes: samples.pdf}
@@ -133,7 +133,7 @@ onceOf(test)('the pack’s page shows progress until the pack is ready', async (
   t.is((await download(member.client, pack)).headers.get('content-type'), 'application/pdf')
 })
 
-inLibreOffice(test)('a Word file is converted for pack, page and search', async (t) => {
+inLibreOffice(test)('a Word file is converted for the pack, the item page and search', async (t) => {
   t.timeout(120_000)
   const {deps, secretary, member, recused, last, secret, pack} = await meetingWithPack(t)
   deps.config.libreOffice = 'soffice'
@@ -147,7 +147,7 @@ inLibreOffice(test)('a Word file is converted for pack, page and search', async 
   t.is((await recused.client.get(pdf)).status, 404)
 })
 
-test('a corrected enclosure takes the old one’s place in a new edition, of which Today tells until it is seen', async (t) => {
+test('a corrected enclosure replaces the old one in a new pack version, which the Today page announces until it is seen', async (t) => {
   const {secretary, member, recused, meeting, first, secret, pack} = await meetingWithPack(t)
   await attach(t, secretary, first, await enclosure('ภาคผนวก.pdf', 'ภาคผนวก ก'))
   const [old] = (await model(secretary, first)).papers
@@ -197,7 +197,7 @@ test('the agenda lists the enclosures, and a single download carries its number'
   t.notRegex((await member.client.get(`${meeting}/print`)).text, /4\.1-1/)
 })
 
-test('search finds items and enclosures by name and text, for their readers alone, and forgets what is encrypted', async (t) => {
+test('search finds items and enclosures by name and text for permitted readers only, and drops text once it is encrypted', async (t) => {
   const {deps, secretary, member, recused, first, secret, last} = await meetingWithPack(t)
   const found = async (client: Client, q: string) => {
     const {groups} = await model(client, `/search?q=${encodeURIComponent(q)}`)
@@ -224,7 +224,7 @@ test('search finds items and enclosures by name and text, for their readers alon
   t.regex(stored, /รายชื่อผู้ได้รับการเสนอ/)
 })
 
-test('a member turns from item to item past one that he may not read, and prints his own notes alone', async (t) => {
+test('item navigation skips items that a member may not read, and a member prints only their own notes', async (t) => {
   const {member, recused, meeting, first, secret, last} = await meetingWithPack(t)
   t.like((await model(member.client, first)).turning, {previous: null, next: {href: secret, secrecy: 'ลับ'}})
   t.like((await model(recused.client, first)).turning, {next: {href: last}})

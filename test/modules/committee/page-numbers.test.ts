@@ -8,7 +8,7 @@ function after(...editions: Record<string, number>[]) {
   return [...reserved.values()].map((labels) => labels.join(' ')).join(' | ')
 }
 
-test('further pages get letters, and there is room between any two', (t) => {
+test('inserted pages get lettered numbers, and a page can be inserted between any two pages', (t) => {
   const first = {a: 1, z: 1}
   const second = {a: 1, b: 1, d: 1, z: 2}
   t.is(after(first, second), '1 | 1ก | 1ข | 2 2ก')
@@ -17,7 +17,7 @@ test('further pages get letters, and there is room between any two', (t) => {
   t.regex(after(first, {a: 45, z: 1}), /1อ 1ฮ 1กก 1กข \| 2$/)
 })
 
-test('whatever is added, moved, resized or withdrawn, a number stays with its section and the book stays in order', (t) => {
+test('after any additions, moves, resizes and withdrawals, page numbers stay with their sections and in order', (t) => {
   const section = fc.tuple(fc.constantFrom(...'abcdefghij'), fc.constantFrom(1, 2, 3, 50))
   const edition = fc.uniqueArray(section, {selector: ([id]) => id, minLength: 1})
   const property = fc.property(fc.array(edition), (editions) => {

@@ -6,7 +6,7 @@ import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 
-test('the attendance sheet has a line to sign for each member called, and for who comes in his place', async (t) => {
+test('the attendance sheet has a signature line for each invited member or their substitute', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {there: 0, kind: 'working-group', items: []})
   const sheet = `${meeting}/attendance`
   const [chair, , third] = members
@@ -22,7 +22,7 @@ test('the attendance sheet has a line to sign for each member called, and for wh
   t.is((await chair?.client.get(sheet))?.status, 403, 'the secretary’s')
 })
 
-test('the letter of invitation is written for the secretary, with its number once it was sent', async (t) => {
+test('the invitation letter is generated for the secretary, and shows its number once it is sent', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {there: 0, items: []})
   const letter = `${meeting}/invitation`
   const sheet = await secretary.get(letter)
@@ -34,13 +34,13 @@ test('the letter of invitation is written for the secretary, with its number onc
   t.is((await members[0]?.client.get(letter))?.status, 403)
 })
 
-quick(test)('a paper says where a meeting is, in a room or online', (t) => {
+quick(test)('a document’s heading states whether the meeting is in a room or online', (t) => {
   const held = {number: 1, year: 2570, heldOn: '2027-01-25', startsAt: '09:30', electronic: 0}
   t.is(documentHead({...held, place: 'ห้องประชุมแก้วมุกดา'}).where, 'ณ ห้องประชุมแก้วมุกดา')
   t.is(documentHead({...held, place: null, electronic: 1}).where, 'ผ่านสื่ออิเล็กทรอนิกส์')
 })
 
-test('who may read an item prints what the minutes say of it alone, and whether they were confirmed', async (t) => {
+test('a reader of an item can print its extract from the minutes, which states whether they are confirmed', async (t) => {
   const items = [
     matter({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี', secrecy: 'secret'}),
     matter({title: 'แนวทางการพัฒนา'}),
@@ -77,7 +77,7 @@ test('who may read an item prints what the minutes say of it alone, and whether 
   t.is((await recused.get(other)).status, 200)
 })
 
-test('the file of the minutes names the meeting by its number', async (t) => {
+test('the file name of the minutes includes the meeting’s number', async (t) => {
   const {secretary, meeting} = await heldMeeting(t, {items: []})
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${meeting}/ending`)

@@ -62,7 +62,7 @@ test('a past meeting is recorded from its minutes, and the next one follows it',
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('what the minutes were not asked for is no breach, and the next meeting confirms them', async (t) => {
+test('details not collected for a past meeting cause no breach, and the next meeting confirms its minutes', async (t) => {
   const {secretary, members, recorded, page, plan, outcomes} = await office(t)
   await recorded({number: '9', doneOn: '8/12/2569'})
   const past = await recorded()
@@ -80,7 +80,7 @@ test('what the minutes were not asked for is no breach, and the next meeting con
   t.is((await secretary.post(`${past}/withdrawal`, {reason, version: '1'})).status, 409)
 })
 
-test('half a resolution, a day to come, a taken number and a stranger record nothing', async (t) => {
+test('a past meeting is rejected for an incomplete resolution, a future date, a duplicate number or an unauthorised user', async (t) => {
   const {members, committeeId, record, recorded, page} = await office(t)
   const {text} = await record({'text-4': '', 'who-1': '', 'dueOn-1': '1/1/2570', startsAt: 'เช้า'})
   for (const said of [/href="#[\w-]*text-4"/, /โปรดระบุผู้รับผิดชอบ/, /ต้องเป็นวันเดียวกับหรือหลังวันที่มีมติ/, /โปรดระบุเวลาเป็นชั่วโมง/])
@@ -93,7 +93,7 @@ test('half a resolution, a day to come, a taken number and a stranger record not
   t.is((await page('/meetings')).items.length, 1)
 })
 
-test('day, number and wording are corrected, and the register and the next agenda follow', async (t) => {
+test('correcting a past meeting’s date, number and wording updates the resolution register and the next agenda', async (t) => {
   const {secretary, members, recorded, page, plan, confirms} = await office(t)
   const next = await plan()
   const past = await recorded()
@@ -136,7 +136,7 @@ test('a withdrawn meeting leaves no task, result or item behind, and frees its n
   t.regex((await secretary.post(`${again}/withdrawal`, {reason, version: '1'})).text, /มีหนังสือแจ้งมติแล้ว/)
 })
 
-test('an answer is recorded from its letter, taken back, and its task removed', async (t) => {
+test('a task’s answer can be recorded from a letter and withdrawn, and the task can be removed', async (t) => {
   const {secretary, members, recorded, page} = await office(t)
   await recorded()
   const [{done, href}] = (await page('/resolutions/tasks')).items
@@ -155,7 +155,7 @@ test('an answer is recorded from its letter, taken back, and its task removed', 
 })
 
 for (const when of ['at once', 'afterwards'])
-  test(`minutes marked ${when} as secret are kept from the members, but for the resolutions opened to them`, async (t) => {
+  test(`minutes marked as secret ${when} are hidden from members, except for the resolutions released to them`, async (t) => {
     const {deps, secretary, members, recorded, page, plan, outcomes} = await office(t)
     const member = members[0]!.client
     await member.get('/')
@@ -196,7 +196,7 @@ for (const when of ['at once', 'afterwards'])
     t.deepEqual(await statuses(), [200, 200, 200])
   })
 
-test('the hour and place of a past meeting are corrected, and a mistaken letter is removed', async (t) => {
+test('the time and place of a past meeting can be corrected, and a mistaken letter removed', async (t) => {
   const {deps, secretary, members, recorded, page, plan} = await office(t)
   const meeting = await recorded()
   const fields = {startsAt: '13.30', place: 'ห้องภูผาเทิบ', reason, version: '1'}
@@ -216,7 +216,7 @@ test('the hour and place of a past meeting are corrected, and a mistaken letter 
   await sendNow(t, secretary, `${meeting}/withdrawal`, {reason})
 })
 
-test('a copied resolution is not called carried, and a task without a due date is not called timely', async (t) => {
+test('a resolution recorded from paper is not counted as passed, and a task without a due date is not counted as on time', async (t) => {
   const {secretary, committeeId, recorded, page} = await office(t)
   await recorded({'text-4': 'ไม่อนุมัติให้ย้าย', 'dueOn-1': ''})
   t.is((await page('/resolutions?q=ไม่อนุมัติ')).items[0].badge.label, 'มติตามรายงานการประชุม')

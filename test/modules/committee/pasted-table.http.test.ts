@@ -14,7 +14,8 @@ test('a pasted table keeps its columns from the item to the minutes, and a recus
   await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
   for (const step of ['ending', 'minutes', 'minutes/sending']) await send(t, secretary, `${meeting}/${step}`)
 
-  // the secretary's agenda goes to everybody, so it only numbers this item
+  // The secretary's copy of the agenda goes to everyone and shows only this item's number, so the test reads as a
+  // member.
   const reader = members.find(({name}) => !name.includes('ปิติ'))!.client
   const sheets = [`${meeting}/print`, `${meeting}/minutes/print`]
   for (const path of [item, `${meeting}/minutes`, ...sheets]) {

@@ -16,7 +16,7 @@ const ballot = (item: string | undefined, member: {id: string} | undefined, vote
   [`keepVotesFor-${idOf(item ?? '')}-${index}`]: votes,
 })
 
-test('a secret ballot that kept a challenged member is stated, corrected and removed afterwards', async (t) => {
+test('a secret ballot that retained a challenged member can be recorded, corrected and removed after the meeting', async (t) => {
   const {deps, members, items, plain, record, minutes} = await meetingTypedLater(t)
   const printed = async () => (await minutes()).parts[3].items[0].paragraphs.join()
   const counted = () =>
@@ -32,7 +32,7 @@ test('a secret ballot that kept a challenged member is stated, corrected and rem
   t.deepEqual(await counted(), [{present: 6, challengedPresent: 0, keepVotesFor: null, unchallenged: null}])
 })
 
-test('a ballot that is incomplete, impossible or lost is refused at its field', async (t) => {
+test('an incomplete, impossible or defeated ballot on a challenge is rejected with a field error', async (t) => {
   const office = await meetingTypedLater(t, [matter(), matter({parties: 'มานะ อดทน'})])
   const {members, items, plain, submit, record} = office
   for (const [typed, error] of [
@@ -53,7 +53,7 @@ test('a ballot that is incomplete, impossible or lost is refused at its field', 
   await record({...plain, ...ballot(items[0], members[2], '4')})
 })
 
-test('a ballot from the room is shown, and survives a submission that does not send its fields', async (t) => {
+test('a ballot recorded live appears in the proceedings form, and survives a submission that omits its fields', async (t) => {
   const office = await room(t)
   const {deps, secretary, meeting, members, items, at, post, end} = office
   await post(`${meeting}/opening`)

@@ -3,7 +3,10 @@ import {meetingTypedLater, row, shownProceedings, type Typed} from '../../suppor
 
 const hiddenValue = (html: string, name: string) => new RegExp(`name="${name}" value="([^"]*)"`).exec(html)?.[1] ?? ''
 
-/** A recorded meeting whose page was opened before somebody else changed the end and resolved the second item. */
+/**
+ * Sets up a proceedings form that is stale: since it was opened, the end time has changed and the second item was
+ * resolved.
+ */
 async function stalePage(t: Parameters<typeof meetingTypedLater>[0]) {
   const office = await meetingTypedLater(t)
   const {secretary, meeting, items, plain, record} = office
@@ -15,7 +18,7 @@ async function stalePage(t: Parameters<typeof meetingTypedLater>[0]) {
   return {...office, path, stale}
 }
 
-test('a page with a field error keeps its old version, so the corrected page still meets the conflict', async (t) => {
+test('a stale form with a field error keeps its old version, so resubmitting it still gets a conflict', async (t) => {
   const {secretary, path, stale} = await stalePage(t)
   const refused = await secretary.post(path, {...stale, opened: 'เช้า'})
   t.is(refused.status, 422)

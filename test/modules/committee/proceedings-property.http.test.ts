@@ -1,4 +1,4 @@
-// The same meeting is recorded twice: in the room as it happens, and a week later on the page of its proceedings.
+// Each generated meeting is recorded twice: live on the room page, and a week later on the proceedings page.
 import assert from 'node:assert/strict'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
@@ -17,7 +17,10 @@ const agenda = ['3', '3', '4', '4', '5'].map((part, index) => matter({part, titl
 const positions = [...agenda.keys()]
 const everybody = [0, 1, 2, 3, 4, 5]
 
-/** Members 2, 3 and 4 are always there, so that a quorum holds and a presider can be chosen. */
+/**
+ * Indexes of the members who may be absent. Members 2, 3 and 4 always attend, so that the quorum holds and a presider
+ * can be chosen.
+ */
 const mayMiss = [0, 1, 5]
 
 const meetings = fc.record({
@@ -37,7 +40,9 @@ const meetings = fc.record({
 })
 type Meeting = typeof meetings extends fc.Arbitrary<infer Value> ? Value : never
 
-/** What happened at each item that was taken up, in the order taken. Member 3 presides if members 0 and 1 are away. */
+/**
+ * Lists what happened at each item that was considered, in that order. Member 3 presides if members 0 and 1 are away.
+ */
 function courseOf({order, absent, lastMember, isLastCutOff, items}: Meeting) {
   const came = everybody.filter((member) => !absent.includes(member))
   return order.map((position, turn) => {
@@ -80,7 +85,7 @@ async function recordLive(t: ExecutionContext, meeting: Meeting) {
   ).entries()) {
     const item = items[position]
     at(`10:0${turn}`)
-    // Whoever is out for an item that the end cuts off has left for good.
+    // A member who is out of the room during an unfinished last item does not return.
     for (const each of mayMiss) await move(each, !out.includes(each))
     for (const each of recused)
       await post(`${item}/recusals`, {memberId: members[each]?.id, way: 'declared', ground: 'kin'})
@@ -98,7 +103,7 @@ async function recordLive(t: ExecutionContext, meeting: Meeting) {
   return office
 }
 
-/** The items are typed one by one into the draft, in an order that has nothing to do with the meeting. */
+/** Records the meeting afterwards through the proceedings draft, entering the items one by one in random order. */
 async function typeLater(t: ExecutionContext, meeting: Meeting) {
   const office = await meetingTypedLater(t, agenda)
   const {secretary, members, items, post, record} = office

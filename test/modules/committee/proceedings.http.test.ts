@@ -14,7 +14,7 @@ import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 const nextMeeting = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
 const errorsIn = (html: string) => [...html.matchAll(/<li><a href="#f-([a-zA-Z]+)/g)].map(([, name]) => name)
 
-test('one submission takes twelve items to draft minutes with the stated hours, attendance and outcomes', async (t) => {
+test('one submission records twelve items and drafts minutes with the entered times, attendance and outcomes', async (t) => {
   const office = await meetingTypedLater(
     t,
     Array.from({length: 12}, (_, index) => matter({title: `เรื่อง ${index + 1}`})),
@@ -76,7 +76,7 @@ test('all errors come back at once, each at its field, and nothing is stored', a
   await record(plain)
 })
 
-test('a lost quorum and an interested voter are asked about once, and then recorded as they were stated', async (t) => {
+test('a lost quorum and a voter with an interest require one confirmation, and are then recorded as entered', async (t) => {
   const office = await meetingTypedLater(t, [matter(), matter({parties: 'มานะ อดทน'})])
   const {deps, meeting, members, items, plain, submit, record, minutes, secretary} = office
   t.like(await shownProceedings(secretary, meeting), away(items[1], members[5], 'party'))
@@ -97,7 +97,7 @@ test('a lost quorum and an interested voter are asked about once, and then recor
   ])
 })
 
-test('a meeting without a quorum that took up nothing is recorded as failed', async (t) => {
+test('a meeting that had no quorum and considered no item is recorded as failed', async (t) => {
   const {meeting, members, items, plain, record, read} = await meetingTypedLater(t)
   const absent = members.slice(2).map(({id}) => row(id, {attendance: 'absent'}))
   t.is(await record(Object.assign(plain, ...absent, ...items.map((item) => row(item, {outcome: 'skipped'})))), meeting)
@@ -142,7 +142,7 @@ test('a correction changes outcomes, the next agenda and sent minutes without re
   t.is((await members[3]?.client.get(items[1] ?? ''))?.status, 200)
 })
 
-test('a resolution that a letter has announced cannot be removed, and the error stands at its item', async (t) => {
+test('a resolution that a letter has announced cannot be removed, and the error appears at its item', async (t) => {
   const {deps, items, plain, submit, record, post, minutes} = await meetingTypedLater(t)
   await record({...plain, ...row(items[0], {outcome: 'resolved'})})
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
@@ -154,7 +154,7 @@ test('a resolution that a letter has announced cannot be removed, and the error 
   t.is((await minutes()).parts[3].items[0].resolution[0], 'เห็นชอบโดยมีเงื่อนไข')
 })
 
-test('a vote that is corrected from by name to secret no longer shows how members voted', async (t) => {
+test('a vote corrected from roll call to secret ballot no longer shows how members voted', async (t) => {
   const {deps, members, items, plain, record} = await meetingTypedLater(t)
   const ballots = () => deps.db.selectFrom('ballot').select('id').execute()
   await record({...plain, ...row(items[0], {outcome: 'voted', way: 'by-name', opponents: [members[2]?.id ?? '']})})
@@ -163,7 +163,7 @@ test('a vote that is corrected from by name to secret no longer shows how member
   t.deepEqual(await ballots(), [])
 })
 
-test('a draft comes back to its typist, survives an added item, and records nothing', async (t) => {
+test('a saved draft is restored for its author, survives an added item, and does not change the meeting', async (t) => {
   const {deps, secretary, meeting, items, plain, post, read, record, minutes} = await meetingTypedLater(t)
   const typed = {...plain, ...row(items[0], {discussion: 'ข้อความลับในร่าง'})}
   await post(`${meeting}/proceedings/draft`, {...(await shownProceedings(secretary, meeting)), ...typed})
@@ -176,7 +176,7 @@ test('a draft comes back to its typist, survives an added item, and records noth
   t.deepEqual(await deps.db.selectFrom('proceedingsDraft').select('id').execute(), [])
 })
 
-test('a draft does not overwrite a later change unseen, and can be discarded', async (t) => {
+test('a draft gets a conflict instead of overwriting a later change, and can be discarded', async (t) => {
   const {secretary, meeting, items, plain, post, edit, submit, record} = await meetingTypedLater(t)
   await record(plain)
   await post(`${meeting}/proceedings/draft`, {...(await shownProceedings(secretary, meeting)), ended: '12.00'})
@@ -189,7 +189,7 @@ test('a draft does not overwrite a later change unseen, and can be discarded', a
   await record({})
 })
 
-test('a long text that is not sent keeps its value, and a forgotten item can be added after the end', async (t) => {
+test('a long text field omitted from the submission keeps its value, and a forgotten item can be added after the meeting', async (t) => {
   const {secretary, meeting, items, plain, post, read, record, minutes} = await meetingTypedLater(t)
   await record({...plain, ...row(items[0], {discussion: 'คงไว้'})})
   t.is((await secretary.post(`${meeting}/items`, matter({part: '5'}))).status, 409)
@@ -232,7 +232,7 @@ test('the chair records the item that concerns the secretary, who never sees it'
   t.is((await submit({}, secretary)).status, 303)
 })
 
-test('a disciplinary case gets the resolution that is stated afterwards', async (t) => {
+test('a disciplinary case receives a resolution that is recorded after the meeting', async (t) => {
   const {reported, meeting, secretary} = await subcommitteeOffice(t)
   const {take, page} = await reported()
   await take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
@@ -249,7 +249,7 @@ test('a disciplinary case gets the resolution that is stated afterwards', async 
   t.like(await page(), {state: 'resolved'})
 })
 
-test('a past meeting stays on the secretary’s Today until it is recorded', async (t) => {
+test('a past meeting stays on the secretary’s Today page until its proceedings are recorded', async (t) => {
   const {secretary, meeting, members, plain, record} = await meetingTypedLater(t)
   const link = new RegExp(`href="${meeting}/proceedings"`)
   t.regex((await secretary.get('/')).text, link)
@@ -258,7 +258,7 @@ test('a past meeting stays on the secretary’s Today until it is recorded', asy
   t.notRegex((await secretary.get('/')).text, link)
 })
 
-test('clicks in the room on a later day give the minutes no order and no comings and goings', async (t) => {
+test('using the room page on a later date adds no item order, arrivals or departures to the minutes', async (t) => {
   const {meeting, items, member, post, edit, minutes} = await meetingTypedLater(t)
   for (const index of [0, 1, 2, 3]) await member('arrivals', index)
   await post(`${meeting}/opening`)
@@ -299,7 +299,7 @@ test('a noted item with a task is shown as noted, and keeps its task through a c
   t.deepEqual((await minutes()).parts[3].items[0].resolution, ['ที่ประชุมรับทราบ', 'มอบหมาย สำนักงานจังหวัด: รายงานผล'])
 })
 
-test('the secretary is asked about an early leaver who missed no item, and before a dissent is deleted', async (t) => {
+test('the secretary must confirm an early departure that missed no item, and the deletion of a dissent', async (t) => {
   const {members, items, plain, post, record, submit} = await meetingTypedLater(t)
   await record({...plain, ...row(items[2], {outcome: 'voted', for: '4', against: '1'})})
   await post(`${items[2]}/dissents`, {memberId: members[3]?.id, reason: 'ข้อมูลไม่พอ'})

@@ -10,7 +10,7 @@ const idea = {title: 'แผนสืบทอดตำแหน่ง', proposa
 
 const listed = async (client: Client, path: string) => (await client.getJson(path)).json().proposals
 
-test('a member proposes an item, and learns that it was placed or why not', async (t) => {
+test('a member who proposes an item is notified that it was added to the agenda, or why it was rejected', async (t) => {
   const {deps, unitId, secretary, mali, piti, meeting, committeeId} = await comingMeeting(t)
   const path = `/committees/${committeeId}/proposals`
   await send(t, mali.client, path, {...idea, parties: piti.name})

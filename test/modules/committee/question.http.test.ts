@@ -13,7 +13,7 @@ const answer = {answer: 'งบดำเนินงาน', answeredOn: '15/1/2
 const questionsOn = async (client: Client, item: string) => (await panelOn(client, item, 'question/_panel')).questions
 const firstOn = async (client: Client, item: string) => `${item}/questions/${(await questionsOn(client, item))[0].id}`
 
-test('a question reaches the secretary, and her answer reaches the member until he has read it', async (t) => {
+test('a question appears on the secretary’s Today page, and the answer stays on the member’s until it is read', async (t) => {
   const {deps, secretary, mali, piti, item} = await comingMeeting(t)
   await send(t, mali.client, `${item}/questions`, {text, memberId: piti.id, askedOn: '1/1/2570'})
   t.like(await questionsOn(piti.client, item), [{name: mali.name, askedOn: '2027-01-15', text, withdraw: null}])
@@ -42,7 +42,7 @@ test('a question reaches the secretary, and her answer reaches the member until 
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('a member who is recused later finds nothing of the questions on a secret item, not even his own', async (t) => {
+test('a member who is recused later cannot see the questions on a secret item, not even their own', async (t) => {
   const {deps, secretary, mali, piti, meeting, secret} = await comingMeeting(t)
   await send(t, mali.client, `${secret}/questions`, {text})
   t.false(await isOnToday(secretary, 'เรื่องปกปิด'))

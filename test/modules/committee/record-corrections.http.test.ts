@@ -7,7 +7,7 @@ import {samples} from '../../support/services/files.ts'
 const reason = 'บันทึกผิด'
 const page = async (client: Client, path: string) => (await client.getJson(path)).json()
 
-test('a wrongly seated member loses his access, leaves no vacancy, and stays recused if seated anew', async (t) => {
+test('withdrawing a mistaken appointment removes access and leaves no vacancy, and the member stays recused if reappointed', async (t) => {
   const office = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'})], there: 1})
   const {deps, secretary, members, committeeId, meeting, items} = office
   const path = `/committees/${committeeId}`
@@ -40,7 +40,7 @@ test('a wrongly seated member loses his access, leaves no vacancy, and stays rec
   t.is((await wrong.client.get(items[0]!)).status, 404)
 })
 
-test('a wrong successor, a wrong end and a wrong closure are taken back', async (t) => {
+test('a mistaken successor, end of seat and committee closure can each be undone', async (t) => {
   const {secretary, members, committeeId} = await committeeOf(t, {members: 1})
   const path = `/committees/${committeeId}`
   const chair = members[0]!
@@ -69,7 +69,7 @@ test('a wrong successor, a wrong end and a wrong closure are taken back', async 
   t.is(await status(), 200)
 })
 
-test('the entry of a secret copy is corrected or removed, also after the meeting', async (t) => {
+test('the register entry of a secret copy can be corrected or removed, even after the meeting', async (t) => {
   const {secretary, members, meeting, items} = await heldMeeting(t, {items: [matter({secrecy: 'secret'})]})
   const copies = async () => (await page(secretary, items[0]!)).copies.rows
   await send(t, secretary, `${items[0]}/copies`, {memberIds: members[0]!.id, givenOn: '14/1/2570'})
@@ -85,7 +85,7 @@ test('the entry of a secret copy is corrected or removed, also after the meeting
   t.deepEqual(await copies(), [])
 })
 
-test('a decided item and a remark on it are put right until the minutes are confirmed', async (t) => {
+test('a decided item and a comment on it can be corrected until the minutes are confirmed', async (t) => {
   const {deps, secretary, members, meeting, items} = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'})]})
   const item = items[0]!
   const author = members[0]!.client
@@ -146,7 +146,7 @@ test('a visit and a letter on the wrong project are removed, the letter first', 
   await sendNow(t, secretary, `${project}/removal`, {reason})
 })
 
-test('a vote that is typed after its meeting bears the day of the meeting, and is listed as late', async (t) => {
+test('a vote recorded after its meeting has the meeting’s date, and is listed as recorded later', async (t) => {
   const {deps, secretary, meeting, items} = await heldMeeting(t)
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-12'}).execute()
   for (const path of [meeting, items[0]]) await send(t, secretary, `${path}/opening`)

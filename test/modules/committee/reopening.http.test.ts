@@ -38,7 +38,7 @@ async function office(t: ExecutionContext, options: Parameters<typeof heldMeetin
   }
 }
 
-test('a wrongly deferred item comes back with its copies, and whoever was barred meanwhile stays so', async (t) => {
+test('reopening a wrongly deferred item restores its numbered copies and keeps recusals added in the meantime', async (t) => {
   const secret = matter({secrecy: 'secret'})
   const {secretary, members, meeting, item, items, post, plan, reopen, refusal, states, firstItem} = await office(t, {
     items: [secret, matter()],
@@ -64,7 +64,7 @@ test('a wrongly deferred item comes back with its copies, and whoever was barred
   t.deepEqual(await states(meeting), ['decided', 'open'])
 })
 
-test('a wrongly ended meeting goes on with those who were there, and its minutes are sent anew', async (t) => {
+test('reopening a wrongly ended meeting restores its attendance, and its minutes must be sent again', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, plan, reopen, refusal, states} = await office(t, {
     items: [matter(), matter()],
   })
@@ -88,7 +88,7 @@ test('a wrongly ended meeting goes on with those who were there, and its minutes
   t.deepEqual(await states(next), ['waiting', 'withdrawn', 'waiting'], 'the minutes are on it once')
 })
 
-test('a failure is taken back once the meeting that repeats it is cancelled', async (t) => {
+test('a meeting that failed for lack of a quorum can be reopened once the reconvened meeting is cancelled', async (t) => {
   const {secretary, meeting, post, plan, reopen, refusal, states, rowOf} = await office(t, {there: 2})
   await post(`${meeting}/failure`)
   const recall = await plan({recallOf: meeting.slice(-26), heldOn: '22/1/2570'})
@@ -101,7 +101,7 @@ test('a failure is taken back once the meeting that repeats it is cancelled', as
   t.regex(await refusal(recall), /กำหนดการประชุมใหม่แทน/)
 })
 
-test('a cancellation is taken back and members are asked again, unless a later meeting took the items up', async (t) => {
+test('undoing a cancellation asks members to reply again, and is rejected if a later meeting has considered the items', async (t) => {
   const {deps, secretary, members, meeting, post, plan, reopen, refusal, rowOf, begin, firstItem} = await office(t, {
     there: 0,
   })
@@ -126,7 +126,7 @@ test('a cancellation is taken back and members are asked again, unless a later m
   t.regex(await refusal(meeting), /เรื่องที่เลื่อนไว้ได้นำเข้าพิจารณา/)
 })
 
-test('a recusal is typed after the vote, once the vote no longer counts the member', async (t) => {
+test('a recusal can be recorded after the vote, once the vote no longer counts the member', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, refusal, plan, begin, firstItem} = await office(t, {
     items: [matter(), matter()],
   })
@@ -169,7 +169,7 @@ test('confirmed minutes are amended by a later resolution, and both stay', async
   t.is((await secretary.getJson('/resolutions?q=สำรวจ')).json().items.length, 2)
 })
 
-test('a vote on the wrong item is withdrawn with its tasks, unless another record rests on it', async (t) => {
+test('a vote on the wrong item is withdrawn with its tasks, unless another record depends on it', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, reopen, refusal, states} = await office(t, {
     items: [matter(), matter()],
   })
@@ -210,7 +210,7 @@ test('a withdrawn vote stays hidden from the member whom its item concerns', asy
   const {memberId} = await deps.db.selectFrom('recusal').select('memberId').executeTakeFirstOrThrow()
   await sendNow(t, secretary, `${item}/vote/withdrawal`, {reason})
   const {client} = members.find((member) => member.id === memberId)!
-  // The filters of the trail name every kind of event, to everybody.
+  // Ignores `<option>` text, because the audit trail's filters list every event type for every user.
   const trace = /ให้สำรวจ|ถอนมติที่บันทึกผิดเรื่อง(?!<\/option>)/
   t.regex((await secretary.get('/trail')).text, trace)
   for (const path of ['/trail', `/trail?subject=Resolution&id=${id}`]) t.notRegex((await client.get(path)).text, trace)

@@ -9,7 +9,7 @@ const tableOf = (...rows: string[]) => ({
 })
 const survey = '4/2569,18/11/2569,แผนอัตรากำลัง,ให้สำรวจตำแหน่งว่าง,สำนักงานจังหวัด,,28/2/2570'
 
-test('open resolutions come in with their meetings and tasks, once, and breach nothing', async (t) => {
+test('importing open resolutions creates their meetings and tasks once, and causes no breach', async (t) => {
   const {deps, secretary, members, committeeId, meeting} = await heldMeeting(t, {items: []})
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-12'}).execute()
   for (const step of ['opening', 'ending']) await send(t, secretary, `${meeting}/${step}`)
@@ -42,7 +42,7 @@ test('open resolutions come in with their meetings and tasks, once, and breach n
   )
 })
 
-test('a table with wrong rows records nothing, and names each of them', async (t) => {
+test('an import with invalid rows records nothing and reports each invalid row', async (t) => {
   const {secretary, committeeId} = await heldMeeting(t)
   const wrong = [
     ['4,19/11/2569,ก,ข,ค,,', 'วันที่ประชุม: ข้อมูลในระบบ'],
@@ -60,7 +60,7 @@ test('a table with wrong rows records nothing, and names each of them', async (t
   t.is((await secretary.getJson('/meetings')).json().items.length, 1)
 })
 
-test('the forms for members and resolutions offer their tables to the secretary', async (t) => {
+test('the member and resolution import forms offer an example workbook to the secretary', async (t) => {
   const {secretary, members, committeeId} = await committeeOf(t, {members: 1})
   for (const what of ['members', 'resolutions']) {
     const path = `/committees/${committeeId}/${what}/import`

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
-test('a letter tells a resolution in its own words to whom it names or charges, and gets its number as it leaves', async (t) => {
+test('a letter quotes a resolution verbatim to a party or task owner, and gets its number when it is sent', async (t) => {
   const {
     deps,
     meeting,
@@ -61,7 +61,7 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
   t.is((await members[3]?.client.get(page))?.status, 404, 'whom it concerns hears of it by the letter alone')
 })
 
-test('a motion that was voted down is told as one: to whom it concerned, in the minutes, their extract and the register', async (t) => {
+test('a defeated motion is shown as defeated in the letter to its party, the minutes, the extract and the register', async (t) => {
   const motion = 'ลงโทษปลดออกจากราชการ'
   const {
     deps,

@@ -17,7 +17,7 @@ test('after a meeting the room shows who came, from when to when, and the quorum
   t.regex(shown[0].times[0], /^\d\d:\d\d–\d\d:\d\d น\.$/)
 })
 
-test('a meeting given up for want of a quorum still shows how many came', async (t) => {
+test('a meeting that failed for lack of a quorum still shows how many members came', async (t) => {
   const {meeting, secretary} = await heldMeeting(t, {there: 2})
   await send(t, secretary, `${meeting}/failure`)
   const {quorum} = (await secretary.getJson(`${meeting}/room`)).json()

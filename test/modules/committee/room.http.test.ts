@@ -1,7 +1,7 @@
 import test from 'ava'
 import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
-test('a recusal changes the quorum of its item alone, and a quorum lost stops the vote', async (t) => {
+test('a recusal changes the quorum only for its item, and a lost quorum blocks the vote', async (t) => {
   const items = [matter({parties: 'ปิติ ยินดี'}), matter({title: 'เรื่องอื่น'})]
   const {
     meeting,
@@ -26,7 +26,7 @@ test('a recusal changes the quorum of its item alone, and a quorum lost stops th
   t.regex((await room()).quorum.title, /อยู่ 4 จากผู้มีสิทธิ 6 คน/)
 })
 
-test('a tie is decided by the casting vote, and whoever voted against says why', async (t) => {
+test('a tie is decided by the casting vote, and a dissenter’s reason is recorded', async (t) => {
   const {
     meeting,
     secretary,
@@ -51,7 +51,7 @@ test('a tie is decided by the casting vote, and whoever voted against says why',
   t.is(decision.tasks[0].dueOn, '2027-01-31')
 })
 
-test('by name each says how he votes; nobody who takes part is left out', async (t) => {
+test('a roll-call vote requires a choice from every participating member', async (t) => {
   const {
     meeting,
     secretary,
@@ -69,7 +69,7 @@ test('by name each says how he votes; nobody who takes part is left out', async 
   t.is(notHe.status, 422, 'he voted with the majority')
 })
 
-test('a challenged member stays with two thirds of all others in a secret ballot, else the item is gone for him', async (t) => {
+test('a challenged member stays if two thirds of the others agree in a secret ballot, and otherwise loses access to the item', async (t) => {
   const {
     meeting,
     secretary,
@@ -96,7 +96,7 @@ test('a challenged member stays with two thirds of all others in a secret ballot
   t.is((await members[4]?.client.get(item))?.status, 200)
 })
 
-test('nobody is there twice, nor has a substitute while he is there', async (t) => {
+test('a member who is present can neither arrive again nor have a substitute', async (t) => {
   const {meeting, secretary, members} = await heldMeeting(t, {kind: 'working-group', items: [], there: 1})
   const [here, away] = members.map(({id}) => id)
   const both = await Promise.all([1, 2].map(() => secretary.post(`${meeting}/arrivals`, {memberId: away ?? ''})))
@@ -108,7 +108,7 @@ test('nobody is there twice, nor has a substitute while he is there', async (t) 
   await send(t, secretary, `${meeting}/substitutes`, {...instead, memberId: members[2]?.id ?? ''})
 })
 
-test('where the committee has no substitutes, nobody sits for another', async (t) => {
+test('a substitute is rejected if the committee type allows none', async (t) => {
   const {meeting, secretary, members} = await heldMeeting(t, {items: [], there: 0})
   const instead = {memberId: members[0]?.id ?? '', substitute: 'นายแทน ขยัน'}
   const refused = await secretary.post(`${meeting}/substitutes`, instead)
@@ -116,7 +116,7 @@ test('where the committee has no substitutes, nobody sits for another', async (t
   t.regex(problemsIn(refused.text), /ไม่สามารถมอบหมายผู้อื่นเข้าประชุมแทนได้/)
 })
 
-test('what a meeting leaves undecided stands on the next agenda, still hidden from whom it concerns', async (t) => {
+test('an undecided item moves to the next agenda and stays hidden from its parties', async (t) => {
   const items = [matter({title: 'เรื่องค้าง', parties: 'ปิติ ยินดี'})]
   const {
     committeeId,
@@ -147,7 +147,7 @@ test('what a meeting leaves undecided stands on the next agenda, still hidden fr
   t.notRegex((await members[3]?.client.get(next))?.text ?? '', /เรื่องค้าง/)
 })
 
-test('too few came: the meeting is given up and called again, when a third is enough', async (t) => {
+test('a meeting without a quorum fails and is reconvened with a quorum of one third', async (t) => {
   const {committeeId, meeting, secretary, members} = await heldMeeting(t, {there: 2})
   t.is((await secretary.post(`${meeting}/opening`)).status, 409)
   await send(t, secretary, `${meeting}/failure`)
@@ -168,7 +168,7 @@ test('too few came: the meeting is given up and called again, when a third is en
   t.is((await secretary.post(`${next}/arrivals`, {memberId: members[0]?.id ?? ''})).status, 409, 'not today')
 })
 
-test('papers prepared for a meeting that was called off are read with the next notice, by all but whom it concerns', async (t) => {
+test('documents of a cancelled draft meeting become readable with the next notice, except to the item’s parties', async (t) => {
   const {committeeId, secretary, members} = await committeeOf(t)
   const plan = {committeeId, startsAt: '09:30', place: 'ที่เดิม'}
   const draft = await send(t, secretary, '/meetings', {...plan, heldOn: '1/2/2570'})
@@ -183,7 +183,7 @@ test('papers prepared for a meeting that was called off are read with the next n
   t.is((await members[3]?.client.get(item))?.status, 404)
 })
 
-test('a matter that comes up while the meeting goes on is put on the agenda from the room, and dealt with there', async (t) => {
+test('an item can be added from the room page during the meeting and considered there', async (t) => {
   const {meeting, secretary} = await heldMeeting(t, {items: []})
   await send(t, secretary, `${meeting}/opening`)
   const {add} = (await secretary.getJson(`${meeting}/room`)).json()
@@ -207,7 +207,7 @@ test('a member is chosen to preside once the chair and the vice-chair have left'
   t.regex((await secretary.getJson(`${meeting}/room`)).json().quorum.text, /มาลี รักไทย/)
 })
 
-test('nobody arrives at a meeting that has ended, and minutes that were never begun are not sent', async (t) => {
+test('an arrival is rejected after the meeting has ended, and minutes cannot be sent before they are drafted', async (t) => {
   const {meeting, secretary, members} = await heldMeeting(t)
   const member = {memberId: members[2]?.id ?? ''}
   await send(t, secretary, `${meeting}/opening`)

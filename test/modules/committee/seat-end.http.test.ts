@@ -9,7 +9,7 @@ const toRelease = 'ยกเลิกการเชิญผู้ที่พ�
 const toInvite = 'ส่งหนังสือเชิญอีกครั้ง'
 const reason = 'ลาออก'
 
-test('a member whose seat ends before the meeting is not counted, and his calendar strikes it out', async (t) => {
+test('a member whose seat ends before the meeting is not counted, and their calendar shows the meeting as cancelled', async (t) => {
   const {deps, secretary, chair, mali, piti, meeting, committeeId} = await comingMeeting(t)
   const reply = ({id}: {id: string}) => `${meeting}/members/${id}/reply`
   for (const member of [chair, mali]) await send(t, member.client, reply(member), {answer: 'attends'})
@@ -31,7 +31,7 @@ test('a member whose seat ends before the meeting is not counted, and his calend
     t.like((await fetched(t, client, await feedOf(client))).entries, [{status}])
 })
 
-test('he is mailed a cancellation, and a newer invitation if the end of his seat was a mistake', async (t) => {
+test('a member whose seat ends is emailed a cancellation, and a new invitation if the seat is restored', async (t) => {
   const {deps, secretary, chair, mali, meeting, committeeId} = await comingMeeting(t)
   const smtp = await withMail(t, deps)
   await giveAddress(deps, mali.accountId, 'mali@example.go.th')
@@ -65,7 +65,7 @@ test('he is mailed a cancellation, and a newer invitation if the end of his seat
   t.false(await isOnToday(secretary, toInvite))
 })
 
-test('nobody is present before the day, not even those who came before a postponement', async (t) => {
+test('a postponement clears the attendance, and no arrival can be recorded before the new date', async (t) => {
   const {deps, secretary, members, meeting} = await heldMeeting(t, {there: 2})
   const moved = {heldOn: '29/1/2570', startsAt: '13:30', place: 'ห้องเดิม', letter: 'ว 13', sentOn: '15/1/2570'}
   await send(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ประธานติดราชการ', version: '2'})

@@ -28,7 +28,7 @@ const wherever = (meeting: string, word: string) => [
   '/compliance/results/export.xlsx',
 ]
 
-quick(test)('once it is decided and judged, whom an item concerned still finds nothing of it anywhere', async (t) => {
+quick(test)('a party to an item sees no trace of it on any page, even after the resolution and the compliance check', async (t) => {
   const secret = 'ย้ายปิติไปต่างอำเภอ'
   const {
     deps,
@@ -61,7 +61,7 @@ quick(test)('once it is decided and judged, whom an item concerned still finds n
   t.is((await chair?.client.get(`/resolutions/${resolution.id}`))?.location, item)
 })
 
-test('the projector and the agenda for all show nothing that is secret or barred, whoever is signed in', async (t) => {
+test('the projector and the shared agenda hide items that are secret or have a recusal, whoever is signed in', async (t) => {
   const hidden = {title: 'ห้ามเผยชื่อ', background: 'ห้ามเผยที่มา', proposal: 'ห้ามเผยข้อเสนอ'}
   const {deps, meeting, secretary, members, items} = await heldMeeting(t, {
     items: [
@@ -108,7 +108,7 @@ test('the room names a secret item only while it is open', async (t) => {
   t.deepEqual(named, [false, true, false])
 })
 
-test('another term gives nobody back the item for which he left the room, now or when it comes up again', async (t) => {
+test('a renewed term does not lift a member’s recusal, on the original item or when it is carried over', async (t) => {
   const {
     deps,
     committeeId,
@@ -135,7 +135,7 @@ test('another term gives nobody back the item for which he left the room, now or
   t.deepEqual(out, [{replacesId: null}, {replacesId: concerned?.id ?? ''}], 'his new seat neither counts nor votes')
 })
 
-test('who leaves the room when an item comes up again finds nothing of where it stood before', async (t) => {
+test('a member recused from a carried-over item also loses access to it in the earlier meeting', async (t) => {
   const {
     committeeId,
     meeting,
@@ -156,7 +156,7 @@ test('who leaves the room when an item comes up again finds nothing of where it 
   t.is((await members[0]?.client.get(item))?.status, 200)
 })
 
-test('a secretary whom an item concerns neither sees nor keeps it: another one does, or the chair', async (t) => {
+test('a secretary who is a party to an item cannot see it, and another secretary or the chair manages it', async (t) => {
   const {deps, unitId, meeting, secretary, members, items} = await heldMeeting(t)
   withoutReplay(deps)
   const name = 'ให้เลขานุการไปช่วยราชการ'
@@ -200,7 +200,7 @@ test('a secretary whom an item concerns neither sees nor keeps it: another one d
     t.regex((await other.get(path)).text, new RegExp(name), path)
 })
 
-test('a chair who kept an item in place of the secretary keeps it no more once the minutes are confirmed', async (t) => {
+test('a chair who managed an item in place of the secretary loses that permission once the minutes are confirmed', async (t) => {
   const {deps, committeeId, meeting, secretary, members} = await heldMeeting(t)
   withoutReplay(deps)
   const [chair] = members

@@ -9,7 +9,7 @@ import {samples} from '../../support/services/files.ts'
 const agency = 'แขวงทางหลวงชนบทมุกดาหาร'
 const scan = {field: 'scan', name: 'signed.pdf', bytes: samples.pdf}
 
-/** Drafts advice that the treasury is to answer, although the project belongs to another agency. */
+/** Drafts a recommendation letter that the treasury must answer, although the project belongs to another agency. */
 async function draftedAdvice(t: ExecutionContext) {
   const office = await resolvedMeeting(t, {}, 'good-governance')
   const {secretary, head} = office
@@ -30,7 +30,7 @@ async function draftedAdvice(t: ExecutionContext) {
   return {...office, project, draft, assignment, signed, quotations}
 }
 
-test('the signer’s changes are shown wherever a letter of advice is quoted, also after a correction', async (t) => {
+test('the signer’s changes are shown wherever a recommendation letter is quoted, even after a correction', async (t) => {
   const {secretary, draft, signed, quotations} = await draftedAdvice(t)
   const caveats = async () => (await quotations()).map((text) => text.includes('ให้ถือตามต้นฉบับที่ลงนาม: ตัดข้อ 2'))
   await send(t, secretary, draft.edit, signed)
@@ -42,7 +42,7 @@ test('the signer’s changes are shown wherever a letter of advice is quoted, al
   for (const page of (await quotations()).slice(0, 2)) t.deepEqual(await htmlProblems(page), [])
 })
 
-test('the readers of an assignment open its sent letter and scan, but no draft and no letter to another', async (t) => {
+test('an assignment’s readers can open its sent letter and scan, but not a draft or a letter to another addressee', async (t) => {
   const {secretary, head, contact, staff, unitId, draft, assignment, signed} = await draftedAdvice(t)
   const governor = await staff('governor', 'นายเมือง ปกครอง', unitId)
   const statuses = (path: string) =>

@@ -6,7 +6,7 @@ import {previewOf} from '../../support/services/sent-tables.ts'
 const who = 'ทุกส่วนราชการ'
 const correction = {...task, who, reason: 'พิมพ์ผิด', version: '1'}
 
-/** All agencies have a task, and the treasury has done it. */
+/** Assigns one task to all agencies, and has the treasury report it as done. */
 async function forAll(t: ExecutionContext) {
   const office = await resolvedMeeting(t)
   const {deps, secretary, meeting, head, give, treasuryId} = office
@@ -21,7 +21,7 @@ async function forAll(t: ExecutionContext) {
   return {...office, rows, own, other, otherPath: `/assignments/tasks/${other.id}`, minuted}
 }
 
-test('each agency answers a task for all by itself, and papers and lists say it once', async (t) => {
+test('each agency answers a shared task separately, and documents and lists show the task once', async (t) => {
   const {secretary, item, staff, rows, own, other, otherPath, minuted, plan, followUps} = await forAll(t)
   const neighbour = await staff('unit-head', 'นายอื่น ไกล', other.ownerUnitId ?? '')
   t.deepEqual([(await neighbour.get(otherPath)).status, (await neighbour.get(own)).status], [200, 404])
@@ -36,7 +36,7 @@ test('each agency answers a task for all by itself, and papers and lists say it 
   t.true(lines[4]?.endsWith(`1 จาก ${(await rows()).length} งาน`))
 })
 
-test('it is corrected and removed once for all, and no answer is lost by a forgotten name', async (t) => {
+test('a shared task is corrected or removed for all owners at once, and an owner who has answered cannot be left out', async (t) => {
   const {secretary, rows, otherPath, minuted} = await forAll(t)
   const path = `${correctionOf(otherPath)}/all`
   const answers = async () => (await rows()).map(({id, outcome}) => [id, outcome])
@@ -50,7 +50,7 @@ test('it is corrected and removed once for all, and no answer is lost by a forgo
   t.deepEqual([await minuted(), await rows()], [[], []])
 })
 
-test('minutes no longer say all once one agency is taken out', async (t) => {
+test('minutes list the owners instead of “all agencies” once one agency is removed from a shared task', async (t) => {
   const {secretary, own, other, otherPath, minuted} = await forAll(t)
   await send(t, secretary, correctionOf(own), {...correction, who: treasury, reopen: 'yes', version: '2'})
   t.regex((await minuted()).join(), /^มอบหมาย ทุกส่วนราชการ:/)
@@ -63,7 +63,7 @@ test('minutes no longer say all once one agency is taken out', async (t) => {
   )
 })
 
-test('owners are ticked or listed, and nobody gets a task twice', async (t) => {
+test('task owners can be ticked or entered by name, and no owner gets a task twice', async (t) => {
   const {deps, secretary, item, give, treasuryId} = await resolvedMeeting(t)
   const refused = async (fields: object) =>
     Object.keys((await secretary.postJson(`${item}/tasks`, {...task, ...fields})).json().error.fields).sort()
@@ -81,7 +81,7 @@ test('owners are ticked or listed, and nobody gets a task twice', async (t) => {
   )
 })
 
-test('a table and a resolution from paper give a task to all districts', async (t) => {
+test('an import and a resolution recorded from paper can each assign a task to all districts', async (t) => {
   const {secretary, committeeId} = await resolvedMeeting(t)
   const table = ['ครั้งที่ประชุม,วันที่ประชุม,เรื่อง,มติ,ผู้รับผิดชอบ', '3,1/12/2569,ภัยแล้ง,สำรวจแหล่งน้ำ,ทุกอำเภอ']
   const preview = () => previewOf(secretary, `/committees/${committeeId}/resolutions/import`, table)

@@ -26,21 +26,21 @@ type Noted = {
 }
 
 /**
- * Applies sections 13 to 16 and 79 to 82 member by member, without any of the program's own arithmetic. Null if the
- * meeting may not decide.
+ * Decides whether a motion passes by applying sections 13 to 16 and 79 to 82 member by member, independently of the
+ * production code. Returns null if there is no quorum.
  */
 function readByTheAct(people: readonly Noted[], recalled: boolean, chairSays: 'for' | 'against'): boolean | null {
   const members = people.filter(({secretary}) => !secretary)
-  // s.15: a challenged member stays only if two of every three others agree
+  // Section 15: a challenged member stays only if two thirds of the other members agree.
   const stays = ({challenged}: Noted) => challenged === null || 3 * challenged - 2 * (members.length - 1) >= 0
   const mayDecide = members.filter((each) => !each.concerned && stays(each))
   const decide = mayDecide.filter(({there}) => there)
-  // s.79: for each member present at most one may be missing, or two if the meeting was called again
+  // Section 79: for each member present, at most one may be absent, or two in a reconvened meeting.
   const missing = mayDecide.length - decide.length
   if (decide.length === 0 || missing > decide.length * (recalled ? 2 : 1)) return null
   let balance = 0
   for (const {says} of decide) balance += says === 0 ? 1 : says === 1 ? -1 : 0
-  // s.82: the chair's casting vote decides a tie
+  // Section 82: the chair's casting vote decides a tie.
   return balance === 0 ? chairSays === 'for' : balance > 0
 }
 
@@ -87,7 +87,7 @@ test('whatever the attendance, recusals and votes, a meeting decides as sections
   const seen = {none: 0, carried: 0, lost: 0, ties: 0}
   for (let round = 0; round < 20_000; round++) {
     const size = 2 + roll(11)
-    // members are challenged one at a time, and all who are not challenged vote on each
+    // At most one member is challenged, and all other members vote on the challenge.
     const challenged = roll(3) === 0 ? roll(size) : -1
     const people = Array.from({length: size + 1}, (_, at): Noted => {
       const secretary = at === size

@@ -25,14 +25,14 @@ function seat(more: Partial<SeatTerm> = {}): SeatTerm {
 
 const kind = kindOn('ocsc-subcommittee', '2027-01-15')
 
-quick(test)('a term of three years ends the day before its first day comes round the third time', (t) => {
+quick(test)('a three-year term ends the day before the third anniversary of its start date', (t) => {
   t.is(termEnd('2024-05-01', 3), '2027-04-30')
   t.is(termYears(seat()), 3)
   t.is(termYears(seat({toDay: '2027-05-01'})), 3, 'the first day need not be counted')
   t.true(termYears(seat({toDay: '2027-05-02'})) > 3)
 })
 
-quick(test)('a seat left before its term is vacant until somebody takes it, or the term is over', (t) => {
+quick(test)('a seat left before its term ends is vacant until it is filled or the term ends', (t) => {
   const left = seat({endedOn: '2026-12-16'})
   t.like(vacanciesOn([left], '2026-12-16')[0], {since: '2026-12-16', daysLeft: 136})
   t.deepEqual(vacanciesOn([left], '2026-12-15'), [])
@@ -42,14 +42,14 @@ quick(test)('a seat left before its term is vacant until somebody takes it, or t
   t.deepEqual(vacanciesOn([left], '2027-05-01'), [])
 })
 
-quick(test)('a vacancy is foretold with its legal day, unless fewer than 180 days of the term are left', async (t) => {
+quick(test)('a vacancy warning has a legal due date, unless fewer than 180 days of the term remain', async (t) => {
   const law = await termLaw(await testDeps(t))
   const warn = (endedOn: string) => forewarnings([seat({endedOn})], law, '2026-12-01')[0]
   t.like(warn('2026-11-02'), {about: 'vacancy', optional: false, dueOn: '2026-12-02'})
   t.like(warn('2026-11-03'), {about: 'vacancy', optional: true, dueOn: null})
 })
 
-quick(test)('who holds over after his term is told until somebody follows him', async (t) => {
+quick(test)('a member who stays on after their term causes a warning until a successor is appointed', async (t) => {
   const law = await termLaw(await testDeps(t))
   const held = seat({fromDay: '2023-11-01', toDay: '2026-10-31'})
   t.deepEqual(lastTerm([held], '2026-10-31'), {endedOn: null, renewedOn: null})
@@ -60,7 +60,7 @@ quick(test)('who holds over after his term is told until somebody follows him', 
   t.deepEqual(forewarnings([followed], law, '2027-01-15'), [])
 })
 
-quick(test)('terms in a row are those of one person without a day between', (t) => {
+quick(test)('terms count as consecutive only if one person holds them without a gap', (t) => {
   const first = seat({name: 'ก', fromDay: '2021-05-01', toDay: '2024-04-30', endedOn: '2024-05-01'})
   const second = seat({name: 'ก'})
   t.is(termsInRow(second, [first, second]), 2)
@@ -68,7 +68,7 @@ quick(test)('terms in a row are those of one person without a day between', (t) 
   t.is(termsInRow(second, [{...first, name: 'ข'}, second]), 1)
 })
 
-quick(test)('the seats of the kind and the rule of its composition name the same numbers', (t) => {
+quick(test)('the committee type’s seat limits and term length match the parameters of the compliance rules', (t) => {
   const rule = JSON.parse(readFileSync('rules/civil-service/subcommittee-composition.json', 'utf8'))
   const {leastExperts, mostExperts, leastOfficials, mostOfficials} = rule.versions.at(-1).parameters
   const seats = Object.fromEntries(kind.seats.map(({capacity, least, most}) => [capacity, [least, most]]))

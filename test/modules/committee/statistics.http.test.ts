@@ -7,7 +7,7 @@ import {countQueries} from '../../support/queries.ts'
 
 type Row = {name: string; cells: {text: string; value: number | null}[]}
 
-test('a year of a committee in figures: who came, what was dealt with, and whether its tasks were done in time', async (t) => {
+test('a committee’s annual statistics show attendance, items considered and whether tasks were done on time', async (t) => {
   const {
     deps,
     unitId,
@@ -59,14 +59,14 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   t.is((await secretary.as(governor.cookie).get(path)).status, 404, 'he does not follow its meetings')
 
   await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
-  // the new agenda repeats a recusal, so his ability is built anew once
+  // The new agenda copies a recusal, so the first request rebuilds the secretary's permissions and is not counted.
   await secretary.getJson(path)
   queries.reset()
   await secretary.getJson(path)
   t.is(queries.count(), asked, 'as many questions whatever happened')
 })
 
-quick(test)('a task is done in time on its last day, and overdue from the next', (t) => {
+quick(test)('a task is on time on its due date, and overdue from the next day', (t) => {
   const dueOn = '2027-01-15'
   t.is(standingOf({dueOn, doneOn: '2027-01-15'}, '2027-03-01'), 'inTime')
   t.is(standingOf({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')

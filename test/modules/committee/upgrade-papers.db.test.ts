@@ -38,7 +38,7 @@ async function oldFile(
   await db.insertInto('eventPayload').values(payload).execute()
 }
 
-test.serial('an upgrade encrypts the files of secret records, and brings papers to carried items', async (t) => {
+test.serial('the upgrade encrypts the files of secret records and copies attachments to carried-over items', async (t) => {
   const db = await releasedDatabase(t, 2)
   const itemIn = (state: 'ended' | 'called') =>
     db
@@ -103,7 +103,7 @@ test.serial('an upgrade encrypts the files of secret records, and brings papers 
 })
 
 for (const format of earlyFormats)
-  test.serial(`items and enclosures of format ${format} are found, and are in the pack`, async (t) => {
+  test.serial(`after an upgrade from database format ${format}, items and enclosures are searchable and appear in the pack`, async (t) => {
     const db = await releasedDatabase(t, format)
     const item = await db.selectFrom('agendaItem').selectAll().where('secrecy', '=', 'open').executeTakeFirstOrThrow()
     await oldFile(db, 'AgendaItem', item.id, 'เดิม.pdf', await pdfOf(['ข้อความในเอกสารเดิม']))

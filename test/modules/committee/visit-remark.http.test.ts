@@ -18,7 +18,7 @@ async function visited(t: ExecutionContext) {
   return {...office, project, own, other, remarks, add: String((await remarks()).add.href)}
 }
 
-test('a member adds photos and a remark to a visit, and takes back only his own', async (t) => {
+test('a member can add photos and a comment to a visit, and can withdraw only their own', async (t) => {
   const {deps, unitId, secretary, own, other, remarks, add} = await visited(t)
   t.is((await own.client.post(add, {text: ' '})).status, 422)
   t.is((await own.client.upload(add, {text: 'ไม่มีป้าย'}, {...photo, bytes: Buffer.from('no picture')})).status, 422)
@@ -36,7 +36,7 @@ test('a member adds photos and a remark to a visit, and takes back only his own'
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('the secretary enters a member’s photos, and they go with a visit that is removed', async (t) => {
+test('the secretary can add photos for a member, and removing the visit deletes them', async (t) => {
   const {deps, secretary, own, remarks, add} = await visited(t)
   t.is((await secretary.upload(add, {memberId: own.id}, photo)).status, 303)
   t.like((await remarks()).items, [{name: own.name, text: null}])

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 
-test('whoever left the room for an item is told that it is withheld, not that there was none, and nothing else of it', async (t) => {
+test('a recused member sees that an item is withheld rather than absent, and nothing else about it', async (t) => {
   const title = 'ย้ายนายปิติไปต่างอำเภอ'
   const office = await heldMeeting(t, {items: [matter({title, parties: 'ปิติ ยินดี'})]})
   const {
@@ -37,7 +37,7 @@ test('whoever left the room for an item is told that it is withheld, not that th
   )
 })
 
-test('items of a meeting called off before its notice are not said to be withheld from the members', async (t) => {
+test('items of a meeting cancelled before its notice are not shown to members as withheld', async (t) => {
   const {secretary, members, committeeId} = await heldMeeting(t, {items: []})
   const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
   const draft = await send(t, secretary, '/meetings', plan)

@@ -13,7 +13,7 @@ const asOf = '2026-11-15'
 const near = fc.integer({min: -40, max: 40}).map((days) => addDays(asOf, days))
 const perhaps = <T>(value: fc.Arbitrary<T>) => fc.oneof(value, fc.constant(null), fc.constant(undefined))
 
-/** A subject of this test alone, whose rules look at the calendar in every way a rule may. */
+/** A test-only rule subject. Its rules cover every way in which a rule can depend on the date. */
 const errand: Subject = {
   name: 'errand',
   label: {th: 'ธุระ', en: 'errand'},
@@ -132,7 +132,7 @@ const numbers = fc.array(
   {maxLength: 2},
 )
 
-/** All that is stored of a result, as one text. */
+/** Evaluates a rule and serialises every stored part of its result into one string. */
 function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): string {
   const standing = standingOf(rule.subject, input, day, calendar)
   if (!standing) throw new Error('facts that cannot be')
@@ -141,7 +141,7 @@ function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): str
   return JSON.stringify([outcome, dueOn, nextOn, fingerprint, writeGrounds(rule, evaluation)])
 }
 
-/** Rules whose result is another before the day it says to look again. */
+/** Lists the rules whose result changes before its recheck date. */
 function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeParameter[] = []): string[] {
   return [...catalogue.rules.values()].flatMap((rule) => {
     const standing = standingOf(rule.subject, input, on, calendar)
@@ -157,7 +157,7 @@ function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeParameter
   })
 }
 
-test('until the day a result says to look again, nothing of it changes: rules that look at the calendar in every way', (t) => {
+test('a result does not change before its recheck date, for every type of date-dependent rule', (t) => {
   fc.assert(
     fc.property(errandFacts, numbers, near, (facts, own, on) => {
       t.deepEqual(early(errands, facts as Facts, on, own), [])
@@ -173,7 +173,7 @@ const rulesAbout = (name: string) => ({
   rules: new Map([...shipped.rules].filter(([, {subject}]) => subject.name === name)),
 })
 
-test('until the day a result says to look again, nothing of it changes: every rule of auditors', (t) => {
+test('a result does not change before its recheck date, for every rule about auditors', (t) => {
   const facts = fc.record({
     otherDuties: fc.subarray(['finance', 'accounting', 'procurement', 'core-mission']),
     committeeDuties: fc.integer({min: 0, max: 2}),
@@ -191,7 +191,7 @@ test('until the day a result says to look again, nothing of it changes: every ru
   )
 })
 
-test('until the day a result says to look again, nothing of it changes: every rule of officials', (t) => {
+test('a result does not change before its recheck date, for every rule about officials', (t) => {
   const catalogue = rulesAbout('official')
   const facts = fc.record(
     {
@@ -216,13 +216,13 @@ test('until the day a result says to look again, nothing of it changes: every ru
   )
 })
 
-test('a term that is computed from the day of the check is looked at every day', (t) => {
+test('a rule with a value computed from the check date is rechecked every day', (t) => {
   const rule = errands.rules.get('interior/day-within-a-term') as Rule
   const standing = standingOf(errand, {begunOn: '2026-11-01'}, asOf, calendar)
   t.is(standing && againOn(periodsOf(rule, []), standing, null), everyDay)
 })
 
-test('what no day can change is never looked at again', (t) => {
+test('a result that cannot change over time has no recheck date', (t) => {
   const rule = errands.rules.get('interior/due-by-days') as Rule
   const standing = standingOf(errand, {begunOn: null, doneOn: null}, asOf, calendar)
   t.is(standing && againOn(periodsOf(rule, []), standing, nextEvent(errand, standing)), null)

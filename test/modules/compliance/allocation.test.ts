@@ -26,7 +26,7 @@ function testAllocation<Act>(name: string, {act, dayOf, deadlineAfter, occurrenc
   const acts = fc.array(act(dayWithin(0, 2000)), {maxLength: 12})
   const recordsBegin = fc.option(dayWithin(0, 2000))
 
-  test(`${name}: one act answers at most one occurrence`, (t) => {
+  test(`${name}: one act fulfils at most one occurrence of a duty`, (t) => {
     const property = fc.property(acts, recordsBegin, (all, beginsOn) => {
       const used = occurrences(all, beginsOn, today).flatMap(({facts}) => (facts.doneOn ? [facts.doneOn] : []))
       return used.every(
@@ -80,7 +80,7 @@ testAllocation<IntervalAct>('intervals', {
   occurrences: intervalsOf,
 })
 
-test('intervals: an act answers exactly the unanswered round that it names', (t) => {
+test('intervals: an act that names an open round fulfils only that round', (t) => {
   const today = addDays(startsOn, 2000)
   const property = fc.property(fc.array(intervalAct(dayWithin(0, 1999)), {maxLength: 6}), (acts) => {
     const before = intervalsOf(acts, null, today)
@@ -95,7 +95,7 @@ test('intervals: an act answers exactly the unanswered round that it names', (t)
   t.notThrows(() => fc.assert(property, options))
 })
 
-/** Gives the start of the round that each act answers. All dates are days since the duty began. */
+/** Returns the start of the round that each act fulfils. All dates are given as days since the duty began. */
 function answeredStarts(...pairs: [day: number, named: number][]) {
   const acts = pairs.map(([day, named]) => ({day: addDays(startsOn, day), roundCountsFrom: addDays(startsOn, named)}))
   const rounds = intervalsOf(acts, null, addDays(startsOn, 2000))
@@ -107,7 +107,7 @@ test('intervals: when an earlier act shifts the rounds, a timely act stays timel
   t.deepEqual(answeredStarts([1000, 600], [150, 0]), [550, 0])
 })
 
-test('intervals: an act that names a later round answers the round that runs on its date', (t) => {
+test('intervals: an act that names a future round fulfils the round in progress on its date', (t) => {
   t.deepEqual(answeredStarts([500, 800]), [400])
 })
 

@@ -31,7 +31,7 @@ async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
 }
 
 for (const duty of [followUp, report, delay]) {
-  test(`${duty.rule}: acts on the deadlines of the linked rounds meet those rounds, in any order`, async (t) => {
+  test(`${duty.rule}: acts recorded through each round’s link and dated on its deadline meet those rounds, in any order`, async (t) => {
     const {owner, answer, deadline, states} = await skippedRounds(t, duty)
     await answer(3, deadline(3))
     await answer(4, deadline(4))

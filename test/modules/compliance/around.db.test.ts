@@ -9,7 +9,7 @@ import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {officialIn, unitIn} from './support.ts'
 
-test('a record shows on its page what the rules say of it, what is to be done first', async (t) => {
+test('a record’s page shows its compliance results, with those that need action first', async (t) => {
   const deps = await testDeps(t)
   const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
   const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
@@ -29,7 +29,7 @@ test('a record shows on its page what the rules say of it, what is to be done fi
   t.regex(folded, /เป็นไปตามเกณฑ์ 2 รายการ.*law-met.*law-met/s)
 })
 
-test('who may see nothing of a record sees no panel', async (t) => {
+test('the compliance panel is hidden from a user who may not read the record', async (t) => {
   const deps = await testDeps(t)
   const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
   const id = await officialIn(deps, unit)
@@ -38,7 +38,7 @@ test('who may see nothing of a record sees no panel', async (t) => {
   t.deepEqual(await compliance.panels?.(deps, other.caller, {subject: 'Official', id}, 'th'), [])
 })
 
-test('the day begins with the breaches in one’s own scope', async (t) => {
+test('the Today page counts only the breaches within the user’s scope', async (t) => {
   const deps = await testDeps(t)
   const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
   const here = await unitIn(deps, 'หน่วย ก', province)
@@ -55,7 +55,7 @@ test('the day begins with the breaches in one’s own scope', async (t) => {
   t.deepEqual(await counts({}), [])
 })
 
-test('the menu leads to the checks for who may know results of others', async (t) => {
+test('the menu links to compliance only for users who may see other people’s results', async (t) => {
   const deps = await testDeps(t)
   const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
   const official = await officialIn(deps, unit)
@@ -70,7 +70,7 @@ test('the menu leads to the checks for who may know results of others', async (t
   t.false(await shows({officialId: official}))
 })
 
-quick(test)('every authority and every number of the catalogue has its words', (t) => {
+quick(test)('every authority and parameter in the rule library has a label in both languages', (t) => {
   for (const lang of langs) {
     const say = translator(lang)
     for (const rule of shippedCatalogue({modules}).rules.values()) {

@@ -28,7 +28,7 @@ async function arrangeDuty(t: ExecutionContext, {deadlines}: Rows, name: string)
   return {...duty, check, readResult, record, form: formAt(t, duty.owner, mend.href)}
 }
 
-test('a second reminder within one round does not answer the next round', async (t) => {
+test('a second reminder within one round does not count for the next round', async (t) => {
   const {deps, perform, form, check} = await arrangeDuty(t, centre, 'silent-agency-reminded')
   for (const day of ['2027-02-13', '2027-02-14']) await perform(day, form)
   setToday(deps, '2027-03-01')
@@ -37,7 +37,7 @@ test('a second reminder within one round does not answer the next round', async 
   t.like(await check(), [{state: 'met'}, {state: 'met'}])
 })
 
-test('a late first step shows the deadline that its sentence states', async (t) => {
+test('a result with a late first step has the due date that its explanation states', async (t) => {
   const {deps, perform, form, check, readResult} = await arrangeDuty(t, gifts, 'gift-reported')
   setToday(deps, '2027-03-01')
   await perform('2027-03-01', form)
@@ -47,7 +47,7 @@ test('a late first step shows the deadline that its sentence states', async (t) 
   t.regex(sentence, /31 มกราคม/)
 })
 
-test('the completion of confirmed minutes takes a reason, and no date after the confirmation', async (t) => {
+test('changing the completion date of confirmed minutes records a reason and rejects a date after the confirmation', async (t) => {
   const {deps, owner, perform, form, dueOn, record} = await arrangeDuty(t, meetings, 'minutes-confirmed-next-meeting')
   await perform(dueOn, form)
   setToday(deps, '2027-04-01')
@@ -58,7 +58,7 @@ test('the completion of confirmed minutes takes a reason, and no date after the 
   t.regex(await pageText(owner, `${record.href}/minutes`), /ตามสมุดส่งหนังสือ/)
 })
 
-test('a skipped round shows on the demand, and under its breach title in the look-back and the forecast', async (t) => {
+test('a skipped reporting round is shown on the State Audit Office demand, and by its breach title in the look-back and the forecast', async (t) => {
   const {deps, owner, perform, form, record, check} = await arrangeDuty(t, findings, 'demand-reported')
   await perform('2027-03-06', form)
   t.notRegex(await pageText(owner, record.href), /ไม่ได้รายงานครั้งที่/)
@@ -89,7 +89,7 @@ test('the breach of an electronic meeting names the missing controls only', asyn
   t.notRegex(sentence, /แสดงตน/)
 })
 
-test('an unreviewed paper and a referral without an occurrence link to their forms', async (t) => {
+test('results for an unreviewed working paper and for a referral without an occurrence link to their forms', async (t) => {
   const {deps, chief, address} = await audited(t)
   await formAt(t, chief.client, `${address}/papers/new`).send({title: 'ตรวจใบสำคัญ', purpose: 'ตรวจความครบถ้วน'})
   for (const [ruleId, fact, expected] of [

@@ -12,7 +12,7 @@ import {testDeps} from '../../support/app.ts'
 import {seeded} from '../../support/example.ts'
 import {changeOfficial, officialIn, onDay, unitIn} from './support.ts'
 
-test('a check that finds the same leaves results and forecast in the cache', async (t) => {
+test('a check that changes no result does not invalidate the cached results and forecast', async (t) => {
   const deps = onDay(await testDeps(t), '2026-09-15')
   const id = await officialIn(deps, await unitIn(deps, 'จังหวัดทดสอบ'), {
     absentSince: '2026-09-10',
@@ -33,7 +33,7 @@ test('a check that finds the same leaves results and forecast in the cache', asy
   t.regex((await read(deps.db)).forecast[0]?.label ?? '', /สมปอง/)
 })
 
-test('the counts that readers share are those of the results that each of them may list', async (t) => {
+test('the shared cached counts match the results that each user may list', async (t) => {
   const deps = await seeded(t, writeExample)
   const {db} = deps
   function added(counts: readonly ResultCount[]) {

@@ -22,7 +22,7 @@ async function dawns(deps: Deps, day: string): Promise<void> {
   await checkAll(deps)
 }
 
-/** Its records begin on 15 January 2570, and nobody does anything. */
+/** Sets up an office whose records begin on 15 January 2570 and that performs none of its duties. */
 async function idleOffice(t: ExecutionContext, fields: Record<string, string[]> = {}) {
   const office = await newOffice(t)
   await office.start(fields)
@@ -33,7 +33,7 @@ async function idleOffice(t: ExecutionContext, fields: Record<string, string[]> 
 
 const hasPlanTask = async (who: Client) => (await who.get('/')).text.includes('จัดทำและเสนอแผนการตรวจสอบประจำปี')
 
-test('each idle period is a breach of its own, and leads its keeper to where the work is begun', async (t) => {
+test('each missed period is a separate breach, which links the responsible role to the page for starting the work', async (t) => {
   const {deps, as} = await idleOffice(t)
   t.deepEqual(await breachedOn(deps, '%'), [])
   await dawns(deps, '2029-01-15')
@@ -66,7 +66,7 @@ test('each idle period is a breach of its own, and leads its keeper to where the
   t.like(await resultsOf(deps, 'charter-reviewed-yearly'), [{outcome: 'undecided'}], 'it may be on paper')
 })
 
-test('the link of a salary round that nobody began selects that round', async (t) => {
+test('the result for a salary round that was never started links to a form with that round preselected', async (t) => {
   const {deps, as} = await idleOffice(t)
   await dawns(deps, '2027-10-20')
   const hr = await as('hr-head')
@@ -77,7 +77,7 @@ test('the link of a salary round that nobody began selects that round', async (t
   t.notRegex((await hr.get(`${roundsPath}/new`)).text, /<input[^>]*name="round"[^>]* checked/)
 })
 
-test('a plan that nobody began is foreseen and stands on Today, and a draft changes nothing of it', async (t) => {
+test('an audit plan that was never started appears in the forecast and on the Today page, and a draft does not change its result', async (t) => {
   const {deps, as} = await idleOffice(t)
   t.regex(JSON.stringify(await forecastReport(deps, '2027-10-01', {})), new RegExp(planRule))
   t.false(await hasPlanTask(await as('chief-auditor')))
@@ -97,7 +97,7 @@ test('a plan that nobody began is foreseen and stands on Today, and a draft chan
   t.true(await hasPlanTask(chief))
 })
 
-test('a plan submitted in September and signed in October breaks no law, and leaves Today', async (t) => {
+test('a plan submitted in September and signed in October breaks no law, and leaves the Today page', async (t) => {
   const office = await planned(t, {today: '2027-09-30'})
   const {deps, chief, governor, plan} = office
   await send(t, chief, `${plan}/items`, item(office))
@@ -113,7 +113,7 @@ test('a plan submitted in September and signed in October breaks no law, and lea
   t.false(await hasPlanTask(chief.client))
 })
 
-test('a module owes nothing for the time in which it was off', async (t) => {
+test('a module has no duties for the period in which it was disabled', async (t) => {
   const {deps, start} = await idleOffice(t, {modules: optionalModules.filter((name) => name !== 'control')})
   await dawns(deps, '2028-01-15')
   t.deepEqual(await resultsOf(deps, 'risk-plan-yearly'), [])
@@ -122,7 +122,7 @@ test('a module owes nothing for the time in which it was off', async (t) => {
   t.deepEqual(await breachedOn(deps, 'risk-plan-yearly'), ['2028-12-30'])
 })
 
-test('a later first day of the records removes no breach unseen', async (t) => {
+test('moving the records start date later logs every breach that it removes', async (t) => {
   const {deps, start} = await idleOffice(t)
   await dawns(deps, '2028-10-05')
   const {length} = await breachedOn(deps, '%')
@@ -134,7 +134,7 @@ test('a later first day of the records removes no breach unseen', async (t) => {
   t.is(removed.length + (await breachedOn(deps, '%')).length, length)
 })
 
-test('a committee owes its meetings from its first whole period', async (t) => {
+test('a committee’s duty to meet starts with its first full period', async (t) => {
   const {deps, as, provinceId: unitId} = await idleOffice(t)
   const secretary = await as('committee-secretary')
   for (const kind of ['audit', 'good-governance'])
@@ -150,7 +150,7 @@ test('a committee owes its meetings from its first whole period', async (t) => {
   t.deepEqual(await breachedOn(deps, 'good-governance-meets'), ['2028-09-30'])
 })
 
-test('the upgrade hands a record’s result to its period', async (t) => {
+test('the upgrade moves a result from the plan record to the plan’s period', async (t) => {
   const {deps, plan} = await planned(t, {today: '2027-10-01'})
   await checkAll(deps)
   const before = await resultsOf(deps, planRule)
@@ -161,7 +161,7 @@ test('the upgrade hands a record’s result to its period', async (t) => {
   t.deepEqual(await resultsOf(deps, planRule), before)
 })
 
-test('what is due early in a year stands on Today before that year begins', async (t) => {
+test('a duty due early in a year appears on the Today page before that year begins', async (t) => {
   const {deps, as} = await idleOffice(t)
   await dawns(deps, '2027-09-15')
   const hr = await as('hr-head')
@@ -169,7 +169,7 @@ test('what is due early in a year stands on Today before that year begins', asyn
   t.true((await hr.get('/')).text.includes(translator('th')('calendarDuty.task.agreement')))
 })
 
-test('a duty over a year overdue stays on Today until a later period takes its place', async (t) => {
+test('a duty over a year overdue stays on the Today page until a later period replaces it', async (t) => {
   const {deps, as} = await idleOffice(t)
   const label = translator('th')('calendarDuty.task.selfAssessment')
   for (const day of ['2029-07-15', '2029-10-15']) {
@@ -178,7 +178,7 @@ test('a duty over a year overdue stays on Today until a later period takes its p
   }
 })
 
-test('a round of government employees that is begun has to end in an order', async (t) => {
+test('a salary round for government employees requires an order only once it has been started', async (t) => {
   const {deps, hr, somebody, confirmTable, begin} = await salaryOffice(t)
   await somebody(energy, {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000})
   await confirmTable()

@@ -41,7 +41,7 @@ const pastOf = (deps: Deps, subjectId: string, rule = absence) =>
 const runsInTrail = async (deps: Deps) =>
   (await deps.db.selectFrom('event').select('id').where('type', '=', 'compliance.check.ran').execute()).length
 
-test('a full check gives every official a result by every rule, and again nothing changes', async (t) => {
+test('a full check gives every official a result for every rule, and repeating it changes nothing', async (t) => {
   const {deps, unit} = await province(t)
   for (const surname of ['ก', 'ข', 'ค']) await officialIn(deps, unit, {surname})
   const first = await checkAll(deps, {full: true})
@@ -55,7 +55,7 @@ test('a full check gives every official a result by every rule, and again nothin
   t.like(await checkAll(deps), {subjects: 3, evaluations: 12, judged: 0, changed: 0, outcomes: first.outcomes})
 })
 
-test('a broken rule appears when a record is corrected, and disappears when it is put right', async (t) => {
+test('a breach appears when a record is edited, and disappears when the cause is fixed', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit)
   await checkAll(deps, {full: true})
@@ -75,7 +75,7 @@ test('a broken rule appears when a record is corrected, and disappears when it i
   )
 })
 
-test('what is not recorded leaves a rule undecided, and says what is missing', async (t) => {
+test('an unrecorded fact leaves a rule undecided, and the result names the missing fact', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: null})
   await checkAll(deps, {full: true})
@@ -84,7 +84,7 @@ test('what is not recorded leaves a rule undecided, and says what is missing', a
   t.deepEqual(JSON.parse(row?.grounds ?? '{}').missing.facts, ['absenceExcused'])
 })
 
-test('a burst of changes plans one check, and only what changed is judged', async (t) => {
+test('a burst of changes schedules one check, which evaluates only the changed records', async (t) => {
   const {deps, unit} = await province(t)
   const ids = []
   for (let place = 0; place < 6; place++) ids.push(await officialIn(deps, unit))
@@ -95,7 +95,7 @@ test('a burst of changes plans one check, and only what changed is judged', asyn
   t.like(await checkAll(deps), {judged: 12, changed: 3})
 })
 
-onBoth(test)('more than five hundred changes at once are a walk over everything', async (t) => {
+onBoth(test)('more than five hundred changes at once mark the whole subject for checking', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
@@ -113,7 +113,7 @@ onBoth(test)('more than five hundred changes at once are a walk over everything'
   t.deepEqual(await deps.db.selectFrom('checkPending').select('id').execute(), [])
 })
 
-test('looking at a record, and changing another thing, plans no check', async (t) => {
+test('viewing a record or changing an unrelated record schedules no check', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
@@ -124,7 +124,7 @@ test('looking at a record, and changing another thing, plans no check', async (t
   t.deepEqual(await deps.db.selectFrom('job').select('kind').execute(), [])
 })
 
-test('a day that comes changes what time alone decides, and nothing else is judged', async (t) => {
+test('a new day re-evaluates only the records whose results depend on that date', async (t) => {
   const {deps, unit} = await province(t, '2027-01-15')
   const absent = await officialIn(deps, unit, {absentSince: '2027-01-02', absenceExcused: 0})
   for (let place = 0; place < 5; place++) await officialIn(deps, unit)
@@ -135,7 +135,7 @@ test('a day that comes changes what time alone decides, and nothing else is judg
   t.like(await rowOf(deps, absent), {outcome: 'breached', since: '2027-01-17', asOf: '2027-01-17'})
 })
 
-test('a new day alone makes no other result of the same outcome', async (t) => {
+test('a new day alone does not replace a result whose outcome is unchanged', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit, {
     absentSince: '2026-12-01',
@@ -147,7 +147,7 @@ test('a new day alone makes no other result of the same outcome', async (t) => {
   t.like(await rowOf(deps, id), {outcome: 'breached', since: '2027-01-15'})
 })
 
-test('who left is judged no more, and what was found of him stays on record', async (t) => {
+test('an official who has left is no longer checked, and their past results are kept', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   const stays = await officialIn(deps, unit)
@@ -159,7 +159,7 @@ test('who left is judged no more, and what was found of him stays on record', as
   t.like((await pastOf(deps, id))[0], {outcome: 'breached', endedOn: '2027-01-15'})
 })
 
-test('a full walk takes away what stands for records that are no more', async (t) => {
+test('a full check removes the results of records that are no longer checked', async (t) => {
   const {deps, unit} = await province(t)
   for (let place = 0; place < 3; place++) await officialIn(deps, unit)
   const last = await officialIn(deps, unit)
@@ -178,7 +178,7 @@ test('a rule taken out of the catalogue leaves no current result', async (t) => 
   t.like(await checkAll(deps), {evaluations: 4, changed: 1})
 })
 
-test('a start plans one check and one forecast, for rules that a new release may have changed', async (t) => {
+test('startup schedules one check and one forecast, because a new release may have changed the rules', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await checkAll(withoutRule(deps, absence), {full: true})
@@ -192,13 +192,13 @@ test('a start plans one check and one forecast, for rules that a new release may
   t.is(await outcomeOf(deps, id), 'breached')
 })
 
-test('a catalogue that cannot be read ends the program, naming the file', async (t) => {
+test('an invalid rule library fails to load with an error that names the file', async (t) => {
   const {deps} = await province(t)
   const error = await t.throwsAsync(async () => loadRules({...deps, modules: [compliance]}))
   t.regex(error?.message ?? '', /civil-service\/absence-over-15-days\.json: subject/)
 })
 
-test('one rule alone can be checked, and what else has changed waits for its own check', async (t) => {
+test('checking a single rule leaves changes pending for the other rules', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit)
   await checkAll(deps, {full: true})
@@ -210,7 +210,7 @@ test('one rule alone can be checked, and what else has changed waits for its own
   await t.throwsAsync(checkAll(deps, {rule: 'civil-service/no-such'}), {message: /not-found/})
 })
 
-test('the trail tells of each run that changed something once, with its counts', async (t) => {
+test('the audit trail has one event for each check that changed a result', async (t) => {
   const {deps, unit} = await province(t)
   await officialIn(deps, unit)
   await officialIn(deps, unit)
@@ -220,7 +220,7 @@ test('the trail tells of each run that changed something once, with its counts',
   t.is(await runsInTrail(deps), 1)
 })
 
-test('others write while a long check runs', async (t) => {
+test('a long check does not block other writes', async (t) => {
   const {deps, unit} = await province(t)
   for (let place = 0; place < 700; place++) await officialIn(deps, unit)
   const id = await officialIn(deps, unit)
@@ -236,7 +236,7 @@ test('others write while a long check runs', async (t) => {
   t.is(await outcomeOf(deps, id), 'breached')
 })
 
-test('facts that cannot be leave a record undecided by every rule, and stop nobody else', async (t) => {
+test('invalid facts leave a record undecided for every rule, and do not affect other records', async (t) => {
   const {deps, unit} = await province(t)
   const wrong = await officialIn(deps, unit, {personnelType: 'ผู้มาเยือน'})
   const right = await officialIn(deps, unit)
@@ -248,7 +248,7 @@ test('facts that cannot be leave a record undecided by every rule, and stop nobo
 const daysBefore = (today: string, offsets: Record<string, number | null | undefined>) =>
   Object.fromEntries(Object.entries(offsets).map(([name, days]) => [name, days == null ? null : addDays(today, -days)]))
 
-test('looking only at what can have changed finds what a full check finds, through any changes and days', async (t) => {
+test('an incremental check matches a full check after any sequence of changes and dates', async (t) => {
   const {deps, unit} = await province(t, '2026-11-15')
   const ids: string[] = []
   for (let place = 0; place < 4; place++) ids.push(await officialIn(deps, unit))
@@ -289,7 +289,7 @@ test('looking only at what can have changed finds what a full check finds, throu
   )
 })
 
-onBoth(test)('an import of more officials than a statement holds values marks them all at once', async (t) => {
+onBoth(test)('an import of more officials than the SQL parameter limit marks the whole subject for checking', async (t) => {
   const {deps} = await province(t)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   await transact(deps, caller, async (tx) => {

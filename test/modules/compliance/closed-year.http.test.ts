@@ -45,12 +45,12 @@ for (const [what, answeredOn, expected] of [
     await answerOn(answeredOn)
     t.like(await countsIn(2570), expected)
     t.like(await countsIn(2571), {checked: 0})
-    // An upgrade gives the current result the key of an occurrence, and leaves earlier results without one.
+    // An upgrade gives the current result an occurrence key, and leaves earlier results without a key.
     await deps.db.updateTable('ruleResult').set({occurrence: '1'}).where('ruleId', '=', ruleId).execute()
     t.like(await countsIn(2570), expected)
   })
 
-test('a wrong state that is corrected after 30 September stays a failure of its year, and is no longer open', async (t) => {
+test('a breach corrected after 30 September still counts in its fiscal year, but is no longer open', async (t) => {
   const {deps, absent} = await lawOffice(t)
   await changeOfficial(deps, absent, {absentSince: null, retiresOn: '2060-10-01'})
   await checkAll(deps)
@@ -71,7 +71,7 @@ for (const [openedOn, status] of [
   ['2027-03-01', 'met'],
   ['2027-10-11', 'past'],
 ] as const)
-  test(`an absence whose case of ${openedOn} is entered in October counts once in the closed year`, async (t) => {
+  test(`an absence counts once in the closed year when its disciplinary case, opened on ${openedOn}, is recorded in October`, async (t) => {
     const {deps, absent} = await lawOffice(t)
     await checkAll(onDay(deps, '2027-02-01'))
     const october = onDay(deps, '2027-10-12')

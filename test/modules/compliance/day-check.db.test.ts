@@ -27,7 +27,7 @@ const ofDay = async (deps: Deps, day: string, rule = absence) =>
       .execute()
   ).map((row) => ({...row}))
 
-test('any day can be checked, and what stands today is not touched by it', async (t) => {
+test('checking any other date leaves the current results unchanged', async (t) => {
   const {deps, unit} = await office(t)
   const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await checkAll(deps, {full: true})
@@ -49,7 +49,7 @@ test('any day can be checked, and what stands today is not touched by it', async
   t.deepEqual(await deps.db.selectFrom('checkState').select(['asOf', 'checkedAt', 'law']).execute(), state)
 })
 
-test('what waits for a check still waits when another day has been checked', async (t) => {
+test('pending changes stay pending after another date has been checked', async (t) => {
   const {deps, unit} = await office(t)
   const id = await officialIn(deps, unit)
   await checkAll(deps, {full: true})
@@ -58,14 +58,14 @@ test('what waits for a check still waits when another day has been checked', asy
   t.like(await checkAll(deps), {standing: true, judged: 4, changed: 1})
 })
 
-test('the day by which the results stand is checked where they stand, whatever the calendar says', async (t) => {
+test('a check as of the current results’ date uses the current results, whatever today’s date is', async (t) => {
   const {deps, unit} = await office(t)
   await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await checkAll(deps, {full: true})
   t.like(await checkAll(onDay(deps, '2026-11-23'), {asOf: '2027-01-15'}), {standing: true, changed: 0})
 })
 
-test('another day is judged by who was in service then, in his unit of then', async (t) => {
+test('a check of another date covers the officials in service on that date, in their units at the time', async (t) => {
   const {deps, root, unit} = await office(t)
   const other = await unitIn(deps, 'สำนักงานเกษตรจังหวัดมุกดาหาร', root)
   const moved = await officialIn(deps, other)
@@ -105,7 +105,7 @@ test('another day is judged by who was in service then, in his unit of then', as
   )
 })
 
-test('many are judged to the last one, though lots of them had not come yet', async (t) => {
+test('a check of a past date reaches the last official, even if most had not yet entered service', async (t) => {
   const {deps, unit} = await office(t)
   for (let place = 0; place < 700; place++)
     await officialIn(deps, unit, place % 100 === 99 ? {} : {enteredOn: '2026-11-02'})
@@ -113,7 +113,7 @@ test('many are judged to the last one, though lots of them had not come yet', as
   t.like(await checkAll(deps, {asOf: '2026-12-30'}), {subjects: 700})
 })
 
-test('a day counts as checked when all of it was: one rule alone does not make it so', async (t) => {
+test('a date counts as checked only after all rules were checked, not after a single rule', async (t) => {
   const {deps, unit} = await office(t)
   await officialIn(deps, unit)
   const days = async () => (await deps.db.selectFrom('checkedDay').select('day').execute()).map(({day}) => day)
@@ -126,7 +126,7 @@ test('a day counts as checked when all of it was: one rule alone does not make i
   t.is(runs.length, 3)
 })
 
-test('a result that stands no more says until when it stood, and what came after it', async (t) => {
+test('a superseded result records its end date and the outcome that followed', async (t) => {
   const {deps, unit} = await office(t)
   const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await checkAll(deps, {full: true})

@@ -25,7 +25,7 @@ async function neglectedFinding(t: ExecutionContext) {
   }
 }
 
-test('a duty that was done late stays a breach, and leaves the to-do lists and its assignee', async (t) => {
+test('a duty done late stays a breach, but leaves the to-do lists and its assignee’s Today page', async (t) => {
   const {chief, results, read, followUp, assignFirst, first, second} = await neglectedFinding(t)
   const listed = async (query: string) =>
     (await read(`/compliance/results?rule=${rule}&outcome=breached${query}`)).items.map(
@@ -61,7 +61,7 @@ test('the forecast names the next occurrence although earlier occurrences are br
   t.regex(JSON.stringify(await forecastReport(deps, '2027-08-01', {})), /finding-followed-up[^}]*2027-07-10/)
 })
 
-onBoth(test)('a result from before occurrences keeps its address and its assignment', async (t) => {
+onBoth(test)('a result stored before occurrences were introduced keeps its URL and assignment', async (t) => {
   const {deps, results, read, assignFirst, first} = await neglectedFinding(t)
   await assignFirst()
   await deps.db.deleteFrom('ruleResult').where('ruleId', '=', rule).where('occurrence', '<>', '1').execute()
@@ -84,7 +84,7 @@ onBoth(test)('a result from before occurrences keeps its address and its assignm
   t.deepEqual(await deps.db.selectFrom('removedBreach').select('id').execute(), [])
 })
 
-test('a result that former conditions found is not described with the current sentence', async (t) => {
+test('a result found under a rule’s former conditions is not explained with the current wording', async (t) => {
   const {deps, read, first} = await neglectedFinding(t)
   t.regex((await read(first)).sentence, /11 มีนาคม/)
   const grounds = JSON.stringify({reasons: [['issuedOn', 'known', true, '2027-01-10', true]]})

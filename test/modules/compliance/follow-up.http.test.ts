@@ -29,7 +29,10 @@ const statement = '/compliance/years/2570/statement'
 const read = async (who: Client, path: string) => (await who.getJson(path)).json()
 type Row = {href: string; label: string; items?: Row[]}
 
-/** Ignores the rows that name every open breach, whether or not the breach is assigned. */
+/**
+ * Returns whether the user's Today page has a task for `path`. Ignores the generic rows that list every open breach,
+ * assigned or not.
+ */
 async function isOnToday(who: Client, path: string): Promise<boolean> {
   const {queue, later} = (await who.getJson('/')).json()
   const rows: Row[] = [...queue, ...(later?.rows ?? [])]
@@ -63,7 +66,7 @@ async function office(t: ExecutionContext) {
   return {...people, official, resultOf, decide, ...(await resultOf(official.officialId))}
 }
 
-test('a duty that is still due is assigned, waits on Today, and leaves it when the record is put right', async (t) => {
+test('an assigned duty that is not yet overdue stays on the assignee’s Today page until the record is fixed', async (t) => {
   const {deps, head, officer, treasury, resultOf} = await office(t)
   const id = await officialIn(deps, treasury)
   await changeOfficial(deps, id, {onProbationSince: '2026-07-20', probationEvaluations: 1})
@@ -78,21 +81,21 @@ test('a duty that is still due is assigned, waits on Today, and leaves it when t
   t.false(await isOnToday(officer, path))
   t.is((await marksOf(deps.db, [row], deps.clock.today()))(row).assignee, null)
   t.like((await read(head, path)).followUp.facts.at(-1), {name: 'settledOn'})
-  // what is in order may be foreseen to be breached
+  // A result without a breach can also be assigned, because the forecast may predict a breach.
   await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn, version: '2'})
   t.true(await isOnToday(officer, path))
   await head.post(`${path}/assignment`, {remove: 'on', version: '3'})
   t.false(await isOnToday(officer, path))
 })
 
-quick(test)('a met duty that comes back is done only when its next day has moved, and stays done', (t) => {
+quick(test)('the follow-up of a met recurring duty is settled only when its next due date moves, and then stays settled', (t) => {
   const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01', dueOn: null, urgency: 3} as const
   const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01', dueOn: null, urgency: -1} as const
   t.is(settledOn([met, met, breached]), null)
   t.is(settledOn([met, {...met, nextOn: '2028-02-01', asOf: '2027-01-20'}, breached]), '2027-01-20')
 })
 
-test('only keepers and leaders assign, and only to somebody who may know of the result', async (t) => {
+test('only responsible staff and leaders can assign a result, and only to someone who may read it', async (t) => {
   const {head, governor, official, colleague, path} = await office(t)
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const send = (who: Client, fields: object) => who.postJson(`${path}/assignment`, {assignedOn, ...fields})
@@ -110,7 +113,7 @@ test('only keepers and leaders assign, and only to somebody who may know of the 
   t.is((await read(head, '/compliance/results')).items[0].assignee, 'นางคลัง จังหวัด')
 })
 
-test('the assignee reports what he did, which only readers of the result find, and the breach stands', async (t) => {
+test('the assignee’s report is visible only to the result’s readers and does not remove the breach', async (t) => {
   const {head, official, colleague, path} = await office(t)
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   t.deepEqual(refusedAt(await head.postJson(`${path}/explanation`, {correctedOn: '2027-02-01'})), [
@@ -167,7 +170,7 @@ test('an approved exception shows as an excepted breach until it ends or is revo
   t.is((await head.postJson(`${path}/exception/end`, {reason: 'ซ้ำ'})).status, 409)
 })
 
-test('an auditor finds every exception in the register, without a record that he may not know of', async (t) => {
+test('an auditor sees every exception in the register, without details of records they may not read', async (t) => {
   const {head, governor, official, colleague, path} = await office(t)
   await compared(governor, await fromPaper(head, path))
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
@@ -179,7 +182,7 @@ test('an auditor finds every exception in the register, without a record that he
   t.is((await official.get(register)).status, 404)
 })
 
-test('nobody who is concerned approves an exception, on screen or on paper', async (t) => {
+test('an interested party cannot approve an exception, on screen or on paper', async (t) => {
   const {deps, head, officer, governor, resultOf, decide} = await office(t)
   const {path} = await resultOf(governor.officialId)
   t.is((await head.postJson(`${path}/exception`, grounds)).status, 409, 'it is met')
@@ -194,7 +197,7 @@ test('nobody who is concerned approves an exception, on screen or on paper', asy
   t.is((await read(head, path)).exceptedUntil, null)
 })
 
-test('an exception from paper needs its scan, and is corrected or withdrawn from its mark', async (t) => {
+test('an exception recorded from paper requires a scan, and can be corrected or withdrawn from the result’s page', async (t) => {
   const {head, chief, official, path} = await office(t)
   const wrong = await head.postJson(`${path}/exception/from-paper`, {...grounds, doneOn: '2027-03-01', signer: 'ก'})
   t.deepEqual(refusedAt(wrong).sort(), ['doneOn', 'scans', 'untilOn'])
@@ -209,7 +212,7 @@ test('an exception from paper needs its scan, and is corrected or withdrawn from
   t.is((await read(head, path)).exceptedUntil, null)
 })
 
-test('the follow-up of a docket leaves no trace, and goes into no request, finding or statement', async (t) => {
+test('the follow-up of a docket’s result is invisible to outsiders and stays out of approval requests, findings and statements', async (t) => {
   const {deps, head, officer, official, colleague, docket} = await office(t)
   const outsiders = {
     official,
@@ -235,10 +238,10 @@ test('the follow-up of a docket leaves no trace, and goes into no request, findi
     t.false((await both.get(`/audit/findings/from-results${query}`)).text.includes(result.href))
 })
 
-test('nothing that was written of a result stays when its record is destroyed', async (t) => {
+test('destroying a record deletes all text and files recorded about its results', async (t) => {
   const {deps, head, chief, row, path, bySystem} = await office(t)
   await compared(chief, await fromPaper(head, path))
-  // a second one still waits
+  // Adds a second exception, whose scan still awaits verification.
   await fromPaper(head, path)
   await head.post(`${path}/exception`, grounds)
   t.true((await tablesWith(deps, grounds.justification)).includes('decision'))
@@ -247,7 +250,7 @@ test('nothing that was written of a result stays when its record is destroyed', 
   t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
 })
 
-test('a follow-up goes with a merged file, and the request of a voided one waits for nobody', async (t) => {
+test('a follow-up moves with a merged personnel file, and voiding the file recalls its approval request', async (t) => {
   const {deps, head, treasury, resultOf} = await office(t)
   const kept = await officialIn(deps, treasury, {retiresOn: '2060-10-01'})
   const other = await officialIn(deps, treasury, {retiresOn: '2060-10-01'})
@@ -265,7 +268,7 @@ test('a follow-up goes with a merged file, and the request of a voided one waits
   t.deepEqual(await deps.db.selectFrom('decision').select('state').execute(), [{state: 'recalled'}])
 })
 
-test('an auditor makes one draft finding of many breaches, which their keepers do not see', async (t) => {
+test('an auditor combines many breaches into one draft finding, which the staff responsible for them cannot see', async (t) => {
   const {deps, agency, engagementId, rowOf, id} = await audited(t)
   const nobody = await serve(t, deps)
   const unitId = id('จังหวัดมุกดาหาร')
@@ -287,7 +290,7 @@ test('an auditor makes one draft finding of many breaches, which their keepers d
   t.deepEqual((await read(keeper, items[0].href)).followUp.findings, [])
 })
 
-test('a statement counts each result once in print, Word and workbook, and a past year keeps it and its trend', async (t) => {
+test('a statement counts each result once in print, Word and workbook, and a past year keeps its figures and trend', async (t) => {
   const {deps, head, chief, officer, official, path} = await office(t)
   await compared(chief, await fromPaper(head, path, {untilOn: '2027-10-31'}))
   await changeOfficial(deps, chief.officialId, {retiresOn: '2060-10-01'})
@@ -312,7 +315,7 @@ test('a statement counts each result once in print, Word and workbook, and a pas
   t.is(points.at(-1).day, '2027-09-30')
 })
 
-test('of every kind of result it is known whom it concerns and whether it is secret', async (t) => {
+test('every type of result identifies the official concerned and whether it is secret', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const all = await deps.db.selectFrom('ruleResult').select(['subject', 'subjectId', 'ruleId']).orderBy('id').execute()
   const personal = new Set<string>()
@@ -327,13 +330,13 @@ test('of every kind of result it is known whom it concerns and whether it is sec
   t.false(personal.has('committee') || secret.has('committee'))
 })
 
-test('an exception is not approved after its end', async (t) => {
+test('an exception cannot be approved after its end date', async (t) => {
   const {deps, head, governor, path, decide} = await office(t)
   await head.post(`${path}/exception`, grounds)
   t.is((await decide((await serve(t, onDay(deps, '2027-02-16'))).as(governor.cookie), 'approve')).status, 409)
 })
 
-test('a result whose assignee has left waits for its keepers, and passes only to somebody who may know of it', async (t) => {
+test('a result whose assignee has left returns to the responsible staff, and can be reassigned only to someone who may read it', async (t) => {
   const {deps, head, officer, colleague, path} = await office(t)
   await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})
   t.false(await isOnToday(head, path))

@@ -29,7 +29,7 @@ const path = '/compliance/forecast'
 const keyOf = (row: {subjectId: string; ruleId: string}) => `${row.subjectId} ${row.ruleId}`
 
 once(
-  'for any rule, and facts that change on any day, the forecast is what a check of each day finds first',
+  'for any rule and any change of facts, the forecast gives the first date on which a daily check finds a breach',
   async (t) => {
     const open = await openCheck(await testDeps(t), {})
     const horizon = 40
@@ -104,7 +104,7 @@ async function breachedOn(deps: Deps, day: string) {
 }
 
 once(
-  'the example’s forecast has all that a check of a later day newly finds, and its report nothing secret',
+  'the example province’s forecast includes every breach that a later check finds, and its report omits secret results',
   async (t) => {
     const deps = await seeded(t, exampleProvince)
     const today = deps.clock.today()
@@ -139,7 +139,7 @@ once(
   },
 )
 
-once('what is breached when the day comes was foreseen, also while a paper waits for its signature', async (t) => {
+once('every breach found on a later date was in the forecast, including those with a document awaiting signature', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const breaches = deps.db.selectFrom('ruleResult').selectAll().where('outcome', '=', 'breached')
   const foreseen = await deps.db.selectFrom('ruleForecast').selectAll().execute()
@@ -152,7 +152,7 @@ once('what is breached when the day comes was foreseen, also while a paper waits
   t.is(foreseen.find(({ruleId}) => ruleId === 'civil-service/fact-finding-time')?.breachedOn, '2027-03-01')
 })
 
-once('every subject gives the same records of a past day in small batches as in one', async (t) => {
+once('every rule subject returns the same records for a past date in small batches as in one batch', async (t) => {
   const deps = await seeded(t, exampleProvince)
   for (const day of [-5, -60, -200].map((days) => addDays(deps.clock.today(), days)))
     for (const {subject, facts} of ruleSubjectsOf(deps.modules)) {
@@ -162,7 +162,7 @@ once('every subject gives the same records of a past day in small batches as in 
     }
 })
 
-once('the facts ahead of every subject are those of each day, also with auditors impaired for a week', async (t) => {
+once('every rule subject’s projected facts match its facts on each date, even with auditors impaired for a week', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const day = (ahead: number) => addDays(deps.clock.today(), ahead)
   await deps.db
@@ -189,7 +189,7 @@ once('the facts ahead of every subject are those of each day, also with auditors
   }
 })
 
-test('a breach is foreseen of somebody who serves only in between, and put off while he is out of service', async (t) => {
+test('the forecast covers an official who serves for only part of the period, and postpones a breach while an official is out of service', async (t) => {
   const {deps, treasury, absent} = await lawOffice(t)
   const brief = await officialIn(deps, treasury, {
     enteredOn: '2027-02-01',
@@ -219,7 +219,7 @@ test('a breach is foreseen of somebody who serves only in between, and put off w
   }
 })
 
-test('a coming breach is shown with its remedy to those who may know of it, and goes when it is put right', async (t) => {
+test('a forecast breach is shown with its remedy to permitted readers, and disappears when the cause is fixed', async (t) => {
   const {deps, hr, as, model, absent, province} = await lawOffice(t)
   await checkAll(deps)
   t.like(await model(path), {isReady: false, total: null})
@@ -240,7 +240,7 @@ test('a coming breach is shown with its remedy to those who may know of it, and 
   t.is((await model(path)).total, 0)
 })
 
-test('a forecast is worked out further when asked, up to a year', async (t) => {
+test('the forecast can be extended on request, up to one year ahead', async (t) => {
   const {deps, hr, model, treasury} = await lawOffice(t)
   await officialIn(deps, treasury, {absentSince: '2027-06-01', absenceExcused: 0})
   for (const until of ['2027-01-15', '2028-01-17', 'พรุ่งนี้เช้า']) {
@@ -256,7 +256,7 @@ test('a forecast is worked out further when asked, up to a year', async (t) => {
   })
 })
 
-test('an interrupted check goes on where it stopped, with what changed meanwhile; a forecast spans batches', async (t) => {
+test('an interrupted check resumes where it stopped and includes changes made meanwhile; a forecast covers all batches', async (t) => {
   const {deps, treasury, absent, outcome} = await lawOffice(t)
   for (let made = 1; made < 260; made++)
     await officialIn(deps, treasury, {absentSince: '2027-01-05', absenceExcused: 0})

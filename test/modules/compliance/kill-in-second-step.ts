@@ -1,4 +1,5 @@
-// Loaded before the command line: kills it when the second step of a check has written everything and committed nothing.
+// Preloaded into the CLI process. Kills the process just before the second step of a compliance check commits its
+// writes.
 import {DatabaseSync} from 'node:sqlite'
 
 const {exec} = DatabaseSync.prototype

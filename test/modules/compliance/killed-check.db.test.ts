@@ -33,7 +33,7 @@ async function resultsIn({db}: Deps) {
   return rows.map(({id: _, judgedAt: __, ...result}) => result)
 }
 
-onceOf(test)('a check that is killed goes on from its cursor, and ends as an unbroken one does', async (t) => {
+onceOf(test)('a killed check resumes from its cursor and ends with the same results as an uninterrupted check', async (t) => {
   const folder = tempFolder(t)
   function open(url: string) {
     const db = openDatabase(url)
@@ -43,7 +43,7 @@ onceOf(test)('a check that is killed goes on from its cursor, and ends as an unb
   const url = await freshDatabaseUrl()
   const first = open(url)
   const unit = await unitIn(first, 'จังหวัดมุกดาหาร')
-  // makes the test's day that of the current results, whatever the command's calendar says
+  // Makes the test date the date of the current results, whatever the child process's clock says.
   await checkAll(first)
   const absent = {absentSince: '2026-12-01', absenceExcused: 0}
   const ids: string[] = []
@@ -51,14 +51,14 @@ onceOf(test)('a check that is killed goes on from its cursor, and ends as an unb
   await first.db.destroy()
   copyFileSync(url.slice('sqlite:'.length), join(folder, 'unbroken.db'))
 
-  // Windows does not tell the parent of a signal
+  // Windows does not report the signal to the parent process.
   t.deepEqual(await runCheck(folder, url, killer), {output: '', signal: isWindows ? null : 'SIGKILL'})
   const [killed, unbroken] = [open(url), open(`sqlite:${join(folder, 'unbroken.db')}`)]
   const cursors = () => killed.db.selectFrom('checkCursor').select('lastId').execute()
   const kept = await resultsIn(killed)
   t.deepEqual(await cursors(), [{lastId: kept.at(-1)?.subjectId}])
 
-  // a record behind the cursor changes meanwhile
+  // Changes a record that the killed check had already processed.
   for (const deps of [killed, unbroken]) await changeOfficial(deps, ids[0] ?? '', absent)
   const judgedAgain = kept.filter(({subjectId}) => subjectId === ids[0]).length
   const {judged, outcomes} = await checkAll(unbroken, {full: true})

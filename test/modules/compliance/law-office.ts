@@ -10,7 +10,10 @@ import {officialIn, unitIn} from './support.ts'
 export const absence = 'civil-service/absence-over-15-days'
 export const absencePath = `/compliance/rules/${absence}`
 
-/** A province on 15 January 2570, in which somebody has been absent since the 5th: a breach from the 20th on. */
+/**
+ * Sets up a province on 15 January 2570 with an official who has been absent since the 5th. The absence is a breach
+ * from the 20th.
+ */
 export async function lawOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: '2027-01-15'})
   const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
@@ -23,7 +26,7 @@ export async function lawOffice(t: ExecutionContext) {
   const governor = await as({roles: ['governor']})
   const model = async (path: string, by = hr) => (await by.getJson(path)).json()
 
-  /** Sends a form as it is shown, with a scan and some fields typed over. */
+  /** Submits a form with its prefilled values and a scan, overriding the fields in `typed`. */
   const send = async (path: string, typed: Record<string, string> = {}, by = hr) =>
     sendWithScan(by, path, {...(asShown((await model(path, by)).form) as Record<string, string>), ...typed})
 

@@ -7,11 +7,14 @@ import {describeLegalFacts} from '#modules/compliance/legal-source/legal-source.
 import {loadLegalFacts, shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
 import {tempFolder} from '../../support/folder.ts'
 
-/** Prefixes of text that only looks like a code: encodings, vouchers, invoices and deliberately unknown facts. */
+/**
+ * Prefixes of text that looks like a legal fact code but is not: encodings, vouchers, invoices and deliberately unknown
+ * facts.
+ */
 const otherPrefixes = new Set(['UTF', 'PV', 'IV', 'XX'])
 
 const singleCode = /\b(?:[A-Z]{2,3}-\d\d|GIAS \d+\.\d+|[A-Z]{3,}[5-9]\d \d+)\b/g
-/** A range may continue on the next line of a comment. */
+/** Matches a range of legal fact codes, which may continue on the next line of a comment. */
 const codeRange = /\b([A-Z]{2,3}-|GIAS \d+\.)(\d+)[\s/*]*(?:to|ถึง|\.\.|–)[\s/*]*(?:\1|\d+\.)?(\d{1,2})\b/g
 const codeList = /\b([A-Z]{2,3}-)\d\d((?:[,/]\d\d\b)+)/g
 

@@ -11,7 +11,7 @@ import {officialIn, onDay} from './support.ts'
 const probation = '/compliance/rules/civil-service/probation-evaluated'
 const own = {source: 'office', reason: 'นโยบายของจังหวัด', fromDay: '15/1/2570'}
 
-/** A practice of the office, which the absent official has missed since 8 January. */
+/** Sets up an office-defined practice rule that the absent official's record has failed since 8 January. */
 async function withPractice(t: ExecutionContext) {
   const office = await lawOffice(t)
   const {deps, save, approve, model} = office
@@ -29,7 +29,7 @@ async function withPractice(t: ExecutionContext) {
   return {...office, ruleId, path: `/compliance/rules/${ruleId}`, today}
 }
 
-test('a confirmation, even one dated back, leaves earlier days their class', async (t) => {
+test('confirming a rule as law does not reclassify the results of earlier dates, even if it is backdated', async (t) => {
   const {deps, hr, save, approve, model, path, ruleId, today} = await withPractice(t)
   await approve(await save(`${path}/confirmation`, {clause: 'ข้อ 1', fromDay: '1/1/2570', 'source-days': 'text'}))
   t.is(await today(), 'breached')
@@ -42,7 +42,7 @@ test('a confirmation, even one dated back, leaves earlier days their class', asy
   t.deepEqual(['2027-01-14', '2027-01-15'].map(certainty), ['practice', 'confirmed-office'])
 })
 
-test('to confirm a duty makes no law of its number, until a text gives that too', async (t) => {
+test('confirming a duty does not make its parameter law until a legal text confirms that value too', async (t) => {
   const {hr, save, approve, model, path, today} = await withPractice(t)
   const change = await save(`${path}/confirmation`, {clause: 'ข้อ 1'})
   t.regex((await model(change)).lines.join(), /“2” ไม่ได้ยืนยันจากตัวบท/)
@@ -54,7 +54,7 @@ test('to confirm a duty makes no law of its number, until a text gives that too'
   t.like((await model(path)).versions, [{parameters: [{unconfirmed: false}]}, {parameters: [{unconfirmed: true}]}])
 })
 
-test('what fails by a confirmed number is a breach, though another number is the office’s own', async (t) => {
+test('failing a confirmed parameter is a breach, even if another parameter is office-defined', async (t) => {
   const {deps, treasury, save, approve, model} = await lawOffice(t)
   const onProbation = (onProbationSince: string) =>
     officialIn(deps, treasury, {onProbationSince, probationEvaluations: 0, probationExtended: 0})
@@ -66,7 +66,7 @@ test('what fails by a confirmed number is a breach, though another number is the
   t.is((await model(`${results}yes`)).total, 1)
 })
 
-test('one form sets a number of the office at once, and drafts one from a text', async (t) => {
+test('the parameter form applies an office-defined value at once, and drafts a rule change for a value from a legal text', async (t) => {
   const {hr, as, send, save, model} = await lawOffice(t)
   const form = `${probation}/numbers`
   const months = `${probation}/parameters/months`
@@ -93,7 +93,7 @@ test('one form sets a number of the office at once, and drafts one from a text',
   t.like(await model(months), {value: '6', own: false})
 })
 
-test('a number that is no setting cannot be set alone beside one that is', async (t) => {
+test('a non-configurable parameter cannot be set without approval, even together with a configurable one', async (t) => {
   const {hr, model} = await lawOffice(t)
   const form = '/compliance/rules/civil-service/salary-cut-arithmetic/numbers'
   const shown = {...asShown((await model(form)).form), ...own, 'number-lowReductionPercent': '3'}
@@ -101,14 +101,14 @@ test('a number that is no setting cannot be set alone beside one that is', async
   t.is((await hr.post(form, shown)).status, 303)
 })
 
-test('a rule of the office has its sentence too, above its folded conditions', async (t) => {
+test('an office-defined rule also has a summary sentence, above its collapsed conditions', async (t) => {
   const {hr, path} = await withPractice(t)
   t.regex((await hr.get(path)).text, /<p>สำหรับ[^<]+ต้องอยู่ภายใน 2 วันนับแต่.*<details class="card-more">.*ต้องเป็นดังนี้/s)
   for (const page of [path, `${path}/confirmation`, `${probation}/numbers`, '/compliance/rules'])
     t.deepEqual(await htmlProblems((await hr.get(page)).text), [])
 })
 
-test('the library asks for five papers, each with the rules that wait for it', async (t) => {
+test('the rule library lists five missing source documents, each with the rules awaiting confirmation from it', async (t) => {
   const {model, save, approve} = await lawOffice(t)
   const papers = async (): Promise<{rules: {href: string}[]}[]> => (await model('/compliance/rules')).papers
   const waiting = async () => (await papers()).flatMap(({rules}) => rules.map(({href}) => href))
@@ -119,7 +119,7 @@ test('the library asks for five papers, each with the rules that wait for it', a
   t.false((await waiting()).includes(limit))
 })
 
-test('a number confirmed from the text replaces the office’s own from its day, and nobody sets it alone', async (t) => {
+test('a parameter confirmed from a legal text replaces the office-defined value from its date, and then cannot be changed without approval', async (t) => {
   const {deps, as, save, approve, model} = await lawOffice(t)
   const chief = await as({roles: ['chief-auditor']})
   const rule = 'comptroller-general/finding-followed-up'
@@ -144,7 +144,7 @@ test('a number confirmed from the text replaces the office’s own from its day,
   t.regex(refused.text, /href="#f-number-days"/)
 })
 
-test('no sentence gives a minimum that is off, or an assent, as 0', async (t) => {
+test('explanations do not print 0 for a disabled minimum or for a resolution passed without a vote', async (t) => {
   const {deps, model} = await lawOffice(t)
   t.notRegex((await model('/compliance/rules/civil-service/employee-rise')).versions[0].sentence, / 0 /)
   const {judge} = await lawNumbers(deps, 'administrative-procedure/resolution-majority')

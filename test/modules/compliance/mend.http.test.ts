@@ -25,7 +25,7 @@ async function checked(t: ExecutionContext) {
   return {deps, rows: await deps.db.selectFrom('ruleResult').selectAll().execute()}
 }
 
-onceOf(test)('every result that needs action links to a page that its reader can open, or says who can', async (t) => {
+onceOf(test)('every result that needs action links to a page that its reader can open, or says who can act', async (t) => {
   const {deps, rows} = await checked(t)
   withoutReplay(deps)
   const nobody = await serve(t, deps)

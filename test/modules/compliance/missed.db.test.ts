@@ -19,7 +19,10 @@ const breach = 'ไม่เป็นไปตามเกณฑ์'
 const missed = 'ไม่เป็นไปตามแนวปฏิบัติ'
 const probation = 'civil-service/probation-evaluated'
 
-/** The office wants evaluations after four months, not six. One official is late by that, another by the law too. */
+/**
+ * Sets up an office that requires probation evaluations after four months, not six. One official is late only by that
+ * value, another also by law.
+ */
 async function strictOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
@@ -38,7 +41,7 @@ async function strictOffice(t: ExecutionContext) {
 
 const labels = (items: {record: {label: string}}[]) => items.map(({record}) => record.label)
 
-test('what is late only by a number of the office’s own is missed, on its record and on its page', async (t) => {
+test('lateness by an office-defined value alone is shown as a departure from practice, on the record and on the result page', async (t) => {
   const {hr, id} = await strictOffice(t)
   const [item] = (await hr.getJson('/compliance/results?q=ห้าเดือน&outcome=breached')).json().items
   t.like(item, {outcome: 'breached', missed: true})
@@ -49,7 +52,7 @@ test('what is late only by a number of the office’s own is missed, on its reco
   }
 })
 
-test('what is missed is counted and listed apart from breaches', async (t) => {
+test('departures from practice are counted and listed separately from breaches', async (t) => {
   const {hr, report} = await strictOffice(t)
   t.like(report, {outcomes: {breached: 2}, missed: 1})
   const list = async (path: string) => (await hr.getJson(path)).json()
@@ -75,7 +78,7 @@ test('what is missed is counted and listed apart from breaches', async (t) => {
   }
 })
 
-test('the workbook, an earlier year and the history of a result say missed too', async (t) => {
+test('the workbook, checks of earlier dates and a result’s history also mark departures from practice', async (t) => {
   const {deps, hr, cookie, id} = await strictOffice(t)
   const file = await fetch(`${hr.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
   const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
@@ -92,14 +95,14 @@ test('the workbook, an earlier year and the history of a result say missed too',
   t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
 })
 
-quick(test)('the command line says of a rule of practice that it was missed', async (t) => {
+quick(test)('the command line reports a failed practice rule as missed', async (t) => {
   const facts = {agencyReceivedOn: '2027-01-01', agencyReportedOn: null}
   const question = {rule: 'interior/agency-reports-in-15-days', asOf: '2027-01-17', facts}
   const {output} = await evalRule(shippedCatalogue({modules}), question, ({key}) => key)
   t.like(output, {outcome: 'breached', missed: true})
 })
 
-quick(test)('citations say what their sources say', (t) => {
+quick(test)('citations have the clause, certainty and start date that their sources support', (t) => {
   const {rules} = shippedCatalogue({modules})
   const citation = (id: string) => rules.get(id)?.citation
   for (const rule of rules.values()) if (rule.id.startsWith('interior/')) t.not(rule.citation.certainty, 'confirmed')
@@ -111,7 +114,7 @@ quick(test)('citations say what their sources say', (t) => {
 })
 
 for (const format of earlyFormats)
-  test(`results stored in format ${format} are worked out anew at the first start`, async (t) => {
+  test(`results stored in format ${format} are recalculated at the first startup`, async (t) => {
     const db = await releasedDatabase(t, format)
     const old = await db
       .selectFrom('ruleResult')
@@ -131,7 +134,7 @@ for (const format of earlyFormats)
     t.deepEqual(await results.execute(), atStart, 'a full check finds nothing more')
   })
 
-test('earlier results that only missed a practice or a day of the office’s own are called so', async (t) => {
+test('the migration marks past results as missed if they failed only a practice or an office-defined deadline', async (t) => {
   const db = await releasedDatabase(t, 2)
   const gift = (inTime: boolean) => [['reportedOn', 'onOrBefore', '2026-01-31', '2026-01-03', inTime]]
   const past = [

@@ -23,7 +23,7 @@ const within = {
   ...{'met-day': '1/2/2570', 'met-laterDay': '13/2/2570', 'breached-day': '1/2/2570', 'breached-laterDay': '14/2/2570'},
 }
 
-/** A program with its own connections and memory. */
+/** Creates a second application instance with its own database connections and caches. */
 function programOn(t: ExecutionContext, url: string, {keys}: Deps): Deps {
   const deps = depsOn(openDatabase(url), {keys})
   t.teardown(async () => {
@@ -33,7 +33,7 @@ function programOn(t: ExecutionContext, url: string, {keys}: Deps): Deps {
   return deps
 }
 
-test('a corrected number, an added rule and a confirmation with its scan are restored from a backup', async (t) => {
+test('a corrected parameter, an added rule and a confirmation with its scan are restored from a backup', async (t) => {
   const {deps, hr, model, save, approve} = await lawOffice(t)
   await approve(await save(`${absencePath}/numbers`, shorter))
   const added = await save('/compliance/rule-changes/new/official/within', within)
@@ -58,7 +58,7 @@ test('a corrected number, an added rule and a confirmation with its scan are res
   t.like(await checkAll(restored, {full: true}), {outcomes, judged, changed: 0})
 })
 
-onceOf(test)('another program follows an approval: its pages within two seconds, its checks at once', async (t) => {
+onceOf(test)('a second instance picks up an approved rule change: on pages within two seconds, and in checks at once', async (t) => {
   const {deps, hr, model, save, approve} = await lawOffice(t)
   const {rows} = await sql<{file: string}>`select file from pragma_database_list`.execute(deps.db)
   const other = programOn(t, `sqlite:${rows[0]?.file}`, deps)
@@ -73,7 +73,7 @@ onceOf(test)('another program follows an approval: its pages within two seconds,
   await approve(change)
   t.is(await title(), shipped)
   mock.timers.tick(2000)
-  // nothing tells when the timer's query is answered
+  // Polls, because nothing signals when the timer's query has finished.
   for (let tries = 0; tries < 200 && (await title()) === shipped; ) tries++
   t.is(await title(), shorter.title)
   t.like(await checkAll(other, {full: true}), {outcomes: {breached: 1}, changed: 0})
@@ -82,7 +82,7 @@ onceOf(test)('another program follows an approval: its pages within two seconds,
   t.like(await checkAll(other, {full: true}), {outcomes: {breached: 0}, changed: 0})
 })
 
-test('what an interrupted check found by a changed number goes when the change is taken back', async (t) => {
+test('reverting a parameter change removes the results that an interrupted check found with it', async (t) => {
   const {deps, governor, save, outcome} = await lawOffice(t)
   await checkAll(deps)
   const change = await save(`${absencePath}/numbers`, shorter)

@@ -35,7 +35,7 @@ const said = (from: string, to: string | null, value: string | null, version: nu
   version,
 })
 
-quick(test)('what was said last holds for its days, and what was said before around them', (t) => {
+quick(test)('the latest value applies during its period, and earlier values apply before and after it', (t) => {
   const rows = [
     said('2027-01-01', null, '8', 1),
     said('2027-03-01', '2027-03-31', '7', 2),
@@ -51,7 +51,7 @@ quick(test)('what was said last holds for its days, and what was said before aro
   )
 })
 
-test('an own number counts from its day: who began before is judged by the number of then', async (t) => {
+test('an office-defined value applies from its start date, and a probation that began earlier keeps the old value', async (t) => {
   const {deps, treasury, client, keeper} = await office(t)
   const before = await officialIn(deps, treasury, {onProbationSince: '2027-01-10'})
   const after = await officialIn(deps, treasury, {onProbationSince: '2027-02-01'})
@@ -82,7 +82,7 @@ test('an own number counts from its day: who began before is judged by the numbe
   t.is(JSON.parse(past?.grounds ?? '{}').parameters.months, 6)
 })
 
-test('the page shows the own number with who and why, the default, and how sure that is', async (t) => {
+test('the page shows the office-defined value, who set it and why, the default and its certainty', async (t) => {
   const {client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
   t.like((await hr.getJson(path)).json(), {value: '6', own: false, can: {set: true}, total: 0})
@@ -95,7 +95,7 @@ test('the page shows the own number with who and why, the default, and how sure 
   t.like(months, {value: '8', own: true, shipped: '6'})
 })
 
-test('the default holds again when that is said', async (t) => {
+test('a parameter can be reset to its default', async (t) => {
   const {client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
   await hr.post(path, {value: '8', reason: why, version: '0'})
@@ -103,7 +103,7 @@ test('the default holds again when that is said', async (t) => {
   t.like((await hr.getJson(path)).json(), {value: '6', own: false, total: 2})
 })
 
-test('only who keeps the register of the whole province sets a number; everybody may know it', async (t) => {
+test('only the province-wide head of HR can set an HR rule’s parameter, and everyone can read it', async (t) => {
   const {deps, province, treasury, client} = await office(t)
   const sent = {value: '8', reason: why, version: '0'}
   const others = [
@@ -120,7 +120,7 @@ test('only who keeps the register of the whole province sets a number; everybody
   t.deepEqual(await deps.db.selectFrom('officeParameter').select('id').execute(), [])
 })
 
-test('a number that cannot be, a day gone by and a missing reason are told all with what was typed', async (t) => {
+test('an invalid value, a past date and a missing reason are rejected, and the input is kept', async (t) => {
   const {client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
   const wrong = await hr.post(path, {value: '0', from: '31/2/2570', reason: '', version: '0'})
@@ -131,7 +131,7 @@ test('a number that cannot be, a day gone by and a missing reason are told all w
   t.is((await hr.post(path, {value: '', reason: why, version: '0'})).status, 422)
 })
 
-test('two who set a number at once do not overwrite each other', async (t) => {
+test('two users who set a parameter at once do not overwrite each other', async (t) => {
   const {deps, client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
   t.is((await hr.post(path, {value: '8', reason: why, version: '0'})).status, 303)
@@ -142,7 +142,7 @@ test('two who set a number at once do not overwrite each other', async (t) => {
   t.deepEqual(rows, [{value: '8'}])
 })
 
-test('a number set stands in the trail, with the one before', async (t) => {
+test('setting a parameter records the old and new values in the audit trail', async (t) => {
   const {deps, client, keeper} = await office(t)
   await client.as(keeper.cookie).post(path, {value: '8', reason: why, version: '0'})
   const event = await deps.db

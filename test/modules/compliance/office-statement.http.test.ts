@@ -127,7 +127,7 @@ test('a signed statement keeps its text and figures, shows what differs today, a
   t.regex((await governor.get(`${first}/print`)).text, /ใช้แทนฉบับนี้/)
 })
 
-test('a returned statement follows the records again, and a colleague continues it after its author has left', async (t) => {
+test('a returned statement shows live figures again, and a colleague can continue it after its author has left', async (t) => {
   const {deps, head, colleague, save, propose, decide, misdateRetirement} = await office(t)
   const edition = await save(begin)
   await save(`${edition}/edit`, {conclusion: (await read(head, edition)).conclusion})
@@ -197,7 +197,7 @@ test('signing a new edition closes the task to amend an edition that was signed 
   t.false(await hasTask())
 })
 
-test('a closed year’s statement that omits a breach found since its proposal is not signed on screen', async (t) => {
+test('a closed year’s statement cannot be signed on screen if it omits a breach found since submission', async (t) => {
   const {deps, head, colleague, governor, save, propose, decide} = await office(t)
   const october = onDay(deps, '2027-10-05')
   await checkAll(october)
@@ -268,7 +268,7 @@ test('a long absence and its disciplinary case count only in the secret annex', 
   t.deepEqual((await read(head, edition)).differences, [])
 })
 
-test('each row of failures proposes its own units, and orders an act only if one is still owed', async (t) => {
+test('each row of failures proposes its own units as responsible, and orders the duty done only if it is still open', async (t) => {
   const {deps} = await office(t)
   const figures = await readOfficeFigures(deps, deps.db, 2570)
   const tally = {ruleId: probation, isPractice: false, isExcepted: false, isPersonal: false, count: 1}
@@ -281,7 +281,7 @@ test('each row of failures proposes its own units, and orders an act only if one
   t.regex(`${older[0]?.owner} ${older[0]?.remedy}`, /\(Health\) (?!Establish the cause)/)
 })
 
-test('an enforced rule is listed separately, and its breach is still a breach of law', async (t) => {
+test('a rule that Mukda enforces is listed separately, and its breach is still a breach of law', async (t) => {
   const {deps, misdateRetirement} = await office(t)
   const modules = [...deps.modules]
   Object.assign(shippedCatalogue({modules}).rules.get(retirement) as Rule, {

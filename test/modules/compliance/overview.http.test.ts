@@ -4,7 +4,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {officialIn, unitIn} from './support.ts'
 
-/** The page of the checks as HR sees it, in an office with these officials. */
+/** Loads the compliance overview as the head of HR, in an office with these officials. */
 async function overview(t: ExecutionContext, officials: Parameters<typeof officialIn>[2][]) {
   const deps = await testDeps(t)
   const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
@@ -14,7 +14,7 @@ async function overview(t: ExecutionContext, officials: Parameters<typeof offici
   return {model: (await client.getJson('/compliance')).json(), html: (await client.get('/compliance')).text}
 }
 
-test('rules that need somebody come first, the most breached on top; all others are folded and counted', async (t) => {
+test('rules that need action come first, sorted by number of breaches; the rest are collapsed and counted', async (t) => {
   const absent = {absentSince: '2026-12-01', absenceExcused: 0}
   const {model, html} = await overview(t, [{retiresOn: '2050-10-01'}, absent, absent])
   const ids = (rules: {id: string}[]) => rules.map(({id}) => id)
@@ -27,7 +27,7 @@ test('rules that need somebody come first, the most breached on top; all others 
   t.is(model.calm, null)
 })
 
-test('when nothing needs anybody, the page says so', async (t) => {
+test('the overview says so when no result needs action', async (t) => {
   const {model, html} = await overview(t, [{}])
   t.deepEqual([model.pressedRules, model.units], [[], []])
   t.true(html.includes('ขณะนี้ไม่มีเรื่องที่ต้องดำเนินการ'))

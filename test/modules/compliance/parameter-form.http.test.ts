@@ -6,7 +6,7 @@ import {seededUnits} from '../../support/personnel/units.ts'
 
 const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/numbers'
 
-test("a rule's number is changed for the first time by its form as it is rendered", async (t) => {
+test('a rule’s parameter can be changed for the first time by submitting its form as rendered', async (t) => {
   const deps = await testDeps(t)
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const head = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)

@@ -28,7 +28,7 @@ const breached = async ({db}: Deps) =>
 
 const independence = 'internal-auditors/independence-confirmed-yearly'
 
-test('Yasothon begins in January with 400 officials and an audit unit, and is in breach of nothing for a year', async (t) => {
+test('a new province that starts in January with 400 officials and an audit unit has no breaches for a year', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t)
   await start()
   const {units, named} = await addUnits()
@@ -50,7 +50,7 @@ test('Yasothon begins in January with 400 officials and an audit unit, and is in
   t.true((await breached(deps)).includes(independence))
 })
 
-test('a module’s own first day takes the place of the office’s', async (t) => {
+test('a module’s records start date overrides the office’s', async (t) => {
   const {deps, start, addUnits} = await newOffice(t)
   await start()
   await addUnits()
@@ -60,7 +60,7 @@ test('a module’s own first day takes the place of the office’s', async (t) =
   t.true((await breached(deps)).includes(independence))
 })
 
-test('what is missing from before the records is not recorded; what they show, or lack since, is a breach', async (t) => {
+test('an act missing from before the records start date is undecided, but a recorded or later failure is a breach', async (t) => {
   const deps = await testDeps(t)
   const catalogue = catalogueOf(deps)
   const calendar = await holidayCalendar(deps.db)
@@ -89,7 +89,7 @@ test('what is missing from before the records is not recorded; what they show, o
     t.is(await outcomeOf(id, facts, beginsOn), expected, `${id} ${JSON.stringify(facts)} from ${beginsOn}`)
 })
 
-test('a result that lacks only a table of holidays leads to it, or says whom to ask', async (t) => {
+test('a result that lacks only a holiday table links to the holiday form, or says whom to ask', async (t) => {
   const deps = await testDeps(t)
   const rule = catalogueOf(deps).rules.get(independence) as Rule
   const grounds = JSON.stringify({missing: {facts: [], holidayYears: [2035]}})

@@ -14,7 +14,7 @@ const monthlyReport = 'interior/monthly-report-sent'
 const charter = 'comptroller-general/charter-reviewed-yearly'
 const {rules} = releasedRules(3)
 
-/** A rule as data format 3 exported it, optionally with other numbers. */
+/** Returns a rule as data format 3 exported it, optionally with other parameter values. */
 function exportedRule(id: string, numbers = {}) {
   const released = rules.find(({file}) => file.id === id)!
   const file = ruleSchema.parse(released.file)
@@ -69,7 +69,7 @@ test('rules that an earlier release exported are imported and approved', async (
 // Offices can change rules since data format 3.
 for (const format of releasedFormats.filter((each) => each >= 3))
   test.serial(
-    `format ${format}: approved imports, numbers and added rules judge records after the upgrade`,
+    `format ${format}: approved rule imports, parameter changes and added rules still apply after the upgrade`,
     async (t) => {
       const db = await releasedDatabase(t, format)
       await storeApprovedChange(db, independence, {kind: 'import', ...exportedRule(independence, {months: 2})})

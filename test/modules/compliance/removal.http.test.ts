@@ -19,7 +19,7 @@ const probation = '/compliance/rules/civil-service/probation-evaluated'
 const unevaluated = {onProbationSince: '2026-06-01', probationEvaluations: 0}
 const ended = {fromDay: '1/1/2568', reason: 'ยกเลิก'}
 
-/** Since yesterday, somebody's probation is known not to have been evaluated in time. */
+/** Sets up an office in which yesterday's check found an overdue probation evaluation. */
 async function officeInBreach(t: ExecutionContext) {
   const office = await lawOffice(t)
   const {id: late} = await registered(office.deps, 1, office.treasury, {firstName: 'ทดลอง', surname: 'ทดสอบ'})
@@ -28,7 +28,7 @@ async function officeInBreach(t: ExecutionContext) {
   return {...office, late}
 }
 
-test('a rule ended for the past names the breach in its memorandum, is counted in the statement, and is alerted', async (t) => {
+test('ending a rule retroactively lists the removed breach in the memorandum and the statement, and raises an alert', async (t) => {
   const {deps, as, hr, governor, save, approve} = await officeInBreach(t)
   const change = await save(`${probation}/end`, ended)
   await runJobs(deps)
@@ -56,7 +56,7 @@ test('a change cannot be signed once it would remove a breach that its memorandu
   await approve(change)
 })
 
-test('the memorandum and the list of removed breaches do not say whose absence it was to those who may not know of it', async (t) => {
+test('the memorandum and the list of removed breaches hide an absent official’s name from unauthorised readers', async (t) => {
   const {deps, as, absent, hr, governor, save} = await lawOffice(t)
   await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
   const change = await save(`${absencePath}/end`, ended)
@@ -77,7 +77,7 @@ test('a breach that a new release no longer finds is listed with that cause, and
   t.deepEqual(await alertTexts(governor), [])
 })
 
-test('a number that its keeper sets alone is alerted', async (t) => {
+test('setting a parameter without approval raises an alert', async (t) => {
   const {hr, governor} = await lawOffice(t)
   await hr.post(`${probation}/parameters/months`, {value: '8', reason: 'นโยบาย', version: '0'})
   t.regex(String(await alertTexts(governor)), /จาก 6 เป็น 8 ตั้งแต่ 15 ม.ค. 2570/)
@@ -88,7 +88,7 @@ for (const [what, typed, cause, alerts] of [
   ['an emptied fact is alerted', {onProbationSince: '', probationEvaluations: ''}, /ไม่เข้าเกณฑ์/, [null]],
   ['an evaluation without a date is alerted', {probationEvaluations: '2'}, /ไม่เข้าเกณฑ์/, [null]],
 ] as const)
-  test(`of corrections that end a breach, ${what}`, async (t) => {
+  test(`when a correction removes a breach, ${what}`, async (t) => {
     const {deps, late, hr} = await officeInBreach(t)
     const answer = await correct(hr, late, typed)
     t.is(answer.status, 303, String(problemsIn(answer.text)))
@@ -100,7 +100,7 @@ for (const [what, typed, cause, alerts] of [
     )
   })
 
-test('a breach that ends because timely acts are recorded is only listed', async (t) => {
+test('a breach removed by recording timely acts is listed but raises no alert', async (t) => {
   const {deps, late, hr} = await officeInBreach(t)
   for (const evaluatedOn of ['2026-09-01', '2026-12-01'])
     await formAt(t, hr, `/personnel/officials/${late}/probation-evaluation`).send({evaluatedOn})
@@ -109,7 +109,7 @@ test('a breach that ends because timely acts are recorded is only listed', async
   t.deepEqual(await openAlerts(hr), [])
 })
 
-test('a late act that is withdrawn and entered again as in time is alerted', async (t) => {
+test('withdrawing a late act and re-entering it as on time raises an alert', async (t) => {
   const {deps, as, governor, model} = await lawOffice(t)
   const officer = await as({roles: ['privacy-officer']})
   const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
@@ -127,7 +127,7 @@ test('a late act that is withdrawn and entered again as in time is alerted', asy
   t.regex(String(await alertTexts(governor)), /1 รายการ เนื่องจากแก้ไขวันที่/)
 })
 
-test('the statement lists every breach that a setting takes from the example province', async (t) => {
+test('the statement lists every breach that a setting change removes from the example province', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const client = await serve(t, deps)
   const governor = client.as((await person(deps, {roles: ['governor'], unitId: await provinceUnit(deps.db)})).cookie)
@@ -151,11 +151,11 @@ test('the statement lists every breach that a setting takes from the example pro
   t.regex((await governor.get(statementPath)).text, /คือ 15 มกราคม.*ปิดการใช้งานจึงไม่ได้ตรวจ/s)
 })
 
-test('a loosened number that ends a present breach is listed with its editor', async (t) => {
+test('a relaxed parameter that removes a current breach is listed with its editor', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await provinceUnit(deps.db)})
   const keeper = (await serve(t, deps)).as(cookie)
-  // A number applies from today on, so it can end only the breach of an act that is dated ahead.
+  // A parameter applies from today on, so it can only remove the breach of a future-dated act.
   const leave = await deps.db
     .selectFrom('officialLeave')
     .innerJoin('official', 'official.id', 'officialLeave.officialId')

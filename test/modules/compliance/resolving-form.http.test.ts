@@ -29,13 +29,13 @@ test('a result links to each step of an order, and gives the signer and the staf
   t.is((await readResult(hr, result?.id)).outcome, 'met')
 })
 
-test('a wrong level links to the withdrawal of the score, and wrong weights say that no form changes them', async (t) => {
+test('a wrong appraisal rating links to the score’s withdrawal form, and the result for wrong weights says that no form can fix them', async (t) => {
   const office = await rows.deadlines.find(({rule}) => rule.endsWith('appraisal-round-held'))?.arrange(t)
   if (!office) return t.fail('the row is missing')
   const {deps, owner, perform} = office
   const round = await deps.db.selectFrom('appraisalRound').select('id').executeTakeFirstOrThrow()
   await perform('2027-04-20', formAt(t, owner, `/appraisal/rounds/${round.id}/paper-scores`))
-  // The forms refuse both values.
+  // Writes directly to the database, because the forms reject both the wrong rating and the wrong weights.
   await deps.db.updateTable('appraisal').set({grade: 'ดี', resultsWeight: 1000, behaviourWeight: 9000}).execute()
   const findBreach = async (name: string) =>
     (await checkedResults(office, `civil-service/appraisal-${name}`, {full: true})).find(

@@ -18,7 +18,7 @@ const rules = {
   nationalId: 'interior/national-id-valid',
 }
 
-/** Of which fields a rule demands something: who may see one of them may know the outcome. */
+/** The fields that each rule checks. A user who may read any of those fields may see the rule's outcome. */
 const demanded: Record<string, string[]> = {
   [rules.absence]: ['disciplinaryCaseOpenedOn'],
   [rules.probation]: ['probationEvaluations'],
@@ -81,7 +81,7 @@ const roles: {role: Role; at: 'province' | 'treasury'}[] = [
 ]
 
 for (const {role, at} of roles)
-  test(`${role}: the list holds exactly the results of what this role may see`, async (t) => {
+  test(`${role}: the list contains exactly the results of records that this role may read`, async (t) => {
     const {deps, officials, ...units} = await office(t)
     const {cookie, caller} = await person(deps, {roles: [role], unitId: units[at]})
     const client = (await serve(t, deps)).as(cookie)
@@ -101,7 +101,7 @@ for (const {role, at} of roles)
       t.is((await client.getJson(`/compliance/results/${id}`)).status, known.has(id) ? 200 : 404)
   })
 
-test('an official knows the results of his own record, and of nobody else', async (t) => {
+test('an official sees the results of their own record and no others', async (t) => {
   const {deps, absent} = await office(t)
   const {cookie} = await person(deps, {officialId: absent})
   const client = (await serve(t, deps)).as(cookie)
@@ -112,7 +112,7 @@ test('an official knows the results of his own record, and of nobody else', asyn
 })
 
 quick(test)(
-  'who may not see a birth date knows that a retirement day is wrong, and neither sentence, day nor reason',
+  'a user who may not read birth dates sees that a retirement date is wrong, but no explanation, date or reasons',
   async (t) => {
     const {deps, province, misdated} = await office(t)
     const client = await serve(t, deps)
@@ -132,7 +132,7 @@ quick(test)(
   },
 )
 
-test('a result says what was found, why, by which law, and where it is put right', async (t) => {
+test('a result shows its outcome, reasons, legal citation and a link to the form that fixes it', async (t) => {
   const {deps, province, absent} = await office(t)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
@@ -152,7 +152,7 @@ test('a result says what was found, why, by which law, and where it is put right
   t.like(model.law, {from: '2009-01-26'})
 })
 
-test('who may not correct a record is told whom to ask', async (t) => {
+test('a user who may not correct a record is told whom to ask', async (t) => {
   const {deps, absent} = await office(t)
   const {cookie} = await person(deps, {officialId: absent})
   const client = (await serve(t, deps)).as(cookie)
@@ -162,7 +162,7 @@ test('who may not correct a record is told whom to ask', async (t) => {
   t.regex(model.ask, /ผู้ที่ดำเนินการเรื่องนี้ได้: หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล/)
 })
 
-test('a national id stands in no stored result and on no page', async (t) => {
+test('a national ID number appears in no stored result and on no page', async (t) => {
   const {deps, province} = await office(t)
   const rows = await deps.db.selectFrom('ruleResult').select('grounds').execute()
   t.false(rows.some(({grounds}) => /[0-9]{13}/.test(grounds)))
@@ -173,7 +173,7 @@ test('a national id stands in no stored result and on no page', async (t) => {
   t.is(model.reasons[0].is, 'ไม่แสดง เพราะเป็นข้อมูลลับ')
 })
 
-test('a rule that was not read in the law says so wherever its result stands', async (t) => {
+test('a rule not verified against the legal text is marked as such wherever its result appears', async (t) => {
   const {deps, province} = await office(t)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
@@ -188,7 +188,7 @@ test('a rule that was not read in the law says so wherever its result stands', a
   for (const path of paths) t.true((await client.get(path)).text.includes('ยังไม่ได้ตรวจสอบกับตัวบท'), path)
 })
 
-test('filters stand in the address as chips, each of which leads to the list without it', async (t) => {
+test('filters in the URL are shown as chips, each linking to the list without that filter', async (t) => {
   const {deps, province, health} = await office(t)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
@@ -204,7 +204,7 @@ test('filters stand in the address as chips, each of which leads to the list wit
   t.is((await client.getJson(`/compliance/results?q=${encodeURIComponent('100%')}`)).json().total, 0)
 })
 
-test('authority and severity narrow the list, its count, its pages and its workbook to their rules', async (t) => {
+test('the authority and severity filters apply to the list, its count, its paging and its workbook', async (t) => {
   const {deps, province, treasury} = await office(t)
   for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {surname: `ที่${place}`})
   await checkAll(deps, {full: true})
@@ -247,7 +247,7 @@ test('authority and severity narrow the list, its count, its pages and its workb
   t.is((await everyItem(client, '/compliance/results?authority=nobody&severity=worst')).length, whole.length)
 })
 
-test('the overview tells by severity and by authority how many there are, each number leading to just these', async (t) => {
+test('the overview counts results by severity and by authority, and each count links to exactly those results', async (t) => {
   const {deps, treasury, province} = await office(t)
   for (const who of [
     {roles: ['hr-head'] as Role[], unitId: province},
@@ -277,7 +277,7 @@ test('the overview tells by severity and by authority how many there are, each n
   }
 })
 
-test('the list goes on from page to page, each result once, the most pressing first', async (t) => {
+test('paging lists each result once, the most urgent first', async (t) => {
   const {deps, province, treasury} = await office(t)
   for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {surname: `ที่${place}`})
   await checkAll(deps, {full: true})
@@ -293,7 +293,7 @@ test('the list goes on from page to page, each result once, the most pressing fi
   )
 })
 
-test('the workbook holds what the list shows, and the trail tells who took it along', async (t) => {
+test('the workbook contains what the list shows, and the audit trail records who exported it', async (t) => {
   const {deps, province} = await office(t)
   const {cookie, accountId} = await person(deps, {roles: ['governor'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
@@ -322,7 +322,7 @@ test('a workbook of very many results is made in the background, with the same r
   t.is((await client.get(made.location)).status, 200)
 })
 
-test('counts follow every change: a record put right, and one that has gone to another unit', async (t) => {
+test('counts are updated when a record is edited or moves to another unit', async (t) => {
   const {deps, treasury, health, absent, newcomer} = await office(t)
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: treasury})
   const client = (await serve(t, deps)).as(cookie)
@@ -337,7 +337,7 @@ test('counts follow every change: a record put right, and one that has gone to a
   t.false((await everyItem(client)).some(({record}) => record.id === absent))
 })
 
-test('pages ask the database as often for many results as for few', async (t) => {
+test('pages run as many queries for many results as for few', async (t) => {
   const few = await office(t)
   const {cookie} = await person(few.deps, {roles: ['hr-head'], unitId: few.province})
   const queries = countQueries(few.deps)
@@ -368,7 +368,7 @@ test('pages ask the database as often for many results as for few', async (t) =>
   )
 })
 
-test('every page of the checks is valid HTML in both languages', async (t) => {
+test('every compliance page is valid HTML in both languages', async (t) => {
   const {deps, province} = await office(t)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
@@ -394,7 +394,7 @@ test('every page of the checks is valid HTML in both languages', async (t) => {
     }
 })
 
-test('nobody signed in is asked to sign in, and an address that is none is not found', async (t) => {
+test('a signed-out user gets 401, and an unknown result, rule or parameter gets 404', async (t) => {
   const {deps, province} = await office(t)
   const client = await serve(t, deps)
   t.is((await client.getJson('/compliance')).status, 401)

@@ -4,7 +4,7 @@ import type {Certainty} from '#core/rules'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {type LegalFact, shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
 
-/** The certainties of facts that support a rule which is shown without a warning. */
+/** For each rule certainty that is shown without a warning, the certainties that its cited facts may have. */
 const supportedBy: Partial<Record<Certainty, LegalFact['certainty'][]>> = {
   confirmed: ['confirmed'],
   'confirmed-sister': ['confirmed', 'confirmed-sister'],

@@ -41,7 +41,7 @@ const shorter = {
 const shipped = shippedCatalogue({modules})
 
 quick(test)(
-  'a corrected number is tried, counts from its day once approved, and leaves the past as it was',
+  'a parameter change is previewed, applies from its date once approved, and leaves earlier dates unchanged',
   async (t) => {
     const {deps, hr, model, save, approve, outcome} = await lawOffice(t)
     const change = await save(`${absencePath}/numbers`, shorter)
@@ -67,7 +67,7 @@ quick(test)(
   },
 )
 
-test('only the keeper drafts, nobody approves his own, and an impact shows only what its reader may know', async (t) => {
+test('only the responsible role drafts a rule change, no one approves their own, and the impact shows only results that the reader may see', async (t) => {
   const {deps, as, model, save, province} = await lawOffice(t)
   const centre = await as({roles: ['centre-head']})
   const officer = await as({roles: ['hr-officer']})
@@ -85,7 +85,7 @@ test('only the keeper drafts, nobody approves his own, and an impact shows only 
   t.deepEqual(new Set(ruleSubjectsOf(modules).flatMap(({keeper}) => keeper ?? [])), new Set(keepers))
 })
 
-test('wrong numbers, a second open change and an overlap are refused; a draft is corrected and a change revoked', async (t) => {
+test('invalid values, a second open change and an overlap are rejected; a draft can be corrected and a change revoked', async (t) => {
   const {deps, hr, model, send, save, approve, outcome} = await lawOffice(t)
   const numbers = `${absencePath}/numbers`
   for (const days of ['15', '0', '7.5', '401', 'เจ็ด'])
@@ -115,7 +115,7 @@ test('wrong numbers, a second open change and an overlap are refused; a draft is
   t.is((await model(absencePath)).versions[0].to, '2027-01-14')
 })
 
-test('a confirmed rule leaves the list to read, until it is due again or the shipped rule changes', async (t) => {
+test('a confirmed rule leaves the review list until its next review is due or the shipped rule changes', async (t) => {
   const {deps, as, model, send, save, approve} = await lawOffice(t)
   const auditor = await as({roles: ['chief-auditor']})
   const toRead = async (): Promise<{id: string; why: string}[]> => (await model('/compliance/rules/to-read')).items
@@ -160,7 +160,7 @@ const within = {
 }
 const addPath = `${changes}/new/official/within`
 
-test('a rule from a pattern must agree with its cases, and is then checked, foreseen and found like any other', async (t) => {
+test('a rule built from a pattern must pass its test cases, and is then checked, forecast and searchable like any other', async (t) => {
   const {deps, hr, model, send, save, approve, outcome} = await lawOffice(t)
   const refusals = [
     [{limit: '13'}, /href="#f-breached-laterDay">[^<]*ควรได้ผล/],
@@ -185,7 +185,7 @@ test('a rule from a pattern must agree with its cases, and is then checked, fore
   for (const path of [change, '/compliance', '/compliance/years/2570']) t.is((await hr.get(path)).status, 200)
 })
 
-test('a change that cannot be read, or a rule that fails on a record, stops nothing else', async (t) => {
+test('an unreadable rule change, or a rule that throws on a record, does not affect other rules', async (t) => {
   const {deps, hr, model, save, approve, outcome} = await lawOffice(t)
   const change = await save(addPath, within)
   await approve(change)
@@ -211,7 +211,7 @@ const upload = (client: Client, ...texts: string[]) =>
     texts.map((text, at) => ({field: 'files', name: `${at}.json`, bytes: Buffer.from(text)})),
   )
 
-test('another province imports the exported files, and is told the place of what is wrong in them', async (t) => {
+test('another province can import exported rule files, and errors name their location in the files', async (t) => {
   const first = await lawOffice(t)
   await first.approve(await first.save(`${absencePath}/numbers`, shorter))
   t.true((await first.hr.get(`${changes}/rules.zip`)).text.includes(`${absence}.cases.json`))
@@ -245,7 +245,7 @@ test('another province imports the exported files, and is told the place of what
   t.like(await model(absencePath), {title: shorter.title, citation: {certainty: 'recalled'}})
 })
 
-test('every pattern gives a sound rule over every fact that it offers', async (t) => {
+test('every pattern produces a valid rule for every fact that it offers', async (t) => {
   const {file} = ruleOf(shipped, absence)
   for (const subject of shipped.subjects.values())
     for (const pattern of patterns.filter((each) => fits(subject, each)))
@@ -274,7 +274,7 @@ test('every pattern gives a sound rule over every fact that it offers', async (t
       }
 })
 
-quick(test)('every number of every shipped rule can be set to both ends of its range', (t) => {
+quick(test)('every parameter of every shipped rule can be set to both ends of its range', (t) => {
   for (const {id, title, remedy, versions} of shipped.rules.values())
     for (const end of ['min', 'max'] as const) {
       const old = Object.entries(numbersOf({versions}))
@@ -296,7 +296,7 @@ quick(test)('every number of every shipped rule can be set to both ends of its r
     }
 })
 
-test('a rule’s page says so where one of several conditions is enough', async (t) => {
+test('a rule’s page states when any one of several conditions is enough', async (t) => {
   const {hr} = await lawOffice(t)
   const rule = [...shipped.rules.values()].find(({versions}) =>
     versions.some(({requires}) => 'any' in requires && requires.any.length > 1),
@@ -304,7 +304,7 @@ test('a rule’s page says so where one of several conditions is enough', async 
   t.regex((await hr.get(`/compliance/rules/${rule?.id}`)).text, /ต้องเป็นดังนี้<\/h3><ul class="conditions"><li>ข้อใดข้อหนึ่ง/)
 })
 
-test('nobody learns a closed field by adding a rule about it', async (t) => {
+test('adding a rule about a restricted field does not reveal that field', async (t) => {
   const {deps, as, model, save, absent} = await lawOffice(t)
   await changeOfficial(deps, absent, {onProbationSince: '2027-01-02'})
   const chief = await as({roles: ['head-of-office']})
@@ -319,7 +319,7 @@ test('nobody learns a closed field by adding a rule about it', async (t) => {
   t.regex((await chief.get(await save(`${change}/proposal`, {route: 'governor'}, chief))).text, /เปลี่ยนไป 0 รายการ/)
 })
 
-test('an approved number replaces a goal, and nobody sets it alone until it is revoked', async (t) => {
+test('an approved parameter replaces the office’s target, and cannot be set directly until the change is revoked', async (t) => {
   const {deps, hr, model, save, approve} = await lawOffice(t)
   const rule = 'civil-service/probation-evaluated'
   const path = `/compliance/rules/${rule}/parameters/months`
@@ -344,7 +344,7 @@ test('an approved number replaces a goal, and nobody sets it alone until it is r
   t.is(await set('11', '1'), 303)
 })
 
-test('an earlier result keeps the citation of its day', async (t) => {
+test('an earlier result keeps the citation that was in force on its date', async (t) => {
   const {deps, hr, save, approve} = await lawOffice(t)
   await approve(await save(`${absencePath}/confirmation`, {clause: 'ข้อใหม่', fromDay: '1/2/2570'}))
   await checkAll(onDay(deps, '2027-01-25'))
@@ -361,7 +361,7 @@ test('an earlier result keeps the citation of its day', async (t) => {
   t.regex(await page(), /ข้อใหม่/)
 })
 
-quick(test)('only a rule about the present has no day, so a later change leaves closed matters alone', (t) => {
+quick(test)('only rules about a present state lack a reference date, so a later change does not affect closed records', (t) => {
   const ofThePresent = ['official', 'committee', 'auditor', 'audit-charter', 'audit-unit', 'traffic-log']
   const undated = [...shipped.rules.values()].filter(
     ({subject, versions}) =>
@@ -374,7 +374,7 @@ quick(test)('only a rule about the present has no day, so a later change leaves 
   )
 })
 
-test('the impact of a draft is worked out again on request', async (t) => {
+test('the impact of a draft is recalculated on request', async (t) => {
   const {deps, hr, model, save} = await lawOffice(t)
   const change = await save(`${absencePath}/numbers`, shorter)
   await runJobs(deps)

@@ -5,7 +5,7 @@ import {evaluate} from '#core/rules/engine/evaluate.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {shippedCalendar} from '#thai'
 
-test('the day a finding is due is told by a rule that sets no day of its own', async (t) => {
+test('an explanation states the finding’s due date even though the rule has no deadline of its own', async (t) => {
   const catalogue = shippedCatalogue({modules})
   const rule = catalogue.rules.get('internal-auditors/finding-five-parts')
   if (!rule) return t.fail('no such rule')
@@ -24,7 +24,7 @@ test('the day a finding is due is told by a rule that sets no day of its own', a
   t.regex(sentenceOf(rule, evaluation, 'th'), /1 กุมภาพันธ์ พ\.ศ\. 2570/)
 })
 
-test('the sentence of every shipped late case states the date of the late act, in both languages', async (t) => {
+test('the explanation of every shipped late test case states the date of the late act, in both languages', async (t) => {
   const catalogue = shippedCatalogue({modules})
   const undated: string[] = []
   let lateCases = 0

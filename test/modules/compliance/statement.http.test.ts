@@ -23,7 +23,7 @@ async function example(t: ExecutionContext) {
   return {deps, chief, read: async (path: string) => (await chief.getJson(path)).json()}
 }
 
-test('nothing is met in a year in which nobody did anything, though no check ran in it', async (t) => {
+test('a year without any activity has no met results, even if no check ran in that year', async (t) => {
   const later = onDay((await example(t)).deps, '2028-10-05')
   await checkAll(later, {full: true})
   const idle = totalsOf(await readOfficeFigures(later, later.db, 2571), translator('th'))
@@ -52,7 +52,7 @@ test('the statement counts exactly the results that are not secret', async (t) =
   )
 })
 
-test('a duty of 30 September and one entered later count in their year, and afterwards as older', async (t) => {
+test('a duty due on 30 September and one recorded later count in their own year, and as older breaches in the next', async (t) => {
   const {deps, treasury, absent, hr, model} = await lawOffice(t)
   await changeOfficial(deps, absent, {absentSince: null})
   const onProbation = (onProbationSince: string) =>
@@ -72,7 +72,7 @@ test('a duty of 30 September and one entered later count in their year, and afte
   t.like((await statementOn('2027-10-05', 2570)).removed, [{removedOn: '2027-10-05'}])
 })
 
-test('a late correction stands against the agency, open ones first, and the audit unit still assigns it', async (t) => {
+test('late corrective actions count against the agency and are listed open ones first, and the audit unit can still assign them', async (t) => {
   const {deps, read} = await example(t)
   const {items} = await read('/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached')
   const findings = await deps.db
@@ -100,7 +100,7 @@ test('an overdue finding has one row in the list, whatever rules it breaks', asy
   for (const {href} of items) t.true(text.includes(href))
 })
 
-test('a year that ends without a risk plan is in breach, and a later confirmation changes no class in it', async (t) => {
+test('a year that ends without a risk plan is a breach, and confirming a rule later does not reclassify that year’s results', async (t) => {
   const {deps} = await example(t)
   await checkAll(onDay(deps, '2028-09-30'))
   const later = onDay(deps, '2028-10-05')
@@ -129,7 +129,7 @@ test('a year that ends without a risk plan is in breach, and a later confirmatio
   t.like(await lineOf(ruleId), {breached: 0, missed: 1})
 })
 
-test('a statement names what its author may not see, and keeps a follow-up that was made up for as late', async (t) => {
+test('a user’s own extract says how many rules it omits, and an overdue follow-up that is done later still counts as late', async (t) => {
   const {deps, chief, read} = await example(t)
   t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
   const [{record}] = (await read('/compliance/results?rule=comptroller-general/finding-followed-up')).items

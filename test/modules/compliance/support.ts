@@ -7,7 +7,7 @@ import {newRow} from '#modules/personnel/official/official-row.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 import {officialIndex} from '#services/accounts'
 
-/** A unit, the province itself where it has no parent. */
+/** Inserts an agency under `parentId`, or a province if there is no parent, and returns its ID. */
 export async function unitIn(deps: Deps, name: string, parentId: string | null = null): Promise<string> {
   const id = newId()
   await deps.db
@@ -31,7 +31,7 @@ export async function unitIn(deps: Deps, name: string, parentId: string | null =
 
 let lastNumber = 100_000_000_000
 
-/** A national id nobody else has, with the right check digit. */
+/** Returns a unique national ID number with a valid check digit. */
 function nextNationalId(): string {
   lastNumber += 1
   const digits = String(lastNumber)
@@ -39,7 +39,7 @@ function nextNationalId(): string {
   return digits + ((11 - (sum % 11)) % 10)
 }
 
-/** A civil servant born on 1 May 1980 who keeps every rule, but for what is said otherwise. */
+/** Inserts a civil servant born on 1 May 1980 who meets every rule, and returns the ID. `own` overrides columns. */
 export async function officialIn(deps: Deps, unitId: string, own: Partial<Insertable<OfficialTable>> = {}) {
   const id = newId()
   const row = newRow(
@@ -78,7 +78,7 @@ export async function officialIn(deps: Deps, unitId: string, own: Partial<Insert
   return id
 }
 
-/** Writes to an official as his register does: with an event of his. */
+/** Updates an official and records an audit trail event, as the personnel register does. */
 export async function changeOfficial(deps: Deps, id: string, set: Partial<Insertable<OfficialTable>>) {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   await transact(deps, caller, async (tx) => {
@@ -87,10 +87,10 @@ export async function changeOfficial(deps: Deps, id: string, set: Partial<Insert
   })
 }
 
-/** The same parts on another legal day. */
+/** Returns a copy of `deps` whose clock is set to another date. */
 export const onDay = (deps: Deps, day: string): Deps => ({...deps, clock: clockOn(day)})
 
-/** The same parts as if a rule had been taken out of the catalogue. */
+/** Returns a copy of `deps` whose rule library lacks the rule with this ID. */
 export function withoutRule(deps: Deps, id: string): Deps {
   const modules = [...deps.modules]
   const {rules} = shippedCatalogue({modules})

@@ -5,7 +5,7 @@ import {type ConditionText, describeCondition} from '#modules/compliance/text.ts
 import {catalogueWith, plainSentences} from '../../core/rules/engine/matter.ts'
 import {subjects} from '../../support/compliance/subjects.ts'
 
-test('the eve of a day is put into words', (t) => {
+test('a condition that uses `dayBefore` is described in Thai and English', (t) => {
   const requires = {
     all: [{fact: 'answeredOn', operator: 'onOrBefore', value: {fact: 'dayBefore', params: {day: 'receivedOn'}}}],
   }
@@ -16,7 +16,7 @@ test('the eve of a day is put into words', (t) => {
   t.deepEqual(said, ['วันตอบ ไม่ช้ากว่า วันก่อนวันรับเรื่อง', 'day answered is on or before the day before the day received'])
 })
 
-test('no shipped rule shows a Thai reader a code', (t) => {
+test('the Thai description of every shipped rule contains no untranslated identifiers', (t) => {
   const catalogue = loadCatalogue('rules', subjects)
   const texts = (labels: ConditionText): string[] => [labels.text ?? '', ...labels.of.flatMap(texts)]
   for (const rule of catalogue.rules.values())

@@ -5,7 +5,7 @@ import {signedIn} from '../../support/people.ts'
 
 type Row = {href: string; value?: string; note?: string}
 
-test('breaches wait for who keeps the records, and are a figure for the governor; both count what the list shows', async (t) => {
+test('breaches are a task for the head of HR and a tile for the governor, and both counts match the list', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const isBreaches = ({href}: Row) => href.startsWith('/compliance/results?outcome=breached')

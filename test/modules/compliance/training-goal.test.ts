@@ -1,7 +1,7 @@
 import test from 'ava'
 import rule from '../../../rules/internal-auditors/auditor-training-hours.json' with {type: 'json'}
 
-test("an auditor's training hours are the office's own goal, and no duty of law", (t) => {
+test('an auditor’s training hours are worded as the office’s own goal, not as a legal duty', (t) => {
   t.is(rule.severity, 'low')
   const {met, due, breached} = rule.sentences
   for (const {th, en} of [rule.title, met, due, breached]) {

@@ -3,7 +3,7 @@ import {runJobs} from '#services/jobs'
 import {printedText, reword} from '../../support/services/wording.ts'
 import {absencePath, lawOffice} from './law-office.ts'
 
-test('the keeper rewords the memorandum of a rule change until it is proposed, and it is signed in that wording', async (t) => {
+test('the drafter can reword a rule change’s memorandum until it is submitted, and it is signed with that wording', async (t) => {
   const {deps, hr, governor, save} = await lawOffice(t)
   const numbers = {
     'number-days': '7',

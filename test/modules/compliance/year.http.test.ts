@@ -10,7 +10,7 @@ import {changeOfficial, officialIn, onDay, unitIn} from './support.ts'
 const absence = 'civil-service/absence-over-15-days'
 const retirement = 'civil-service/retirement-date'
 
-/** An office whose results are kept since 1 September 2026, on 15 January 2027. */
+/** Sets up an office with results stored since 1 September 2026. Today is 15 January 2027. */
 async function office(t: ExecutionContext) {
   const begun = await testDeps(t, {today: '2026-09-01'})
   const province = await unitIn(begun, 'จังหวัดมุกดาหาร')
@@ -32,7 +32,7 @@ async function office(t: ExecutionContext) {
   await checkAll(onDay(begun, '2026-09-30'))
   const yearEnd = await standing(begun)
   await then('2026-10-05', leaving, {status: 'พ้นจากราชการ'})
-  // the same outcome for another reason is no other breach
+  // An unchanged outcome with a different reason does not count as a new breach.
   await then('2026-10-10', brief, {birthDate: '1980-05-02'})
   await then('2026-10-20', misdated, {retiresOn: '2052-10-01'})
   await then('2026-11-10', misdated, {retiresOn: '2040-10-01'})
@@ -44,7 +44,7 @@ async function office(t: ExecutionContext) {
   return {deps, province, treasury, health, yearEnd}
 }
 
-/** What stands now, as a page tells it. */
+/** Counts the current results by rule and outcome, as sorted strings. */
 async function standing({db}: Deps) {
   const rows = await db
     .selectFrom('ruleResult')
@@ -78,7 +78,7 @@ async function reader(t: ExecutionContext, deps: Deps, role: Role, unitId: strin
   return {client, year: async (year: number) => (await client.getJson(`/compliance/years/${year}`)).json()}
 }
 
-test('a past year is told as its last day left it, with what was found and put right in it', async (t) => {
+test('a past year shows the results as of its last day, with the breaches found and fixed during it', async (t) => {
   const {deps, province, yearEnd} = await office(t)
   const {year} = await reader(t, deps, 'hr-head', province)
   const page = await year(2569)
@@ -100,7 +100,7 @@ test('a past year is told as its last day left it, with what was found and put r
   t.like(page.notice, {title: 'มีผลการตรวจไม่ครบทั้งปี'})
 })
 
-test('the current year is told as of today; who left was not put right, and what was wrong for no day never was', async (t) => {
+test('the current year shows today’s results; a departure does not count as a fix, and a breach fixed the same day is omitted', async (t) => {
   const {deps, province} = await office(t)
   const {client, year} = await reader(t, deps, 'hr-head', province)
   const page = await year(2570)
@@ -115,7 +115,7 @@ test('the current year is told as of today; who left was not put right, and what
   t.is((await client.getJson(breached.href)).json().total, breached.count)
 })
 
-test('a clerk learns of the year what became of his own units, and nobody without reach anything', async (t) => {
+test('a clerk’s year page covers only their own units, and a user without access sees no results', async (t) => {
   const {deps, province, treasury, health} = await office(t)
   const whole = await reader(t, deps, 'hr-head', province)
   const clerks = [await reader(t, deps, 'agency-hr-clerk', treasury), await reader(t, deps, 'agency-hr-clerk', health)]
@@ -137,7 +137,7 @@ test('a clerk learns of the year what became of his own units, and nobody withou
   t.notRegex(JSON.stringify(await administrator.year(2569)), /นายสมชาย/)
 })
 
-test('a year before results were kept says so with the command that looks back, and then what that found', async (t) => {
+test('a year before results were stored shows the command that checks it, and afterwards the results of that check', async (t) => {
   const {deps, province, treasury} = await office(t)
   const {client, year} = await reader(t, deps, 'hr-head', province)
   const before = await year(2568)
@@ -166,7 +166,7 @@ test('a year before results were kept says so with the command that looks back, 
   t.like(await clerk.year(2568), {rules: []})
 })
 
-test('a year that has not begun, and what is no year, are not found; nobody signed in is asked to sign in', async (t) => {
+test('a future or invalid year gets 404, and a signed-out user gets 401', async (t) => {
   const {deps, province} = await office(t)
   const {client} = await reader(t, deps, 'hr-head', province)
   for (const year of ['2571', '2027', 'x', '99999'])
@@ -174,7 +174,7 @@ test('a year that has not begun, and what is no year, are not found; nobody sign
   t.is((await (await serve(t, deps)).getJson('/compliance/years/2570')).status, 401)
 })
 
-test('a year costs as many queries however much there is to tell', async (t) => {
+test('the year page’s query count does not grow with the number of results', async (t) => {
   const {deps, province, treasury} = await office(t)
   await checkAll(deps, {asOf: '2025-09-30'})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
@@ -204,7 +204,7 @@ test('a year costs as many queries however much there is to tell', async (t) => 
   t.true(Math.max(...before) <= 25 && Math.max(...again) <= 8, `${before} ${again}`)
 })
 
-test('lists show the latest, and say how many more there are', async (t) => {
+test('the year’s lists show the ten latest entries and count the rest', async (t) => {
   const {deps, province, treasury} = await office(t)
   for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {retiresOn: '2050-10-01'})
   await checkAll(onDay(deps, '2027-01-20'), {full: true})

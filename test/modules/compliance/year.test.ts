@@ -9,35 +9,35 @@ const days = [
 ]
 const reach: Reach = {firstOn: '2026-09-30', days, today}
 
-test('the current year is told by what stands, a past one by what was kept by its last day', (t) => {
+test('the current year uses the current results, and a past year uses the results stored by its last day', (t) => {
   t.like(yearFrom(2570, reach), {asOf: today, source: 'standing'})
   t.like(yearFrom(2569, reach), {asOf: '2026-09-30', source: 'kept'})
   t.like(yearFrom(2569, {...reach, firstOn: '2026-10-01'}), {asOf: '2026-09-30', source: 'none'})
 })
 
-test('a year before results were kept is told by a check of its last day alone', (t) => {
+test('a year before results were stored has data only if its last day was checked', (t) => {
   t.like(yearFrom(2567, reach), {asOf: '2024-09-30', source: 'checked', checkedAt})
   t.like(yearFrom(2568, reach), {source: 'none', checkedAt: null})
 })
 
-test('where nothing was ever checked there is nothing to say of any year', (t) => {
+test('no year has data if no check has ever run', (t) => {
   const never: Reach = {firstOn: null, days: [], today}
   t.is(yearFrom(2570, never).source, 'none')
   t.deepEqual(yearsKnown(never), [2570])
 })
 
-test('years are offered from the first there is something to say of, and a day within a year is no year', (t) => {
+test('only years with data are offered, and a check of a mid-year or future date adds no year', (t) => {
   t.deepEqual(yearsKnown(reach), [2570, 2569, 2567])
   t.deepEqual(yearsKnown({...reach, days: [{day: '2030-09-30', checkedAt}]}), [2570, 2569])
 })
 
-test('one year leads to the next as far as the current one, and back to one before the first', (t) => {
+test('year navigation goes forward to the current year and back to the year before the first with data', (t) => {
   t.deepEqual(neighboursOf(2570, reach), {previous: 2569, next: null})
   t.deepEqual(neighboursOf(2567, reach), {previous: 2566, next: 2568})
   t.deepEqual(neighboursOf(2566, reach), {previous: null, next: 2567})
 })
 
-test('an address holds a year that has begun, and no other', (t) => {
+test('a year in a URL is accepted only if it is a valid fiscal year that has begun', (t) => {
   for (const [text, year] of [
     ['2570', 2570],
     ['2500', 2500],

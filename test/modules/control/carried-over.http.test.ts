@@ -18,7 +18,7 @@ async function officeWithWeakness(t: ExecutionContext) {
   return {...office, head: first.head, callTreasury}
 }
 
-test('a successor follows up the improvements of a merged agency once, also after a second merger', async (t) => {
+test('a successor agency follows up a merged agency’s improvements once, even after a second merger', async (t) => {
   const {merge, send, head, callTreasury} = await officeWithWeakness(t)
   const own = await callTreasury('2568')
   await send(head, `${own}/components`, components)
@@ -37,7 +37,7 @@ test('a successor follows up the improvements of a merged agency once, also afte
   t.is((await sectionOf(head, next, 'rows')).entries.length, 2)
 })
 
-test('an agency that was called before its merger follows up its improvements in its own assessment', async (t) => {
+test('an agency asked for an assessment before its merger follows up its improvements in its own assessment', async (t) => {
   const {merge, send, call, head} = await officeWithWeakness(t)
   const {first, second} = await call('2568')
   await merge(land, treasury)

@@ -24,7 +24,7 @@ async function officeOf(t: ExecutionContext) {
   return {...office, second: audit.chief, governorId: audit.governor.accountId, record, correct, withdraw}
 }
 
-test('the secretary records an agency’s letter with its day, and the agency is not late', async (t) => {
+test('an agency’s assessment recorded from paper counts from the letter’s date, so it is not late', async (t) => {
   const {secretary, auditor, send, call, record, correct, withdraw} = await officeOf(t)
   const {report, first} = await call()
   await send(secretary, `${first.own}/rows/new`, row)
@@ -45,7 +45,7 @@ test('the secretary records an agency’s letter with its day, and the agency is
   t.is(await withdraw(first.own), 409)
 })
 
-test('a report that was signed and sent on paper needs no agency and no review here', async (t) => {
+test('a report signed and sent on paper needs no agency assessment or review in Mukda', async (t) => {
   const {secretary, send, call, live, record, correct, withdraw} = await officeOf(t)
   const {report, state} = await call()
   const before = await state()
@@ -84,7 +84,7 @@ test('a risk plan counts from the day on which it was approved on paper', async 
 })
 
 onceOf(test)(
-  'a signed report is amended by a second one; both stay, and the first day of sending counts',
+  'amending a signed report keeps both versions, and the first sending date counts',
   async (t) => {
     const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
     const {report, reviewed, merge, review} = await call()
@@ -117,7 +117,7 @@ onceOf(test)(
   },
 )
 
-onceOf(test)('an amendment is dropped and the signed report holds again, until the auditors review anew', async (t) => {
+onceOf(test)('an amendment can be discarded to restore the signed report, until the auditors review it again', async (t) => {
   const {secretary, auditor, send, call, decide, deps} = await officeOf(t)
   const {report, reviewed, merge, review} = await call()
   const drop = async (who = secretary) => (await fill(who, `${report}/revision/removal`, {reason})).status

@@ -3,13 +3,13 @@ import {checkedResults, setToday} from '../../duties/scenarios.ts'
 import {paperYear, risk} from '../../support/control/paper-year.ts'
 import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
-test('the forms of a report from paper are undecided until they are stated', async (t) => {
+test('the completeness of a paper report’s forms is undecided until they are recorded', async (t) => {
   const office = await paperYear(t)
   await office.send(`${await office.signedReport()}/sending`, {letter: 'มห 1', sentOn: '2026-11-25'})
   t.like(await checkedResults(office, 'comptroller-general/internal-control-forms-complete'), [{state: 'undecided'}])
 })
 
-test('a plan that was approved late is no open work while its report still has time', async (t) => {
+test('a risk plan approved late counts as late rather than open while its report is not yet due', async (t) => {
   const office = await paperYear(t)
   setToday(office.deps, '2027-01-15')
   await office.send(`${office.plan}/risks/new`, risk)

@@ -62,7 +62,7 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   t.is((await fill(secretary, `${entries[0].ways[0].href}/result`, result)).status, 409, 'its year has not begun')
 })
 
-test('an auditor writes neither plan nor report, even where he is also their secretary', async (t) => {
+test('an auditor can edit neither the risk plan nor the control report, even with the control secretary role', async (t) => {
   const {deps} = await auditOffice(t)
   const unitId = String(await provinceUnit(deps.db))
   const mayEdit = async (...roles: Role[]) => {
@@ -73,7 +73,7 @@ test('an auditor writes neither plan nor report, even where he is also their sec
   t.deepEqual(await mayEdit('control-secretary', 'auditor'), [false, false])
 })
 
-test('a draft of the wrong year is removed with its risks, unless it has gone up', async (t) => {
+test('a draft plan for the wrong year can be removed with its risks, unless it has been submitted', async (t) => {
   const {secretary, auditor, send} = await controlOffice(t, await auditOffice(t))
   async function begin() {
     const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2569'})

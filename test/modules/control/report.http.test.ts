@@ -15,7 +15,7 @@ const officeOf = async (t: ExecutionContext) => controlOffice(t, await auditOffi
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
 quick(test)(
-  'the report is signed with its four forms, names who did not send, and is sent with its letter',
+  'the report is signed with its four forms, names the agencies that did not submit, and is sent with its letter',
   async (t) => {
     const {call, secretary, send, decide, deps, live} = await officeOf(t)
     const {report, reviewed, first, second, state} = await call()
@@ -60,7 +60,7 @@ quick(test)(
   },
 )
 
-test('a head sends only the rows that he saw', async (t) => {
+test('submitting an assessment gets a conflict if its rows changed after the head opened the form', async (t) => {
   const {call, send, deps} = await officeOf(t)
   const {head, own, write} = (await call()).first
   await write()
@@ -79,7 +79,7 @@ test('a head sends only the rows that he saw', async (t) => {
   await send(head, `${own}/submission`)
 })
 
-test('the Monday page names the agencies whose assessment is late', async (t) => {
+test('the Monday briefing names the agencies whose assessment is late', async (t) => {
   const {call, governor} = await officeOf(t)
   const {first} = await call()
   await first.write()
@@ -94,7 +94,7 @@ test('the Monday page names the agencies whose assessment is late', async (t) =>
   )
 })
 
-test('the governor is told first that the auditors found the control inadequate', async (t) => {
+test('the governor’s approval request opens with a warning if the auditors found the controls inadequate', async (t) => {
   const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
   const {report, reviewed} = await call()
   await reviewed()
@@ -107,7 +107,7 @@ test('the governor is told first that the auditors found the control inadequate'
   t.regex((await governor.client.get(second)).text, /ยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค\.1.*หนังสือรับรอง/s)
 })
 
-test('ปค.1 certifies what management found, and says when the auditors signed something worse', async (t) => {
+test('Por Kor 1 certifies management’s verdict, and notes when the auditors signed a worse opinion', async (t) => {
   const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
   const {report, reviewed, merge} = await call()
   const certificate = async () => (await secretary.client.get(`${report}/print/1`)).text
@@ -124,7 +124,7 @@ test('ปค.1 certifies what management found, and says when the auditors signe
   t.regex(await certificate(), /ของหน่วยงานยังไม่เพียงพอตาม.*ยังไม่แบ่งแยกหน้าที่.*\(ผู้ว่า\)/s)
 })
 
-onceOf(test)('the words of an agency that sends late are offered at the next merge', async (t) => {
+onceOf(test)('the text of an agency that submits late is offered at the next merge', async (t) => {
   const {call, secretary} = await officeOf(t)
   const {report, reviewed, second} = await call()
   await reviewed()
@@ -134,7 +134,7 @@ onceOf(test)('the words of an agency that sends late are offered at the next mer
   t.is(environment.value, `${components.environment}\n${agencyNames[1]}: ${components.environment}`)
 })
 
-onceOf(test)('wherever a form is read, its wording is said to be recalled, but not on the sheet itself', async (t) => {
+onceOf(test)('every page that shows a Por Kor form warns, outside the printed sheet, that its wording is unverified', async (t) => {
   const {call, secretary, send, governor} = await officeOf(t)
   const {report, reviewed, first, second} = await call()
   await reviewed()
@@ -145,7 +145,7 @@ onceOf(test)('wherever a form is read, its wording is said to be recalled, but n
   }
 })
 
-test('any change after the review voids it, and saving the same words does not', async (t) => {
+test('any change after the review voids the review, but saving unchanged text does not', async (t) => {
   const {call, secretary, send, chief} = await officeOf(t)
   const {report, reviewed, merge, review, first, second, state} = await call()
   await reviewed()
@@ -174,7 +174,7 @@ test('any change after the review voids it, and saving the same words does not',
   t.is((await chief.client.post(`${report}/review/signature`, {version: version ?? ''})).status, 409)
 })
 
-test('agencies, secretary and auditors each write their own part alone', async (t) => {
+test('agencies, the secretary and auditors can each edit only their own part', async (t) => {
   const {call, secretary, send, auditor, governor, staff, id, deps} = await officeOf(t)
   const {report, first, second, merge} = await call()
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: id(agencyNames[0] ?? '')})
@@ -204,7 +204,7 @@ test('agencies, secretary and auditors each write their own part alone', async (
     t.notRegex((await secretary.client.get(path)).text, /ยังเป็นความลับ/)
 })
 
-test('a row says all that is wrong at once, and a second tab loses nothing', async (t) => {
+test('a row form shows all its errors at once, and a conflict with a second tab keeps the input', async (t) => {
   const {call, secretary} = await officeOf(t)
   const {first} = await call()
   const wrong = await fill(first.head, `${first.own}/rows/new`, {risk: 'พิมพ์ไว้', remaining: 'ยังมี', dueOn: '31/2/2570'})
@@ -249,7 +249,7 @@ test("last year's rows are evaluated anew and their improvements followed up", a
   t.regex((await fill(secretary, `${report}/proposal`)).text, /เสนอได้เมื่อสิ้นปีงบประมาณแล้ว/)
 })
 
-quick(test)('open findings are offered once, and only to who may read them', async (t) => {
+quick(test)('open findings are offered as assessment rows once, and only to users who may read them', async (t) => {
   const engagement = await audited(t)
   const {call, send, staff, deps, secretary} = await controlOffice(t, engagement)
   const {first, second} = await call()
@@ -271,7 +271,7 @@ quick(test)('open findings are offered once, and only to who may read them', asy
   t.is(await sectionOf(first.head, first.own, 'findings'), undefined)
 })
 
-test('a signature with a pen is recorded by the front office, and the year of the duty leads to the report', async (t) => {
+test('the front office records a signature on paper, and the annual duty page links to the report', async (t) => {
   const {call, send, secretary, governor, staff, deps, id} = await officeOf(t)
   const {report, reviewed, state} = await call()
   await reviewed()
@@ -289,7 +289,7 @@ test('a signature with a pen is recorded by the front office, and the year of th
   t.false((await (await staff('hr-officer', 'บุคคล')).client.get(duty)).text.includes(report))
 })
 
-test('a call for the wrong year is withdrawn with its tasks, until an agency has begun', async (t) => {
+test('a request for assessments for the wrong year can be withdrawn with its tasks, until an agency has begun', async (t) => {
   const {call, secretary, send} = await officeOf(t)
   const {report, first} = await call('2568')
   t.regex((await secretary.client.get(report)).text, /\/withdrawal"/)
@@ -309,7 +309,7 @@ test('the secretary cannot open the form in which the auditors write their revie
   t.deepEqual([(await auditor.client.get(form)).status, (await secretary.client.get(form)).status], [200, 403])
 })
 
-onceOf(test)('ปค.1 certifies only a verdict that was chosen, and counts the agencies never asked', async (t) => {
+onceOf(test)('Por Kor 1 requires an explicitly chosen verdict, and counts the agencies that were never asked to assess', async (t) => {
   const {call, secretary} = await officeOf(t)
   const {report, first, merge} = await call()
   await first.write()

@@ -8,7 +8,7 @@ import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-test('the three requests of internal control are decided in the secretary’s wording', async (t) => {
+test('all three internal control approval requests keep the secretary’s edited wording when they are decided', async (t) => {
   const {deps, secretary, auditor, send, decide, call} = await controlOffice(t, await auditOffice(t))
   async function rewordAndDecide(form: string, outcome: string) {
     await rewordFrom(t, form, secretary.client, auditor.client)
@@ -42,7 +42,7 @@ test('the three requests of internal control are decided in the secretary’s wo
   await rewordAndDecide(`${plan}/results`, 'note')
 })
 
-test('a form that was recorded as a scan leads to the scan and has no signature block', async (t) => {
+test('a form recorded as a scan links to the scan and has no signature block', async (t) => {
   const {secretary, send, call} = await controlOffice(t, await auditOffice(t))
   const {client} = secretary
   const {report, first} = await call()

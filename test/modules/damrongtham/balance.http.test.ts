@@ -26,7 +26,7 @@ async function setUpCentre(t: ExecutionContext) {
   }
 }
 
-test('an answer, its correction and its return to the agency count on their true dates', async (t) => {
+test('an answer, its correction and its return to the agency count on their actual dates', async (t) => {
   const {deps, on, receive, act, read} = await setUpCentre(t)
   const reported = () =>
     Promise.all(['2027-01', '2027-02', '2027-03'].map(async (month) => (await read(month)).counts.total.reported))
@@ -44,7 +44,7 @@ test('an answer, its correction and its return to the agency count on their true
   t.deepEqual(await reported(), [0, 0, 0])
 })
 
-test('a consumer’s agreement and its breach count on their true dates', async (t) => {
+test('a consumer’s agreement and its breach count on their actual dates', async (t) => {
   const {on, take, head} = await consumerDispute(t, 'agreed')
   on('2027-03-05')
   await take('agreement', {settledOn: '2027-01-07', terms: 'คืนเงิน'})
@@ -53,7 +53,7 @@ test('a consumer’s agreement and its breach count on their true dates', async 
   t.like((await head.getJson(reportPath('2027-02'))).json().counts.total, {working: 1, reported: 0})
 })
 
-test('an invitation and a further referral take their true dates', async (t) => {
+test('a mediation invitation and a further referral are stored with their actual dates', async (t) => {
   const {deps, on, take, matter, land} = await consumerDispute(t, 'again')
   await take('invitation', {invitedOn: '2027-01-08', plannedOn: '2027-01-20', beginsAt: '9.30', venue: 'ศูนย์'})
   t.like(await deps.db.selectFrom('mediation').select('invitedOn').where('round', '=', 2).execute(), [
@@ -65,7 +65,7 @@ test('an invitation and a further referral take their true dates', async (t) => 
   t.is((await further.row()).readyOn, '2027-01-20')
 })
 
-test('a corrected topic counts for as long as the wrong topic did', async (t) => {
+test('a corrected topic applies to the whole period that the wrong topic covered', async (t) => {
   const {receive, act, read} = await setUpCentre(t)
   const matter = await receive()
   await act(matter, 'sorting', {...triage, sortedOn: '2026-10-02'})
@@ -80,7 +80,7 @@ test('a corrected topic counts for as long as the wrong topic did', async (t) =>
   t.like((await read('2026-10')).counts.rows[0], {topic: 'ที่ทำกิน', all: 1})
 })
 
-test('a reminder that Mukda issued while the answer waited to be typed is not a duty that was met', async (t) => {
+test('a reminder issued after the date of an answer that was recorded late does not count as a met duty', async (t) => {
   const {deps, receive, act, night} = await setUpCentre(t)
   const link = await (await receive()).sent()
   await night('2027-02-14')
@@ -91,7 +91,7 @@ test('a reminder that Mukda issued while the answer waited to be typed is not a 
   t.deepEqual(await listReminders(), [])
 })
 
-test('advice at triage closes the matter and informs the petitioner on its true date', async (t) => {
+test('advice at triage closes the matter and counts as notifying the petitioner on its actual date', async (t) => {
   const {deps, matter, act, read} = await setUpCentre(t)
   const advice = {...triage, end: 'advised', words: 'แนะนำแล้ว', way: 'phone', sortedOn: '2026-09-02'}
   await act(await matter({receivedOn: '2026-09-01'}), 'sorting', advice)
@@ -99,7 +99,7 @@ test('advice at triage closes the matter and informs the petitioner on its true 
   t.deepEqual(await deps.db.selectFrom('matter').select('toldOn').execute(), [{toldOn: '2026-09-02'}])
 })
 
-test('joined and handed-over matters are carried over and shown leaving, the latter without a topic', async (t) => {
+test('merged and handed-over matters are carried over and then reported as leaving, the latter without a topic', async (t) => {
   const {deps, head, sorted, receive, act, send, read} = await setUpCentre(t)
   const [leading, joined] = [await receive(), await receive()]
   const secret = await sorted({receivedOn: '2026-09-01', topic: 'ป่าไม้', nature: 'relief'})
@@ -125,7 +125,7 @@ test('a closing whose date is corrected counts in one month only', async (t) => 
   t.like((await read('2026-10')).counts.total, {carried: 1, closed: 1})
 })
 
-test('an act is refused in the future and before the last movement of its matter', async (t) => {
+test('an action cannot be dated in the future or before the matter’s last status change', async (t) => {
   const {head, receive, act} = await setUpCentre(t)
   const [leading, matter] = [await receive(), await receive()]
   async function check(target: {address: string}, name: string, field: string, earliest: string, fields: Typed) {
@@ -141,7 +141,7 @@ test('an act is refused in the future and before the last movement of its matter
   await check(matter, 'handover', 'handedOn', '2026-09-11', handover)
 })
 
-test('an opening balance that differs from the last one sent is explained, in words that the office can change', async (t) => {
+test('an opening balance that differs from the last reported closing balance gets an explanation that the office can edit', async (t) => {
   const {head, receive, act, send, read} = await setUpCentre(t)
   const [closed, mistaken] = [await receive(), await receive(), await receive()]
   await send('2026-09')
@@ -177,7 +177,7 @@ test('the opening balance is compared across an unsent month, and with a report 
   t.like((await read('2026-11')).openingDifference, {closingBalance: 5, letterNumber: 'มห 1'})
 })
 
-test('for random acts typed late, opening + in − out = closing, and closing = next opening', async (t) => {
+test('for random actions recorded late, opening balance + in − out = closing balance = next opening balance', async (t) => {
   const {head, sorted, receive, act, read} = await setUpCentre(t)
   const leading = await receive()
   const step = fc.record({after: fc.nat(35), choice: fc.nat(5)})
@@ -249,7 +249,7 @@ for (const corrected of ['month=2026-09', 'year=2569'])
     t.regex(text, new RegExp(`แทนรายงานฉบับก่อน ตามหนังสือที่ มห ${isYear ? 2 : 1} ลงวันที่ 15 มกราคม 2570`))
   })
 
-test('the first start after an upgrade moves answers from their day of typing to their true date', async (t) => {
+test('the first startup after an upgrade moves answers from their entry date to their actual date', async (t) => {
   const {deps, on, receive, act, read} = await setUpCentre(t)
   const link = await (await receive()).sent()
   await (await receive()).sent()

@@ -3,7 +3,7 @@ import {serve} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 
-test('stored matters are closed to those whom they mention, and stored hand-overs keep their first day', async (t) => {
+test('the upgrade hides existing matters from the people they mention, and existing handovers keep their first receipt date', async (t) => {
   const db = await releasedDatabase(t, 2)
   const matters = await db.selectFrom('matter').selectAll().orderBy('id').execute()
   const closed = matters.filter(({state}) => state === 'closed')

@@ -56,7 +56,7 @@ async function office(t: ExecutionContext) {
   return {...centre, ...petitions, enter, called, standIn, propose, sign, statuses, errors}
 }
 
-quick(test)('the governor finds nothing of a matter that concerns him, which the Chief reads', async (t) => {
+quick(test)('a matter about the governor is hidden from the governor but readable by the Chief of the Provincial Office', async (t) => {
   const {deps, enter, officer, chief, governor, statuses} = await office(t)
   await governor.get('/')
   const matter = await enter({named: ['governor']})
@@ -75,7 +75,7 @@ quick(test)('the governor finds nothing of a matter that concerns him, which the
     t.false((await governor.get(encodeURI(page))).text.includes(matter.id), page)
 })
 
-test('until somebody says whom it concerns, a matter is closed to those whom its text mentions', async (t) => {
+test('until the people concerned are recorded, a matter is hidden from those whom its text mentions', async (t) => {
   const {enter, called, take, officer, chief, governor, statuses} = await office(t)
   const deputy = (await called('นายรอง รักงาน', ['deputy-governor'])).client
   const readers = [governor, deputy, chief]
@@ -98,7 +98,7 @@ test('until somebody says whom it concerns, a matter is closed to those whom its
   t.deepEqual(await statuses(plea.address, governor, chief), [200, 404])
 })
 
-test("'not asked' is not shown as 'nobody', and the page of sorting insists on an answer", async (t) => {
+test('a matter whose people concerned are not yet recorded is not shown as concerning no one, and triage requires an answer', async (t) => {
   const {enter, post, take, errors, officer} = await office(t)
   const open = await enter()
   const answered = await enter({named: ['nobody']})
@@ -114,10 +114,10 @@ test("'not asked' is not shown as 'nobody', and the page of sorting insists on a
   t.deepEqual((await errors(officer.postJson(entry, wrong))).sort(), ['accused', 'headOf', 'named', 'what'])
 })
 
-test('what comes by /tell is read by the centre alone until it is sorted', async (t) => {
+test('a matter submitted through /tell is visible only to the centre until triage', async (t) => {
   const {send, take, rowOf, officer, chief, governor, statuses} = await office(t)
   const matter = await send()
-  // the upgrade knows the stored ones by this name
+  // The upgrade identifies existing public submissions by this name.
   t.is((await rowOf(matter.id)).recordedByName, 'ผู้ร้อง')
   t.deepEqual(await statuses(matter.address, officer, chief, governor), [200, 404, 404])
   t.false((await governor.get('/damrongtham/matters')).text.includes(matter.id))
@@ -129,7 +129,7 @@ test('what comes by /tell is read by the centre alone until it is sorted', async
   t.deepEqual(await statuses(matter.address, governor), [404])
 })
 
-test('a bar is added later, and lifted only with a reason', async (t) => {
+test('an exclusion can be added later, and lifting it requires a reason', async (t) => {
   const {deps, enter, post, take, errors, officer, chief, statuses} = await office(t)
   const matter = await enter({named: ['nobody']})
   t.deepEqual(await statuses(matter.address, chief), [200])
@@ -144,7 +144,7 @@ test('a bar is added later, and lifted only with a reason', async (t) => {
   t.deepEqual(await deps.db.selectFrom('matterBar').selectAll().execute(), [])
 })
 
-test('whoever leads after a withdrawal is closed to the same people', async (t) => {
+test('the matter that takes the lead after a withdrawal is hidden from the same people', async (t) => {
   const {enter, head, officer, governor, statuses} = await office(t)
   const lead = await enter({named: ['governor']})
   const heir = await enter({named: ['nobody']})
@@ -155,7 +155,7 @@ test('whoever leads after a withdrawal is closed to the same people', async (t) 
   t.deepEqual(await statuses(heir.address, governor, officer), [404, 200])
 })
 
-test('joining opens no barred matter through the other, and parting does not open the one that led', async (t) => {
+test('merging applies one matter’s exclusions to the whole group, and the leading matter keeps them after separation', async (t) => {
   const {enter, take, governor, statuses} = await office(t)
   const seen = (...all: {address: string}[]) => Promise.all(all.map(({address}) => statuses(address, governor)))
   const lead = await enter()
@@ -168,7 +168,7 @@ test('joining opens no barred matter through the other, and parting does not ope
   t.deepEqual(await seen(await enter({about: '2/2570'})), [[404]])
 })
 
-test('a joined matter stays closed when it is withdrawn, or parted with what its petitioner was told', async (t) => {
+test('a merged matter keeps its exclusions when it is withdrawn, or separated after its petitioner was notified', async (t) => {
   const {enter, take, head, officer, governor, statuses} = await office(t)
   const lead = await enter({named: ['governor']})
   const withdrawn = await enter({named: ['nobody']})
@@ -182,7 +182,7 @@ test('a joined matter stays closed when it is withdrawn, or parted with what its
   t.deepEqual(seen.flat(), [404, 200, 404, 200])
 })
 
-test('what remains of a destroyed matter is not opened to the governor whom it concerned', async (t) => {
+test('the remaining record of a destroyed matter stays hidden from the governor whom it concerned', async (t) => {
   const {enter, bySystem, officer, governor, statuses} = await office(t)
   const barred = await enter({named: ['governor']})
   const other = await enter({named: ['nobody']})
@@ -203,7 +203,7 @@ test('a reminder is not prepared for the signature of somebody whom the matter c
   t.notRegex(signature, /หัวหน้าสำนักงานจังหวัด|ผู้ว่าราชการ/)
 })
 
-test("the centre's own people are shut out too, as long as somebody remains who can end the matter", async (t) => {
+test('the centre’s own staff can be excluded too, as long as someone remains who can close the matter', async (t) => {
   const {enter, called, post, take, errors, head, officer, statuses} = await office(t)
   const clerk = (await called('นางสาวศูนย์ ใจดี', ['centre-officer'])).client
   const matter = await enter({named: ['centre-head'], accused: 'ศูนย์ ใจดี'}, clerk)
@@ -221,7 +221,7 @@ test("the centre's own people are shut out too, as long as somebody remains who 
   t.is((await post(other, 'closing', {outcome: 'solved', words: 'แล้ว'})).status, 403)
 })
 
-test('a matter about the governor goes to ป.ป.ช. under a number, and nobody signs in his name', async (t) => {
+test('a matter about the governor is referred to an outside body in a numbered letter that is not signed on the governor’s behalf', async (t) => {
   const {enter, take, propose, sign, officer, chief, governor, statuses} = await office(t)
   const matter = await enter({named: ['governor']})
   await take(matter, 'sorting', ours)
@@ -238,7 +238,7 @@ test('a matter about the governor goes to ป.ป.ช. under a number, and nobod
     t.false((await governor.get(page)).text.includes(link.id), page)
 })
 
-test('the subject of a secret letter stands neither in the name of its file nor in the title of its window', async (t) => {
+test('the subject of a secret letter appears neither in its file name nor in the window title', async (t) => {
   const {enter, take, propose, sign, officer, chief} = await office(t)
   const matter = await enter({named: ['governor']})
   await take(matter, 'sorting', ours)
@@ -254,7 +254,7 @@ test('the subject of a secret letter stands neither in the name of its file nor 
   t.deepEqual(await names(), ['เอกสารลับ', 'เอกสารลับ.docx'])
 })
 
-test('the letter of a matter about the Chief passes him, his stand-in and the front office', async (t) => {
+test('a letter about the Chief of the Provincial Office bypasses the Chief, the acting Chief and the front office', async (t) => {
   const {enter, take, as, standIn, propose, sign, officer, chief, governor, statuses} = await office(t)
   const acting = await standIn('head-of-office')
   const front = await as('front-office')
@@ -277,7 +277,7 @@ test('the letter of a matter about the Chief passes him, his stand-in and the fr
   t.notRegex(text, /ปฏิบัติราชการแทน/)
 })
 
-test('a letter that was proposed before the governor was shut out comes back, and is signed once proposed anew', async (t) => {
+test('a letter submitted before the governor was excluded is returned, and can be signed after resubmission', async (t) => {
   const {enter, take, propose, sign, officer, chief} = await office(t)
   const matter = await enter({named: ['nobody']})
   await take(matter, 'sorting', ours)
@@ -289,7 +289,7 @@ test('a letter that was proposed before the governor was shut out comes back, an
   t.is(await sign(chief, link), 303)
 })
 
-test('of two deputies the one who is not concerned signs; where all are, no letter is proposed', async (t) => {
+test('the deputy who is not concerned signs the letter, and no letter can be submitted if all signers are concerned', async (t) => {
   const {enter, take, called, propose, sign, officer, governor} = await office(t)
   const one = (await called('นายหนึ่ง รักงาน', ['deputy-governor'])).client
   const two = (await called('นายสอง รักงาน', ['deputy-governor'])).client
@@ -303,7 +303,7 @@ test('of two deputies the one who is not concerned signs; where all are, no lett
   t.regex(refused.text, /ผู้มีอำนาจลงนามทุกตำแหน่ง/)
 })
 
-test('the head of an agency loses the letter of a matter that concerns him, and is sent no other', async (t) => {
+test('an agency head whom a matter concerns loses access to its referral, and no such referral can be sent to that agency', async (t) => {
   const {sorted, take, as, errors, district, officer, contact, statuses} = await office(t)
   const sheriff = await as('unit-head', district)
   const matter = await sorted()
@@ -319,7 +319,7 @@ test('the head of an agency loses the letter of a matter that concerns him, and 
   ])
 })
 
-test('the Chief loses the request that he signed once its matter is found to concern him', async (t) => {
+test('the Chief loses access to an approval request he signed once its matter is found to concern him', async (t) => {
   const {enter, take, propose, sign, chief, statuses} = await office(t)
   const matter = await enter({named: ['nobody']})
   await take(matter, 'sorting', ours)
@@ -335,7 +335,7 @@ test('the Chief loses the request that he signed once its matter is found to con
   t.deepEqual(await seen(), [404, false])
 })
 
-test("the head of the centre loses the request for a letter's signature with its matter", async (t) => {
+test('excluding the head of the centre from a matter also hides its letter’s approval request', async (t) => {
   const {enter, take, propose, head, officer, statuses} = await office(t)
   const matter = await enter({named: ['nobody']})
   await take(matter, 'sorting', ours)
@@ -345,7 +345,7 @@ test("the head of the centre loses the request for a letter's signature with its
   t.deepEqual(await statuses(request, head, officer), [404, 200])
 })
 
-test('a matter that is corrected to be about a closed one is closed to the same people', async (t) => {
+test('a matter corrected to refer to a restricted matter is hidden from the same people', async (t) => {
   const {enter, take, governor, statuses} = await office(t)
   await enter({named: ['governor']})
   const later = await enter()

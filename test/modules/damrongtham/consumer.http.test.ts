@@ -52,7 +52,7 @@ async function dispute(t: ExecutionContext, entry: Partial<Entry> = {}, identity
   return {...office, ...matter, at, on}
 }
 
-test('mediation from 1 February ends on Sunday 2 May; known unsettled on 3 May, it is referred by 2 June', async (t) => {
+test('mediation that starts on 1 February ends on Sunday 2 May, and a dispute known to be unsettled on 3 May must be referred by 2 June', async (t) => {
   const {on, page} = await dispute(t)
   const february = await on('2027-02-01')
   await february.take('sheet', sheet)
@@ -83,7 +83,7 @@ test('mediation from 1 February ends on Sunday 2 May; known unsettled on 3 May, 
   t.deepEqual(await may.dues(), {})
 })
 
-test('missing notices and evidence are asked for, and there is no third meeting', async (t) => {
+test('missing notices and evidence become tasks, and a third mediation meeting is rejected', async (t) => {
   const {take, send, wrong, next, dues, paper} = await (await dispute(t)).on('2027-01-15')
   t.deepEqual(await wrong('sheet', {...sheet, firmName: '', firmTaxNumber: '123', boughtOn: '16/1/2570'}), [
     'firmName',
@@ -110,7 +110,7 @@ test('missing notices and evidence are asked for, and there is no third meeting'
   t.deepEqual(await dues(), {referral: '2027-02-13'})
 })
 
-test('an agreement waits to be told; what was said is for the centre alone, and goes with a hand-over', async (t) => {
+test('a settlement awaits notification of the petitioner; mediation statements are visible only to the centre and are hidden after a handover', async (t) => {
   const {on, page, put, governor, at, address: path, id} = await dispute(t)
   const {take, wrong, next, paper, officer, dues} = await on('2027-01-15')
   await take('sheet', sheet)
@@ -136,7 +136,7 @@ test('an agreement waits to be told; what was said is for the centre alone, and 
   t.notRegex((await governor.get(`/trail?subject=ConsumerDispute&id=${id}`)).text, /ร้านโขง/)
 })
 
-test('the buyer is named as he allows, on record, and is never stored with a paper', async (t) => {
+test('the buyer’s name is printed only with consent, each printing is audited, and the name is never stored in a document', async (t) => {
   const {on, deps} = await dispute(t, {}, {...villager, name: 'บัวลา <b>&'})
   const {take, paper} = await on('2027-01-15')
   await take('sheet', sheet)
@@ -157,7 +157,7 @@ test('the buyer is named as he allows, on record, and is never stored with a pap
   t.notRegex(await secret.paper('notices'), /บัวลา/)
 })
 
-test('a third person is hidden in the sheet and the meetings too', async (t) => {
+test('redacting a third party also covers the dispute sheet and the mediation records', async (t) => {
   const {on, head, address: path} = await dispute(t)
   const {take} = await on('2027-01-15')
   await take('sheet', {...sheet, damage: 'ช่างสมหมายซ่อมไม่ได้'})
@@ -167,7 +167,7 @@ test('a third person is hidden in the sheet and the meetings too', async (t) => 
   t.notRegex((await head.get(path)).text, /สมหมาย/)
 })
 
-test('a dispute under way is neither joined away nor given up past the sub-committee', async (t) => {
+test('a dispute in mediation can neither be merged into another matter nor closed as unsolved', async (t) => {
   const {on, head, address: path, id, matter, page} = await dispute(t)
   const {take} = await on('2027-01-15')
   await take('sheet', sheet)
@@ -180,7 +180,7 @@ test('a dispute under way is neither joined away nor given up past the sub-commi
   t.is((await head.post(`${path}/closing`, ending)).status, 303)
 })
 
-test('the example takes disputes to every end', async (t) => {
+test('the demo data includes disputes with every outcome', async (t) => {
   const {deps, matter, bySystem} = await centreOffice(t)
   const all = []
   for (let count = 0; count < 6; count++) all.push(await matter({nature: 'consumer', receivedOn: '2026-12-01'}))
@@ -191,7 +191,7 @@ test('the example takes disputes to every end', async (t) => {
   t.deepEqual(states, ['checked', 'ours', 'ours', 'ours', 'checked', 'ours'])
 })
 
-test('a dispute is offered to its committee with the names of those whom its matter concerns', async (t) => {
+test('a dispute is proposed to its committee with the names of the people whom its matter concerns', async (t) => {
   const {on, deps, province, id, address: path} = await dispute(t)
   const {take, officer} = await on('2027-01-15')
   await take('sheet', sheet)

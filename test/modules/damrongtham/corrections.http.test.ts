@@ -19,7 +19,7 @@ async function office(t: ExecutionContext) {
 const typed = {what: 'สะพานขาด', channel: 'มาด้วยตนเอง', nature: 'complaint'}
 const photo = {field: 'files', name: 'ผิด.png', bytes: samples.png}
 
-test('a new office is asked back about a receipt of 2569, and moves it to 2570 with a new number', async (t) => {
+test('a new office must confirm a receipt date in 2569, and correcting it to 2570 assigns a new number', async (t) => {
   const {start, addUnits, as, deps} = await newOffice(t)
   await start({modules: ['damrongtham', 'integrity', 'committee']})
   const officer = await as('centre-officer', (await addUnits()).named('จังหวัดยโสธร').id)
@@ -42,7 +42,7 @@ test('a new office is asked back about a receipt of 2569, and moves it to 2570 w
   t.deepEqual(late, [{doneOn: '2026-01-05'}, {doneOn: '2027-01-05'}])
 })
 
-test('letters follow a corrected receipt, and a number is never given twice', async (t) => {
+test('correcting the receipt date updates the matter’s letters, and a matter number is never reused', async (t) => {
   const {sorted, officer, land, on} = await office(t)
   await sorted()
   const matter = await sorted({receivedOn: '2026-01-04'})
@@ -58,7 +58,7 @@ test('letters follow a corrected receipt, and a number is never given twice', as
   t.is((await unsigned.row()).state, 'returned')
 })
 
-test('an unsigned letter comes back when the day of receipt that it names is corrected', async (t) => {
+test('an unsigned letter is returned when the receipt date that it cites is corrected', async (t) => {
   const {sorted, officer} = await office(t)
   const matter = await sorted({receivedOn: '2027-01-04'})
   const unsigned = await matter.proposed()
@@ -68,7 +68,7 @@ test('an unsigned letter comes back when the day of receipt that it names is cor
   t.is((await unsigned.row()).state, 'returned')
 })
 
-test('a telling on the wrong matter leaves the pages of all its petitioners, and is owed again', async (t) => {
+test('a withdrawn notification disappears from all its petitioners’ pages, and notification is due again', async (t) => {
   const {sorted, matter: enter, officer, governor, take, follow, rowOf} = await office(t)
   const matter = await sorted()
   const other = await enter({}, {...villager, name: 'นายสมปอง ทองดี', phone: null})
@@ -96,7 +96,7 @@ test('a telling on the wrong matter leaves the pages of all its petitioners, and
   await take(matter, 'telling', {what: 'result', way: 'phone', words: 'ซ่อมถนนแล้ว'})
 })
 
-test('notes and visits are withdrawn, but not what the petitioner added', async (t) => {
+test('notes and visits can be withdrawn, but the petitioner’s additions cannot', async (t) => {
   const {matter: enter, officer, head, take, follow, deps, rowOf, post} = await office(t)
   const matter = await enter()
   await take(matter, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ถนน น้ำ และไฟฟ้า'})
@@ -127,7 +127,7 @@ test('notes and visits are withdrawn, but not what the petitioner added', async 
   t.is((await post(matter, `notes/${added.id}/withdrawal`, {reason})).status, 409)
 })
 
-test('the head withdraws a matter from counts and rules; reopened, its letter can go on', async (t) => {
+test('a matter that the head withdraws as a mistake leaves counts and compliance checks, and its referral can resume after reopening', async (t) => {
   const {sorted, officer, head, take, follow, deps} = await office(t)
   const matter = await sorted()
   const link = await matter.sent()
@@ -144,7 +144,9 @@ test('the head withdraws a matter from counts and rules; reopened, its letter ca
   t.is((await matter.page()).state, 'sent')
 })
 
-/** What has to be entered first; null for a look at the informant, which cannot be undone. */
+/**
+ * The entries that must precede each type of referral entry. Null for revealing the informant, which cannot be undone.
+ */
 const before: Record<ActName, ActName[] | null> = {
   receipt: [],
   progress: ['receipt'],
@@ -158,7 +160,7 @@ const before: Record<ActName, ActName[] | null> = {
   revealed: null,
 }
 
-test('every kind of entry on a link is corrected, and withdrawn so that link and matter stand as before', async (t) => {
+test('every type of referral entry can be corrected, and withdrawing it restores the referral and the matter', async (t) => {
   const {sorted, head} = await office(t)
   for (const name of actNames) {
     const matter = await sorted({mayShare: Number(name === 'revealed')})
@@ -177,7 +179,7 @@ test('every kind of entry on a link is corrected, and withdrawn so that link and
   }
 })
 
-test('a district replaces its wrong file until its answer is checked; then the centre withdraws it', async (t) => {
+test('a district can replace a wrong file until its answer is accepted; after that only the centre can withdraw the answer', async (t) => {
   const {sorted, officer, contact, as, land} = await office(t)
   const matter = await sorted()
   const link = await matter.sent()
@@ -201,7 +203,7 @@ test('a district replaces its wrong file until its answer is checked; then the c
   t.regex((await matter.page()).notes[0].words, /ซ่อมแล้ว/)
 })
 
-test('an answer is recorded from its letter, and the days before it are put right afterwards', async (t) => {
+test('an answer is recorded from its letter, and the dates of earlier entries can be corrected afterwards', async (t) => {
   const {sorted, officer, contact, on} = await office(t)
   const link = await (await sorted()).sent()
   on('2027-02-10')
@@ -215,7 +217,7 @@ test('an answer is recorded from its letter, and the days before it are put righ
   t.like(await link.row(), {state: 'answered', dueOn: '2027-02-04', reportedOn: '2027-02-03'})
 })
 
-test('a slip names no secret petitioner, and revives no letter beside another or in a closed matter', async (t) => {
+test('a correction cannot name a secret petitioner, and a withdrawal revives no referral that was replaced or whose matter is closed', async (t) => {
   const {sorted, officer, head, take} = await office(t)
   const matter = await sorted({petitionerKind: 'secret'})
   const first = await matter.sent()

@@ -29,7 +29,7 @@ async function dispute(t: ExecutionContext) {
 
 const keyOf = (name: string) => (['invitation', 'record', 'delay'].includes(name) ? `${name}-1` : name)
 
-test('every step of a dispute is withdrawn so that it stands as before, and is taken again', async (t) => {
+test('withdrawing any step of a dispute restores the previous state, and the step can be recorded again', async (t) => {
   const {matter, db, take, officer, at} = await dispute(t)
   t.deepEqual(Object.keys(ofDispute), Object.keys(disputeSteps))
   const standing = async () => [
@@ -57,7 +57,7 @@ test('every step of a dispute is withdrawn so that it stands as before, and is t
   t.regex((await officer.getJson(`${at}/papers/referral?edition=1`)).text, /มห 1\/11/)
 })
 
-test('a mediation that was marked failed is put right after its referral', async (t) => {
+test('a mediation that was marked as failed can be corrected after the referral', async (t) => {
   const {matter, db, take, officer, at} = await dispute(t)
   const {sheet, invitation, record, referral, agreement} = ofDispute
   for (const [name, fields] of Object.entries({sheet, invitation, record: {...record, result: 'failed'}, referral}))
@@ -86,7 +86,7 @@ const ofRequest = {
   telling: {toldOn: '28/12/2569', letter: 'มห 1/11'},
 }
 
-test('every step of a request is withdrawn, and its days and numbers are corrected after its end', async (t) => {
+test('every step of a permit application can be withdrawn, and its dates and numbers can be corrected after it ends', async (t) => {
   const {officer, deps} = await linkOffice(t)
   t.deepEqual(Object.keys(ofRequest).sort(), Object.keys(requestSteps).sort())
   const manual = {title: 'ค้าของเก่า', agency: 'ปกครอง', steps: 'ยื่น', papers: 'คำขอ\nแผนที่', days: '15', fee: '0'}

@@ -22,7 +22,7 @@ const related = ({sections}: Page, wanted: string) =>
     .flatMap(({model}) => model.groups ?? [])
     .find(({name}) => name === wanted)?.items ?? []
 
-test('the petitioner is revealed for a reason, once, on the trail, and only to the centre', async (t) => {
+test('only the centre can reveal a petitioner, once per stated reason, and the audit trail records it', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
   const {address: path, put} = await matter({petitionerKind: 'secret'})
   const sent = {reason, submission: newId()}
@@ -45,7 +45,7 @@ test('the petitioner is revealed for a reason, once, on the trail, and only to t
   t.is((await officer.post(`${path}/reveal`, {reason})).status, 404)
 })
 
-test('his contact is corrected without being shown, and only the head ends a secrecy', async (t) => {
+test('a petitioner’s contact details are corrected without being shown, and only the head can lift secrecy', async (t) => {
   const {deps, officer, head, matter} = await centreOffice(t)
   const {address: path} = await matter({petitionerKind: 'secret'})
   t.notRegex((await officer.get(`${path}/contact`)).text, /บัวลา|0012/)
@@ -65,7 +65,7 @@ test('his contact is corrected without being shown, and only the head ends a sec
   t.notRegex(await trailOf(deps), /089-999/)
 })
 
-test('a petitioner is found by either of two numbers, also one stored before the upgrade, until they are erased', async (t) => {
+test('a petitioner is found by either of two phone numbers, even if stored before the upgrade, until they are erased', async (t) => {
   const {deps, officer, head, matter} = await centreOffice(t)
   const {address: path} = await matter()
   const change = {petitionerKind: 'person', reason}
@@ -86,7 +86,7 @@ test('a petitioner is found by either of two numbers, also one stored before the
   t.deepEqual(await found(), [0, 0, 0])
 })
 
-test('a lost code is replaced, but not for somebody of whom nothing is known', async (t) => {
+test('a lost receipt code can be replaced, except for an anonymous petitioner', async (t) => {
   const {deps, officer, matter} = await centreOffice(t)
   const known = await matter()
   const unnamed = await matter({petitionerKind: 'unnamed'}, null)
@@ -96,7 +96,7 @@ test('a lost code is replaced, but not for somebody of whom nothing is known', a
   t.is((await officer.post(`${unnamed.address}/code`, {reason})).status, 409)
 })
 
-test('forty letters of one person are offered ticked and joined at once, and one is parted again', async (t) => {
+test('forty matters from one person are preselected and merged at once, and one can be separated again', async (t) => {
   const {officer, matter} = await centreOffice(t)
   const main = await matter()
   const second = await matter()
@@ -115,7 +115,7 @@ test('forty letters of one person are offered ticked and joined at once, and one
   t.is((await officer.post(`${second.address}/parting`, {reason})).status, 409)
 })
 
-test('joining makes no chain and no circle, and takes all or none', async (t) => {
+test('merging is atomic and creates no chains or cycles', async (t) => {
   const {officer, head, matter} = await centreOffice(t)
   const a = await matter()
   const b = await matter()
@@ -132,7 +132,7 @@ test('joining makes no chain and no circle, and takes all or none', async (t) =>
   t.is(related(await c.page(), 'joined').length, 2)
 })
 
-test('a matter about a matter shows on both, and of one handed over only the number', async (t) => {
+test('a reference between two matters is shown on both, and a handed-over matter shows only its number', async (t) => {
   const {officer, matter} = await centreOffice(t)
   const first = await matter()
   const sent = {
@@ -149,7 +149,7 @@ test('a matter about a matter shows on both, and of one handed over only the num
   t.notRegex((await officer.get(back)).text, /ถนนเข้าหมู่บ้าน|ป่าไร่/)
 })
 
-test("the head hides a third person's data in text, notes, joined letters and search, and removes a file", async (t) => {
+test('the head redacts a third party’s data in text, notes, merged matters and search, and removes a file', async (t) => {
   const {deps, officer, head, matter, bySystem} = await centreOffice(t)
   const what = 'นายคำมี ใจเย็น โทร ๐๘๖-๑๑๑-๒๒๒๒ ป่วยติดเตียง'
   const main = await matter({title: 'คำมี ใจเย็น', what})
@@ -171,11 +171,11 @@ test("the head hides a third person's data in text, notes, joined letters and se
   t.is((await head.get(`/files/${file.value}`)).status, 404)
 })
 
-quick(test)('what is hidden is text, whatever signs it has, and the longer phrase goes first', (t) => {
+quick(test)('redaction matches phrases literally, including special characters, and the longest phrase first', (t) => {
   t.is(hiderOf(['a.b(', 'คำมี', 'คำมี ใจเย็น'])('A.B( axb( คำมี ใจเย็น'), '[ปกปิด] axb( [ปกปิด]')
 })
 
-test('what is hidden leaves the page of the agency too', async (t) => {
+test('redacted text also disappears from the agency’s page', async (t) => {
   const {head, contact, sorted} = await linkOffice(t)
   const matter = await sorted()
   const link = await matter.sent({what: 'น้ำเซาะถนนหน้าบ้านนายคำมี ใจเย็น'})

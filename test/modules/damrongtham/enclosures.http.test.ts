@@ -23,7 +23,7 @@ async function withPhoto(t: ExecutionContext, entry: Partial<Entry> = {}) {
 }
 
 quick(test)(
-  'the photo of the bridge reaches the agency on its page, by mail and on paper, without its maker',
+  'an enclosed photo reaches the agency on its page, by email and in print, without its identifying metadata',
   async (t) => {
     const {matter, chosen, attach, officer, contact, as, land, mail, smtp} = await withPhoto(t)
     await attach('บัตร.png', samples.png)
@@ -50,7 +50,7 @@ quick(test)(
   },
 )
 
-test('refused are files that nobody looked at, that cannot be cleaned or are of another matter, and his name', async (t) => {
+test('enclosures are rejected if they are unreviewed, cannot be sanitised, belong to another matter or name a secret petitioner', async (t) => {
   const {matter, chosen, attach, officer, district, sorted} = await withPhoto(t, {petitionerKind: 'secret'})
   const wrong = (fields: object) =>
     wrongFields(officer, `${matter.address}/links/new`, {...letter, agencyId: district, ...chosen, ...fields})
@@ -63,7 +63,7 @@ test('refused are files that nobody looked at, that cannot be cleaned or are of 
   t.deepEqual(await wrong({fileIds: await attach('อื่น.png', samples.png, await sorted())}), ['fileIds'])
 })
 
-test('a file leaves its letters when it is hidden, and when the petitioner asks for secrecy', async (t) => {
+test('a file is removed from its letters when it is redacted or the petitioner asks for secrecy', async (t) => {
   const {matter, chosen, attach, officer, head, land, mail, smtp} = await withPhoto(t, {mayShare: 1})
   const sent = await matter.sent({fileIds: await attach('คำร้อง.png', samples.png)})
   const unsigned = await matter.proposed({...chosen, agencyId: land})
@@ -77,7 +77,7 @@ test('a file leaves its letters when it is hidden, and when the petitioner asks 
   t.deepEqual(await smtp.deliver(), [])
 })
 
-test('a mail to a mistyped address is stopped until it has gone', async (t) => {
+test('an email to a mistyped address can be cancelled until it is sent', async (t) => {
   const {matter, officer, contact, mail, smtp} = await withPhoto(t)
   const link = await matter.sent()
   await mail(link, 'wrong@example.go.th right@example.go.th')

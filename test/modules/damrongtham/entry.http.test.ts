@@ -10,7 +10,7 @@ const least = {what: 'ไฟถนนดับทั้งสาย', channel: '
 type Office = Awaited<ReturnType<typeof centreOffice>>
 const rowsOf = ({deps}: Office) => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
 
-test('a text alone is a matter: without name and place it is unnamed, and the desk says that a place is missing', async (t) => {
+test('a matter can be registered with text alone: it is anonymous, and the centre’s page flags the missing location', async (t) => {
   const office = await centreOffice(t)
   const {officer} = office
   t.is((await officer.get(entry)).status, 200)
@@ -26,7 +26,7 @@ test('a text alone is a matter: without name and place it is unnamed, and the de
   for (const address of ['/damrongtham', unplaced.href]) t.regex((await officer.get(address)).text, /ไฟถนนดับ/)
 })
 
-test('all that is wrong is said at once, and nothing is registered', async (t) => {
+test('all validation errors are shown at once, and nothing is registered', async (t) => {
   const office = await centreOffice(t)
   const wrong = {what: '', petitionerKind: 'secret', mayShare: 'yes', replyWay: 'phone', place: 'ลอนดอน', email: 'x'}
   const sent = {...least, ...wrong, receivedOn: '16/1/2570', about: '9/2570', name: 'นายลับ เฉพาะ'}
@@ -54,12 +54,12 @@ test('a matter that is sent again is registered once, whoever sends it and howev
   t.true((await officer.post(`${back}/receipt`, {code: sent.code})).text.includes(sent.code))
 })
 
-quick(test)('a matter taken before midnight and sent after it keeps its day', (t) => {
+quick(test)('a matter entered before midnight and submitted after midnight keeps its entry date', (t) => {
   const at = {now: '2027-01-14T17:10:00.000Z', today: '2027-01-15'}
   t.deepEqual([takenOn(at, 600), takenOn(at, 601)], ['2027-01-15', '2027-01-14'])
 })
 
-test("the same person's matters are shown, on the trail, but never a secret one or one handed over", async (t) => {
+test('looking up a person’s matters is recorded in the audit trail and never returns secret or handed-over matters', async (t) => {
   const {officer, governor, matter, deps} = await centreOffice(t)
   const open = await matter()
   await matter({petitionerKind: 'secret', what: 'มีบ่อนท้ายหมู่บ้าน', title: 'บ่อน', topic: 'บ่อนการพนัน'})
@@ -80,7 +80,7 @@ test("the same person's matters are shown, on the trail, but never a secret one 
   )
 })
 
-test('a correction keeps the former text, and the second of two tabs is told', async (t) => {
+test('a correction keeps the former text, and a stale second tab gets a conflict', async (t) => {
   const {officer, head, matter} = await centreOffice(t)
   const {address: path, page} = await matter({channel: 'ช่องทางที่เลิกใช้'})
   const sent = {...least, channel: 'ช่องทางที่เลิกใช้', place: 'หนองสูง ภูวง', receivedOn: '5/1/2570', version: '1'}

@@ -6,7 +6,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 
 onceOf(test)(
-  'the example has matters of two years and old ones to destroy, seven districts and every state, which audit finds counted',
+  'the demo data has matters of two years, old matters for disposal, seven districts and every status, and auditors see their counts',
   async (t) => {
     t.timeout(120_000)
     const deps = await seeded(t, exampleProvince)

@@ -22,13 +22,13 @@ type Page = {
 }
 const visitsIn = (page: Page) => page.sections.main.flatMap(({model}) => model.visits ?? [])
 
-quick(test)('coordinates are read as phones write them, and refused when they are the wrong way round', (t) => {
+quick(test)('coordinates are parsed in the formats that phones use, and rejected if latitude and longitude are swapped', (t) => {
   for (const typed of ['16.5453,104.7235', '๑๖.๕๔๕๓ ๑๐๔.๗๒๓๕', '(16.5453° N, 104.7235° E)'])
     t.is(readCoordinates(typed), '16.545300, 104.723500')
   for (const typed of ['104.7235, 16.5453', '16.5', '16.5, 181.0', 'ข้างวัด']) t.is(readCoordinates(typed), null)
 })
 
-test('a site visit is recorded with its pictures, corrected once by two tabs, and printed', async (t) => {
+test('a site visit is recorded with pictures, corrected and printed, and a stale second tab cannot overwrite it', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
   const {address: path, page, put} = await matter()
   const add = `${path}/visits/new`
@@ -55,7 +55,7 @@ test('a site visit is recorded with its pictures, corrected once by two tabs, an
   t.is((await officer.post(add, visit)).status, 409)
 })
 
-test("a third person's data are hidden in a site visit too", async (t) => {
+test('redacting a third party’s data also covers site visits', async (t) => {
   const {head, matter} = await centreOffice(t)
   const {address: path} = await matter()
   await send(t, head, `${path}/visits/new`, {...visit, found: 'นายสมปอง ทองดี ป่วยติดเตียง'})
@@ -63,7 +63,7 @@ test("a third person's data are hidden in a site visit too", async (t) => {
   t.notRegex((await head.get(path)).text, /สมปอง/)
 })
 
-/** A matter that was offered to a fact-finding committee, whose meeting is today. */
+/** Sets up a matter that was proposed to a fact-finding committee, which meets today. */
 async function offered(t: ExecutionContext) {
   const office = await centreOffice(t)
   const {deps, province, officer} = office
@@ -95,7 +95,7 @@ const traces = async (who: Client, addresses: string[]) =>
     await Promise.all(addresses.map(async (at) => (/เกี่ยงกัน|ป่าไร่|ร่วมกันซ่อม/.test((await who.get(at)).text) ? at : [])))
   ).flat()
 
-test('a committee decides a hard matter without its petitioner, and keeps nothing readable once HR has it', async (t) => {
+test('a committee decides a matter without seeing its petitioner, and can read nothing of it after a handover to HR', async (t) => {
   const {officer, secretary, seats, meeting, place, address: path, put} = await offered(t)
   const item = await place()
   t.notRegex((await secretary.get(item)).text, /บัวลา/)
@@ -119,7 +119,7 @@ test('a committee decides a hard matter without its petitioner, and keeps nothin
   t.deepEqual(await traces(secretary, pages), [])
 })
 
-test('a secretary whom a matter concerns loses its offer, or its item', async (t) => {
+test('a secretary whom a matter concerns loses access to its agenda proposal or agenda item', async (t) => {
   const nameOf = async (who: Client) => /ผู้ทดสอบ \w{6}/.exec((await who.get('/')).text)?.[0] ?? ''
   for (const isPlaced of [false, true]) {
     const {deps, officer, secretary, meeting, place, address: path, province} = await offered(t)
@@ -136,7 +136,7 @@ test('a secretary whom a matter concerns loses its offer, or its item', async (t
   }
 })
 
-test('a matter that concerns somebody is offered as a secret one, with his name', async (t) => {
+test('a matter that concerns someone is proposed to a committee as secret, with that person’s name', async (t) => {
   const {deps, province, officer, matter} = await centreOffice(t)
   const {id, address: path} = await matter()
   await send(t, officer, `${path}/concern`, {named: 'governor', version: '1'})
@@ -148,7 +148,7 @@ test('a matter that concerns somebody is offered as a secret one, with his name'
 })
 
 for (const form of ['concern', 'handover'])
-  test(`an open item becomes secret, with its papers, after the ${form} form of its matter`, async (t) => {
+  test(`an agenda item and its attachments become secret when its matter’s ${form} form is submitted`, async (t) => {
     const {deps, officer, secretary, place, address: path} = await offered(t)
     await secretary.upload(`${await place()}/papers`, {}, pdfNamed('สำนวน.pdf'))
     t.true(await isStoredPlain(deps, 'สำนวน'))
@@ -158,7 +158,7 @@ for (const form of ['concern', 'handover'])
     t.deepEqual(await deps.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
   })
 
-test('a member leaves the room for a matter that is found to concern him after it was offered', async (t) => {
+test('a member is recused if a matter is found to concern them after it was proposed to the committee', async (t) => {
   for (const isPlaced of [false, true]) {
     const {deps, officer, place, address: path, province, seats} = await offered(t)
     const officialId = await officialIn(deps, province, {firstName: 'กรรมการ', surname: 'ที่ถูกร้อง'})
@@ -175,7 +175,7 @@ test('a member leaves the room for a matter that is found to concern him after i
   }
 })
 
-test('a matter that is handed over leaves the secretary, or the agenda', async (t) => {
+test('handing a matter over to HR withdraws its agenda proposal or agenda item', async (t) => {
   const waiting = await offered(t)
   await waiting.put({state: 'handed-over'})
   t.is((await waiting.secretary.getJson('/meetings/offers')).json().total, 0)
@@ -186,7 +186,7 @@ test('a matter that is handed over leaves the secretary, or the agenda', async (
   t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
-test('the item of a consumer’s dispute is closed to its committee too once HR has the matter', async (t) => {
+test('a consumer dispute’s agenda item is also hidden from the committee after a handover to HR', async (t) => {
   const {deps, secretary, place, put} = await offered(t)
   const item = await place()
   await deps.db.updateTable('agendaOffer').set({subject: 'ConsumerDispute'}).execute()
@@ -197,7 +197,7 @@ test('the item of a consumer’s dispute is closed to its committee too once HR 
   t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
-test('what waits for a committee hides a third person too, and leaves when the matter is withdrawn', async (t) => {
+test('redaction covers a matter’s pending agenda item, and withdrawing the matter withdraws the item', async (t) => {
   const {deps, head, secretary, place, address: path} = await offered(t)
   const item = await place()
   await send(t, head, `${path}/hiding`, {phrases: 'เกี่ยงกัน', reason: 'เจ้าตัวขอ'})
@@ -206,7 +206,7 @@ test('what waits for a committee hides a third person too, and leaves when the m
   t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
-test('the visits of a matter go to HR with it', async (t) => {
+test('a matter’s site visits move to the HR docket on handover', async (t) => {
   const {deps, officer, as, matter} = await centreOffice(t)
   const hr = await as('hr-head')
   const {address: path} = await matter()
@@ -222,7 +222,7 @@ test('the visits of a matter go to HR with it', async (t) => {
   t.regex((await hr.get(docketPath(docketId))).text, /คอสะพานทรุด/)
 })
 
-test('a secretary may not place the offer of a matter that concerns his other office', async (t) => {
+test('a secretary cannot add a matter to the agenda if it concerns another position that they hold', async (t) => {
   const {deps, officer, address: path, province} = await offered(t)
   const offer = await deps.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
   const mayPlace = async () => {
@@ -234,7 +234,7 @@ test('a secretary may not place the offer of a matter that concerns his other of
   t.false(await mayPlace())
 })
 
-test('a secretary who takes up a barred post later reads neither the item nor its resolution', async (t) => {
+test('a secretary who later takes up an excluded position can read neither the item nor its resolution', async (t) => {
   const {deps, officer, secretary, seats, meeting, place, address: path, province} = await offered(t)
   const item = await place()
   await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
@@ -250,7 +250,7 @@ test('a secretary who takes up a barred post later reads neither the item nor it
   t.deepEqual(await traces(secretary.as(cookie), pages), [])
 })
 
-test('the note for a committee does not name a petitioner who was joined', async (t) => {
+test('the note for a committee cannot name the petitioner of a merged matter', async (t) => {
   const {deps, province, officer, matter} = await centreOffice(t)
   const lead = await matter()
   const joined = await matter({}, {name: 'นายสมปอง ทองดี', address: null, phone: null, email: null})

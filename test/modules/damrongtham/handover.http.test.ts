@@ -32,7 +32,7 @@ async function bothGroups(t: ExecutionContext) {
   return {...hr, ...(await petitionsIn(t, {...hr, officer: clerk})), clerk, lastDocket, write, matters, names}
 }
 
-test('a matter that is handed over is a docket, and the centre keeps number, day and when he was told', async (t) => {
+test('a handed-over matter becomes a docket, and the centre keeps only its number, date and notification date', async (t) => {
   const {deps, send, take, follow, clerk, head, chief, governor, lastDocket, matters, names} = await bothGroups(t)
   const one = await send(accusation)
   const again = await send(accusation)
@@ -78,7 +78,7 @@ test('a matter that is handed over is a docket, and the centre keeps number, day
   t.is((await follow(one.code, '/report')).reference, docket.reference)
 })
 
-test("'told on' comes back from the docket, and goes when the step is withdrawn", async (t) => {
+test('the date on which HR notified the petitioner is copied to the matter, and cleared when that step is withdrawn', async (t) => {
   const {deps, send, take, follow, clerk, head, lastDocket} = await bothGroups(t)
   const one = await send(accusation)
   await take(one, 'handover', handing)
@@ -116,7 +116,7 @@ test('HR sends a matter back under its number and code, and it can be handed ove
   t.is((await follow(one.code, '/report')).progress, 'received')
 })
 
-test('a docket becomes a matter when its sending to the centre is signed, without accused and witnesses', async (t) => {
+test('a docket becomes a matter, without its accused and witnesses, once its referral to the centre is signed', async (t) => {
   const {docket, matters, clerk} = await bothGroups(t)
   const one = await docket({witnesses: 'นายพยาน เห็นจริง', against: 'เจ้าหน้าที่การเงิน'})
   await one.take('screened', {end: 'service', words: 'เป็นเรื่องบริการ'})
@@ -129,7 +129,7 @@ test('a docket becomes a matter when its sending to the centre is signed, withou
   t.notRegex(text, new RegExp(`เห็นจริง|จำเลย|การเงิน|${one.reference}`))
 })
 
-test('no name crosses against his wish, and no text where a reader of matters is concerned', async (t) => {
+test('a referral to the centre omits the name if the complainant wants secrecy, and the text if it concerns someone who can read matters', async (t) => {
   const {nobody, write, matters, names, follow} = await bothGroups(t)
   const codes = []
   for (const more of [{}, {what: 'สอง', wantsSecrecy: true}, {what: 'สาม', named: ['governor']}]) {
@@ -155,7 +155,7 @@ const answerBy = async (deps: Deps, subject: string) => {
     .execute()
 }
 
-test('a hand-over does not start the 15 days anew, and what the centre told him counts', async (t) => {
+test('a handover does not restart the 15-day reply deadline, and the centre’s notification of the petitioner still counts', async (t) => {
   const {deps, send, take, rowOf, head, lastDocket} = await bothGroups(t)
   const silent = await send(accusation)
   const informed = await send({...accusation, title: 'อีกเรื่อง'})
@@ -170,7 +170,7 @@ test('a hand-over does not start the 15 days anew, and what the centre told him 
   t.true(text.includes(dueOn))
 })
 
-test('nor do they start anew when HR sends a complaint to the centre', async (t) => {
+test('the 15-day reply deadline does not restart when HR refers a complaint to the centre', async (t) => {
   const {deps, nobody, write, matters, follow, clerk, lastDocket} = await bothGroups(t)
   const {code} = (await nobody.postJson('/report', {...letter, ...writer})).json()
   const {receivedOn} = await lastDocket()
@@ -189,7 +189,7 @@ test('nor do they start anew when HR sends a complaint to the centre', async (t)
   t.deepEqual(await answerBy(deps, 'centre-matter'), [{dueOn}])
 })
 
-test('whom a matter or a docket is closed to, it stays closed to when it crosses', async (t) => {
+test('exclusions carry over when a matter becomes a docket or a docket becomes a matter', async (t) => {
   const {nobody, send, take, write, matters, colleague, chief, governor, lastDocket, deps} = await bothGroups(t)
   await colleague('รอง รักงาน', ['deputy-governor'])
   const one = await send(accusation)
@@ -205,7 +205,7 @@ test('whom a matter or a docket is closed to, it stays closed to when it crosses
   t.deepEqual([(await governor.get(path)).status, (await chief.get(path)).status], [404, 200])
 })
 
-test('a matter is closed to a relative of whom it accuses, as a docket is', async (t) => {
+test('a matter is hidden from a relative of the accused, as a docket is', async (t) => {
   const {send, take, head, chief, governor, accused} = await bothGroups(t)
   const entry = {kinship: 'spouse', relative: accused.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
   await head.post(`/personnel/officials/${chief.officialId}/entries/family`, entry)
@@ -214,7 +214,7 @@ test('a matter is closed to a relative of whom it accuses, as a docket is', asyn
   t.deepEqual([(await chief.get(one.address)).status, (await governor.get(one.address)).status], [404, 200])
 })
 
-test('a complaint that HR sends to the centre is closed to an officer there whom its text names', async (t) => {
+test('a complaint that HR refers to the centre is hidden from a centre officer whom its text names', async (t) => {
   const {nobody, write, matters, colleague, clerk} = await bothGroups(t)
   const named = await colleague('สมปอง ทองดี', ['centre-officer'])
   await nobody.postJson('/report', {...letter, ...writer, what: 'นายสมปอง ทองดี ไม่ยอมรับเรื่อง'})
@@ -223,7 +223,7 @@ test('a complaint that HR sends to the centre is closed to an officer there whom
   t.deepEqual([(await named.get(path)).status, (await clerk.get(path)).status], [404, 200])
 })
 
-test('what the centre handed over is neither reworded nor withdrawn by HR', async (t) => {
+test('HR can neither reword nor withdraw a complaint that the centre handed over', async (t) => {
   const {send, take, head, lastDocket} = await bothGroups(t)
   await take(await send(accusation), 'handover', handing)
   const {id} = await lastDocket()

@@ -7,7 +7,7 @@ const bun = {petitionerKind: 'person', name: 'นายบุญมา แสง
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
 const progress = (text: string) => ({what: 'progress', way: 'page', words: text})
 
-/** Two neighbours with a matter each; the first one's is sorted. */
+/** Sets up two neighbours with one matter each. The first matter has been triaged. */
 async function neighbours(t: ExecutionContext) {
   const links = await linkOffice(t)
   const office = {...links, ...(await petitionsIn(t, links))}
@@ -20,7 +20,7 @@ async function neighbours(t: ExecutionContext) {
   return {...office, a, b, join, read}
 }
 
-test('a joined petitioner reads nothing from before, and no name or house of another', async (t) => {
+test('the petitioner of a merged matter sees no earlier notifications, and no other petitioner’s name or house number', async (t) => {
   const {a, b, join, take, read, follow, head} = await neighbours(t)
   await take(a, 'telling', progress('จะไปพบนางคำมีวันจันทร์'))
   await join()
@@ -37,7 +37,7 @@ test('a joined petitioner reads nothing from before, and no name or house of ano
   t.deepEqual(await read(b), his)
 })
 
-test('a result is for all, and is told in the leading matter', async (t) => {
+test('a result can be notified only from the leading matter, and only to all petitioners', async (t) => {
   const {a, b, join, post} = await neighbours(t)
   await join()
   const result = {...progress('ซ่อมแล้ว'), what: 'result'}
@@ -56,7 +56,7 @@ test('the reason for closing names no other petitioner', async (t) => {
   t.notRegex((await follow(b.code)).closing, /คำมี/)
 })
 
-test('each says himself whether it helped, and is asked anew after a reopening', async (t) => {
+test('each petitioner gives their own feedback, and is asked again after a reopening', async (t) => {
   const {a, b, join, take, follow, head, deps} = await neighbours(t)
   await join()
   await take(a, 'closing', {outcome: 'solved', words: 'ซ่อมฝายแล้ว'}, head)
@@ -72,7 +72,7 @@ test('each says himself whether it helped, and is asked anew after a reopening',
   t.is((await answer(b, 'yes')).status, 200)
 })
 
-test('what he adds stands beside the leading matter, and goes with him when he is parted', async (t) => {
+test('a merged petitioner’s additions appear on the leading matter, and move back when the matters are separated', async (t) => {
   const {a, b, join, take, officer} = await neighbours(t)
   await join()
   await b.visitor.postJson('/tell/follow/words', {reference: b.reference, words: 'ข้าวตายสามไร่'})
@@ -88,7 +88,7 @@ test('what he adds stands beside the leading matter, and goes with him when he i
   t.deepEqual([await shown(a), (await shown(b)) >= 2], [0, true])
 })
 
-test('a joined petitioner withdraws his own matter alone', async (t) => {
+test('a withdrawal by a merged petitioner closes only their own matter', async (t) => {
   const {a, b, join, take, post, follow, head} = await neighbours(t)
   await join()
   t.is((await post(b, 'closing', {outcome: 'solved', words: 'แล้ว'}, head)).status, 409)
@@ -97,7 +97,7 @@ test('a joined petitioner withdraws his own matter alone', async (t) => {
   t.like(await follow(a.code), {progress: 'ours'})
 })
 
-test('when the first petitioner withdraws, the next one leads and the agency works on', async (t) => {
+test('when the leading petitioner withdraws, the next matter takes the lead and the referral continues', async (t) => {
   const {a, b, join, send, take, follow, rowOf, head, officer, district, linkAt} = await neighbours(t)
   const again = await send(kham)
   const c = await send({...bun, name: 'นายสาม ที่สาม'})
@@ -116,7 +116,7 @@ test('when the first petitioner withdraws, the next one leads and the agency wor
   t.is((await rowOf(c.id)).joinedToId, b.id)
 })
 
-test('nothing is joined to a matter that has its result or has ended', async (t) => {
+test('nothing can be merged into a matter that is closed or whose result has been notified', async (t) => {
   const {a, b, send, take, post, head, rowOf} = await neighbours(t)
   await take(a, 'telling', {...progress('ซ่อมแล้ว'), what: 'result'})
   t.is((await post(a, 'joining', {numbers: b.reference})).status, 409)
@@ -126,7 +126,7 @@ test('nothing is joined to a matter that has its result or has ended', async (t)
   t.notRegex((await head.get(a.address)).text, /\/joining/)
 })
 
-test('an urgent matter makes the one that it is joined to urgent', async (t) => {
+test('merging an urgent matter makes the leading matter urgent', async (t) => {
   const {a, take, matter, rowOf} = await neighbours(t)
   await take(a, 'joining', {ids: [(await matter({urgent: 1})).id]})
   t.is((await rowOf(a.id)).urgent, 1)

@@ -22,7 +22,7 @@ const states = async (office: Situation, rule: string) =>
     .map(({state}) => state)
     .filter((state) => state !== 'not-applicable')
 
-test('each reminder keeps its result after news and after the answer', async (t) => {
+test('each reminder keeps its compliance result after a progress report and after the answer', async (t) => {
   const office = await sentLetter(t)
   const {link, night, on, contact, owner} = office
   t.deepEqual(await states(office, reminderRule), [])
@@ -38,7 +38,7 @@ test('each reminder keeps its result after news and after the answer', async (t)
   t.deepEqual(await states(office, reminderRule), ['late', 'met', 'met', 'met'])
 })
 
-test('an overdue answer stays a breach unless the letter was withdrawn by its last day', async (t) => {
+test('an overdue answer stays a breach unless the referral was withdrawn by its due date', async (t) => {
   const office = await sentLetter(t)
   const {link, on, owner} = office
   on('2027-02-07')
@@ -48,7 +48,7 @@ test('an overdue answer stays a breach unless the letter was withdrawn by its la
   t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), [])
 })
 
-test('neither joining nor a late withdrawal removes an overdue reply to the petitioner', async (t) => {
+test('neither a merge nor a late withdrawal removes the breach of an overdue reply to the petitioner', async (t) => {
   const office = await triagedMatter(t)
   const {matter, on, sorted} = office
   const situation = {...office, subjectId: matter.id}
@@ -61,7 +61,7 @@ test('neither joining nor a late withdrawal removes an overdue reply to the peti
   t.deepEqual(await states(situation, answerRule), [])
 })
 
-test('a matter for HR that the centre solved without a reason stays misrouted', async (t) => {
+test('a matter that belonged with HR still breaches the routing rule if the centre solved it without a reason', async (t) => {
   const office = await triagedMatter(t)
   await office.matter.put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
   t.deepEqual(await states(office, 'interior/complaint-routed'), ['met'])
@@ -69,7 +69,7 @@ test('a matter for HR that the centre solved without a reason stays misrouted', 
   t.like(await checkedResults(office, 'interior/complaint-routed'), [{outcome: 'breached'}])
 })
 
-test('undated notices are met only if the sheet was saved in time, and a closed matter takes their date', async (t) => {
+test('undated consumer notices are met only if the sheet was saved in time, and their date can be added after the matter is closed', async (t) => {
   const office = await consumerDispute(t)
   const {deps, matter, on, take} = office
   const savedAt = (recordedAt: string) =>
@@ -95,7 +95,7 @@ test('a sheet that is sent without the date of the notices keeps the recorded da
   t.deepEqual(await states(office, noticeRule), ['late'])
 })
 
-test('a second meeting that was held in time can be entered after the time for mediation', async (t) => {
+test('a second mediation meeting that was held in time can be recorded after the mediation period', async (t) => {
   const office = await consumerDispute(t, 'again')
   office.on('2027-04-14')
   await office.take('invitation', {plannedOn: '2027-04-07', beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'})
@@ -103,7 +103,7 @@ test('a second meeting that was held in time can be entered after the time for m
   t.deepEqual(await states(office, 'consumer-protection/mediation-in-90-days'), ['met'])
 })
 
-test('a skipped explanation is a task until the decision, and its letter can be entered afterwards', async (t) => {
+test('a missed delay explanation is a task until the decision, and its letter can be recorded afterwards', async (t) => {
   const office = await permissionRequest(t)
   const {deps, on, take} = office
   on('2027-02-14')

@@ -10,7 +10,7 @@ import {quick} from '../../support/marks.ts'
 
 const labels = {words: 'เป็นที่สาธารณประโยชน์'}
 
-test('the answer is due 15 days after receipt, over holidays too', async (t) => {
+test('an agency’s answer is due 15 days after receipt, including holidays', async (t) => {
   const {contact, on, sorted} = await linkOffice(t)
   const saturdayNight = dayOfReceipt('2027-01-09', '20:00', '16:30', calendarOf([], [2027]))
   for (const [receivedOn, dueOn] of [
@@ -25,7 +25,7 @@ test('the answer is due 15 days after receipt, over holidays too', async (t) => 
   }
 })
 
-test('an unconfirmed letter counts as received after 7 days; only a paper proves a later day', async (t) => {
+test('an unacknowledged referral counts as received after 7 days, and only a receipt recorded from paper sets a later date', async (t) => {
   const {deps, officer, contact, on, sorted} = await linkOffice(t)
   const one = await (await sorted()).sent()
   const other = await (await sorted()).sent()
@@ -56,7 +56,7 @@ test('a silent agency is reminded on 10 and 25 February and 4 March, each time o
   t.is((await contact.get(`${link.address}/reminders/4`)).status, 404)
 })
 
-test('reminders of nights without a server are given afterwards, and news begins the count anew', async (t) => {
+test('reminders missed while the server was down are issued afterwards, and a progress report restarts the count', async (t) => {
   const {contact, night, sorted} = await linkOffice(t)
   const link = await (await sorted()).sent()
   const answered = await (await sorted()).sent()
@@ -70,7 +70,7 @@ test('reminders of nights without a server are given afterwards, and news begins
   t.is((await link.page()).entries[0].what, 'เตือนครั้งที่ 3')
 })
 
-quick(test)('each reminder follows the one before it by its own pause', (t) => {
+quick(test)('each reminder follows the previous one by its configured interval', (t) => {
   const pauses = fc.array(fc.integer({min: 1, max: 90}), {minLength: 3, maxLength: 3})
   const holds = fc.property(fc.nat(3000), pauses, (offset, pauses) => {
     const from = addDays('2024-01-01', offset)
@@ -83,7 +83,7 @@ quick(test)('each reminder follows the one before it by its own pause', (t) => {
   fc.assert(holds, {numRuns: 30, seed: 30})
 })
 
-test('a wrong agency names the right one, and the centre sends it on in one step', async (t) => {
+test('an agency that returns a referral can name the right agency, and the centre forwards it in one step', async (t) => {
   const {officer, contact, district, land, linkAt, sorted} = await linkOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.sent()
@@ -100,7 +100,7 @@ test('a wrong agency names the right one, and the centre sends it on in one step
   t.is((await contact.get(next.address)).status, 404)
 })
 
-test('a matter with two agencies is checked when both answers are', async (t) => {
+test('a matter referred to two agencies counts as checked only once both referrals are accepted or ended', async (t) => {
   const {officer, district, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const one = await matter.sent()
@@ -113,7 +113,7 @@ test('a matter with two agencies is checked when both answers are', async (t) =>
   t.deepEqual(await matter.stands(), ['checked', land])
 })
 
-test('a withdrawn matter ends its letters, signed or not, and is the centre’s when opened again', async (t) => {
+test('withdrawing a matter ends its signed and unsigned referrals, and reopening returns it to the centre', async (t) => {
   const {officer, contact, district, land, night, sorted} = await linkOffice(t)
   const matter = await sorted()
   const sent = await matter.sent()
@@ -132,7 +132,7 @@ test('a withdrawn matter ends its letters, signed or not, and is the centre’s 
   t.is((await matter.stands())[0], 'ours')
 })
 
-test('the letters of a joined matter work for the leading one, and no agency answers twice', async (t) => {
+test('a merged matter’s referrals move to the leading matter, and a duplicate referral to one agency is ended', async (t) => {
   const {district, land, sorted} = await linkOffice(t)
   const leading = await sorted()
   const joined = await sorted()
@@ -177,7 +177,7 @@ test('nothing of a letter shows once its matter is handed over to HR', async (t)
   }
 })
 
-test('the open letters of a merged agency reach its successor; those of a closed one come back', async (t) => {
+test('open referrals move to a merged agency’s successor, and return to the centre if the agency is closed', async (t) => {
   const {as, named, bySystem, district, land, night, sorted} = await linkOffice(t)
   const heir = named('ที่ทำการปกครองอำเภอดงหลวง').id
   const one = await sorted()
@@ -203,7 +203,7 @@ test('the open letters of a merged agency reach its successor; those of a closed
   t.is((await other.write()).status, 422)
 })
 
-test('a third person who is hidden in a matter is hidden in its letters and answers', async (t) => {
+test('redacting a third party in a matter also covers its referrals and answers', async (t) => {
   const {deps, head, contact, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const what = 'นายสมพร กั้นทาง <b>'

@@ -65,7 +65,7 @@ test('a draft is shown as returned only after its signer has sent it back', asyn
   t.deepEqual(await labels(), ['ส่งคืนให้แก้ไข', 'ส่งคืนให้แก้ไข'])
 })
 
-test('letters and reminders take the number of the registry, and a duplicate is asked back', async (t) => {
+test('letters and reminders take the number from the correspondence registry, and a duplicate number requires confirmation', async (t) => {
   const {link, sorted, on, night, officer, governor, contact} = await signedByPen(t, {letter: 'มห 0017.1/1450'})
   t.regex(await printedText(contact, `${link.address}/print`), /ที่ มห 0017.1\/1450/)
   const onScreen = await (await sorted()).sent()
@@ -119,7 +119,7 @@ test('the scan on an approval request opens only for the officer who has reveale
   t.deepEqual(await opens(), [404, 404, 404])
 })
 
-test('a name in the changes of the signer is read only after a reveal, and a correction keeps the changes', async (t) => {
+test('the signer’s changes are readable only after revealing the petitioner, and survive a correction', async (t) => {
   const {matter, link, officer, head, governor, contact} = await signedByPen(t, {signerChanges: 'เติมชื่อนางบัวลา ผาสุข'})
   const print = `${link.address}/print`
   const form = await rewording(t, officer, governor).linkOn(print, '/originals/')
@@ -140,7 +140,7 @@ test('a name in the changes of the signer is read only after a reveal, and a cor
   t.deepEqual(await showsChanges(), [false, false, false])
 })
 
-test('a name in a wording is refused without its surname, unless it has the surname of somebody else', async (t) => {
+test('edited wording is rejected if it contains the petitioner’s first name, unless a different surname follows', async (t) => {
   const {sorted, officer, governor} = await linkOffice(t)
   const link = await (await sorted({mayShare: 1})).proposed({asDraft: 'on'})
   const editor = await rewording(t, officer, governor).linkOn(link.address, 'service-link/')
@@ -171,7 +171,7 @@ test('a comment from paper is stored and shown without the name of the petitione
     for (const path of [page, `${page}/print`]) t.notRegex((await who.getJson(path)).text, /บัวลา/)
 })
 
-test('a comment on screen does not tell its signer which name is that of the petitioner', async (t) => {
+test('redaction of an on-screen comment does not reveal to its signer which name is the petitioner’s', async (t) => {
   const {sorted, officer, chief} = await linkOffice(t)
   const link = await (await sorted()).proposed()
   const page = `/decisions/${(await link.paper()).id}`
@@ -185,7 +185,7 @@ test('a comment on screen does not tell its signer which name is that of the pet
   t.regex((await chief.get(page)).text, /อ่านได้เฉพาะหน่วยงานผู้เสนอ/)
 })
 
-test('a comment on a recall reaches the trail without the name of the petitioner', async (t) => {
+test('the reason for a recall is recorded in the audit trail without the petitioner’s name', async (t) => {
   const {sorted, officer} = await linkOffice(t)
   const {id, version} = await (await (await sorted()).proposed()).paper()
   await officer.post(`/decisions/${id}/recall`, {version: String(version), reason: 'นางบัวลา ผาสุข ขอแก้ไข'})

@@ -56,7 +56,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
   )
 })
 
-test('letters are numbered as they are signed, without gaps or doubles, anew each year', async (t) => {
+test('letters are numbered on signing, without gaps or duplicates, and numbering restarts each year', async (t) => {
   const {officer, chief, on, sorted} = await linkOffice(t)
   const all = []
   for (let count = 0; count < 6; count += 1) all.push(await (await sorted()).proposed())
@@ -72,7 +72,7 @@ test('letters are numbered as they are signed, without gaps or doubles, anew eac
   t.like(await late?.row(), {year: 2571, number: 1})
 })
 
-test('a returned letter is corrected, and a colleague records its pen signature', async (t) => {
+test('a returned letter is corrected, and a colleague records its signature from paper', async (t) => {
   const {deps, head, officer, land, on, sorted} = await linkOffice(t)
   const link = await (await sorted()).proposed()
   await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
@@ -96,7 +96,7 @@ test('a returned letter is corrected, and a colleague records its pen signature'
   t.like(await link.row(), {state: 'sent', sentOn: '2027-01-18', number: 1})
 })
 
-test('an agency opens its own letters, and neither the matter nor the history', async (t) => {
+test('an agency can open only its own referrals, and neither the matter nor the history', async (t) => {
   const {as, contact, governor, district, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const link = await matter.sent()
@@ -115,7 +115,7 @@ test('an agency opens its own letters, and neither the matter nor the history', 
   t.is((await link.send(governor, 'answer', labels)).status, 403)
 })
 
-test('the informant is named to the agency alone, with consent, and is not kept in clear', async (t) => {
+test('the informant is named only to the agency and only with consent, and is not stored in plain text', async (t) => {
   const {deps, officer, governor, head, contact, on, sorted} = await linkOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.sent()
@@ -158,7 +158,7 @@ test('without consent only the head names the informant, with a reason, and neve
   t.is((await kept.send(head, 'disclosed', labels)).status, 409)
 })
 
-test('the seven exempt bodies are asked, and others are ordered', async (t) => {
+test('a referral to any of the seven exempt bodies is worded as a request, and to others as an order', async (t) => {
   const {officer, sorted} = await linkOffice(t)
   const matter = await sorted()
   const exempt = [
@@ -176,7 +176,7 @@ test('the seven exempt bodies are asked, and others are ordered', async (t) => {
   }
 })
 
-test('all that is wrong with a letter or a report is said at once, and a second tab loses nothing', async (t) => {
+test('all errors in a referral or a report are shown at once, and a conflicting submission keeps its input', async (t) => {
   const {officer, contact, matter: unsorted, district, sorted} = await linkOffice(t)
   const matter = await sorted()
   const wrong = await matter.write({agencyId: '', title: '', what: 'นาง บัวลา  ผาสุข แจ้งว่า', spot: 'โทร 0810000012'})
@@ -191,7 +191,7 @@ test('all that is wrong with a letter or a report is said at once, and a second 
   t.true(second.status === 409 && second.text.includes('คำตอบที่สอง'))
 })
 
-test('the action itself refuses an answer from somebody who only reads the letter', async (t) => {
+test('`enterAct` rejects an answer from a user with read-only access to the referral', async (t) => {
   const {deps, province, sorted} = await linkOffice(t)
   const {id} = await (await sorted()).sent()
   const {caller} = await person(deps, {roles: ['governor'], unitId: province})
@@ -200,7 +200,7 @@ test('the action itself refuses an answer from somebody who only reads the lette
   t.like(await t.throwsAsync(answering), {kind: 'forbidden'})
 })
 
-test('whoever only reads a letter cannot open its correction, and no token looks for a petitioner', async (t) => {
+test('a read-only user cannot open a referral’s correction form, and an API token cannot search for a petitioner', async (t) => {
   const {governor, officer, sorted} = await linkOffice(t)
   const link = await (await sorted()).sent()
   t.is((await governor.get(`${link.address}/correct`)).status, 403)
@@ -209,13 +209,13 @@ test('whoever only reads a letter cannot open its correction, and no token looks
   t.is((await (await programOf(officer)).post(...search)).status, 403)
 })
 
-test('whoever only reads a letter cannot open the form for its answer', async (t) => {
+test('a read-only user cannot open a referral’s answer form', async (t) => {
   const {governor, contact, sorted} = await linkOffice(t)
   const form = `${(await (await sorted()).sent()).address}/answer`
   t.deepEqual([(await contact.get(form)).status, (await governor.get(form)).status], [200, 403])
 })
 
-test('the mistyped day of a pen signature is corrected, and the letter keeps its number and its answer', async (t) => {
+test('correcting the date of a signature on paper keeps the letter’s number and answer', async (t) => {
   const {deps, head, contact, on, sorted} = await linkOffice(t)
   const onScreen = await (await sorted()).sent()
   const link = await (await sorted()).proposed()

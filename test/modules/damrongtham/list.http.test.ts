@@ -5,7 +5,7 @@ import {countQueries} from '../../support/queries.ts'
 const list = '/damrongtham/matters'
 const numbers = (items: {number: string}[]) => items.map(({number}) => Number.parseInt(number, 10))
 
-test('matters are found by parts of words, number and filters; one handed over only by number and state', async (t) => {
+test('matters are found by partial text, number and filters, but a handed-over matter only by number and status', async (t) => {
   const {officer, governor, matter} = await centreOffice(t)
   await matter()
   await matter({title: 'หนี้นอกระบบร้อยละ 20', what: 'ดอกเบี้ย 20%', topic: 'หนี้สิน', district: null, subdistrict: null})
@@ -34,7 +34,7 @@ test('matters are found by parts of words, number and filters; one handed over o
   t.notRegex((await governor.get(list)).text, /ปลัดเรียก/)
 })
 
-test('the desk shows the urgent and the oldest first, the list has pages, and neither asks more for more matters', async (t) => {
+test('the centre’s page lists urgent and oldest matters first, the list is paged, and neither runs more queries for more matters', async (t) => {
   const {deps, officer, matter} = await centreOffice(t)
   await matter()
   const queries = countQueries(deps)

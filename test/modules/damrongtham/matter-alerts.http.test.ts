@@ -3,7 +3,7 @@ import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {correct, reason} from '../../support/integrity/docket-corrections.ts'
 import {openAlerts} from '../../support/services/alerts.ts'
 
-test('hiding words and withdrawing a matter alert those above the centre, unless it concerns them', async (t) => {
+test('redacting text and withdrawing a matter alert the centre’s superiors, except those whom the matter concerns', async (t) => {
   const {matter, head, chief, governor} = await centreOffice(t)
   const {address} = await matter()
   t.is((await correct(head, `${address}/concern`, {named: 'head-of-office'})).status, 200)

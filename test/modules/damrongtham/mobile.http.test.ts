@@ -11,7 +11,7 @@ const plan = {onDay: '15/1/2570', place: 'ดอนตาล ป่าไร่'
 const health = serviceField('สุขภาพ')
 const law = serviceField('ให้คำปรึกษากฎหมาย')
 
-test('an outing is planned, postponed, cancelled and planned again, and has no result before its day', async (t) => {
+test('a mobile service day can be planned, postponed, cancelled and rescheduled, and takes no result before its date', async (t) => {
   const {officer, governor, contact} = await centreOffice(t)
   const wrong = await officer.postJson(`${mobile}/new`, {...plan, onDay: '15/1/2590', place: 'ลอนดอน', villages: ''})
   t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['onDay', 'place', 'villages'])
@@ -30,7 +30,7 @@ test('an outing is planned, postponed, cancelled and planned again, and has no r
   t.deepEqual([(await governor.get(`${outing}/edit`)).status, (await contact.get(outing)).status], [403, 404])
 })
 
-test('the year adds up the people of its outings, each once and by service', async (t) => {
+test('the annual summary totals the people served on mobile service days, overall and by service', async (t) => {
   const {officer} = await centreOffice(t)
   const add = (onDay: string) => send(t, officer, `${mobile}/new`, {...plan, onDay})
   const first = await add('1/10/2569')
@@ -57,7 +57,7 @@ test('the year adds up the people of its outings, each once and by service', asy
   for (const page of [mobile, first]) t.is((await officer.get(`${page}/print?as=word`)).status, 200)
 })
 
-test('a matter taken at an outing is tied to it once, is never refused for it, and leaves it for HR', async (t) => {
+test('a matter is linked to its mobile service day once, is accepted even if that day is unknown, and is unlinked on handover to HR', async (t) => {
   const {officer, matter} = await centreOffice(t)
   const outing = await send(t, officer, `${mobile}/new`, plan)
   const id = outing.split('/').at(-1) ?? ''
@@ -76,7 +76,7 @@ test('a matter taken at an outing is tied to it once, is never refused for it, a
   t.is((await officer.getJson(mobile)).json().totals.matters, 1)
 })
 
-test('the villages of an outing are corrected', async (t) => {
+test('the villages of a mobile service day can be corrected', async (t) => {
   const {officer} = await centreOffice(t)
   const outing = await send(t, officer, `${mobile}/new`, plan)
   await send(t, officer, `${outing}/edit`, {...plan, villages: 'บ้านนามน หมู่ 5', version: '1'})

@@ -9,7 +9,7 @@ const paper = (month: string) => `/damrongtham/reports/from-paper?month=${month}
 const sending = (month: string) => `/damrongtham/reports/sending?month=${month}`
 const sent = {sentOn: '5/11/2569', letterNumber: 'มห 1/1', version: '0'}
 
-test('every month since the records begin is owed, numbered here or not', async (t) => {
+test('a report is due for every month since the records start date, whether it is numbered in Mukda or on paper', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
   await matter({receivedOn: '2026-10-01'})
   await recordsBegin(deps, 'records.centre', '2026-10-15')
@@ -24,7 +24,7 @@ test('every month since the records begin is owed, numbered here or not', async 
   await send(t, officer, paper('2026-11'), {...sent, sentOn: '10/12/2569'})
   t.deepEqual(await outcomesOn(deps, rule, '2027-02-11'), ['met', 'met', 'breached', 'breached', 'due'])
 
-  // as reports are stored that were numbered before the rule existed
+  // Simulates reports that were numbered before the rule existed.
   await deps.db.updateTable('centreReport').set({firstSentOn: null}).execute()
   t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met', 'met', 'due'])
 })
@@ -38,7 +38,7 @@ test('a report that falls due just after the records begin can be recorded from 
   t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met', 'due'])
 })
 
-test('the centre records a sending on paper once, of a month that is over, and corrects it', async (t) => {
+test('the centre can record a report sent on paper once per completed month, and can correct it', async (t) => {
   const {officer, governor, matter} = await centreOffice(t)
   await matter({receivedOn: '2026-10-01'})
   for (const sentOn of ['30/10/2569', '16/1/2570']) {

@@ -43,7 +43,7 @@ async function movingIn(t: ExecutionContext) {
   return {...office, send, matters, links}
 }
 
-test('open matters come with their numbers and true days, once, and without a false breach or reminder', async (t) => {
+test('open matters are imported once with their numbers and actual dates, and cause no false breach or reminder', async (t) => {
   const {send, matters, links, deps, bySystem, night, contact, officer} = await movingIn(t)
   await bySystem((tx) => changeSettings(tx, 'เริ่มใช้', {'records.centre': '2027-01-15'}))
   t.true((await officer.get(openingPath)).text.includes('example.xlsx'))
@@ -72,7 +72,7 @@ test('open matters come with their numbers and true days, once, and without a fa
   t.is((await deps.db.selectFrom('paperRecord').select('id').execute()).length, 7)
 })
 
-test('all wrong rows are named, and nothing is imported', async (t) => {
+test('an import with invalid rows reports each of them and imports nothing', async (t) => {
   const {send, matters} = await movingIn(t)
   const {status, text} = await send([
     bridge,

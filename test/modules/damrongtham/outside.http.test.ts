@@ -27,7 +27,7 @@ async function office(t: ExecutionContext) {
   }
 }
 
-test('a matter waits until it is ticked for that system, and again when it changes', async (t) => {
+test('a matter is listed for entry in an external system until it is ticked off, and again when it changes', async (t) => {
   const {matter, officer, waiting} = await office(t)
   const {id, put, address: page} = await matter()
   await (await matter()).put({state: 'handed-over'})
@@ -46,7 +46,7 @@ test('a matter waits until it is ticked for that system, and again when it chang
   t.like(await waiting(), [{id, was: 'มห-12'}], 'he keyed it as it was before')
 })
 
-test('two matters never have one number, and a second tab is told', async (t) => {
+test('two matters cannot share an external reference number, and a stale second tab gets a conflict', async (t) => {
   const {matter, officer, numbered} = await office(t)
   const one = await matter()
   const other = await matter()
@@ -60,7 +60,7 @@ test('two matters never have one number, and a second tab is told', async (t) =>
   t.deepEqual(await numbered(), ['A1', null])
 })
 
-test('the columns are chosen once, name no petitioner, and are read back', async (t) => {
+test('the export uses the configured columns, names no petitioner, and can be imported again', async (t) => {
   const {matter, officer, exported, upload, send, numbered} = await office(t)
   await matter({title: '=1+1'})
   t.is((await officer.post(`${path}/columns`, {title: 'ก', topic: 'ก', version: '0'})).status, 422)
@@ -80,7 +80,7 @@ test('the columns are chosen once, name no petitioner, and are read back', async
 
 const head = 'เลขที่เรื่อง,วันที่รับเรื่อง,เรื่อง,ตำบล,ชื่อผู้ร้อง'
 
-test('an imported row is never a second matter', async (t) => {
+test('importing a row never duplicates an existing matter', async (t) => {
   const {matter, send, numbered, waiting, deps} = await office(t)
   await matter()
   await matter({title: 'ไฟดับ', receivedOn: '2027-01-05'})
@@ -127,7 +127,7 @@ test('the workbook for another system does not name a secret petitioner in a tit
   t.regex(sheet?.rows.flatMap(({cells}) => cells.map(textOf)).join() ?? '', /นาง\[ปกปิด\]ร้องเรื่องถนน/)
 })
 
-test('the workbook for another system has no words of a matter that is closed to somebody here', async (t) => {
+test('the workbook for another system omits the text of a restricted matter', async (t) => {
   const {matter, exported} = await office(t)
   await matter({title: 'ผู้ว่าฯ รับสินบน', what: 'สินบนสองแสน', spot: 'ห้องรับสินบน'})
   await matter({title: 'ปลัดอำเภอเรียกสินบน', centreOnly: 1})

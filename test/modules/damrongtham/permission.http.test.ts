@@ -42,7 +42,7 @@ async function counter(t: ExecutionContext) {
   return {...office, first, on}
 }
 
-test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and 30 March', async (t) => {
+test('a 15-day application complete on 1 March is due on 16 March, and delay explanations are due on 23 and 30 March', async (t) => {
   const {first, on} = await counter(t)
   const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
   const last = await on('2027-03-16')
@@ -73,13 +73,13 @@ test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and
   t.deepEqual(await dues(), {})
 })
 
-test('when a rule counts working days instead, the task and the result name the same later day', async (t) => {
+test('when a rule counts working days, the task and the compliance result have the same, later due date', async (t) => {
   const office = await counter(t)
   await (await office.on('2027-03-24')).take(`${office.first}/request`, {...applicant, receivedOn: '24/3/2570'})
   const shipped = await office.on('2027-04-09')
   t.is((await shipped.dues()).delay, '2027-04-15')
 
-  // another list of modules has a catalogue of its own
+  // A copy of the module list gets its own rule library, so the change below affects no other test.
   const deps = {...shipped.deps, modules: [...shipped.deps.modules]}
   const id = 'public-sector-development/permission-delay-explained'
   const rules = catalogueOf(deps).rules as Map<string, Rule>
@@ -93,7 +93,7 @@ test('when a rule counts working days instead, the task and the result name the 
   t.is((await tasksOf(deps, office, 'permission.due.')).delay, '2027-04-22')
 })
 
-test('one letter does not wipe out twelve weeks of silence', async (t) => {
+test('one delay letter does not clear twelve weeks of missed explanations', async (t) => {
   const {first, on} = await counter(t)
   const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
   const {deps, take} = await on('2027-06-10')
@@ -106,7 +106,7 @@ test('one letter does not wipe out twelve weeks of silence', async (t) => {
   t.deepEqual(await states(), ['late', 'late', ...Array(9).fill('past')])
 })
 
-test('gaps are noted at once, no other paper is asked for later, and a request keeps its edition', async (t) => {
+test('missing documents are listed at receipt, no others can be requested later, and an application keeps its version of the manual', async (t) => {
   const {first, on, deps, governor, contact} = await counter(t)
   const {officer, take, dues} = await on('2027-01-15')
   const form = {...applicant, receivedOn: '11/1/2570', papers: ['คำขอ']}
@@ -135,7 +135,7 @@ test('gaps are noted at once, no other paper is asked for later, and a request k
   t.notRegex(JSON.stringify(stored), /089-000-0077/)
 })
 
-test('anybody reads the current edition of a manual, until it is withdrawn', async (t) => {
+test('anyone can read the current version of a citizens’ manual until it is withdrawn', async (t) => {
   const {first, officer, nobody} = await counter(t)
   const {location} = await officer.post(`${first}/edition`, {...manual, days: '45', papers: 'โฉนด'})
   const {text} = await nobody.get('/tell/manuals')
@@ -145,7 +145,7 @@ test('anybody reads the current edition of a manual, until it is withdrawn', asy
   t.deepEqual((await nobody.getJson('/tell/manuals')).json().manuals, [])
 })
 
-test('a request whose papers do not come is returned, but not before its day', async (t) => {
+test('an application with missing documents can be returned only after the deadline for supplying them', async (t) => {
   const {first, on} = await counter(t)
   const early = await on('2027-01-20')
   const at = await early.take(`${first}/request`, {
@@ -160,7 +160,7 @@ test('a request whose papers do not come is returned, but not before its day', a
   t.regex((await officer.get(`${at}/papers/result`)).text, /21 มกราคม[\s\S]*ขอคืนคำขอ[\s\S]*แผนที่/)
 })
 
-test('the example has requests under way and ended, and one can be withdrawn', async (t) => {
+test('the demo data has open and ended permit applications, and one can be withdrawn', async (t) => {
   const {deps, bySystem, officer} = await centreOffice(t)
   await bySystem((tx) => permissionDemo(tx, deps))
   const listed = async (query = '') => (await officer.getJson(requestsPath + query)).json().items

@@ -13,11 +13,11 @@ import {jpeg, maker, pdf} from '../../support/telling-files.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
 
-test('matters that an earlier version joined are separated, and files and letters of secret petitioners protected', async (t) => {
+test('the upgrade separates petitioners’ data in previously merged matters, and protects the files and letters of secret petitioners', async (t) => {
   const office = await linkOffice(t)
   const {deps, bySystem, matter, sorted} = office
   const {follow, rowOf} = await petitionsIn(t, office)
-  // these write as that version did
+  // These functions write data as the earlier release did.
   const change = ({id}: {id: string}, changes: Partial<MatterTable>, verb: string) =>
     bySystem(async (tx) => matters.change(tx, await matters.locked(tx, id, null), changes, verb))
   const join = (one: {id: string}, {id}: {id: string}) => change(one, {state: 'joined', joinedToId: id}, 'joined')
@@ -83,7 +83,7 @@ test('matters that an earlier version joined are separated, and files and letter
 })
 
 for (const format of earlyFormats)
-  test(`the petitioners of format ${format} are protected at the first start`, async (t) => {
+  test(`the job that protects petitioners runs at the first startup after an upgrade from format ${format}`, async (t) => {
     const {db} = await upgraded(await releasedDatabase(t, format))
     const jobs = await db
       .selectFrom('job')

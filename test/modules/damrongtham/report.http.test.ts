@@ -42,7 +42,7 @@ const life = fc.record({
   ),
 })
 
-test('the table of every month and year equals a count made apart', async (t) => {
+test('every monthly and annual report table matches an independent count', async (t) => {
   const {matter, on, report} = await office(t)
   const lives = []
   for (const {start, topic, nature, steps} of fc.sample(life, {seed: 30, numRuns: 80})) {
@@ -92,7 +92,7 @@ test('the table of every month and year equals a count made apart', async (t) =>
   }
 })
 
-test('an end that is entered late counts in its own month', async (t) => {
+test('a closing that is recorded late counts in the month of its closing date', async (t) => {
   const {matter, on, report} = await office(t)
   const {id} = await matter({receivedOn: '2026-11-20'})
   await on('2027-01-05', id, {state: 'answered'})
@@ -102,7 +102,7 @@ test('an end that is entered late counts in its own month', async (t) => {
   t.like((await report('month=2027-01')).counts.total, {all: 0})
 })
 
-test('a matter that went to HR leaves no topic in the past', async (t) => {
+test('handing a matter over to HR also removes its topic from past reports', async (t) => {
   const {matter, on, report, deps} = await office(t)
   const {id} = await matter({receivedOn: '2026-11-20'})
   await on('2027-01-05', id, {state: 'handed-over', topic: null})
@@ -110,12 +110,12 @@ test('a matter that went to HR leaves no topic in the past', async (t) => {
   t.deepEqual(await deps.db.selectFrom('matterStanding').select('topic').distinct().execute(), [{topic: null}])
 })
 
-quick(test)('a period that cannot be read or has not begun is the present month', (t) => {
+quick(test)('an invalid or future period defaults to the current month', (t) => {
   for (const params of [{month: '2027-02'}, {month: '2026-13'}, {month: '0000-01'}, {year: '2571'}, {year: 'x'}])
     t.deepEqual(periodOf(params, '2027-01-15'), {year: 2570, month: '2027-01', from: '2027-01-01', until: '2027-01-15'})
 })
 
-quick(test)('no total of the chart gives a small number away', (t) => {
+quick(test)('no suppressed small count can be derived from the chart’s totals', (t) => {
   const places = ['ก', 'ข', 'ค'].map((district) => ({district, subdistricts: ['1', '2', '3']}))
   const counts = fc.array(fc.integer({min: 0, max: 9}), {minLength: 9, maxLength: 9})
   for (const some of fc.sample(counts, {seed: 30, numRuns: 300})) {
@@ -135,7 +135,7 @@ quick(test)('no total of the chart gives a small number away', (t) => {
   }
 })
 
-test('memo, letter, Word and workbook say what the page says', async (t) => {
+test('the memorandum, letter, Word file and workbook have the same figures as the report page', async (t) => {
   const {matter, officer} = await office(t)
   await matter()
   await matter({receivedOn: '2026-12-01'})
@@ -150,7 +150,7 @@ test('memo, letter, Word and workbook say what the page says', async (t) => {
   t.true(rows?.includes('ถนน น้ำ และไฟฟ้า 1 0 0 0 0 0 0 0 0 1 1 2 2 0 0'))
 })
 
-test('internal audit reads numbers by agency and topic, also where it scores risks, and never a matter', async (t) => {
+test('auditors see counts by agency and topic, including on the risk pages, but never a matter', async (t) => {
   const {matter, as, district, named} = await office(t)
   const auditor = await as('auditor')
   const first = await matter()

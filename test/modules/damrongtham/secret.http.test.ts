@@ -34,7 +34,7 @@ async function centre(t: ExecutionContext) {
   return {...office, reachedBy, sealed, secret, write}
 }
 
-test('a file that may tell who an unnamed petitioner is reaches the head alone, after a reason', async (t) => {
+test('a file that may identify an anonymous petitioner is available only to the head, after stating a reason', async (t) => {
   const {send, officer, head, governor, reachedBy, sealed} = await centre(t)
   const {visitor, reference, address} = await send()
   await visitor.upload('/tell/follow/files', {reference}, [commented, photo])
@@ -58,7 +58,7 @@ test('a file that may tell who an unnamed petitioner is reaches the head alone, 
   t.is((await head.get(`${other.address}/reveal/files/${id}`)).status, 404)
 })
 
-test('a secret petitioner can have a file sealed that shows him; a named one sends his openly', async (t) => {
+test('a secret petitioner can have an identifying file sealed, and a named petitioner’s files are not sealed', async (t) => {
   const {send, sealed} = await centre(t)
   const named = await send(byName)
   await named.visitor.upload('/tell/follow/files', {reference: named.reference}, commented)
@@ -68,7 +68,7 @@ test('a secret petitioner can have a file sealed that shows him; a named one sen
   t.is((await sealed()).length, 1)
 })
 
-test('files of the desk are cleaned or sealed, also when he asks for secrecy later', async (t) => {
+test('files uploaded by the centre are sanitised or sealed for a secret petitioner, even if secrecy is requested later', async (t) => {
   const {officer, deps, reachedBy, take} = await centre(t)
   const entry = {what: 'ฝายแตก', channel: 'จดหมาย', nature: 'complaint', name: kham.name}
   for (const petitionerKind of ['secret', 'person']) {
@@ -97,7 +97,7 @@ test('sealed files are destroyed with their matter', async (t) => {
   t.deepEqual(await sealed(), [])
 })
 
-test('a Service Link is refused with his first name, surname, number or house, and says which words', async (t) => {
+test('a referral containing a secret petitioner’s first name, surname, phone or house number is rejected, and the error quotes the match', async (t) => {
   const {secret, write} = await centre(t)
   const one = await secret()
   for (const what of ['ดิฉันนางคำมี อยู่บ้านนาทดลอง', 'ครอบครัวทองดีเดือดร้อน', 'โทร +๖๖ ๘๑ ๐๐๐ ๐๐๔๕', 'บ้านเลขที่ ๔๕/๒ น้ำท่วม'])
@@ -109,7 +109,7 @@ test('a Service Link is refused with his first name, surname, number or house, a
   t.is((await write(one, {...ordinary, namesake: 'yes'})).status, 201)
 })
 
-test('a Service Link asks about the bare first name of a secret petitioner in running text', async (t) => {
+test('a referral requires confirmation if a secret petitioner’s first name appears without a title in running text', async (t) => {
   const {secret, sorted, write} = await centre(t)
   const one = await secret()
   const what = 'ที่นาที่คำมีทำกินถูกบุกรุก'
@@ -119,7 +119,7 @@ test('a Service Link asks about the bare first name of a secret petitioner in ru
   t.is((await write(await sorted(), {what: 'ที่นาที่บัวลาทำกินถูกบุกรุก'})).status, 201, 'she is not secret')
 })
 
-test('neither a letter nor a word to the agency names a secret petitioner who was joined', async (t) => {
+test('neither a referral nor a message to the agency can name the secret petitioner of a merged matter', async (t) => {
   const {secret, sorted, take, write, officer} = await centre(t)
   const lead = await sorted()
   await take(lead, 'joining', {ids: [(await secret()).id]})
@@ -128,7 +128,7 @@ test('neither a letter nor a word to the agency names a secret petitioner who wa
   t.is((await link.send(officer, 'ended', {words: 'นางคำมีได้น้ำแล้ว'})).status, 422)
 })
 
-test('a letter that went out loses his name when he asks for secrecy', async (t) => {
+test('the petitioner’s name is redacted from a sent referral when they ask for secrecy', async (t) => {
   const {sorted, take, contact} = await centre(t)
   const one = await sorted({mayShare: 1})
   const link = await one.sent({what: 'นางบัวลาแจ้งว่าถนนขาด'})

@@ -13,7 +13,7 @@ const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`
 const sheetOf = async (who: Client, path: string) =>
   /<main[\s\S]*<\/main>/.exec((await who.get(path)).text)?.[0].replace(/<[^>]+>/g, '') ?? ''
 
-/** December has two matters. */
+/** Sets up a centre that received two matters in December. */
 async function office(t: ExecutionContext) {
   const all = await linkOffice(t)
   const {officer, matter} = all
@@ -29,7 +29,7 @@ async function office(t: ExecutionContext) {
   return {...all, first, form, send, page}
 }
 
-test('a month stays as it was sent, with what was entered later beside it', async (t) => {
+test('a sent monthly report stays unchanged, and later entries are shown beside it as differences', async (t) => {
   const {deps, matter, officer, governor, send, page, on} = await office(t)
   t.is((await send()).status, 303)
   const papers = () => Promise.all(['/memo', '/letter', '/print'].map((end) => sheetOf(governor, december(end))))
@@ -58,7 +58,7 @@ test('a month stays as it was sent, with what was entered later beside it', asyn
   t.is((await officer.getJson(`${december()}&view=today`)).json().counts.total.received, 3)
 })
 
-test('a month before the first matter is not known, and cannot be reported as empty', async (t) => {
+test('a month before the first matter has unknown figures and cannot be reported as empty', async (t) => {
   const {officer} = await office(t)
   const november = (end = '') => `/damrongtham/reports${end}?month=2026-11`
   for (const end of ['', '/memo']) {
@@ -68,7 +68,7 @@ test('a month before the first matter is not known, and cannot be reported as em
   t.is((await officer.postJson(november('/sending'), {})).status, 409)
 })
 
-test('a correction needs a difference and a reason, gets new numbers, and leaves the first edition', async (t) => {
+test('a corrected report requires a difference and a reason, gets new document numbers, and keeps the first version', async (t) => {
   const {matter, governor, send, page} = await office(t)
   await send()
   t.is((await send({version: '1', reason: 'ส่งซ้ำ'})).status, 409)
@@ -82,7 +82,7 @@ test('a correction needs a difference and a reason, gets new numbers, and leaves
   t.regex(await sheetOf(governor, `${december('/memo')}&edition=1`), /0017\.1\/1.*รับใหม่ 2 เรื่อง/s)
 })
 
-test('only the centre sends, only a period that has ended, and only the numbers that it saw', async (t) => {
+test('only the centre can send a report, only for a completed period, and only with the figures that the form showed', async (t) => {
   const {deps, matter, officer, governor, contact, form} = await office(t)
   const seen = await form()
   t.is((await governor.post(december('/sending'), seen)).status, 403)
@@ -96,7 +96,7 @@ test('only the centre sends, only a period that has ended, and only the numbers 
   t.is((await officer.post('/damrongtham/reports/sending?year=2569', {})).status, 303)
 })
 
-test('what differs from the sent table tells neither a matter nor its topic', async (t) => {
+test('the differences from a sent report reveal neither a matter nor its topic', async (t) => {
   const {deps, officer, governor, first, send, page} = await office(t)
   await send()
   const before = await page()
@@ -109,7 +109,7 @@ test('what differs from the sent table tells neither a matter nor its topic', as
   t.false(JSON.stringify(await deps.db.selectFrom('centreReport').selectAll().execute()).includes(first.id))
 })
 
-test('a month whose sending is not on record says that its numbers are those of today', async (t) => {
+test('a past month with no recorded report says that its figures are as of today', async (t) => {
   const {governor, page} = await office(t)
   t.is((await page()).sent, null)
   for (const end of ['', '/memo']) t.regex((await governor.get(december(end))).text, /ระบบไม่มีบันทึกการส่งรายงานของงวดนี้/)
@@ -140,7 +140,7 @@ test('each reminder has its own number from the register, and stays as it was is
   t.is((await (await as('hr-officer')).get(`/registers/${numbers[0]?.registerId}`)).status, 200)
 })
 
-test('reminders from before the upgrade are kept without a number, and say that they were drawn later', async (t) => {
+test('reminders from before the upgrade are archived without a number and marked as generated later', async (t) => {
   const deps = await upgraded(await releasedDatabase(t, 2))
   const {db} = deps
   const reminders = await db.selectFrom('linkEntry').selectAll().where('kind', '=', 'reminder').execute()

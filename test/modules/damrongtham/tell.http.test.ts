@@ -4,7 +4,7 @@ import {byName, openCentre, petitionsIn, trouble} from '../../support/damrongtha
 import {everythingIn} from '../../support/integrity/complaints.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
 
-test('the public page is not there until it is switched on', async (t) => {
+test('the public page returns 404 until it is enabled', async (t) => {
   const {nobody} = await centreOffice(t)
   const answers = [await nobody.get('/tell'), await nobody.post('/tell', trouble), await nobody.get('/tell/follow')]
   t.deepEqual(
@@ -13,7 +13,7 @@ test('the public page is not there until it is switched on', async (t) => {
   )
 })
 
-test('a matter from the page gets a code that follows it, and neither code nor name is stored in clear', async (t) => {
+test('a matter from the public page gets a tracking code, and neither the code nor the name is stored in plain text', async (t) => {
   const {deps, send, follow, rowOf, officer, nobody} = await openCentre(t)
   const {id, code, reference, visitor, address} = await send({...byName, replyWay: 'phone', mayShare: true})
   t.like(await rowOf(id), {district: 'ดอนตาล', subdistrict: 'ป่าไร่', replyWay: 'phone', mayShare: 1, channel: 'เว็บไซต์'})
@@ -29,7 +29,7 @@ test('a matter from the page gets a code that follows it, and neither code nor n
   ])
 })
 
-test('what does not fit together is refused at once, each at its field', async (t) => {
+test('inconsistent fields are all rejected at once, each with its own error', async (t) => {
   const {nobody} = await openCentre(t)
   const refused = async (fields: object) => refusedAt(await nobody.postJson('/tell', {...trouble, ...fields})).sort()
   const unnamed = {title: '', place: 'ดอนตาล กกตูม', name: 'ก', replyWay: 'phone', mayShare: true}
@@ -41,7 +41,7 @@ test('what does not fit together is refused at once, each at its field', async (
   ])
 })
 
-test('sent on Saturday 9 January 2570 at 20:00, it is received on Monday and due on 26 January', async (t) => {
+test('a matter submitted on Saturday 9 January 2570 at 20:00 is received on Monday and due on 26 January', async (t) => {
   const office = await centreOffice(t)
   const {deps} = office
   Object.assign(deps.clock, {now: () => '2027-01-09T13:00:00.000Z', today: () => '2027-01-09'})
@@ -49,7 +49,7 @@ test('sent on Saturday 9 January 2570 at 20:00, it is received on Monday and due
   t.like(await send(), {receivedOn: '2027-01-11', dueOn: '2027-01-26'})
 })
 
-test('the same letter again is joined and answered once; the same words of another person are not', async (t) => {
+test('a repeated submission is merged and answered once, but the same text from another person is not merged', async (t) => {
   const {send, follow, take, post, rowOf} = await openCentre(t)
   const first = await send(byName)
   const again = await send(byName)
@@ -63,7 +63,7 @@ test('the same letter again is joined and answered once; the same words of anoth
   t.deepEqual((await follow(other.code)).told, [])
 })
 
-test('a flood is turned away, and somebody who takes time to write still comes in', async (t) => {
+test('a flood of submissions is rate-limited, but a visitor who spent time on the form can still submit', async (t) => {
   const {deps, nobody} = await openCentre(t)
   const {ticket} = (await nobody.getJson('/tell')).json()
   const statuses = []
@@ -74,7 +74,7 @@ test('a flood is turned away, and somebody who takes time to write still comes i
   t.is((await nobody.postJson('/tell', {...trouble, ticket})).json().reference, '6/2570')
 })
 
-test('he reads why it was not solved and where to go, answers once, and the centre hears of it', async (t) => {
+test('a petitioner sees why a matter was not solved and where to go, and can give feedback once, which notifies the centre', async (t) => {
   const {send, follow, take, head} = await openCentre(t)
   const matter = await send()
   const {visitor, reference} = matter

@@ -11,7 +11,7 @@ const ofOfficials = 'การใช้อำนาจของเจ้าห�
 const result = {what: 'result', way: 'phone', words: 'ซ่อมถนนแล้ว'}
 const nextOn = ({next}: {next: {name: string}[]}) => next.map(({name}) => name)
 
-test('advice is given and the matter closed in one step; for another body he is told where', async (t) => {
+test('triage can give advice and close a matter in one step, and directing a petitioner elsewhere requires naming the body', async (t) => {
   const {matter, take, post, rowOf, deps, officer} = await openCentre(t)
   const one = await matter()
   const other = await matter()
@@ -25,7 +25,7 @@ test('advice is given and the matter closed in one step; for another body he is 
   t.is((await post(one, 'sorting', ours)).status, 409)
 })
 
-test('a topic that the office gives to HR is suggested so, and kept only with a reason', async (t) => {
+test('triage suggests a handover for a topic assigned to HR, and keeping the matter requires a reason', async (t) => {
   const {matter, take, post, officer} = await openCentre(t)
   const one = await matter({topic: ofOfficials})
   const {options} = (await officer.getJson(`${one.address}/sorting`)).json().form.fields.end
@@ -35,7 +35,7 @@ test('a topic that the office gives to HR is suggested so, and kept only with a 
   t.is((await one.page()).state, 'ours')
 })
 
-test('an answer is not told before it is checked, and the result only once', async (t) => {
+test('a result can be notified only after the agency’s answer is checked, and only once', async (t) => {
   const {matter, take, post, head} = await openCentre(t)
   const one = await matter()
   await one.put({state: 'answered'})
@@ -57,7 +57,7 @@ test('an answer is not told before it is checked, and the result only once', asy
   await take(one, 'telling', {...result, words: 'ซ่อมใหม่ทั้งสายแล้ว'})
 })
 
-test("the agency's answer is offered for telling once the centre has accepted it", async (t) => {
+test('the notification form suggests the agency’s answer once the centre has accepted it', async (t) => {
   const {sorted, officer} = await linkOffice(t)
   const one = await sorted()
   const link = await one.sent()
@@ -68,14 +68,14 @@ test("the agency's answer is offered for telling once the centre has accepted it
   t.regex(await offered(), /ถมดิน/)
 })
 
-test('he is told by a way that reaches him, on a day that can be', async (t) => {
+test('a notification requires a channel that reaches the petitioner and a valid date', async (t) => {
   const {matter, post} = await openCentre(t)
   const one = await matter({petitionerKind: 'unnamed', replyWay: 'none'}, null)
   const refused = await post(one, 'telling', {what: 'progress', way: 'phone', onDay: '2027-01-03'})
   t.deepEqual(refusedAt(refused), ['way', 'onDay', 'words'])
 })
 
-test('a letter is kept as it went out, and has his address only on the copy after a reveal', async (t) => {
+test('a letter is archived as sent, and the petitioner’s address appears only on the copy made after a reveal', async (t) => {
   const {matter, take, officer, governor, contact, head, deps} = await openCentre(t)
   const one = await matter({replyWay: 'letter'})
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017.1/9', words: 'ส่งช่างไปแล้ว'})
@@ -94,7 +94,7 @@ test('a letter is kept as it went out, and has his address only on the copy afte
     t.notRegex(page.text, /บัวลา/)
 })
 
-test('the head closes and reopens; an officer closes advice; what an agency has closes only as withdrawn', async (t) => {
+test('the head closes and reopens matters, an officer closes advice matters, and a matter with an agency can be closed only as withdrawn', async (t) => {
   const {matter, take, post, head, governor, rowOf} = await openCentre(t)
   const one = await matter()
   const advice = await matter({nature: 'advice'})
@@ -114,7 +114,7 @@ test('the head closes and reopens; an officer closes advice; what an agency has 
   await take(advice, 'closing', {outcome: 'advised', words: 'แนะนำแล้ว'})
 })
 
-test("who heard a result hears why and where else when it ends as 'not solved' after all", async (t) => {
+test('closing as not solved after a result was notified requires a reason, an alternative body and a new notification', async (t) => {
   const {matter, take, post, head, follow} = await openCentre(t)
   const one = await matter()
   await one.put({state: 'checked'})
@@ -125,7 +125,7 @@ test("who heard a result hears why and where else when it ends as 'not solved' a
   t.regex((await follow(one.code)).closing, /ไม่มีงบ\n.*อบจ/)
 })
 
-test('my work says what to sort, to tell by its day, and to close', async (t) => {
+test('My work lists matters to triage, petitioners to notify with their due dates, and matters to close', async (t) => {
   const {matter, head, officer, governor, take} = await openCentre(t)
   const [, untold, done] = [await matter(), await matter(), await matter()]
   await untold.put({state: 'sent'})
@@ -140,7 +140,7 @@ test('my work says what to sort, to tell by its day, and to close', async (t) =>
   t.deepEqual(found, ['1111', '1110', '0000'])
 })
 
-test('the rules on answering and on routing judge matters too, for those who read them', async (t) => {
+test('the reply and routing rules also check matters, and only readers of a matter see its results', async (t) => {
   const {deps, matter, take, officer, as} = await openCentre(t)
   const late = await matter({receivedOn: '2026-12-01'})
   const told = await matter()
@@ -171,7 +171,7 @@ test('the rules on answering and on routing judge matters too, for those who rea
   t.notRegex((await (await as('hr-head')).get(list)).text, /เรื่องที่ 1\/2570/)
 })
 
-test('the example takes matters to each of their ends through the real actions', async (t) => {
+test('the demo data reaches every outcome of a matter through the real actions', async (t) => {
   const {deps, matter, rowOf} = await openCentre(t)
   const ends = []
   for (const steps of [

@@ -28,7 +28,7 @@ async function centre(t: ExecutionContext) {
   return {...office, ...rewording(t, officer, governor), take, notify, send}
 }
 
-test('a referral, its memorandum and its reminder are reworded, and text that is hidden later leaves them', async (t) => {
+test('a referral, its memorandum and its reminder can be reworded, and later redaction also covers the edited text', async (t) => {
   const {sorted, addSentence, officer, head, chief, contact, district, night} = await centre(t)
   const matter = await sorted()
   const link = await matter.proposed({asDraft: 'on'})
@@ -49,7 +49,7 @@ test('a referral, its memorandum and its reminder are reworded, and text that is
   for (const page of pages) t.false((await printedText(contact, page)).includes(added), page)
 })
 
-test('a request from before letters could be reworded keeps its last sentence', async (t) => {
+test('an approval request from before letters could be reworded keeps its closing sentence', async (t) => {
   const {deps, sorted} = await linkOffice(t)
   const {id} = await (await sorted()).proposed()
   t.regex((await proposedLetter.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
@@ -114,7 +114,7 @@ test('the scan of a letter to a petitioner opens only after a reveal; a handover
   t.deepEqual((await verifyTrail(deps)).problems, [])
 })
 
-test('each letter of a dispute and of a request for a permission is reworded and then numbered', async (t) => {
+test('each letter of a consumer dispute and of a permit application can be reworded and then numbered', async (t) => {
   const {sorted, send, rewordAndNumber, officer} = await centre(t)
   const day = '15/1/2570'
   const dispute = `${(await sorted({nature: 'consumer'})).address}/consumer`

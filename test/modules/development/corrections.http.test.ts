@@ -4,7 +4,7 @@ import {dutyOffice} from '../../support/duties/duties.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {retype} from '../../support/retype.ts'
 
-test('the plan of a year counts from the day it was approved', async (t) => {
+test('the annual development plan counts as done on its approval date', async (t) => {
   const {deps, hr, year} = await dutyOffice(t)
   await year('development')
   t.is(await retype(hr, `${development}/courses/new`, course()), 303)
@@ -15,7 +15,7 @@ test('the plan of a year counts from the day it was approved', async (t) => {
   ])
 })
 
-test('HR enters a plan that was signed on paper, and takes back its day and a move', async (t) => {
+test('HR records an individual plan signed on paper, and can undo its signature date and an activity’s move to the next year', async (t) => {
   const {deps, hr, official, page} = await hrDesk(t)
   const plan =
     (await hr.post(`${development}/plans/new`, {names: `${official.firstName} ${official.surname}`})).location ?? ''
@@ -35,7 +35,7 @@ test('HR enters a plan that was signed on paper, and takes back its day and a mo
   })
 })
 
-test('a cancellation and results of the wrong course are taken back, also from the files', async (t) => {
+test('reopening a course undoes its cancellation or results, including the entries in personnel files', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
   const at = (await hr.post(`${development}/courses/new`, course({startsOn: '4/1/2570', endsOn: '5/1/2570'}))).location
   t.is(await retype(hr, `${at}/reopening`), 409)
@@ -50,7 +50,7 @@ test('a cancellation and results of the wrong course are taken back, also from t
   ])
 })
 
-test('a decoration goes back from the gazette, out of the file, and back from its letter', async (t) => {
+test('a nomination’s gazette announcement and letter can be undone, which removes the decoration from the personnel file', async (t) => {
   const {deps, hr, official} = await hrDesk(t)
   const send = async (view: string, fields = {}) =>
     (await hr.post(`/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})).status

@@ -24,7 +24,7 @@ async function planned(t: ExecutionContext, more = {}) {
   return {...office, address, file, fields}
 }
 
-test('an agency names its own people, once each and no more than there are places', async (t) => {
+test('an agency nominates only its own staff, each once, up to the number of places', async (t) => {
   const {address: path, hr, clerk, official, otherHead} = await planned(t)
   const naming = `${path}/participants`
   const refused = await clerk.post(naming, {names: 'ชูใจ รักวัฒนธรรม\nวีระ ขยันยิ่ง\nไม่มี ตัวตน'})
@@ -44,7 +44,7 @@ test('an agency names its own people, once each and no more than there are place
 })
 
 quick(test)(
-  'who passed gets one entry in his file, which follows a corrected course and a corrected result',
+  'a participant who passed gets one personnel file entry, which follows corrections to the course and the result',
   async (t) => {
     const {deps, id, address: path, hr, official, colleague, file, fields} = await planned(t)
     await moved(deps, official.id, id(culture), '2027-04-03')
@@ -74,7 +74,7 @@ quick(test)(
   },
 )
 
-test('nobody records his own result, and a course that was typed into a file is not written twice', async (t) => {
+test('no one records their own result, and a course already entered in a personnel file is not added twice', async (t) => {
   const {deps, nobody, id, address: path, hr, official, colleague, file, fields} = await planned(t)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
   const own = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId: official.id})
@@ -101,13 +101,13 @@ test('a course that is still to come has no results, and a cancelled one frees i
   t.is((await hr.post(`${path}/participants`, {names: 'วีระ ขยันยิ่ง'})).status, 409)
 })
 
-test('the number of a post names its holder in any writing', async (t) => {
+test('a position number identifies a participant even when written with a thousands separator', async (t) => {
   const {deps, address: path, hr, official} = await planned(t)
   await deps.db.updateTable('official').set({positionNumber: '9001'}).where('id', '=', official.id).execute()
   t.is((await hr.post(`${path}/participants`, {names: 'วีระ ขยันยิ่ง (9,001)'})).status, 303)
 })
 
-test('a closed year takes no course, name or budget, but its results can still be put right', async (t) => {
+test('a closed year accepts no new course, participant or budget, but its results can still be corrected', async (t) => {
   const {deps, id, address: path, hr, official, file, fields} = await planned(t)
   await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง'})
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
@@ -121,20 +121,20 @@ test('a closed year takes no course, name or budget, but its results can still b
   t.is((await file(official.id)).length, 1)
 })
 
-test('the action itself refuses whoever may name nobody, before it looks a name up', async (t) => {
+test('nominating participants checks the permission before it looks up any name', async (t) => {
   const {address, deps} = await planned(t)
   const {caller} = await person(deps, {roles: ['governor'], unitId: await provinceUnit(deps.db)})
   const naming = transact(deps, caller, (tx) => namePeople(tx, String(address.split('/').at(-1)), [], 'ไม่มี ตัวตน'))
   t.like(await t.throwsAsync(naming), {kind: 'forbidden'})
 })
 
-test('an official reads a course, but cannot open the form that names people for it', async (t) => {
+test('an official can read a course but cannot open its nomination form', async (t) => {
   const {address, official} = await planned(t)
   t.is((await official.client.get(address)).status, 200)
   t.is((await official.client.get(`${address}/participants`)).status, 403)
 })
 
-test('the report of a past year counts the staff of its last day, and tells of courses without results', async (t) => {
+test('a past year’s report counts the staff as of its last day, and mentions courses without results', async (t) => {
   const {deps, address: path, hr, official, fields} = await planned(t)
   await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง'})
   await sendNow(t, hr, `${path}/results`, {cost: '100', [String(await fields())]: 'passed'})

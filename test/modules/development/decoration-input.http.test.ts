@@ -6,7 +6,7 @@ import {previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
 const importPath = '/duties/decorations/import'
 const table = (...rows: string[]) => ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', ...rows.map((row) => `นายสมชาย ใจดี,${row}`)]
 
-test('another class needs a reason and a colleague, and the medal needs no row of its own', async (t) => {
+test('nominating a different class requires a reason and cannot be done for oneself, and the service medal can be chosen from the same row', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
   const path = '/duties/decorations?view=reach'
   const choice = {ids: `${official.id}-order`, decoration: serviceMedal, ground: 'นับเวลาราชการทหาร'}
@@ -40,7 +40,7 @@ test('earlier decorations are imported once, in the spellings that offices use',
   )
 })
 
-test('the import names all wrong cells at once, and leaves out the row of its sender', async (t) => {
+test('the import reports all invalid cells at once, and skips the importing user’s own row', async (t) => {
   const {hr, as, official} = await hrDesk(t)
   const {text} = await sendOnForm(hr, importPath, table('บ.ม.,28/7/2575', ',28/7/2560', 'ต.ม.,', 'ต.ช.,1/1/2520'))
   t.regex(text, /แถว\D*2.*แถว\D*3.*แถว\D*4.*แถว\D*5/s)

@@ -24,7 +24,7 @@ function textOf(more: Partial<Career>): string {
   return decoration?.replace(/.*\(|\)/g, '') ?? why.map(({key}) => key.split('.').at(-1)).join(' ')
 }
 
-quick(test)('the highest class whose conditions hold is reached, or all that is missing is said', (t) => {
+quick(test)('an official qualifies for the highest class whose conditions are met, or else all unmet conditions are listed', (t) => {
   const skilled = {grade: 'ทั่วไป ชำนาญงาน', ...had('ต.ม.', 2560)}
   const cases: [Partial<Career>, string][] = [
     [{}, 'ต.ช.'],
@@ -53,14 +53,14 @@ quick(test)('the highest class whose conditions hold is reached, or all that is 
   for (const [more, expected] of cases) t.is(textOf(more), expected, JSON.stringify(more))
 })
 
-quick(test)('the table has every level, and names only classes that a file can hold', (t) => {
+quick(test)('the decoration table covers every position level, and uses only class names that a personnel file accepts', (t) => {
   for (const type of positionTypes) for (const level of levelsOf[type]) t.truthy(terms.ladders[`${type} ${level}`])
   for (const step of Object.values(terms.ladders).flat())
     t.truthy(usualName(step.class) && usualName(step.after ?? step.class))
   t.deepEqual(decorationNames.map(usualName), decorationNames)
 })
 
-quick(test)('the medal is for 25 years without a penalty', (t) => {
+quick(test)('the service medal requires 25 years of service without a penalty', (t) => {
   const enteredOn = '2002-07-29'
   t.regex(medalFor(career({enteredOn}), terms)?.decoration ?? '', /จักรพรรดิมาลา/)
   t.is(medalFor(career({enteredOn: '2002-07-30'}), terms), null)
@@ -70,7 +70,7 @@ quick(test)('the medal is for 25 years without a penalty', (t) => {
 
 const list = (view: string, year = 2570) => `/duties/decorations?year=${year}&view=${view}`
 
-test('a proposal goes from the list to the gazette, which writes the entry in the file', async (t) => {
+test('a nomination proceeds from the list to the gazette announcement, which adds the personnel file entry', async (t) => {
   const {hr, page, official} = await hrDesk(t)
   const ids = `${official.id}-order`
   t.regex((await hr.get(list('reach'))).text, /ยังไม่ได้ตรวจสอบกับตัวบท.*ทวีติยาภรณ์มงกุฎไทย/s)
@@ -91,7 +91,7 @@ test('a proposal goes from the list to the gazette, which writes the entry in th
   t.regex((await page(list('not', 2571))).items[0].cells[3].text, /ได้รับพระราชทานเมื่อปี 2570/)
 })
 
-test('HR may propose against the table with a reason, is warned of what changes, and may withdraw', async (t) => {
+test('HR can nominate an ineligible official with a reason, is warned when eligibility changes, and can withdraw a nomination', async (t) => {
   const {deps, hr, as, treasury, page, official} = await hrDesk(t)
   const young = await officialIn(deps, 2, treasury, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
   const byHand = {ids: `${young.id}-order`, decoration: 'ตริตาภรณ์ช้างเผือก (ต.ช.)'}
@@ -108,7 +108,7 @@ test('HR may propose against the table with a reason, is warned of what changes,
   t.like((await page(list('not'))).items, [{id: ids}])
 })
 
-test('nobody reaches a class while his proposal of an earlier year awaits its gazette', async (t) => {
+test('an official is not eligible while an earlier year’s nomination awaits the gazette', async (t) => {
   const {hr, page, official} = await hrDesk(t)
   const ids = `${official.id}-order`
   await hr.post(list('reach'), {ids})
@@ -120,7 +120,7 @@ test('nobody reaches a class while his proposal of an earlier year awaits its ga
   t.like((await page(list('reach', 2571))).items, [{id: ids}])
 })
 
-test('a long list is counted whole and paged in the order of names, although its files are read in turns', async (t) => {
+test('a long list is fully counted and paged by name, although personnel files are read in batches', async (t) => {
   const {deps, treasury, page} = await hrDesk(t)
   const names = Array.from({length: 260}, (_, at) => `ก${String(at).padStart(3, '0')}`)
   for (const firstName of names.toReversed()) await addOfficial(deps, treasury, {firstName, enteredOn: '2025-10-01'})
@@ -133,14 +133,14 @@ test('a long list is counted whole and paged in the order of names, although its
   t.deepEqual(namesIn(await from(230)), names.slice(230))
 })
 
-test('whoever only reads the proposals is refused before he is told what is wrong in his form', async (t) => {
+test('a read-only user gets 403 before the nomination form is validated', async (t) => {
   const {as, treasury} = await hrDesk(t)
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
   t.is((await clerk.get(list('proposed'))).status, 200)
   t.is((await clerk.post(list('proposed'), {sentOn: 'เมื่อวาน'})).status, 403)
 })
 
-test('the action itself refuses whoever only reads the proposals', async (t) => {
+test('the action that advances nominations rejects a read-only user', async (t) => {
   const {deps, treasury} = await hrDesk(t)
   const {caller} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
   const all = parseFields(tickFields, {all: 'yes', total: '1'})

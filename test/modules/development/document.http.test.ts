@@ -69,7 +69,7 @@ test('an approval from paper counts from its own date, and can be corrected and 
   t.notRegex(await print(), /อดีต/)
 })
 
-test('a changed class stops the signature of the list, and the later steps need no amendment', async (t) => {
+test('changing a decoration class blocks signing of the submitted list, but later steps need no amendment', async (t) => {
   const {hr, path, page, official, propose, sign, print} = await officeWithDocument(t, 'decoration-list')
   const step = (view: string, fields = {}) =>
     send(t, hr, `/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
@@ -86,7 +86,7 @@ test('a changed class stops the signature of the list, and the later steps need 
   t.regex(await print(), /สมชาย.*ต\.ช\..*ตามที่กรมแจ้ง.*เกรียง/s)
 })
 
-test('a signed list that names its typist waits for a second person', async (t) => {
+test('a signed list that includes the user who recorded it awaits verification by a second person', async (t) => {
   const {hr, as, path, treasury, official} = await officeWithDocument(t, 'decoration-list')
   await send(t, hr, '/duties/decorations?view=reach', {ids: `${official.id}-order`})
   const listed = await as({roles: ['hr-officer'], officialId: official.id})
@@ -123,7 +123,7 @@ test('the proposer and the signer are warned of a class that was granted already
     t.regex((await hr.getJson(address)).text, warning, address)
 })
 
-test('sending an unsigned row is asked about, and withdrawing a row leaves the following rows unchanged', async (t) => {
+test('sending a nomination that is not on the signed list requires confirmation, and withdrawing a row leaves the following rows unchanged', async (t) => {
   const {hr, path, page, official, propose, sign} = await officeWithDocument(t, 'decoration-list')
   const step = (view: string, fields = {}) =>
     hr.post(`/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
@@ -166,7 +166,7 @@ for (const [decoration, expected] of [
       t.regex((await hr.getJson(address)).text, expected, address)
   })
 
-test('sending a signed row is asked about once the file shows that its class was granted', async (t) => {
+test('sending a signed nomination requires confirmation once the personnel file shows that its class was granted', async (t) => {
   const {hr, official, propose, sign} = await officeWithDocument(t, 'decoration-list')
   const ids = `${official.id}-order`
   await send(t, hr, '/duties/decorations?view=reach', {ids})

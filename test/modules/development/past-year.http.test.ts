@@ -23,7 +23,7 @@ for (const [goneOn, expected] of [
   ['2028-02-01', [1, 1]],
   ['2028-10-01', [1, 1]],
 ] as const)
-  test(`an official who is gone from ${goneOn} stays in the basis of the years of service`, async (t) => {
+  test(`an official who leaves on ${goneOn} still counts in the development needs of the years they served`, async (t) => {
     const {deps, official, tell} = await appraisedOffice(t)
     await tell()
     await retire(deps, official.id, goneOn)
@@ -33,7 +33,7 @@ for (const [goneOn, expected] of [
     t.deepEqual([await count(2570), await count(2571)], [...expected])
   })
 
-test('the course and the plan of a retired official can be typed late, for a year of service only', async (t) => {
+test('a retired official’s course and plan can be recorded afterwards, but only for a year in which they served', async (t) => {
   const {deps, hr, official} = await hrDesk(t)
   await retire(deps, official.id, '2026-10-01')
   const names = {names: 'สมชาย ใจดี'}

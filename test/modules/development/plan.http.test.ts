@@ -35,7 +35,7 @@ async function agreedPlan(t: ExecutionContext) {
   return {...office, plan, first, second}
 }
 
-test('a gap shows nowhere until the result is told; then it is counted, and begins one plan', async (t) => {
+test('a competency gap is hidden until the appraisal result is released; then it is counted and can start one individual plan', async (t) => {
   const {hr, head, official, colleague, form, begin, tell} = await appraisedOffice(t)
   t.deepEqual((await read(hr, development)).needs.rows, [])
   for (const client of [official.client, head.client]) {
@@ -67,7 +67,7 @@ test('a gap shows nowhere until the result is told; then it is counted, and begi
 })
 
 quick(test)(
-  'a plan is seen by its official, those above him and HR, and goes with him to a new superior',
+  'an individual plan is visible to its official, their superiors and HR, and moves with the official to a new superior',
   async (t) => {
     const {deps, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
     const opens = async (...clients: Client[]) => {
@@ -87,7 +87,7 @@ quick(test)(
   },
 )
 
-test('a change asks both again, and nobody agrees to what he has not seen', async (t) => {
+test('changing a plan requires both parties to agree again, and agreeing to a stale version gets a conflict', async (t) => {
   const {plan, first, head, official, hr} = await agreedPlan(t)
   await sendNow(t, official.client, first, {...activity, way: 'ดูงานต่างประเทศ'})
   await agree(t, official.client, plan)
@@ -109,7 +109,7 @@ test('a change asks both again, and nobody agrees to what he has not seen', asyn
   t.is((await read(hr, plan)).status.label, 'ตกลงแล้ว')
 })
 
-test('the superior finds an activity done or moves it into next year, and the days are counted', async (t) => {
+test('the superior marks an activity as done or moves it to next year, and development days are counted', async (t) => {
   const {deps, id: unit, plan, first, second, head, otherHead, official, hr} = await agreedPlan(t)
   t.regex((await head.client.get('/')).text, /ติดตามผลแผนพัฒนารายบุคคล/)
   const path = await send(t, hr, `${development}/courses/new`, course())
@@ -137,7 +137,7 @@ test('the superior finds an activity done or moves it into next year, and the da
   t.deepEqual(statuses, [404, 200], 'a plan that is done goes with him too while its year runs')
 })
 
-test('two who begin the same plan or the same year at once make one, and the second is told', async (t) => {
+test('concurrent requests to create the same individual or annual plan create one, and the others get a conflict', async (t) => {
   const {hr, head, official, begin, tell} = await appraisedOffice(t)
   await tell()
   const begun = await Promise.all([head.client, official.client, hr].map((client) => client.post(begin)))
@@ -147,7 +147,7 @@ test('two who begin the same plan or the same year at once make one, and the sec
   t.deepEqual(aims.map(({status}) => status).sort(), [303, 409, 409])
 })
 
-test('an officer of HR neither records the signatures on his own plan nor settles its activities', async (t) => {
+test('an HR officer can neither record the signatures on their own plan nor settle its activities', async (t) => {
   const {deps, id, colleague} = await appraisalOffice(t)
   const {caller} = await person(deps, {
     roles: ['hr-officer'],

@@ -12,7 +12,7 @@ import {course, development} from '../../support/development/development.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 
-/** The days of a year's items that are done, by code. */
+/** Returns the completion dates of a duty year's completed items, keyed by item code. */
 const doneIn = async ({db}: Deps, dutyId: string) =>
   Object.fromEntries(
     (await itemsOf(db, dutyId)).flatMap(({code, state, doneOn}) => (state === 'done' ? [[code, doneOn]] : [])),
@@ -26,7 +26,7 @@ async function ethicsYear(t: ExecutionContext) {
   return {...office, duty, at, done: () => doneIn(office.deps, duty.id)}
 }
 
-test('the item of the ethics report is done on the day the report was sent, and no longer late', async (t) => {
+test('the ethics report item is completed on the report’s sending date and is no longer listed as late', async (t) => {
   const {hr, at, duty, done} = await ethicsYear(t)
   t.deepEqual(await done(), {})
   await hr.postJson(`${at}/sending`, {sentOn: '30/10/2569', letter: 'มห 0017.5/1'})
@@ -37,7 +37,7 @@ test('the item of the ethics report is done on the day the report was sent, and 
   t.regex((await hr.get((await duty.item('6')).address)).text, /ตามที่บันทึกในระบบ: ส่งรายงานประจำปีด้านจริยธรรมแล้ว/)
 })
 
-test('only its record opens such an item again', async (t) => {
+test('an item completed by a record cannot be waived or reopened manually', async (t) => {
   const {hr, at, duty, done} = await ethicsYear(t)
   await hr.postJson(`${at}/sending`, {sentOn: '30/10/2569', letter: 'มห 0017.5/1'})
   const {address: path} = await duty.item('6')
@@ -53,7 +53,7 @@ test('only its record opens such an item again', async (t) => {
   t.notRegex((await hr.get(path)).text, /นำกลับมาดำเนินการ|item\.reopened/)
 })
 
-test('an item is open again when its record is withdrawn, and a closed year stays as it is', async (t) => {
+test('an item reopens when its record is withdrawn, except in a closed year', async (t) => {
   const {deps, hr, at, duty, done} = await ethicsYear(t)
   const today = bangkokDay(deps.clock.now())
   const named = {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล', namedBy: 'คำสั่งที่ 1/2569'}
@@ -74,7 +74,7 @@ test('an item is open again when its record is withdrawn, and a closed year stay
   t.deepEqual(await done(), {1: today})
 })
 
-test('the plan of development is done with its aims and a course, and stays so on that day', async (t) => {
+test('the development plan item is completed once the plan has aims and a course, and keeps that completion date', async (t) => {
   const {deps, hr, year} = await dutyOffice(t)
   const today = bangkokDay(deps.clock.now())
   const {id} = await year('development')
@@ -96,7 +96,7 @@ async function governorsOffice(t: ExecutionContext) {
   return {...office, open}
 }
 
-test('the No Gift Policy finishes its item when the governor declares it', async (t) => {
+test('the No Gift Policy item is completed when the governor declares the policy', async (t) => {
   const {deps, staff, send, decide, open} = await governorsOffice(t)
   const earlier = await open('ethics', 2569)
   const year = await open('ethics', 2570)
@@ -108,7 +108,7 @@ test('the No Gift Policy finishes its item when the governor declares it', async
   t.deepEqual(await doneIn(deps, earlier), {})
 })
 
-test('ปค.1 finishes its item when it is sent, without ticking demands that nobody checked', async (t) => {
+test('sending Por Kor 1 completes its item without ticking requirements that no one checked', async (t) => {
   const {deps, secretary, call, send, decide, open} = await governorsOffice(t)
   const year = await open('control', 2569)
   const {report, reviewed} = await call()
@@ -119,7 +119,7 @@ test('ปค.1 finishes its item when it is sent, without ticking demands that n
   t.like((await itemsOf(deps.db, year)).at(-1), {code: 'C5', state: 'done', doneOn: '2026-12-10', met: '[]'})
 })
 
-test('a year that is opened late finds what was done before', async (t) => {
+test('opening a duty year late completes its items from existing records', async (t) => {
   const {deps, secretary, send, decide, open} = await governorsOffice(t)
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   await send(secretary, `${plan}/risks/new`, {
@@ -135,7 +135,7 @@ test('a year that is opened late finds what was done before', async (t) => {
   t.deepEqual(await doneIn(deps, year), {C2: '2026-12-10', C4: '2026-12-10'})
 })
 
-test('stored items are finished by their records after the upgrade, and their lists do not look changed', async (t) => {
+test('the upgrade completes existing items from their records, without marking their checklists as changed', async (t) => {
   const db = await releasedDatabase(t, 2)
   const stored = () => db.selectFrom('dutyItem').innerJoin('duty', 'duty.id', 'dutyItem.dutyId').selectAll('dutyItem')
   const open = () => stored().where('closedOn', 'is', null).orderBy('dutyItem.id')

@@ -7,7 +7,7 @@ import {retype} from '../../support/retype.ts'
 import {samples} from '../../support/services/files.ts'
 import {penOf} from '../../support/services/pen.ts'
 
-test('a self-assessment that was approved on paper goes on from that day, and back step by step', async (t) => {
+test('a self-assessment approved on paper continues from that date, and its steps can be undone one by one', async (t) => {
   const {deps, hr, year} = await pmqaOffice(t)
   const at = `${year.address}/pmqa`
   t.is((await sendWithScan(hr, `${at}/from-paper`, {doneOn: '1/12/2569', signer: 'นายวิชัย ปกครองดี'})).status, 303)
@@ -42,7 +42,7 @@ test('a year that was opened by mistake is removed', async (t) => {
   t.is((await hr.get('/duties')).status, 200)
 })
 
-test('ethics takes the day of its order, and a wrong sending is recorded anew', async (t) => {
+test('naming the ethics officer counts from the order’s date, and a wrong sending record can be withdrawn and re-entered', async (t) => {
   const {deps, hr, year} = await dutyOffice(t)
   const {id, address} = await year('ethics', 2569)
   const at = `/duties/ethics/years/${id}`
@@ -63,7 +63,7 @@ test('ethics takes the day of its order, and a wrong sending is recorded anew', 
   t.is(await retype(hr, `${address}/removal`), 409)
 })
 
-test('advice is taken back by HR, and then the question by whoever asked it', async (t) => {
+test('only HR can withdraw ethics advice, and only the asker can then withdraw the question', async (t) => {
   const {deps, hr, head} = await dutyOffice(t)
   t.is(await retype(head, '/duties/ethics/questions/new', {question: 'รับได้ไหม'}), 303)
   const at = `/duties/ethics/questions/${(await deps.db.selectFrom('ethicsQuestion').selectAll().executeTakeFirstOrThrow()).id}`
@@ -76,7 +76,7 @@ test('advice is taken back by HR, and then the question by whoever asked it', as
   t.deepEqual([await retype(head, `${at}/withdrawal`), await retype(hr, `${at}/answer`)], [403, 403])
 })
 
-test('an item is done, and a link is public, since the true day; mistaken scores are removed', async (t) => {
+test('an item’s completion and a link’s publication take their actual dates, and mistaken scores can be removed', async (t) => {
   const {deps, hr, list, year} = await dutyOffice(t)
   for (const kind of ['ethics', 'openness'] as const) list(kind, 2570, [{code: 'A', title: 'ประกาศ', due: '09-30'}])
   const ethics = await year('ethics')
@@ -103,7 +103,7 @@ test('an item is done, and a link is public, since the true day; mistaken scores
   t.is((await rowsWith(deps, 'บันทึกผิด')).length, 2)
 })
 
-test('a signature that was copied wrongly is taken back until the assessment is submitted', async (t) => {
+test('a wrongly recorded paper signature can be withdrawn until the self-assessment is submitted', async (t) => {
   const {deps, hr, governor, step} = await pmqaOffice(t)
   await step('review')
   const pen = penOf(
@@ -119,7 +119,7 @@ test('a signature that was copied wrongly is taken back until the assessment is 
   t.is(await pen.takeBack(), 409)
 })
 
-test('a signature of the No Gift Policy that was copied wrongly is taken back', async (t) => {
+test('a wrongly recorded paper signature on the No Gift Policy can be withdrawn', async (t) => {
   const {deps, hr, as} = await dutyOffice(t)
   const governor = await as('governor')
   t.is(await retype(hr, '/integrity/gift-policies/new', {route: 'governor'}), 303)

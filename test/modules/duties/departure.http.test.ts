@@ -4,7 +4,7 @@ import {person} from '../../support/people.ts'
 import {restingWith, retires} from '../../support/personnel/leaving.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
-test('somebody who retires gets no item that is due after that, and his open items pass to a successor', async (t) => {
+test('a retiring official cannot be assigned an item due after retirement, and their open items pass to a successor', async (t) => {
   const {deps, agency, hr, head, year} = await dutyOffice(t)
   const owner = await person(deps, {roles: [], officialId: await officialIn(deps, agency)})
   await retires(deps, owner, '2027-10-01')

@@ -66,7 +66,7 @@ async function ethicsOffice(t: ExecutionContext) {
   return {...office, filled}
 }
 
-test('a closed year goes with all it holds; its row says so, and nothing opens it again', async (t) => {
+test('destroying a closed duty year deletes all its content, marks it as destroyed and prevents reopening', async (t) => {
   const {deps, province, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
   const year = await filled(2568, word)
   const next = await filled(2569, other)
@@ -98,7 +98,7 @@ test('a closed year goes with all it holds; its row says so, and nothing opens i
   t.deepEqual([await offered('duty'), (await hr.get(next.address)).status], [[], 200])
 })
 
-test('a year stays while it is held, opened again, or evidence in an open year', async (t) => {
+test('a duty year is not destroyed while it is under a legal hold, reopened, or used as evidence in an open year', async (t) => {
   const office = await ethicsOffice(t)
   const {deps, lister, filled, close, on, offered, listed, hold, bySystem} = office
   const year = await filled(2568, 'นางบัว ที่ก')
@@ -123,7 +123,7 @@ test('a year stays while it is held, opened again, or evidence in an open year',
   t.deepEqual(await list.destroy(), ['changed'])
 })
 
-test('what a year published leaves the public page, and its ethics are judged as before', async (t) => {
+test('destroying an openness year removes its public pages and leaves the ethics compliance facts unchanged', async (t) => {
   const {deps, hr, nobody, list, year, close, on, offered, destroyed} = await withLists(t, await dutyOffice(t))
   const params = {title: word, demands: [word], due: '04-30'}
   list('openness', 2570, [
@@ -149,7 +149,7 @@ test('what a year published leaves the public page, and its ethics are judged as
   for (const page of ['/open/2570', '/open/2570/O1']) t.is((await nobody.get(page)).status, 404)
 })
 
-test('a self-assessment goes with its paper for decision, and with what the next year left of its plan', async (t) => {
+test('destroying a self-assessment also deletes its approval request and the improvement actions not copied to the next year', async (t) => {
   const office = await pmqaOffice(t, 2569)
   const {deps, hr, year, province, step, answer, decide, bySystem} = office
   await step('profile', {mission: word})
@@ -169,7 +169,7 @@ test('a self-assessment goes with its paper for decision, and with what the next
 
   t.deepEqual(await tablesWith(deps, other), [])
   t.deepEqual(await tablesWith(deps, year.id), ['disposal_line', 'duty', 'event'])
-  // the next year's drafts are its own
+  // The drafts copied to the next year belong to that year, so they remain.
   t.deepEqual(await tablesWith(deps, word), ['event_payload', 'pmqa_answer', 'pmqa_assessment'])
   const own = (rows: string[]) => rows.filter((row) => /^(duty|pmqa)/.test(row))
   t.deepEqual(own(await rowsWith(deps, next.id)), own(copies))
@@ -186,12 +186,12 @@ test('a year that is copied from a destroyed one begins empty', async (t) => {
   t.deepEqual(await deps.db.selectFrom('ethicsYear').selectAll().execute(), [])
 })
 
-onceOf(test)('every table that points to a year, or to what it holds, goes with it', async (t) => {
+onceOf(test)('disposal covers every table that references a duty year or its content', async (t) => {
   const tables = tablesOfYear.map((name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`))
   t.deepEqual(await pointingTo(await testDeps(t), ['duty', ...tables]), tables.toSorted())
 })
 
-onceOf(test)('with the years, gifts, advice and plans of the example destroyed, its pages open', async (t) => {
+onceOf(test)('the example province’s pages still open after its duty years, gifts, advice and plans are destroyed', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)

@@ -20,7 +20,7 @@ const link = {title: 'ประกาศ', url: 'https://www.example.org/a', onD
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
 const fieldsOf = (answer: Answer) => Object.keys(answer.json().error.fields)
 
-/** A year with two items, and a live page that says what the test wants. */
+/** Sets up a duty year with two items, and a generated page whose content the test controls. */
 async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
   const live: {blocks: Block[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
@@ -44,7 +44,7 @@ async function office(t: ExecutionContext) {
   return {...all, duty, live, answer, finish, move}
 }
 
-quick(onceOf(test))('a due day lies in its fiscal year, or with a plus in the next', (t) => {
+quick(onceOf(test))('a due date falls in its fiscal year, or in the next one if it has a plus prefix', (t) => {
   const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
     const due = addDays('2001-01-01', days).slice(5)
     t.deepEqual([fiscalYearOf(dueIn(year, due)), fiscalYearOf(dueIn(year, `+${due}`))], [year, year + 1])
@@ -53,7 +53,7 @@ quick(onceOf(test))('a due day lies in its fiscal year, or with a plus in the ne
   t.is(dueIn(2569, '+10-31'), '2026-10-31')
 })
 
-test("a new year's list is a file; the old year keeps its own, and hands on owners, answers and own items", async (t) => {
+test('a new year loads its own checklist file and copies owners, answers and custom items; the old year keeps its checklist', async (t) => {
   const {hr, head, list, duty, answer} = await office(t)
   await hr.postJson(`${duty.address}/owners`, {items: [(await duty.item('ก')).id], ownerId: head.accountId})
   await answer(head, 'ก', {done: false, answer: 'ร่างแรก'})
@@ -78,7 +78,7 @@ test("a new year's list is a file; the old year keeps its own, and hands on owne
   ])
 })
 
-test('a list that changes within the year is shown first, and taking it over loses nothing', async (t) => {
+test('a mid-year checklist change is previewed first, and applying it keeps answers and evidence', async (t) => {
   const {hr, list, duty, finish} = await office(t)
   await finish('ก')
   await finish('ข')
@@ -97,7 +97,7 @@ test('a list that changes within the year is shown first, and taking it over los
   t.is((await duty.item('ค')).state, 'open')
 })
 
-onceOf(test)('a wrong file is named with its place, and the open year goes on', async (t) => {
+onceOf(test)('an invalid checklist file is reported with the error’s location, and the open year still works', async (t) => {
   const {hr, list, duty} = await office(t)
   list('development', 2570, [{...first, due: '02-30'}])
   t.regex((await pageOf(hr, duty.address)).notice.text, /development\/2570\.json.*items\.0\.due/)
@@ -107,7 +107,7 @@ onceOf(test)('a wrong file is named with its place, and the open year goes on', 
   t.regex(refused.text, /2571\.json/)
 })
 
-test('an item is done with all its demands and evidence, and open again when that is withdrawn', async (t) => {
+test('completing an item requires all its requirements and evidence, and withdrawing the evidence reopens it', async (t) => {
   const {hr, duty, answer} = await office(t)
   const {address: path} = await duty.item('ก')
   t.deepEqual(fieldsOf(await answer(hr, 'ก', {met: ['0']})), ['met', 'done'])
@@ -124,7 +124,7 @@ test('an item is done with all its demands and evidence, and open again when tha
   t.deepEqual([page.state, page.evidence[0].reason], ['open', 'หน้าถูกลบ'])
 })
 
-test('withdrawn evidence finishes no item', async (t) => {
+test('an item cannot be completed with only withdrawn evidence', async (t) => {
   const {hr, duty, answer} = await office(t)
   const {address: path} = await duty.item('ก')
   await hr.postJson(`${path}/link`, link)
@@ -134,7 +134,7 @@ test('withdrawn evidence finishes no item', async (t) => {
   t.deepEqual(fieldsOf(refused), ['done'])
 })
 
-test('an item that was not done is neither counted nor coloured as done', async (t) => {
+test('a waived item is neither counted nor coloured as done', async (t) => {
   const {hr, duty, finish} = await office(t)
   await finish('ก')
   const {address: path, version} = await duty.item('ข')
@@ -148,7 +148,7 @@ test('an item that was not done is neither counted nor coloured as done', async 
   t.regex(line.note, /ไม่ได้ดำเนินการ 1/)
 })
 
-test("an item's history tells its demands in words, and nothing where there are none", async (t) => {
+test('an item’s history lists its requirements as readable text, and omits them if there are none', async (t) => {
   const {hr, duty, finish} = await office(t)
   await finish('ก')
   const notes = async (code: string) =>
@@ -177,7 +177,7 @@ test('a withdrawn file no longer opens for those who only read the item', async 
   t.deepEqual(await seenBy(hr), [1, 200])
 })
 
-test('of two who write one answer the second sees both', async (t) => {
+test('when two users write one answer, the second gets a conflict that shows both texts', async (t) => {
   const {hr, duty, answer} = await office(t)
   const {address: path, version} = await duty.item('ข')
   await answer(hr, 'ข', {done: false, answer: 'ของคนแรก'})
@@ -186,7 +186,7 @@ test('of two who write one answer the second sees both', async (t) => {
   t.regex(refused.text, /ของคนแรก[\s\S]*ของคนที่สอง/)
 })
 
-test('a live page follows the records until its year is closed', async (t) => {
+test('a generated page follows the current records until its year is closed', async (t) => {
   const {hr, duty, live, finish, move} = await office(t)
   await finish('ก')
   const {address: path} = await duty.item('ก')
@@ -207,14 +207,14 @@ test('a live page follows the records until its year is closed', async (t) => {
   t.regex(await read('?edition=1'), /11 คน/)
 })
 
-test('a page with nothing to tell is no evidence', async (t) => {
+test('a generated page without content cannot be used as evidence', async (t) => {
   const {deps, duty, live, bySystem} = await office(t)
   live.blocks = null
   const {id} = await duty.item('ก')
   await t.throwsAsync(bySystem((tx) => addEvidence(tx, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})))
 })
 
-test('all in the province read; only its owner and the keepers of its kind write an item', async (t) => {
+test('everyone in the province can read an item, but only its owner and the roles responsible for the duty can edit it', async (t) => {
   const {deps, nobody, as, hr, head, duty} = await office(t)
   const own = await duty.item('ก')
   const other = await duty.item('ข')
@@ -232,7 +232,7 @@ test('all in the province read; only its owner and the keepers of its kind write
   t.deepEqual(await statuses(outsider), [404, 404, 404, 404])
 })
 
-test('an item waits for its owner, and for its keeper when it is late, has no owner, or he has left', async (t) => {
+test('an item is a task for its owner, and is listed for the responsible role if it is late, unowned, or its owner has left', async (t) => {
   const {deps, hr, head, duty} = await office(t)
   const {id} = await duty.item('ข')
   const late = async () => (await pageOf(hr, '/duties/late')).items.map(({owner}: {owner: string}) => owner)
@@ -250,7 +250,7 @@ test('an item waits for its owner, and for its keeper when it is late, has no ow
   t.deepEqual([months.length, months[1].due[0].label], [12, 'ก แผน'])
 })
 
-test('the page of a year costs the same queries with 500 items as with two, and shows them in parts', async (t) => {
+test('a year’s page runs as many queries for 500 items as for two, and pages the items', async (t) => {
   const {deps, hr, list, year, duty} = await office(t)
   list(
     'development',
@@ -274,7 +274,7 @@ test('the page of a year costs the same queries with 500 items as with two, and 
   t.is((await hr.getJson(large.address)).json().items.length, 500)
 })
 
-test('a waived item is reopened and given another due day', async (t) => {
+test('a waived item can be reopened and given another due date', async (t) => {
   const {hr, duty} = await office(t)
   const {address} = await duty.item('ก')
   t.is(await retype(hr, `${address}/waiver`), 303)

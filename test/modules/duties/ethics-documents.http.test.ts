@@ -70,7 +70,7 @@ test('the report counts a planned activity as held only when that was recorded',
   t.regex(await printed('report'), /อบรมที่จัดจริง.*2 กิจกรรม ดำเนินการแล้ว 0 /)
 })
 
-test('a report is not signed on screen after its records have changed, and is sent as it was signed', async (t) => {
+test('a report cannot be signed on screen after its records have changed, and is sent as it was signed', async (t) => {
   const {hr, at, send, decide, printed} = await ethicsOffice(t)
   t.is((await hr.post(`${at}/report/proposal`, {proposedOn: '30/9/2569'})).status, 422)
   const {location} = await hr.post(`${at}/report/proposal`, {proposedOn: '1/10/2569'})
@@ -119,7 +119,7 @@ for (const kind of ['plan', 'report']) {
 }
 
 for (const kind of ['plan', 'report'])
-  test(`a signed ${kind} stands during its amendment, which is numbered and cannot predate it`, async (t) => {
+  test(`a signed ${kind} stays in force during an amendment, which is numbered and cannot predate it`, async (t) => {
     const {hr, governor, duty, at, send, printed} = await ethicsOffice(t)
     const record = async (doneOn: string) =>
       (await sendWithScan(hr, `${at}/${kind}/from-paper`, {doneOn, signer: governor.caller.actor.name})).status
@@ -146,7 +146,7 @@ for (const kind of ['plan', 'report'])
     t.deepEqual(await withdrawals(String(location)), [])
   })
 
-test('giving up an amendment restores the signed activities and what was carried out', async (t) => {
+test('abandoning an amendment restores the signed plan’s activities and their recorded outcomes', async (t) => {
   const {hr, duty, at, send, plan, planned, plannedId, decide, printed} = await ethicsOffice(t)
   const secondId = await plan('เสวนา')
   await send('plan/proposal')

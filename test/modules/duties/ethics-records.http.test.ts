@@ -7,7 +7,7 @@ const responsible = 'กลุ่มงานบริหารทรัพย�
 const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}
 const breach = {standard: 'มุ่งผลสัมฤทธิ์ของงาน', what: 'ละเลยงาน', measure: 'warning', orderedBy: 'คลังจังหวัด'}
 
-/** An office that begins in January 2570 by naming who was responsible in 2569. */
+/** Sets up an office that starts using Mukda in January 2570 by recording who was responsible for ethics in 2569. */
 async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
   const at = `/duties/ethics/years/${(await all.year('ethics', 2569)).id}`
@@ -17,7 +17,7 @@ async function office(t: ExecutionContext) {
   return {...all, at, live}
 }
 
-test('a year before the records has its standards, its officer and what was entered, and no counts', async (t) => {
+test('a year before the records start date shows its standards, its officer and any entered data, but no counts', async (t) => {
   const {hr, at, live} = await office(t)
   const code = await live('ethics-code')
   t.regex(code, new RegExp(`\\(7\\).*${responsible}\nกิจกรรมและการฝึกอบรม\n[^\n]*1 ม\\.ค\\. 2570 จึงไม่ทราบจำนวน`, 's'))
@@ -31,7 +31,7 @@ test('a year before the records has its standards, its officer and what was ente
   t.notRegex(report, /0 เรื่อง|\| ไม่มี/)
 })
 
-test('the yearly report says none only once the office has said that its records reach back', async (t) => {
+test('the annual report says “none” rather than “not recorded” only once the records start date covers the year', async (t) => {
   const {deps, hr, at} = await office(t)
   async function sent(sentOn: string) {
     await hr.postJson(`${at}/sending`, {sentOn, letter: 'มห 0017.5/1'})
@@ -44,7 +44,7 @@ test('the yearly report says none only once the office has said that its records
   t.notRegex(again, />ไม่ได้บันทึก<.*ข้อเสนอแนะ|เริ่มบันทึก/s)
 })
 
-test('a breach that was entered is counted, with a note on the time before the records', async (t) => {
+test('a recorded ethics breach is counted, with a note that the records do not cover the whole year', async (t) => {
   const {deps, hr, agency, live} = await office(t)
   await hr.postJson(`/duties/ethics/breaches/of/${await officialIn(deps, agency)}`, {...breach, orderedOn: '9/6/2569'})
   t.regex(await live('ethics-report'), /1 มิ\.ย\. 2569 ตัวเลขจึงไม่ครบ.*ตักเตือน \| 1/s)
@@ -52,7 +52,7 @@ test('a breach that was entered is counted, with a note on the time before the r
   t.regex(await live('ethics-report'), /จึงไม่ทราบจำนวน.*ตักเตือน \| 1/s)
 })
 
-test('a quiet year after the first entry is a recorded year', async (t) => {
+test('a year with no activity after the first entry reports zero rather than unknown counts', async (t) => {
   const {deps, hr, year, live} = await office(t)
   await deps.db.updateTable('ethicsYear').set({recordedAt: '2025-10-06T03:00:00.000Z'}).execute()
   await hr.postJson(`/duties/ethics/years/${(await year('ethics', 2570, true)).id}/responsible`, {responsible})

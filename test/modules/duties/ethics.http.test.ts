@@ -35,7 +35,7 @@ async function office(t: ExecutionContext) {
   return {...all, duty, at, official, report: async () => (await all.head.get(`${at}/report`)).text}
 }
 
-test('an activity that was entered by mistake leaves the report', async (t) => {
+test('removing a mistaken activity removes it from the report', async (t) => {
   const {deps, hr, at, report} = await office(t)
   await hr.postJson(`${at}/activity`, activity)
   t.regex(await report(), /อบรมจริยธรรม/)
@@ -72,7 +72,7 @@ test('the yearly report counts what was recorded, names nobody, and stays as it 
   t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
 })
 
-test('what has not happened yet is neither recorded nor told, and a year is not reported before its last month', async (t) => {
+test('future activities are neither accepted nor shown, and a report cannot be sent before the year’s last month', async (t) => {
   const {deps, province, hr, year, at} = await office(t)
   const now = `/duties/ethics/years/${(await year('ethics', 2570, true)).id}`
   const wrongIn = async (path: string, body: object) =>
@@ -89,7 +89,7 @@ test('what has not happened yet is neither recorded nor told, and a year is not 
   t.deepEqual([await told('2026-03-08'), await told('2026-03-09')], [false, true])
 })
 
-test('a question is read by who asked and by HR; everybody reads the advice in general words', async (t) => {
+test('only the asker and HR can read an ethics question, and everyone can read the general version of the advice', async (t) => {
   const {hr, official, province, as} = await office(t)
   const asker = await official({roles: ['hr-officer'], unitId: province})
   const other = await official()
@@ -104,7 +104,7 @@ test('a question is read by who asked and by HR; everybody reads the advice in g
     t.like((await reader.getJson('/duties/ethics')).json(), {questions: [], advice: ['งานภายนอกต้องขออนุญาต']})
 })
 
-test('a breach has one of three measures, stands in the file of its official, and is never his to keep', async (t) => {
+test('an ethics breach takes one of three measures and appears in the official’s file, and that official cannot record or edit it', async (t) => {
   const {hr, head, official, province, report} = await office(t)
   const own = await official({roles: ['hr-officer'], unitId: province})
   const path = `/duties/ethics/breaches/of/${own.id}`
@@ -120,7 +120,7 @@ test('a breach has one of three measures, stands in the file of its official, an
 })
 
 quick(onceOf(test))(
-  'the ethics committee of local staff has at most twelve members; seats it had before still show',
+  'the ethics committee for local staff has at most twelve members, and seats of a former type are still shown',
   (t) => {
     const kind = kindOn('ethics', '2027-01-15')
     const members = kind.seats.filter(({capacity}) => capacity !== 'secretary')

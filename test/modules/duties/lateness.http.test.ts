@@ -19,7 +19,7 @@ async function overdueItem(t: ExecutionContext) {
   }
 }
 
-test('the corrected date of a link counts, and a later edition does not make the item late', async (t) => {
+test('a link’s corrected publication date counts, and publishing a later version does not make the item late', async (t) => {
   const {hr, address, result} = await overdueItem(t)
   await publishLinkOf(hr, address)
   const late = await result()
@@ -30,7 +30,7 @@ test('the corrected date of a link counts, and a later edition does not make the
   t.like(await result(), {state: 'met'})
 })
 
-test('an item is excused only if it was waived before the list closed', async (t) => {
+test('an item is excused only if it was waived by the publication deadline', async (t) => {
   const {hr, address, result} = await overdueItem(t)
   const waiver = formAt(t, hr, `${address}/waiver`)
   await waiver.send({reason})

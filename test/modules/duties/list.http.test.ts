@@ -34,7 +34,7 @@ async function office(t: ExecutionContext) {
   return {...all, duty, codes, add}
 }
 
-test('every shipped list comes back unchanged from its own workbook', async (t) => {
+test('exporting and re-importing any shipped checklist leaves it unchanged', async (t) => {
   const {deps, as, year} = await dutyOffice(t)
   for (const kind of dutyKinds) {
     const keeper = await as(keepersOf[kind][0]!)
@@ -47,7 +47,7 @@ test('every shipped list comes back unchanged from its own workbook', async (t) 
   }
 })
 
-test('a workbook that renumbers, rewords and drops items loses no evidence, and the old one undoes it', async (t) => {
+test('importing a workbook that renumbers, rewords and drops items loses no evidence, and importing the old workbook undoes it', async (t) => {
   const {hr, nobody, duty, codes} = await office(t)
   const before = await codes()
   const old = await download(hr, `${duty.address}/workbook/example.xlsx`)
@@ -70,7 +70,7 @@ test('a workbook that renumbers, rewords and drops items loses no evidence, and 
   t.like(await duty.item('O18'), {page: 'complaint-statistics', yearsBack: 1})
 })
 
-test('a workbook is refused with all its wrong rows, for others, and once the list has changed', async (t) => {
+test('a checklist import is rejected for invalid rows, for other users, and if the checklist has changed since the preview', async (t) => {
   const {hr, head, as, duty, add, year} = await office(t)
   const wrong = await preview(hr, duty.address, 'ข้อ,รายการ,ข้อกำหนด\nO1,แผน,มี\nO1,ผล,มี\n+1,งบ,มี\nO4,,มี')
   t.regex(wrong.said, /3.*มีข้อ O1.*\n.*4.*เลขข้อ.*\n.*5.*รายการ/)
@@ -86,7 +86,7 @@ test('a workbook is refused with all its wrong rows, for others, and once the li
   t.is((await send(hr, `${(await duty.item('O1')).address}/removal`, {reason: 'ผิด'})).status, 409)
 })
 
-test('an added O2 is O2, in its place; an item is given a code, taken off and brought back', async (t) => {
+test('an added item is sorted by its normalised code, and an item can be recoded, removed and restored', async (t) => {
   const {deps, hr, duty, codes, add} = await office(t)
   await add({code: 'o2'})
   t.deepEqual(fieldsOf(await add({code: 'O2'})), ['code'])
@@ -105,7 +105,7 @@ test('an added O2 is O2, in its place; an item is given a code, taken off and br
   t.is((await add({code: 'O5'})).status, 409)
 })
 
-test("a list asks to be replaced until it is confirmed, and again as last year's in the next", async (t) => {
+test('a checklist shows a warning until it is confirmed, and again when it is copied to the next year', async (t) => {
   const {hr, head, duty, codes, add, year, list} = await office(t)
   const doubt = async (path = duty.address, who = hr) => (await pageOf(who, path)).doubt
   await add({code: 'O2'})
@@ -127,7 +127,7 @@ test("a list asks to be replaced until it is confirmed, and again as last year's
   t.deepEqual(await codes((await year('openness', 2572)).id), ['O7'])
 })
 
-test("the year's own calendar moves the items that were due with it", async (t) => {
+test('changing a year’s calendar moves the due dates of the items that followed it', async (t) => {
   const {hr, duty, add} = await office(t)
   const path = `${duty.address}/calendar`
   await add({code: 'O2', dueOn: '1/3/2570'})
@@ -144,7 +144,7 @@ test("the year's own calendar moves the items that were due with it", async (t) 
   t.notRegex((await hr.get(duty.address)).text, /ยังไม่ได้เทียบกับปฏิทิน/)
 })
 
-test("PMQA is scored by the office's check points, which are fixed by the review", async (t) => {
+test('PMQA is scored with the office’s own check points, which are locked once the review starts', async (t) => {
   const {hr, year, answer, step} = await pmqaOffice(t)
   const {address} = await answer('1.1', [0, 1])
   await hr.postJson(`${address}/pmqa/gap`, {
@@ -174,7 +174,7 @@ test("PMQA is scored by the office's check points, which are fixed by the review
   t.is((await add({code: '2.8'})).status, 409)
 })
 
-test('only the files of the standing edition are public, until they are withdrawn as evidence', async (t) => {
+test('only the files of the current version are public, and only until they are withdrawn as evidence', async (t) => {
   const {hr, nobody, duty} = await office(t)
   const {address} = await duty.item('O3')
   const path = `${address}/disclosure/file`
@@ -259,7 +259,7 @@ test('an item about another subject gets no generated page from its code or from
   )
 })
 
-test('the keeper overrules the proposed pages in the preview, and the former item follows its page', async (t) => {
+test('the user can override the proposed generated pages in the preview, and the existing item moves with its page', async (t) => {
   const {hr, duty} = await office(t)
   const {id} = await duty.item('O18')
   const {path, use} = await preview(hr, duty.address, numberedTable(['โครงสร้างพื้นฐาน', 'จำนวนคำกล่าวหา'], 30))

@@ -11,7 +11,7 @@ const of = (...done: number[]) =>
   )
 const worked = [of(4, 2, 1), of(3, 3, 2), of(4, 3, 1), of(4, 0, 0)]
 
-test('a level counts only above complete ones', (t) => {
+test('a level’s check points count only if all lower levels are complete', (t) => {
   t.deepEqual(worked.map(hundredths), [36_667, 22_500, 45_000, 30_000])
 })
 
@@ -21,7 +21,7 @@ test('the overall score is the mean of the categories, however many items they h
   t.deepEqual([categories.get(1), overall, bandOf(levels, overall)?.name], [33_542, 32_220, 'Basic'])
 })
 
-test('as an indicator a score lies on a line between the targets, and below the first nothing is claimed', (t) => {
+test('a score converts to an indicator by linear interpolation between the targets, and to null below the first target', (t) => {
   const scores = [32_220, 43_500, 29_999, 30_000, 40_000, 47_000, 50_000]
   t.deepEqual(
     scores.map((score) => asIndicator(levels, score)),
@@ -34,12 +34,12 @@ test('as an indicator a score lies on a line between the targets, and below the 
   )
 })
 
-test('nothing is rounded before it is told', (t) => {
-  // 366.67 and 300.00 would give 333.34
+test('intermediate scores are not rounded', (t) => {
+  // Averaging the rounded scores 366.67 and 300.00 would give 333.34.
   t.is(totalsOf([of(4, 2), of(4)].map((score) => ({category: 1, score}))).overall, 33_333)
 })
 
-test('a year whose list has no gates counts every level', (t) => {
+test('ungated levels all count, even if a lower level is incomplete', (t) => {
   const open = levels.map((level) => ({...level, gated: false}))
   t.is(
     hundredths(
@@ -53,7 +53,7 @@ test('a year whose list has no gates counts every level', (t) => {
   )
 })
 
-test('no score passes a gate, and one more check point never lowers it', (t) => {
+test('no score counts levels above an incomplete one, and an extra check point never lowers a score', (t) => {
   const count = fc
     .integer({min: 1, max: 7})
     .chain((all) => fc.record({all: fc.constant(all), done: fc.oneof(fc.constant(all), fc.nat(all))}))

@@ -46,7 +46,7 @@ test('an answer keeps its check points while they are hidden', async (t) => {
   t.is((await panelOf(hr, address)).score, '300.00')
 })
 
-test('a score that arrives after the submission is typed and corrected, and the signed document stays', async (t) => {
+test('a score received after submission can be entered and corrected without changing the signed document', async (t) => {
   const {deps, hr, year, step, decide, panel, facts, document, livePage, confirmList} = await unconfirmedYear(t)
   await step('review')
   t.notRegex((await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()).content, /0\.00/)
@@ -78,7 +78,7 @@ test('a score that is typed before the review is in the signed document', async 
   t.regex(await document(), /421\.50/)
 })
 
-test('a score that an earlier release computed from the shipped list says so and is not official', async (t) => {
+test('a score that an earlier release computed from the shipped checklist is marked as unofficial', async (t) => {
   const {deps, hr, year, answer, step, decide, post, confirmList, panel, facts, livePage} = await unconfirmedYear(t)
   await confirmList()
   await answer('1.1', [0, 1])
@@ -112,7 +112,7 @@ test('a score that an earlier release computed from the shipped list says so and
   t.like(await facts(), {overall: 308.33})
 })
 
-test('an overall score that is not the mean of the categories is asked about once', async (t) => {
+test('an overall score that differs from the mean of the categories requires one confirmation', async (t) => {
   const {hr, year, post} = await unconfirmedYear(t)
   const categories = Object.fromEntries([1, 2, 3, 4, 5, 6, 7].map((number) => [`category-${number}`, '310']))
   const send = (overall: string, confirmed = 'no') =>
@@ -123,7 +123,7 @@ test('an overall score that is not the mean of the categories is asked about onc
   t.is((await send('412.5', /name="confirmed" value="(\w+)"/.exec(text)?.[1])).status, 303)
 })
 
-test('the approved document bears its signature, and an amendment its number', async (t) => {
+test('the approved document shows its signature, and an amendment also shows its number', async (t) => {
   const {step, decide, document} = await unconfirmedYear(t)
   for (const mark of [undefined, 'ฉบับแก้ไข ครั้งที่ 1', 'ฉบับแก้ไข ครั้งที่ 2']) {
     if (mark) await step('amendment', {reason: 'แก้คำตอบ'})

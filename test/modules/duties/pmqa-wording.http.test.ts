@@ -8,7 +8,7 @@ import {sent} from '../../support/performance/agreements.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-test('the PMQA memorandum is approved in the office’s wording, and the doubt about its list is for the signer', async (t) => {
+test('the PMQA memorandum is approved in the office’s wording, and the signer is warned of an unconfirmed checklist', async (t) => {
   const {deps, hr, head, year, step, decide} = await pmqaOffice(t, 2570, {isConfirmed: false})
   const editor = await rewordFrom(t, `${year.address}/pmqa/review`, hr, head)
   await step('review')
@@ -19,7 +19,7 @@ test('the PMQA memorandum is approved in the office’s wording, and the doubt a
   t.regex(doubtNotes(await dutyById(deps.db, year.id), translator('en'))[0]?.forSigner ?? '', /^[ก-๎]/)
 })
 
-test('the PMQA memorandum names the level in Thai, and its slip warns of check points without evidence', async (t) => {
+test('the PMQA memorandum names the level in Thai, and its approval slip warns of check points without evidence', async (t) => {
   const {deps, hr, year, step, answer} = await pmqaOffice(t)
   const [first, ...others] = (await hr.getJson(year.address)).json().items
   for (const {code} of others) await answer(code, [0, 1, 2])

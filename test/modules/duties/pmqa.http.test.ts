@@ -28,7 +28,7 @@ async function submitted(office: Office) {
   await office.step('submission', {submittedOn: today(office)})
 }
 
-test('the profile counts the staff itself, and a category goes to one owner, who alone writes its answers', async (t) => {
+test('the profile counts the staff automatically, and a category’s owner can write only that category’s answers', async (t) => {
   const {deps, agency, hr, head, year, step, post} = await pmqaOffice(t)
   await officialIn(deps, agency)
   await step('profile', {mission: 'พันธกิจ'})
@@ -49,7 +49,7 @@ test('the profile counts the staff itself, and a category goes to one owner, who
   t.is((await panelOf(head, other.address)).score, '0.00')
 })
 
-test('check points above a gate, or without evidence, are shown and not counted', async (t) => {
+test('check points above an incomplete level or without evidence are shown but not counted', async (t) => {
   const {hr, answer} = await pmqaOffice(t)
   const {address: path, evidenceId} = await answer('1.1', [0, 2, 3, 4])
   const marks = async () => {
@@ -61,7 +61,7 @@ test('check points above a gate, or without evidence, are shown and not counted'
   t.deepEqual(await marks(), ['0.00', 'bare', 'unmet', 'bare', 'bare', 'bare'])
 })
 
-test('an offered live page becomes evidence where it is chosen, and another item’s evidence is refused', async (t) => {
+test('choosing a suggested generated page adds it as evidence, and another item’s evidence is rejected', async (t) => {
   const {deps, agency, hr, year, post, answer} = await pmqaOffice(t)
   await officialIn(deps, agency)
   const {address: pagePath} = await year.item('5.1')
@@ -74,7 +74,7 @@ test('an offered live page becomes evidence where it is chosen, and another item
   t.is((await hr.getJson(pagePath)).json().evidence[0].form, 'page')
 })
 
-test('the second of two who write one answer is shown both, and loses nothing', async (t) => {
+test('when two users write one answer, the second gets a conflict that shows both texts', async (t) => {
   const {hr, as, year} = await pmqaOffice(t)
   const path = `${(await year.item('2.1')).address}/pmqa/answer`
   const other = await as('hr-head')
@@ -85,7 +85,7 @@ test('the second of two who write one answer is shown both, and loses nothing', 
   t.is((await formOf(hr, path)).fields.approach.value, 'ของคนแรก')
 })
 
-test('all that is wrong with an answer is told at once', async (t) => {
+test('all validation errors of an answer are shown at once', async (t) => {
   const {hr, year, post} = await pmqaOffice(t)
   const path = `${(await year.item('2.1')).address}/pmqa/answer`
   const {status, text} = await post(hr, path, {approach: 'ก\n'.repeat(pageLimits.lines + 1), done: 'yes'})
@@ -93,7 +93,7 @@ test('all that is wrong with an answer is told at once', async (t) => {
   for (const name of Object.keys(texts)) t.true(text.includes(`id="f-${name}-error"`), name)
 })
 
-quick(test)('it goes from review to the assessor’s score, each step at its stage', async (t) => {
+quick(test)('a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage', async (t) => {
   const office = await pmqaOffice(t)
   const {deps, province, hr, year, step, post, answer, decide} = office
   const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
@@ -115,7 +115,7 @@ quick(test)('it goes from review to the assessor’s score, each step at its sta
   t.is(await refused('amendment', {reason: 'แก้'}), 409)
 })
 
-test('whoever signs or prints by the shipped check points is told where they come from', async (t) => {
+test('the approval request and the printout state the source of the shipped check points', async (t) => {
   const {deps, hr, governor, step, answer} = await pmqaOffice(t, 2570, {isConfirmed: false})
   const {address: path} = await answer('1.1', [])
   await step('review')
@@ -124,7 +124,7 @@ test('whoever signs or prints by the shipped check points is told where they com
   t.regex((await hr.get(`${path}/pmqa/print`)).text, /ที่มาของบัญชีรายการ/)
 })
 
-test('evidence withdrawn after approval leaves score and document, and is shown until it is approved anew', async (t) => {
+test('withdrawing evidence after approval changes neither score nor document, and is flagged until the next approval', async (t) => {
   const office = await pmqaOffice(t)
   const {hr, year, step, answer} = office
   const {address: path, evidenceId} = await answer('1.1', all)
@@ -139,7 +139,7 @@ test('evidence withdrawn after approval leaves score and document, and is shown 
   t.regex((await hr.get(`${year.address}/pmqa/print?edition=1`)).text, /หลักฐาน 1\.1/)
 })
 
-test('an item that lost its evidence after the review is finished with other evidence, and its answer stays', async (t) => {
+test('an item that lost its evidence after the review can be completed with other evidence, and its answer stays locked', async (t) => {
   const office = await pmqaOffice(t)
   const {hr, post, answer} = office
   const {address: path, evidenceId} = await answer('1.1', all)
@@ -154,7 +154,7 @@ test('an item that lost its evidence after the review is finished with other evi
   t.is((await post(hr, `${path}/pmqa/answer`, texts)).status, 409)
 })
 
-test('the rules judge a year, and its page tells what they found', async (t) => {
+test('a PMQA year’s page shows its compliance results', async (t) => {
   const office = await pmqaOffice(t, 2569)
   const {deps, hr, year} = office
   await office.answer('1.1', all)
@@ -165,7 +165,7 @@ test('the rules judge a year, and its page tells what they found', async (t) => 
     t.true(text.includes(message), message)
 })
 
-test('a new year takes drafts and open actions from the last, and stands beside its score', async (t) => {
+test('a new year copies draft answers and open actions from the previous year, and shows that year’s score for comparison', async (t) => {
   const office = await pmqaOffice(t, 2569)
   const {hr, head, year, answer, open} = office
   const {address: path} = await answer('1.1', [0, 1, 2])
@@ -185,7 +185,7 @@ test('a new year takes drafts and open actions from the last, and stands beside 
   t.deepEqual([copied.texts[0].text, copied.levels[0].points[0].is], [texts.approach, 'bare'])
 })
 
-test('an open action takes its evidence into the new year, and an answer does not', async (t) => {
+test('an open action’s evidence is copied to the new year, but an answer’s evidence is not', async (t) => {
   const {hr, head, year, answer, open} = await pmqaOffice(t, 2569)
   const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', action: 'ทบทวนทิศทาง', ownerId: head.accountId, dueOn: '30/9/2572'}
@@ -197,7 +197,7 @@ test('an open action takes its evidence into the new year, and an answer does no
   t.notRegex((await hr.get((await next.item('1.1')).address)).text, /ร่างทิศทาง\.pdf/)
 })
 
-test('a year’s own file brings its own formula, and one that lacks it is told', async (t) => {
+test('a year’s own checklist file defines its scoring levels, and an item without check points is reported', async (t) => {
   const {deps, hr, open, post} = await pmqaOffice(t, 2569)
   const folder = join(deps.config.dataDir, 'duties', 'pmqa')
   mkdirSync(folder, {recursive: true})
@@ -214,7 +214,7 @@ test('a year’s own file brings its own formula, and one that lacks it is told'
   t.is((await post(hr, `${path}/pmqa/review`)).status, 422)
 })
 
-test('the score is reported in the province’s agreement without being typed', async (t) => {
+test('the PMQA score is copied to the province’s performance agreement without manual entry', async (t) => {
   const office = await pmqaOffice(t)
   const {deps, province, hr, year, step, answer, decide} = office
   const agreement = await sent(t, hr, '/agreements', {
@@ -251,7 +251,7 @@ test('the score is reported in the province’s agreement without being typed', 
   t.like(await result(), {value: 3_222_000, score: 5_555_000})
 })
 
-inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', async (t) => {
+inLibreOffice(test)('answers of maximum length fit on two pages in LibreOffice', async (t) => {
   t.timeout(180_000)
   const {deps, hr, year, answer, bySystem} = await pmqaOffice(t)
   const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)

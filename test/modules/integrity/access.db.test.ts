@@ -42,7 +42,7 @@ const reader = fc.record({
 
 type Value<A> = A extends fc.Arbitrary<infer V> ? V : never
 
-/** The table of who may see what, read on its own. */
+/** An independent implementation of the docket access rules, to compare with the SQL filter. */
 function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action: Action): boolean {
   for (const {accountId, officialId, liftedReason} of it.bars) {
     const isHis = accountId === who.accountId || (officialId !== null && officialId === who.officialId)
@@ -71,7 +71,7 @@ function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action:
   )
 }
 
-test('the filter in SQL lets through exactly whom plain code does, for any roles, mandates, duties and bars', async (t) => {
+test('the SQL filter matches the reference implementation for any roles, mandates, assignments and exclusions', async (t) => {
   const deps = await testDeps(t)
   const {db} = deps
   const {named} = await seededUnits(deps)

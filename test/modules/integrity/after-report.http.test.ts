@@ -13,7 +13,7 @@ async function appointed(t: ExecutionContext) {
   return {...office, ...docket}
 }
 
-test('somebody who was never charged is neither punished, warned nor sent to the อ.ก.พ.', async (t) => {
+test('an accused who was never charged cannot be punished, warned or referred to the sub-commission', async (t) => {
   const {take, send, meeting, next, possible} = await appointed(t)
   for (const purpose of ['first', 'charge', 'opinion']) await take('meeting', await meeting(purpose))
   await take('inquiry-reported', innocent)
@@ -24,7 +24,7 @@ test('somebody who was never charged is neither punished, warned nor sent to the
   t.deepEqual(refusedAt(await send('discharged', {way: 'warning', words: 'ตักเตือน'})), ['way'])
 })
 
-test('where the committee heard him and found no guilt, a penalty is possible but not what is next', async (t) => {
+test('if the committee heard the accused and found no guilt, a penalty is possible but is not the suggested next step', async (t) => {
   const {take, inquire, next, possible} = await appointed(t)
   await inquire()
   await take('inquiry-reported', innocent)
@@ -49,7 +49,7 @@ test('a committee that is told to inquire further meets and reports again, and i
   t.is(items.filter(({kind}: {kind: string}) => kind === 'inquiry-reported').length, 1)
 })
 
-test('the case of somebody who left can be ended once it has lapsed, wherever it stands', async (t) => {
+test('the case of an official who has left can be ended at any stage once it has lapsed', async (t) => {
   const {take, put, page, accusedIds} = await appointed(t)
   await put('accused-left', {how: 'resigned'}, '2023-01-01', accusedIds[0])
   await take('discharged', {way: 'lapsed', words: 'พ้นสามปีแล้ว'})
@@ -70,7 +70,7 @@ test('no letter that leaves the office prints the title, which the complainant m
   t.notRegex(await other.paper('reported-up'), /สมศรี/)
 })
 
-test('whoever sends a step that another recorded since he opened its form is told, and can send it again', async (t) => {
+test('a step form gets a conflict if another step was recorded since it was opened, and can be resubmitted', async (t) => {
   const {take, send, meeting, address: path, officer} = await appointed(t)
   await take('meeting', await meeting('first'))
   const takenIn = (page: string) => /name="taken" value="(\d+)"/.exec(page)?.[1] ?? ''
@@ -87,7 +87,7 @@ test('whoever sends a step that another recorded since he opened its form is tol
   t.is((await send('meeting', {...typed, taken: takenIn(second.text)})).status, 200)
 })
 
-test('while one decision about him waits for its signature, the other is not what is next', async (t) => {
+test('while one decision about the accused awaits signature, the alternative decision is not suggested', async (t) => {
   const {take, send, inquire, next} = await appointed(t)
   await inquire()
   t.deepEqual(refusedAt(await send('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})), ['section1'])
@@ -97,7 +97,7 @@ test('while one decision about him waits for its signature, the other is not wha
   t.deepEqual(await next(), [])
 })
 
-test('no order that he is handed names a witness', async (t) => {
+test('an order served on the accused cannot name a witness', async (t) => {
   const {take, send, put, inquire} = await appointed(t)
   await inquire()
   await put('statement', {of: 'witness', witness: {name: 'นางมาลี เห็นจริง', post: null, address: null}})
@@ -112,14 +112,14 @@ test('no order that he is handed names a witness', async (t) => {
   t.deepEqual(refusedAt(await send('penalty-ordered', penalty)), ['words'])
 })
 
-test('the officer can word the matter of a letter, and whoever signs it sees where it goes', async (t) => {
+test('the case officer can word a referral letter’s subject, and the signer sees it with the addressee', async (t) => {
   const {caseOf, chief} = await inquiryOffice(t)
   const {send, page} = await caseOf(null)
   await send('sent-on', {route: 'anti-corruption', to: 'เลขาธิการ ป.ป.ท.', matter: 'ยักยอกเงินกองทุน'})
   t.regex((await chief.get((await page()).waiting[0].decision)).text, /เลขาธิการ ป\.ป\.ท\..*ยักยอกเงินกองทุน/)
 })
 
-test('the page of a long case names the accused at its top and folds its earlier steps away', async (t) => {
+test('the page of a long case names the accused at the top and collapses the earlier steps', async (t) => {
   const {inquire, officer, address: path, accused} = await appointed(t)
   await inquire()
   const [top = '', folded = ''] = (await officer.get(path)).text.split('id="earlier-steps"')
@@ -130,7 +130,7 @@ test('the page of a long case names the accused at its top and folds its earlier
   )
 })
 
-test('a paper that came back says why at the top, and what is next begins from what was typed', async (t) => {
+test('a returned document shows the reason at the top of the page, and its form is prefilled with the earlier input', async (t) => {
   const {caseOf, officer} = await inquiryOffice(t)
   const {send, sign, page, address: path} = await caseOf('serious')
   await send('manifest', {ground: 'confession', proof: 'หนังสือรับสารภาพ', words: 'รับสารภาพแล้ว'})

@@ -20,7 +20,7 @@ async function dismissed(t: ExecutionContext) {
   return {...office, ...docket}
 }
 
-test('a decision is reported to whom the law says, and the docket is closed after it', async (t) => {
+test('a decision must be reported to the legally required body before the docket can be closed', async (t) => {
   const {take, send, paper, nextSteps, page, serious, colleague} = await dismissed(t)
   t.is((await send('closed')).status, 409)
   t.deepEqual(refusedAt(await send('reported-up', {to: 'ocsc'})), ['to'])
@@ -39,7 +39,7 @@ test('a decision is reported to whom the law says, and the docket is closed afte
   t.regex(await other.paper(), /เลขาธิการ ก.พ./)
 })
 
-test('a changed penalty is a new order that cancels the old and gives the salary back', async (t) => {
+test('changing a penalty issues a new order that cancels the old order and restores the salary', async (t) => {
   const {minor, file, notes, orders} = await decidingOffice(t)
   const {take, send, paper, nextSteps} = await minor()
   await take('penalty-ordered', reduction)
@@ -57,7 +57,7 @@ test('a changed penalty is a new order that cancels the old and gives the salary
   t.deepEqual(await nextSteps(), ['penalty-served', 'payer-told'])
 })
 
-test('an appeal that is won brings him back and removes the note, also after the docket was closed', async (t) => {
+test('a successful appeal reinstates the official and removes the penalty from their file, even after the docket was closed', async (t) => {
   const {take, paper, nextSteps, page, file, notes} = await dismissed(t)
   await take('reported-up', report)
   await take('closed')
@@ -73,14 +73,14 @@ test('an appeal that is won brings him back and removes the note, also after the
   t.deepEqual(await nextSteps(), ['closed'])
 })
 
-test('a report that comes after the appeal leaves the docket on appeal', async (t) => {
+test('reporting the decision after an appeal was filed leaves the docket’s status as appealed', async (t) => {
   const {take, page} = await dismissed(t)
   await take('appealed')
   await take('reported-up', report)
   t.like(await page(), {state: 'appealed'})
 })
 
-test("an appeal's last day rolls over Songkran, and a later one is marked", async (t) => {
+test('an appeal deadline that falls on Songkran moves to the next working day, and a later appeal is marked as late', async (t) => {
   const {minor, deps} = await decidingOffice(t)
   Object.assign(deps.clock, clockOn('2027-03-07'))
   const dockets = [await minor(), await minor()]
@@ -95,7 +95,7 @@ test("an appeal's last day rolls over Songkran, and a later one is marked", asyn
   t.deepEqual(said, ['ยื่นภายในกำหนด (ครบกำหนดวันที่ 16 เมษายน พ.ศ. 2570)', 'ยื่นเกินกำหนด (ครบกำหนดวันที่ 16 เมษายน พ.ศ. 2570)'])
 })
 
-test('an appeal is extended twice, and raises a penalty only when ก.พ. asked', async (t) => {
+test('the time to decide an appeal can be extended twice, and a penalty can be increased only at the Civil Service Commission’s request', async (t) => {
   const {minor} = await decidingOffice(t)
   const {take, send} = await minor()
   await take('penalty-ordered', cut)
@@ -108,7 +108,7 @@ test('an appeal is extended twice, and raises a penalty only when ก.พ. asked
   t.is((await decided({outcome: 'increased', ocscAsked: 'yes'})).status, 200)
 })
 
-test('a dismissal reduced to a minor penalty brings him back, and leaves only the court', async (t) => {
+test('reducing a dismissal to a minor penalty reinstates the official, who can then appeal only to the court', async (t) => {
   const {take, send, paper, file, notes} = await dismissed(t)
   await take('appealed')
   await take('appeal-decided', {...ruling, outcome: 'reduced', penalty: 'ลดเงินเดือน'})
@@ -136,7 +136,7 @@ test('a penalty quashed for procedure is cancelled, and the case is decided anew
   t.deepEqual([await notes(), await nextSteps()], [['ปลดออก'], ['penalty-served', 'reported-up']])
 })
 
-test('who had left does not come back, and is tried anew for two years from the ruling', async (t) => {
+test('an official who had already left is not reinstated, and can be tried again within two years of the ruling', async (t) => {
   const {serious, colleague, deps, file} = await decidingOffice(t)
   const gone = await colleague('ลา ออกแล้ว', [], {status: left})
   const {put, take, send} = await serious('ไล่ออก', gone)
@@ -150,7 +150,7 @@ test('who had left does not come back, and is tried anew for two years from the 
   await take('anew', {as: 'serious', onDay: '15/1/2572'})
 })
 
-test('whose post was filled meanwhile comes back to another', async (t) => {
+test('an official whose position has since been filled is reinstated in another position', async (t) => {
   const {serious, colleague, bySystem, treasury, file} = await decidingOffice(t)
   const post = (number: string) =>
     bySystem((tx) => createPosition(tx, {...positionInput(treasury, {number}), since: null}))
@@ -165,7 +165,7 @@ test('whose post was filled meanwhile comes back to another', async (t) => {
   t.like(await file(who), {status: atWork, positionNumber: '72', positionId: vacant})
 })
 
-test('a quashed dismissal leaves no gap in his service', async (t) => {
+test('a quashed dismissal leaves no gap in the official’s service', async (t) => {
   const {take, deps, officer, accused, id} = await dismissed(t)
   Object.assign(deps.clock, clockOn('2027-06-01'))
   await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
@@ -176,7 +176,7 @@ test('a quashed dismissal leaves no gap in his service', async (t) => {
     t.like(await postsHeldOn(deps.db, [accused.officialId], day), [{status: atWork}])
 })
 
-test('a reduction that is quashed after a rise is added to the present salary', async (t) => {
+test('a salary reduction quashed after a salary increase is added back to the current salary', async (t) => {
   const {minor, deps, accused, file} = await decidingOffice(t)
   const {take} = await minor()
   await take('penalty-ordered', reduction)

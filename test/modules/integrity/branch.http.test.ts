@@ -12,7 +12,7 @@ const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1',
 const serious = {grounds: 'serious', corruption: false} as const
 const away = {...clerk, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
 
-/** What holds of the first accused. */
+/** Describes the first accused's case: its legal basis, followed by the names of the predicates that are true. */
 async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> {
   const dossier = await bySystem((tx) => lockDocket(tx, id))
   const whose = {...dossier, who: dossier.accused[0] ?? null}
@@ -20,7 +20,7 @@ async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> 
   return [basisOf(whose), ...holding.map(({name}) => name)].join(' ')
 }
 
-test('a finding needs neither screening nor inquiry, and unusual wealth no resolution', async (t) => {
+test('an NACC or PACC finding needs neither screening nor inquiry, and a finding of unusual wealth needs no resolution', async (t) => {
   const office = await screeningOffice(t)
   for (const [finder, offence, holds] of [
     ['nacc', 'corruption', 'nacc isSerious isCorruption needsResolution awaitsDecision'],
@@ -35,7 +35,7 @@ test('a finding needs neither screening nor inquiry, and unusual wealth no resol
   }
 })
 
-test('screening the others does not put back somebody with a finding', async (t) => {
+test('screening a docket does not reset the status of an accused against whom a finding was received', async (t) => {
   const {docket, accused, colleague} = await screeningOffice(t)
   const {take, page, accusedIds} = await docket({channel: 'nacc'}, [accused, await colleague('ร่วม ด้วยกัน')])
   await take('finding-received', finding, undefined, accusedIds[0])
@@ -46,7 +46,7 @@ test('screening the others does not put back somebody with a finding', async (t)
   ])
 })
 
-test('a review is asked for within thirty days, and nothing is decided until its answer', async (t) => {
+test('a review of a finding must be requested within thirty days, and no decision is due until it is answered', async (t) => {
   const office = await screeningOffice(t)
   const found = async (daysAgo: number) => {
     const one = await office.docket({channel: 'nacc', receivedOn: '2026-09-01'})
@@ -68,7 +68,7 @@ test('a review is asked for within thirty days, and nothing is decided until its
   }
 })
 
-test('an absence is manifest from its sixteenth day, if he never came back', async (t) => {
+test('an absence is a manifest offence from its sixteenth day, if the official never returned', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
   await one.put('grounds-decided', serious, undefined, one.accusedIds[0])
@@ -81,7 +81,7 @@ test('an absence is manifest from its sixteenth day, if he never came back', asy
   t.is(await basisIn(office, one), 'manifest isSerious needsResolution awaitsDecision')
 })
 
-test('a minor offence is manifest by confession alone', async (t) => {
+test('only a confession can make a minor offence manifest', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
   await one.take('grounds-decided', {grounds: 'minor', words: text})
@@ -90,7 +90,7 @@ test('a minor offence is manifest by confession alone', async (t) => {
   t.is(await basisIn(office, one), 'manifest awaitsDecision')
 })
 
-test('a minor charge can turn out serious, but is not dropped without a decision', async (t) => {
+test('a minor charge can be upgraded to serious, but cannot be dropped without a decision', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
   await one.take('grounds-decided', {grounds: 'minor', words: text})
@@ -102,7 +102,7 @@ test('a minor charge can turn out serious, but is not dropped without a decision
   t.is(await basisIn(office, one), 'inquiry isSerious needsResolution')
 })
 
-test('when the accused moves away the old committee finishes, and the new commander gets the file', async (t) => {
+test('when the accused transfers elsewhere, the existing committee finishes and the case goes to the new disciplinary authority', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
   const {put, take, page, accusedIds} = one
@@ -122,7 +122,7 @@ test('when the accused moves away the old committee finishes, and the new comman
   t.is((await page()).state, 'handed-over')
 })
 
-test('a move within the power changes nothing, and one recorded by mistake is taken back', async (t) => {
+test('a move under the same disciplinary authority does not change the status, and a mistaken move can be withdrawn', async (t) => {
   const {open, officer} = await screeningOffice(t)
   const {take, page} = await open()
   await take('accused-moved', {...clerk, post: 'นักวิชาการคลัง'})
@@ -132,7 +132,7 @@ test('a move within the power changes nothing, and one recorded by mistake is ta
   t.like(await page(), {state: 'investigating', accused: [{post: 'นักวิชาการคลัง'}]})
 })
 
-test('death ends the case of that accused alone', async (t) => {
+test('the death of one accused ends only that person’s case', async (t) => {
   const {open, accused, colleague} = await screeningOffice(t)
   const {take, page, accusedIds} = await open({}, [accused, await colleague('ร่วม ด้วยกัน')])
   for (const [at, state] of ['investigating', 'accused-died'].entries()) {
@@ -141,7 +141,7 @@ test('death ends the case of that accused alone', async (t) => {
   }
 })
 
-test('the page tells what the register knows, until the docket has it too', async (t) => {
+test('the docket page shows changes from the personnel register until they are recorded in the docket', async (t) => {
   const {open, deps, accused, province} = await screeningOffice(t)
   const {page, take} = await open()
   const top = async () => panelsOn(await page(), 'top')
@@ -162,7 +162,7 @@ test('the page tells what the register knows, until the docket has it too', asyn
   t.is((await page()).state, 'investigating')
 })
 
-test('a resignation shows in the docket from its draft on, and the docket nowhere in the register', async (t) => {
+test('a resignation appears in the docket once it is drafted, but the docket appears nowhere in the personnel register', async (t) => {
   const {open, head, accused} = await screeningOffice(t)
   const {page, reference} = await open()
   const {location} = await head.post('/personnel/orders', {kind: 'resign', subject: 'ลาออก', effectiveOn: '20/2/2570'})

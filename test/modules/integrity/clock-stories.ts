@@ -1,5 +1,5 @@
-// Stories of one case, drawn by chance. Each is told twice: as the steps of a docket, and as the deadlines that somebody
-// with the law and a calendar on his desk would write down while it happens. The second telling uses nothing of the program.
+// Generates random histories of a disciplinary case. Each history has the steps of a docket and the deadlines that the
+// law sets for them. The deadlines are calculated independently of the production code.
 import {readFileSync} from 'node:fs'
 import type {Details, StepName} from '#modules/integrity/docket/details.ts'
 
@@ -28,7 +28,10 @@ const members = ['chair', 'member', 'secretary'].map((capacity) => ({
   qualified: true,
 })) as never
 
-/** `dice`: whole numbers, of which each decides one turn. The story breaks off when they are used up. */
+/**
+ * Generates the steps and expected deadlines of one case. Each integer in `dice` decides one random choice, and the
+ * case stops when the integers run out.
+ */
 export function storyOf(dice: readonly number[]): Story {
   const left = [...dice]
   const steps: Told[] = []
@@ -41,7 +44,7 @@ export function storyOf(dice: readonly number[]): Story {
   const receivedOn = plus('2026-01-01', (dice[0] ?? 0) % 365)
   let day = receivedOn
 
-  /** Time passes, often to about a last day that is running; then a step is taken. */
+  /** Advances the date, often to a running deadline or the day after it, and records a step. */
   function take<K extends StepName>(kind: K, details: Details[K] | ((on: string) => Details[K])): string {
     const ahead = [...written.values()].filter(({lastDay, metOn}) => metOn === null && lastDay > day)
     const thrown = roll(1000)
@@ -214,7 +217,8 @@ export function storyOf(dice: readonly number[]): Story {
   const running = [...written.values()].filter(({lastDay, metOn}) => metOn === null && lastDay >= day)
   const today = plus(running[(dice[1] ?? 0) % (running.length + 1)]?.lastDay ?? day, (dice[2] ?? 0) % 2)
   const [inquiry, answer, decision] = ['inquiry', 'answerObjection', 'decideObjection'].map((name) => written.get(name))
-  // nobody speaks of 180 days while the first 120 run, nor of the answer of a member who is out
+  // The 180-day deadline does not apply during the first 120 days, and a member who has been removed need not answer
+  // the objection.
   if (longFrom && inquiry?.lastDay === plus(longFrom, 120) && today <= inquiry.lastDay) written.delete('reportDelay')
   if (answer?.metOn === null && decision && today > decision.lastDay) written.delete('answerObjection')
   return {receivedOn, steps, written: [...written.values()], today}

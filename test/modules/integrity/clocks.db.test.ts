@@ -42,7 +42,7 @@ const timed = (story: Story, law: Law) =>
 
 const byName = <T extends {name: string}>(all: T[]) => all.toSorted((one, other) => one.name.localeCompare(other.name))
 
-test('the clocks of any story are those that somebody with the law and a calendar writes down', async (t) => {
+test('the deadlines of any generated case match an independent calculation from the law and the calendar', async (t) => {
   const law = await shippedLaw(t)
   const seen = new Set<string>()
   fc.assert(
@@ -92,14 +92,14 @@ function judged(story: Story, id: string) {
   return evaluateByClosures(rule, periodsOf(rule, []), {asOf, calendar, facts: read.facts})
 }
 
-test('a rule is breached when one of its clocks was missed, and due on the day of one that runs', async (t) => {
+test('a rule is breached if one of its deadlines was missed, and is otherwise due on the date of a running deadline', async (t) => {
   const law = await shippedLaw(t)
   const seen = new Set<string>()
   fc.assert(
     fc.property(stories, (story) => {
       const all = timed(story, law)
       for (const [id, names] of Object.entries(clocksOfRule)) {
-        // a right that is not used yet concerns no rule
+        // No rule checks a person's own deadline, such as an appeal, until that right is exercised.
         const clocks = all.filter(({name, whose, metOn}) => names.includes(name) && (whose !== 'person' || metOn))
         const {outcome, dueOn} = judged(story, id)
         if (outcome === 'undecided' && clocks.some(({holiday}) => holiday === 'unknown')) continue
@@ -120,7 +120,7 @@ test('a rule is breached when one of its clocks was missed, and due on the day o
   t.deepEqual([...seen].sort(), ['breached', 'due', 'met', 'not-applicable'])
 })
 
-test('every number has its rule, and every clock its words', async (t) => {
+test('every legal time limit has a rule, and every deadline has Thai labels', async (t) => {
   const law = await shippedLaw(t)
   for (const name of Object.keys(lawNumbers)) t.true(law(name as never, '2027-01-01') > 0, name)
   const say = translator('th')
@@ -129,7 +129,7 @@ test('every number has its rule, and every clock its words', async (t) => {
       t.notRegex(say(`deadline.${name}.${part}`, {day: '2027-01-01'}), /[a-z]/i)
 })
 
-test('forms and rules count alike: the cut of a salary, and the quorums', async (t) => {
+test('forms and rules calculate the same salary deduction and the same quorums', async (t) => {
   const law = await shippedLaw(t)
   fc.assert(
     fc.property(fc.integer({min: 1, max: 200_000_00}), fc.constantFrom(2, 4), (salary, percent) => {

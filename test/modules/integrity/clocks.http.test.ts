@@ -43,7 +43,7 @@ async function office(t: ExecutionContext) {
   const made = await docketOffice(t)
   const setDay = (day: string) => void Object.assign(made.deps.clock, {today: () => day})
 
-  /** A case whose matter reached the commander on 2 November 2026. */
+  /** Creates a case whose complaint reached the disciplinary authority on 2 November 2026. */
   async function taken(...args: Parameters<typeof made.docket>) {
     const docket = await made.docket({receivedOn: '2026-10-30', ...args[0]}, args[1])
     const {put, accusedIds} = docket
@@ -68,7 +68,7 @@ async function office(t: ExecutionContext) {
   return {...made, setDay, taken, listed}
 }
 
-test('fact-finding has 45 days from the day the matter reaches the commander, a minor inquiry 60', async (t) => {
+test('fact-finding is due 45 days after the complaint reaches the disciplinary authority, and a minor inquiry has 60 days', async (t) => {
   const {taken} = await office(t)
   const {clock, inquired} = await taken()
   t.like(await clock('findFacts'), {from: '2026-11-02', lastDay: '2026-12-17', state: 'overdue', holiday: null})
@@ -77,7 +77,7 @@ test('fact-finding has 45 days from the day the matter reaches the commander, a 
   t.like(await clock('minorInquiry'), {whose: 'committee', lastDay: '2027-03-05', state: 'running'})
 })
 
-test("an inquiry's last days stay on a Saturday and on a holiday", async (t) => {
+test('an inquiry’s deadlines do not move when they fall on a Saturday or a holiday', async (t) => {
   const {taken, setDay} = await office(t)
   const {clock, inquired, put, him} = await taken()
   setDay('2027-06-04')
@@ -94,7 +94,7 @@ test("an inquiry's last days stay on a Saturday and on a holiday", async (t) => 
   t.is(await clock('reportDelay'), undefined)
 })
 
-test('an objection runs from the deemed receipt, and its decision lapses on day 16', async (t) => {
+test('the time to object runs from deemed service, and the time to decide the objection lapses on day 16', async (t) => {
   const {taken, setDay, listed, head} = await office(t)
   const {clock, inquired, put, him} = await taken()
   setDay('2027-04-06')
@@ -114,7 +114,7 @@ test('an objection runs from the deemed receipt, and its decision lapses on day 
   t.false((await listed(head)).some(({name}) => name === 'decideObjection'))
 })
 
-test('a charge by post is answered in the time that it names, from the day it counts as known', async (t) => {
+test('the time to answer a charge served by post runs from the date of deemed service', async (t) => {
   const {taken} = await office(t)
   const {clock, put, him} = await taken()
   await put('grounds-decided', {grounds: 'minor', corruption: false}, '2026-12-10', him)
@@ -136,7 +136,7 @@ test('a finding of the NACC is acted on in 30 days, one of unusual wealth in 60'
   }
 })
 
-test("a person's last day moves over Songkran, where the office's of the same count stays", async (t) => {
+test('an official’s deadline moves past Songkran, but the office’s deadline of the same length does not', async (t) => {
   const {taken, setDay, head} = await office(t)
   const {clock, put, him, address: path} = await taken()
   setDay('2027-04-16')
@@ -149,7 +149,7 @@ test("a person's last day moves over Songkran, where the office's of the same co
   t.like(await clock('appeal'), {state: 'lapsed'})
 })
 
-test("in a year without a table of holidays a person's day moves over the weekend, and says that it may move on", async (t) => {
+test('without a holiday table, an official’s deadline moves past the weekend and is marked as uncertain', async (t) => {
   const {docket, setDay} = await office(t)
   const {put, page} = await docket({kind: 'grievance'}, [])
   setDay('2031-01-06')
@@ -169,7 +169,7 @@ quick(test)('an absence from 4 January is over 15 days on the 19th', async (t) =
   t.like(await Promise.all([on('2027-01-18'), on('2027-01-19')]), [{outcome: 'not-applicable'}, {outcome: 'breached'}])
 })
 
-test('who is accused after leaving has a year until the inquiry; death stops his clocks and not those of the other', async (t) => {
+test('an official accused after leaving must face an inquiry within a year, and a death stops only that person’s deadlines', async (t) => {
   const {taken, accused, colleague} = await office(t)
   const {clocks, put, him, accusedIds} = await taken({}, [accused, await colleague('ร่วม กระทำ')])
   const afterLeaving = async () =>
@@ -181,7 +181,7 @@ test('who is accused after leaving has a year until the inquiry; death stops his
   t.deepEqual(await afterLeaving(), ['2029-12-01'])
 })
 
-test('the page by day shows what the reader may read, follows each step and each number, and names nobody', async (t) => {
+test('the deadlines page lists only readable dockets, reflects new steps and parameter changes, and names no one', async (t) => {
   const {docket, taken, listed, head, chief, governor, accused, deps} = await office(t)
   const old = await taken()
   const fresh = await docket({receivedOn: '2027-01-15'})
@@ -222,7 +222,7 @@ test('the page by day shows what the reader may read, follows each step and each
   t.is(await askedWith(1), await askedWith(4))
 })
 
-test('my work has the clocks that are mine, by reference and step', async (t) => {
+test('My work lists the user’s own case deadlines, identified only by reference and step', async (t) => {
   const {docket, taken, colleague, bySystem, head, officer, governor, accused} = await office(t)
   const investigator = await colleague('สืบ สอบสวน')
   const inquiry = await taken()
@@ -246,7 +246,7 @@ test('my work has the clocks that are mine, by reference and step', async (t) =>
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)
 })
 
-test('a number that the office set counts from its day, and neither it nor a practice is shown as law', async (t) => {
+test('an office-defined time limit applies from its start date, and neither it nor a practice is shown as law', async (t) => {
   const {head} = await docketOffice(t)
   const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/parameters/days'
   t.is((await head.post(path, {value: '10', reason: 'นโยบายของจังหวัด', version: '0'})).status, 303)

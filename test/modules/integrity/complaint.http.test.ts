@@ -12,7 +12,7 @@ const byPost = {...letter, ...writer, channel: 'letter', receivedOn: '14/1/2570'
 const sectionOf = async (who: Client, path: string) =>
   (await who.getJson(path)).json().sections.aside.find(({view}: {view: string}) => view.includes('complainant')).model
 
-test('an officer enters a letter and works on it; its writer stands nowhere in clear', async (t) => {
+test('an officer enters a complaint letter and can work on it, and the complainant is never stored in plain text', async (t) => {
   const {officer, deps} = await openOffice(t)
   const what = 'ข้าพเจ้า สมศรี  กล้าพูด โทร 0812345678 ถูกขอเงิน'
   const {location} = await officer.upload(entry, {...byPost, what, related: '2569-ABC'}, [
@@ -31,7 +31,7 @@ test('an officer enters a letter and works on it; its writer stands nowhere in c
   t.is((await officer.post(entry, {...byPost, what})).location, location, 'the same letter again')
 })
 
-test('all that is wrong with an entry is said at once, and nothing is kept', async (t) => {
+test('all errors in a complaint form are shown at once, and nothing is stored', async (t) => {
   const {officer, accused, deps} = await openOffice(t)
   const wrong = {channel: 'damrongtham', receivedOn: '16/1/2570', accused: 'ไม่มี ตัวตน', what: '', signed: 'no'}
   const fields = ['accused', 'centreOn', 'handedBy', 'letter', 'name', 'phone', 'receivedOn', 'what']
@@ -46,7 +46,7 @@ test('all that is wrong with an entry is said at once, and nothing is kept', asy
   t.deepEqual(await deps.db.selectFrom('docket').select('id').execute(), [])
 })
 
-test('whoever enters a complaint that concerns him is led to the list, and cannot open it', async (t) => {
+test('a user who enters a complaint that concerns them is redirected to the list and cannot open it', async (t) => {
   const {officer, head, deps} = await openOffice(t)
   const own = [
     [officer, {accused: officer.name}],
@@ -67,7 +67,7 @@ test('a matter from the Damrongtham centre has its hand-over record', async (t) 
   t.regex((await officer.get(paper)).text, /ศดธ. 12\/2570[\s\S]*12 มกราคม[\s\S]*นายส่ง มอบดี[\s\S]*อุทัย รับเรื่อง/)
 })
 
-test('the receipt shows its code once, and the code opens the progress', async (t) => {
+test('the receipt shows its code once, and the code opens the complaint’s progress page', async (t) => {
   const {officer, nobody, deps} = await openOffice(t)
   const {receipt} = await sectionOf(officer, (await officer.post(entry, byPost)).location ?? '')
   const {text} = await officer.post(receipt)
@@ -80,7 +80,7 @@ test('the receipt shows its code once, and the code opens the progress', async (
   t.is((await officer.post(`${other.receipt}?as=word`)).headers.get('content-type'), wordType)
 })
 
-test('of those with a duty, only the named custodian opens the seal, with a reason, and the head is told each time', async (t) => {
+test('among assigned staff only the custodian can unseal the complainant, with a reason, and the head is notified each time', async (t) => {
   const {officer, head, accused, deps, pass} = await openOffice(t)
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ สมศรี')}
   const path = (await officer.upload(entry, byPost, file)).location ?? ''
@@ -121,7 +121,7 @@ test('of those with a duty, only the named custodian opens the seal, with a reas
   t.deepEqual(events, [{actor: officer.name}, {actor: officer.name}])
 })
 
-test('the custodian replaces the lost code of somebody who signed, and all his earlier ones end', async (t) => {
+test('the custodian can replace a named complainant’s lost code, which invalidates all their earlier codes', async (t) => {
   const {officer, head, nobody} = await openOffice(t)
   const path = (await officer.post(entry, byPost)).location ?? ''
   const codeOf = async () => (await officer.postJson((await sectionOf(officer, path)).receipt)).json().code
@@ -140,7 +140,7 @@ test('the custodian replaces the lost code of somebody who signed, and all his e
   )
 })
 
-test('a complaint typed from the centre’s letter is reworded and withdrawn, and keeps its channel', async (t) => {
+test('a complaint entered from the centre’s letter can be reworded and withdrawn, and keeps its channel', async (t) => {
   const {deps, officer, head} = await openOffice(t)
   const handed = {channel: 'damrongtham', letter: 'ศดธ. 12/2570', centreOn: '12/1/2570', handedBy: 'นายส่ง มอบดี'}
   const address = (await officer.post(entry, {...byPost, ...handed})).location ?? ''

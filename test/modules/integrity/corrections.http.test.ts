@@ -22,7 +22,7 @@ async function underWay(t: ExecutionContext) {
   return {...office, ...docket}
 }
 
-test('a receipt dated 2569 for 2570 is corrected after its deadlines were shown', async (t) => {
+test('correcting a receipt date from 2569 to 2570 first previews the changed deadlines', async (t) => {
   const {docket, officer} = await docketOffice(t)
   const {address, take, page} = await docket({receivedOn: '2026-01-11'})
   await take('told', {what: 'receipt', onDay: '13/1/2570'})
@@ -36,7 +36,7 @@ test('a receipt dated 2569 for 2570 is corrected after its deadlines were shown'
   t.regex((await page()).facts[0].value, /2570/)
 })
 
-test('a grievance that was late by a mistyped day is in time after its correction', async (t) => {
+test('a grievance that was late because of a mistyped date is on time after the correction', async (t) => {
   const {officer, accused} = await docketOffice(t)
   const sides = {aggrieved: accused.name, cause: 'below', superior: 'นายอำเภอ', title: 'ก', what: 'ข'}
   const {location} = await officer.post('/integrity/grievances/new', {
@@ -50,7 +50,7 @@ test('a grievance that was late by a mistyped day is in time after its correctio
   t.like(page.sections.main[0].model.past, [{state: 'met', metOn: '2027-01-14', from: '2026-12-20'}])
 })
 
-test('service entered as 2/2 for 5/2: the accused sees the right last day, and his appeal is in time', async (t) => {
+test('correcting the date of service updates the appeal deadline that the accused sees and whether the appeal is late', async (t) => {
   const {minor, officer, accused, deps} = await decidingOffice(t)
   const {take, page} = await minor()
   await take('penalty-ordered', cut)
@@ -73,7 +73,7 @@ test('service entered as 2/2 for 5/2: the accused sees the right last day, and h
   t.regex((await appeal.executeTakeFirstOrThrow()).details, /"late":true/)
 })
 
-test("'9 times' for 6 in a signed order is amended by an order, and the accused reads both", async (t) => {
+test('a typing error in a signed order requires an amending order, and the accused can read both orders', async (t) => {
   const {minor, officer, accused, deps} = await decidingOffice(t)
   const {take, send, page, address} = await minor()
   await take('penalty-ordered', {...cut, words: 'มาสาย 9 ครั้ง'})
@@ -95,7 +95,7 @@ test("'9 times' for 6 in a signed order is amended by an order, and the accused 
   t.is((await accused.get(`/integrity/own/${(await page()).steps[0].id}`)).status, 404)
 })
 
-test('a mistyped number is corrected, and the register follows', async (t) => {
+test('correcting a document number also updates the document number register', async (t) => {
   const {minor, officer, deps, orders} = await decidingOffice(t)
   const signed = await minor()
   await signed.take('discharged', {way: 'warning', words: 'เล็กน้อย', letter: '71/2570'})
@@ -116,7 +116,7 @@ test('a mistyped number is corrected, and the register follows', async (t) => {
   )
 })
 
-test('the wrong accused goes with his steps, and the committee loses the docket', async (t) => {
+test('removing a wrongly named accused withdraws their steps and ends the committee’s access', async (t) => {
   const {officer, address, accusedIds, page, opens, chair, accused, take, deps} = await underWay(t)
   await take('order-served', {way: 'hand'})
   async function breaches() {
@@ -133,7 +133,7 @@ test('the wrong accused goes with his steps, and the committee loses the docket'
   t.deepEqual([await opens(chair, accused), await ownMatter(accused)], [[false, false], undefined])
 })
 
-test('a dismissal of the wrong person is revoked by an order before his name can be removed', async (t) => {
+test('a dismissal of the wrong person must be revoked by an order before that person can be removed from the docket', async (t) => {
   const {serious, officer, file, notes} = await decidingOffice(t)
   const {take, send, sign, page, address, accusedIds} = await serious()
   await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
@@ -153,7 +153,7 @@ test('a dismissal of the wrong person is revoked by an order before his name can
   t.is((await remove()).status, 200)
 })
 
-test('a revocation takes no step that its paper does not list', async (t) => {
+test('a revocation cannot be signed if it would revoke a step that its document does not list', async (t) => {
   const {take, send, sign, page} = await (await decidingOffice(t)).minor()
   await take('penalty-ordered', cut)
   await send('revoked', {step: (await page()).steps[0].id, words: 'ผิดอัตรา'})
@@ -174,7 +174,7 @@ test('a revoked cancellation puts the penalty in force again', async (t) => {
   t.deepEqual([(await file()).salary, await notes()], before)
 })
 
-test('a revoked letter to the sub-commission takes its offer back', async (t) => {
+test('revoking a letter to the sub-commission withdraws its agenda proposal', async (t) => {
   const {reported, deps} = await subcommitteeOffice(t)
   const {take, page} = await reported()
   await take('sent-to-committee', {to: 'province', words: 'เห็นด้วย'})
@@ -182,7 +182,7 @@ test('a revoked letter to the sub-commission takes its offer back', async (t) =>
   t.deepEqual(await deps.db.selectFrom('agendaOffer').select('state').execute(), [{state: 'withdrawn'}])
 })
 
-test('an order is not corrected under a later change of the personnel file', async (t) => {
+test('an order cannot be corrected once a later step has changed the personnel file', async (t) => {
   const {begun, officer} = await decidingOffice(t)
   const {fromPaper, take, page} = await begun('serious')
   await fromPaper('suspended', {...suspension, ...dated})
@@ -190,14 +190,14 @@ test('an order is not corrected under a later change of the personnel file', asy
   t.is((await correct(officer, (await page()).steps[1].correct, {onDay: '16/12/2569'})).status, 409)
 })
 
-test('a wrongly named member loses the docket to the right one', async (t) => {
+test('correcting a committee member’s name moves docket access to the right person', async (t) => {
   const {officer, latest, colleague, opens, secretary} = await underWay(t)
   const meant = await colleague('เลขา ตัวจริง')
   await correct(officer, (await latest('inquiry-ordered')).correct, {secretary: meant.name})
   t.deepEqual(await opens(secretary, meant), [false, true])
 })
 
-test('a correction needs its right, a reason, the latest version, and must fit the later steps', async (t) => {
+test('a correction requires permission, a reason and the latest version, and must be consistent with later steps', async (t) => {
   const {officer, latest, chair, accused} = await underWay(t)
   const {correct: path, withdraw, files} = await latest('inquiry-ordered')
   const fields = await prefilled(officer, path)
@@ -216,13 +216,13 @@ test('a correction needs its right, a reason, the latest version, and must fit t
   t.is((await officer.upload((await latest('grounds-decided')).correct, grounds, scan)).status, 409)
 })
 
-test("an investigator withdraws nothing on which the officer's steps rest", async (t) => {
+test('an investigator cannot withdraw a step on which the case officer’s steps depend', async (t) => {
   const {chair, latest, fromPaper} = await underWay(t)
   await fromPaper('extended', {onDay: '4/1/2570', of: 'inquiry', days: '30', words: 'พยานมาก'})
   t.is((await chair.postJson((await latest('chair-informed')).withdraw, {reason})).status, 403)
 })
 
-test('the accused reads neither an earlier edition of his charge nor one that was never served', async (t) => {
+test('the accused can read neither an earlier version of the charge nor a charge that was never served', async (t) => {
   const {caseOf, officer, accused} = await inquiryOffice(t)
   const {take, latest} = await caseOf('minor')
   await take('charged', charge)
@@ -236,7 +236,7 @@ test('the accused reads neither an earlier edition of his charge nor one that wa
   t.is(await ownMatter(accused), undefined)
 })
 
-test('a step of an earlier version is corrected too, but no waiver is left standing before its day', async (t) => {
+test('a step from an earlier release can be corrected, unless that would make a recorded waiver of defence premature', async (t) => {
   const {caseOf, officer, deps} = await inquiryOffice(t)
   const {take, latest} = await caseOf('minor')
   await take('charged', {...charge, onDay: '1/12/2569'})
@@ -248,7 +248,7 @@ test('a step of an earlier version is corrected too, but no waiver is left stand
   t.is((await correct(officer, path, {onDay: '2/12/2569'})).status, 200)
 })
 
-test("a complainant's own words are not rewritten, and his name only by whoever opened the seal", async (t) => {
+test('a complainant’s own text cannot be corrected, and their details only by the user who unsealed them', async (t) => {
   const {docket, officer, head} = await docketOffice(t)
   const {write, address} = await docket()
   const id = await write({kind: 'added', details: {}, words: 'มีพยานอีกคน'})
@@ -281,7 +281,7 @@ test('a correction deletes no evidence', async (t) => {
   t.is((await correct(chair, path, {wrongScans: files[0].id})).status, 403)
 })
 
-test('what went to the Damrongtham centre is neither withdrawn nor revoked', async (t) => {
+test('a referral to the Damrongtham centre can be neither withdrawn nor revoked', async (t) => {
   const {docket, officer} = await docketOffice(t)
   const {fromPaper, send, page} = await docket()
   await fromPaper('screened', {...dated, end: 'service', words: 'เรื่องบริการ'})
@@ -291,7 +291,7 @@ test('what went to the Damrongtham centre is neither withdrawn nor revoked', asy
   t.deepEqual(refusedAt(await send('revoked', {step: id, words: reason})), ['step'])
 })
 
-test('a revoked order outlives its docket together with the order that revoked it', async (t) => {
+test('destroying a docket keeps a revoked order and the order that revoked it', async (t) => {
   const {minor, bySystem, deps} = await decidingOffice(t)
   const {take, page, id} = await minor()
   await take('penalty-ordered', cut)

@@ -6,7 +6,7 @@ test('4 % of 28,455 baht is a cut of 1,130 a month', (t) => {
   t.is(cutOf(2_845_500, 4, 1000), 113_000)
 })
 
-test('a cut is the most whole tens of baht that the percent of the salary holds', (t) => {
+test('a salary deduction is the percentage of the salary, rounded down to whole tens of baht', (t) => {
   const round = fc.integer({min: 1, max: 4000}).map((count) => count * 25_000)
   const nearRound = fc.tuple(round, fc.integer({min: -1, max: 1})).map(([satang, off]) => satang + off)
   fc.assert(

@@ -4,7 +4,7 @@ import {send} from '../../support/committee/meetings.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {departures} from '../../support/personnel/departures.ts'
 
-test('only its keeper passes a case and its custody, and not to the accused', async (t) => {
+test('only the case manager can reassign a case’s officer and custodian, and not to the accused', async (t) => {
   const office = await docketOffice(t)
   const {head, chief, officer, accused, colleague} = office
   const {kind} = await departures(t, office, office.nobody)
@@ -26,7 +26,7 @@ test('only its keeper passes a case and its custody, and not to the accused', as
   t.deepEqual([await cases.of(officer), await custody.of(officer)], [[], []])
 })
 
-test('a reader who has moved loses the case, and its keeper is asked for another custodian', async (t) => {
+test('an authorised reader who moves to another unit loses access, and the case manager is asked to name a new custodian', async (t) => {
   const office = await docketOffice(t)
   const {deps, head, colleague, named} = office
   const {kind, move, night} = await departures(t, office, office.nobody)

@@ -34,7 +34,10 @@ const bucketed = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-0
 
 type Office = Awaited<ReturnType<typeof docketOffice>>
 
-/** What is sent after office hours would be received, and so end, on a later day. */
+/**
+ * Sets up an office that closes at midnight, because a complaint sent after office hours would be received, and so
+ * closed, on a later date.
+ */
 async function openAllDay(t: ExecutionContext): Promise<Office> {
   const office = await docketOffice(t)
   const late = {value: '24:00', from: null, to: null, reason: 'เปิดทั้งวัน', version: 0}
@@ -68,7 +71,7 @@ async function night(t: ExecutionContext, deps: Deps): Promise<void> {
   t.deepEqual(await deps.db.selectFrom('job').select(['kind', 'error']).where('error', 'is not', null).execute(), [])
 }
 
-test('a docket goes with its complainant, files, papers and those joined to it; its figures stay', async (t) => {
+test('destroying a docket deletes its complainant, files, documents and merged dockets, but keeps its statistics', async (t) => {
   const office = await openAllDay(t)
   const {deps, bySystem, head, officer, chief, governor, accused, nobody} = office
   const {closed, destroyAll, offered} = within(t, office)
@@ -152,7 +155,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
   t.is((await nobody.postJson('/report/follow', {code})).status, 422)
 })
 
-test('orders, the note in the file and the resolution stay, closed to whom they were closed', async (t) => {
+test('orders, the personnel file entry and the resolution survive destruction, with their exclusions', async (t) => {
   const office = await subcommitteeOffice(t)
   const {deps, head, officer, accused, secretary, members, reported, meeting, colleague} = office
   const {id, address: path, take, put, page, accusedIds} = await reported({title: word, what: word})
@@ -195,7 +198,7 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
   t.true((await verifyTrail(deps)).ok)
 })
 
-test('a docket is not offered while something in it waits, or in one that was joined to it', async (t) => {
+test('a docket is not offered for disposal while anything is pending in it or in a docket merged into it', async (t) => {
   const office = await openAllDay(t)
   const {closed, offered, write, listed} = within(t, office)
   const plain = await closed()
@@ -219,7 +222,7 @@ test('a docket is not offered while something in it waits, or in one that was jo
   t.deepEqual(await list.destroy(), ['destroyed', 'changed', 'destroyed'])
 })
 
-test('a docket that concerns somebody who sees lists or holds is on none, until he has left', async (t) => {
+test('a docket that concerns someone who can see disposal lists or legal holds is kept off both until that person has left', async (t) => {
   const office = await openAllDay(t)
   const {deps, head, chief, governor, colleague} = office
   const {closed, offered} = within(t, office)
@@ -237,7 +240,7 @@ test('a docket that concerns somebody who sees lists or holds is on none, until 
   t.deepEqual(await offered(), [dockets[0]?.id])
 })
 
-test('a role or a mandate keeps a docket off the lists until its last day, also before its first', async (t) => {
+test('an accused’s current or future role or mandate keeps a docket off disposal lists until its end date', async (t) => {
   const office = await openAllDay(t)
   const {deps, head, province: unitId, colleague} = office
   const {closed, offered, hold, listed} = within(t, office)
@@ -269,7 +272,7 @@ test('a role or a mandate keeps a docket off the lists until its last day, also 
   t.deepEqual(await list.destroy(), ['held', 'destroyed', 'destroyed'])
 })
 
-test('a hold keeps a docket by its number, that of a joined one, or a name in it', async (t) => {
+test('a legal hold protects a docket by its reference, a merged docket’s reference, or a name in it', async (t) => {
   const office = await openAllDay(t)
   const {deps, head, officer, accused, colleague} = office
   const {closed, offered, hold, write} = within(t, office)
@@ -306,7 +309,7 @@ test('a hold keeps a docket by its number, that of a joined one, or a name in it
   t.deepEqual(await offered(), [])
 })
 
-test('what the centre has left of a matter goes with the docket, unless it came back; a hold on it keeps both', async (t) => {
+test('a handed-over matter is destroyed with its docket unless it returned to the centre, and a hold on the matter protects both', async (t) => {
   const office = await openAllDay(t)
   const {deps, colleague} = office
   const {write, destroyAll, hold} = within(t, office)
@@ -335,7 +338,7 @@ test('what the centre has left of a matter goes with the docket, unless it came 
 })
 
 for (const why of ['person', 'kind', 'period'] as const)
-  test(`a docket waits for the matter that it came from, even on an approved list: ${why}`, async (t) => {
+  test(`a docket on an approved disposal list is not destroyed while its source matter must be retained: ${why}`, async (t) => {
     const office = await openAllDay(t)
     const {deps, head, colleague} = office
     const {write, closed, listed, offered, hold} = within(t, office)
@@ -344,7 +347,7 @@ for (const why of ['person', 'kind', 'period'] as const)
     const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
     const matter = await send(byName)
     await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
-    // a name that only the centre's rows have
+    // Adds a name that appears only in the centre's records.
     await deps.db.updateTable('matter').set({spot: 'บ้านนายเห็น กับตา'}).execute()
     const {id} = await deps.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
     const first = await closed()
@@ -362,7 +365,7 @@ for (const why of ['person', 'kind', 'period'] as const)
     t.deepEqual(await offered(), [first.id])
   })
 
-test('what is left of the example’s dockets gives the same figures and none of their words', async (t) => {
+test('destroying the example province’s dockets keeps their statistics and none of their text', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps
@@ -384,7 +387,7 @@ test('what is left of the example’s dockets gives the same figures and none of
   await night(t, deps)
   t.deepEqual(await figures(), before)
   const all = (await rowsWith(deps, '')).join()
-  // the centre's example tells each story many times
+  // Skips texts that also occur in the centre's demo matters, which reuse each text many times.
   const own = dockets.filter(({what}) => !matters.some((matter) => matter.what === what))
   const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words: text}) => text)]
   const foundIn = (rows: string) => words.filter((text) => text && text.length > 30 && rows.includes(text.slice(0, 60)))
@@ -399,7 +402,7 @@ test('what is left of the example’s dockets gives the same figures and none of
   t.true((await verifyTrail(deps)).ok)
 })
 
-onceOf(test)('every table and column of a docket is emptied, or kept knowingly', async (t) => {
+onceOf(test)('destruction accounts for every table and column that holds docket data', async (t) => {
   const {db} = (await docketOffice(t)).deps
   const tables = await tablesIn(db)
   const pointing = tables.filter(({columns}) =>
@@ -407,7 +410,7 @@ onceOf(test)('every table and column of a docket is emptied, or kept knowingly',
   )
   const deleted = ['complainant', 'custodian', 'docket_duty', 'unsealing']
   const emptied = ['accused', 'docket_bar', 'docket_step']
-  // `handover` holds days and ids alone
+  // `handover` is kept because it contains only dates and IDs.
   t.deepEqual(pointing.map(({name}) => name).sort(), [...deleted, ...emptied, 'handover'].sort())
   const widths = ['docket', ...emptied].map((name) => tables.find((table) => table.name === name)?.columns.length)
   t.deepEqual(widths, [25, 17, 9, 18], 'a new column has to be emptied in destroy.store.ts, or to name nobody')

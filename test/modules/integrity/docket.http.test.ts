@@ -25,7 +25,7 @@ test('a docket is open to the head of HR and its officer, and to the governor on
   t.deepEqual(await statuses(), [200, 200, 200, 404, 404, 404])
 })
 
-quick(test)('a docket goes past whoever it accuses, names, or means by his post', async (t) => {
+quick(test)('a docket bypasses a case manager whom it accuses, names or identifies by position', async (t) => {
   const {head, chief, governor, docket} = await docketOffice(t)
   const against = [
     await docket({}, [head]),
@@ -38,7 +38,7 @@ quick(test)('a docket goes past whoever it accuses, names, or means by his post'
   t.deepEqual([(await chief.get(both.address)).status, (await governor.get(both.address)).status], [404, 200])
 })
 
-test('a step that needs a signature counts from the signature, and its paper is kept', async (t) => {
+test('a step that needs a signature takes effect when it is signed, and its document is archived', async (t) => {
   const {open, officer} = await takenUp(t)
   const {send, sign, page} = await open()
   t.deepEqual(refusedAt(await send('grounds-decided', {grounds: 'minor', corruption: 'yes'})), ['words', 'grounds'])
@@ -56,7 +56,7 @@ test('a step that needs a signature counts from the signature, and its paper is 
     t.is((await officer.get(`${steps[0].paper.split('/steps')[0]}?lang=${lang}`)).status, 200)
 })
 
-test('a paper that was sent back is submitted again from what was typed', async (t) => {
+test('the form for resubmitting a returned document is prefilled with the earlier input', async (t) => {
   const {open, officer, chief} = await takenUp(t)
   const {send, sign, page} = await open()
   await send('grounds-decided', grounds)
@@ -66,7 +66,7 @@ test('a paper that was sent back is submitted again from what was typed', async 
   t.like((await officer.getJson(returned.again)).json().form.fields, {words: {value: grounds.words}})
 })
 
-test('a paper passes neither the front office nor somebody whom the docket concerns', async (t) => {
+test('a docket’s approval request is hidden from the front office and from anyone whom the docket concerns', async (t) => {
   const {open, colleague, chief, governor, head} = await takenUp(t)
   const front = await colleague('หน้า ห้องดี', ['front-office'])
   const {send, sign, page} = await open({}, [chief])
@@ -78,14 +78,14 @@ test('a paper passes neither the front office nor somebody whom the docket conce
   t.is((await page()).state, 'serious')
 })
 
-test('what concerns the governor is not proposed to him', async (t) => {
+test('a decision in a case about the governor cannot be submitted to the governor', async (t) => {
   const {open, governor} = await takenUp(t)
   const answer = await (await open({}, [governor])).send('grounds-decided', grounds)
   t.is(answer.status, 409)
   t.regex(answer.text, /ปลัดกระทรวงมหาดไทย/)
 })
 
-test('what the docket has overtaken cannot be signed', async (t) => {
+test('a submitted step cannot be signed once a later step has made it obsolete', async (t) => {
   const {open} = await takenUp(t)
   const {send, sign, put, accusedIds} = await open()
   await send('grounds-decided', grounds)
@@ -102,7 +102,7 @@ test('a step recorded by mistake is withdrawn and stays in the docket', async (t
   t.like((await page()).steps, [{state: 'withdrawn', words: 'โทรนัดพยาน', withdraw: null}])
 })
 
-test('a file that is not what its name says is told together with the other errors of its form', async (t) => {
+test('a file whose content does not match its extension is reported together with the form’s other errors', async (t) => {
   const {docket, officer} = await docketOffice(t)
   const file = {field: 'files', name: 'ไม่ใช่.pdf', bytes: new TextEncoder().encode('only words')}
   const {status, text} = await officer.upload(`${(await docket()).address}/steps/new/note`, {onDay: '31/2/2570'}, file)
@@ -110,7 +110,7 @@ test('a file that is not what its name says is told together with the other erro
   for (const field of ['onDay', 'words', 'files']) t.regex(text, new RegExp(`id="f-${field}-error"`))
 })
 
-test('who records a pen signature is led to the paper, and a second tab is told who was first', async (t) => {
+test('recording a paper signature redirects to a page the user can open, and recording it again gets a conflict', async (t) => {
   const {open, head, chief, governor, deps} = await takenUp(t)
   const {send, sign, page} = await open()
   await send('grounds-decided', grounds)
@@ -126,7 +126,7 @@ test('who records a pen signature is led to the paper, and a second tab is told 
   t.is((await page()).state, 'serious')
 })
 
-test('a delegation of all the governor’s matters does not let the head of HR sign a paper that he reads', async (t) => {
+test('a general delegation from the governor does not let the head of HR sign a docket’s documents', async (t) => {
   const {deps, province, open, head, chief} = await takenUp(t)
   const order = {orderNumber: '1/2569', orderedOn: '2026-01-01', fromDay: '2026-01-01', position: 'นักทรัพยากรบุคคล'}
   const recorded = {recordedByName: 'ทดสอบ', recordedAt: deps.clock.now(), awaitsSecond: 0, version: 1}

@@ -5,7 +5,7 @@ import {correct, reason, tryOut} from '../../support/integrity/docket-correction
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
 import {decidingOffice, reduction} from '../../support/services/decided.ts'
 
-test('a docket entered by mistake counts nowhere, and stays readable with the reason', async (t) => {
+test('a docket withdrawn as a mistake leaves all counts, and stays readable with the reason', async (t) => {
   const {deps, minor, docket, file, head, officer, governor, accused} = await decidingOffice(t)
   const {address, reference, fromPaper, page, send, id, accusedIds} = await minor()
   await fromPaper('penalty-ordered', {...reduction, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'})
@@ -39,7 +39,7 @@ test('a docket entered by mistake counts nowhere, and stays readable with the re
   t.deepEqual(await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is not', null).execute(), [])
 })
 
-test('what others sent in, or was submitted or signed here, is not withdrawn', async (t) => {
+test('a docket cannot be withdrawn if it came from the public, or has a submitted, signed or referred step', async (t) => {
   const {docket, head} = await docketOffice(t)
   const refuses = async ({address}: {address: string}, form = 'withdrawal') =>
     t.is((await head.post(`${address}/${form}`, {reason})).status, 409)
@@ -60,7 +60,7 @@ test('what others sent in, or was submitted or signed here, is not withdrawn', a
   await refuses(sent)
 })
 
-test('a grievance of the wrong person is withdrawn', async (t) => {
+test('a grievance entered for the wrong person can be withdrawn', async (t) => {
   const {docket, head} = await docketOffice(t)
   const {address, put, page} = await docket({kind: 'grievance'}, [])
   await put('grievance-filed', {causeKnownOn: '2026-09-20', cause: 'below'})
@@ -68,7 +68,7 @@ test('a grievance of the wrong person is withdrawn', async (t) => {
   t.like(await page(), {state: 'withdrawn', steps: [{kind: 'entry-withdrawn'}, {state: 'done'}]})
 })
 
-test('typed text and channel are corrected; the old text stays, with its bars, and can be masked', async (t) => {
+test('correcting a complaint’s text and channel keeps the old text and its exclusions, and the old text can be redacted', async (t) => {
   const {deps, officer, chief, governor} = await docketOffice(t)
   const letter = {channel: 'letter', receivedOn: '1/12/2569', title: 'ก', category: 'duty', signed: 'no'}
   const entered = await officer.post('/integrity/complaints/new', {...letter, what: chief.name, witnesses: 'แม่ค้าหน้าวัด'})

@@ -1,4 +1,4 @@
-// Every kind of step is taken, a signed one from paper; then it is corrected through its own form, and withdrawn.
+// Records every type of step (from paper if it needs a signature), corrects it through its own form, and withdraws it.
 
 import test from 'ava'
 import type {StepName} from '#modules/integrity/docket/details.ts'
@@ -16,7 +16,7 @@ const otherWay: Partial<Record<StepName, string>> = {
   revoked: 'What a signed paper has revoked is issued or recorded again.',
 }
 
-quick(test)('every kind of step stands in a story, or in the list of those with another way back', (t) => {
+quick(test)('every type of step is covered by a scenario or listed as having another means of correction', (t) => {
   const covered = new Set([
     ...Object.values(stories)
       .flat()
@@ -26,12 +26,12 @@ quick(test)('every kind of step stands in a story, or in the list of those with 
   t.deepEqual([...covered].sort(), kinds.map(({kind}) => kind).sort())
 })
 
-/** The dismissal is the module's main workflow. */
+/** Puts the dismissal scenario in the quick test tier, because it is the module's main workflow. */
 const declarationFor = (story: string) => (story === 'dismissal' ? quick(test) : test)
 
 for (const [name, story] of Object.entries(stories))
   declarationFor(name)(
-    `each step of the story '${name}' is corrected and withdrawn, also under later ones`,
+    `each step of the scenario '${name}' can be corrected and withdrawn, even after later steps`,
     async (t) => {
       const {docket, officer, colleague, deps, accused, chair} = await inquiryOffice(t)
       await colleague('สำรอง มาแทน')
@@ -79,7 +79,8 @@ for (const [name, story] of Object.entries(stories))
           file,
         )
         t.is(answer.status, 303, kind)
-        // an order that changed the personnel file is corrected only while no later order rests on it
+        // An order that changed the personnel file can be corrected only while no later order depends on it, so it is
+        // corrected now.
         for (const step of (await stored()).slice(-1)) if (step.details.includes('"effect"')) await sendAgain(step)
       }
 

@@ -3,7 +3,7 @@ import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 
-test('the example has twelve dockets, each where its story leaves it and open to whom the guide names', async (t) => {
+test('the example province has twelve dockets, each in its expected status and readable by the users that the guide names', async (t) => {
   t.timeout(120_000)
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)

@@ -10,7 +10,7 @@ import {programOf} from '../../support/services/tokens.ts'
 
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}
 
-test('a lone head of HR enters a case of September in January, without a breach', async (t) => {
+test('a head of HR working alone can enter a September case in January without causing a breach', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
   await start()
   const {named} = await addUnits()
@@ -34,7 +34,7 @@ test('a lone head of HR enters a case of September in January, without a breach'
   t.regex((await hr.get(path)).text, /บันทึกจากเอกสารกระดาษเมื่อ/)
 })
 
-test('clocks and the register count from the day on the paper, whose scan is sealed', async (t) => {
+test('deadlines and the register use the date on the paper document, whose scan is encrypted', async (t) => {
   const {caseOf, order, deps, accused, officer, colleague} = await inquiryOffice(t)
   const {fromPaper, accusedIds, page, latest, take, reference} = await caseOf()
   t.is((await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})).status, 303)
@@ -58,7 +58,7 @@ test('clocks and the register count from the day on the paper, whose scan is sea
   t.notRegex(list.text, new RegExp(`${reference}|2101/|/integrity/steps`))
 })
 
-test('auditors see the gap of a back-dated step and nothing else, unless the docket concerns them', async (t) => {
+test('auditors see only how late a backdated step was recorded, and nothing if the docket concerns them', async (t) => {
   const {caseOf, order, colleague, deps} = await inquiryOffice(t)
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const concerned = await colleague('ญาติ สนิท', ['auditor'])
@@ -73,7 +73,7 @@ test('auditors see the gap of a back-dated step and nothing else, unless the doc
     t.is((await program.get(path)).status, 403, 'no token reads the list')
 })
 
-test('a paper needs its day, number, signer and scan, and they must fit', async (t) => {
+test('a step recorded from paper requires a valid date, number, signer and scan', async (t) => {
   const {caseOf, order, officer} = await inquiryOffice(t)
   const {address, accusedIds} = await caseOf()
   const form = `${address}/steps/new/inquiry-ordered`
@@ -86,13 +86,13 @@ test('a paper needs its day, number, signer and scan, and they must fit', async 
   t.deepEqual(await refused({...dated, signer, letter: '2101/2570'}), ['letter', 'scans'])
 })
 
-test('what concerns the governor is not decided on paper either', async (t) => {
+test('a decision in a case about the governor cannot be recorded from paper', async (t) => {
   const {caseOf, governor} = await inquiryOffice(t)
   const {fromPaper} = await caseOf(null, {against: governor.name})
   t.is((await fromPaper('grounds-decided', {...dated, grounds: 'none', words: 'ไม่มีมูล'})).status, 409)
 })
 
-test('an objection that was decided in time on paper puts no member out', async (t) => {
+test('an objection rejected in time on paper does not remove the member', async (t) => {
   const {officer, caseOf, order, lawyer, night} = await inquiryOffice(t)
   const {fromPaper, accusedIds, take, keysOf, latest, opens, possible} = await caseOf()
   await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
@@ -107,7 +107,7 @@ test('an objection that was decided in time on paper puts no member out', async 
   t.deepEqual(await opens(lawyer), [true])
 })
 
-test('a penalty from paper enters the personnel file with its own number, day and signer', async (t) => {
+test('a penalty recorded from paper enters the personnel file with its own number, date and signer', async (t) => {
   const {minor, orders, notes, deps} = await decidingOffice(t)
   await (await minor()).fromPaper('penalty-ordered', {...cut, ...dated, onDay: '15/12/2569'})
   t.like(await orders(), [
@@ -117,7 +117,7 @@ test('a penalty from paper enters the personnel file with its own number, day an
   t.deepEqual(await deps.db.selectFrom('registerNumber').select('id').execute(), [])
 })
 
-test('somebody who came into the register suspended is dismissed on a resolution from paper', async (t) => {
+test('an official who was already suspended when registered can be dismissed on a resolution recorded from paper', async (t) => {
   const {begun, colleague, officer, file} = await decidingOffice(t)
   const accused = await colleague('พัก อยู่ก่อน', [], {status: 'พักราชการ'})
   const {fromPaper, address} = await begun('serious', accused)
@@ -136,7 +136,7 @@ test('somebody who came into the register suspended is dismissed on a resolution
   t.not((await file(accused)).status, 'พักราชการ')
 })
 
-test('a receipt or a step a year ago is asked back', async (t) => {
+test('a receipt or step dated a year ago requires confirmation', async (t) => {
   const {docket, officer} = await docketOffice(t)
   const {address} = await docket({receivedOn: '2025-12-01'})
   const forms: Record<string, Record<string, string>> = {
@@ -168,7 +168,7 @@ test('a case from before the oldest rule is entered and shown', async (t) => {
   t.is((await officer.get(address)).status, 200)
 })
 
-test('a reduction from paper asks whether the register shows it already', async (t) => {
+test('a salary reduction recorded from paper asks whether the personnel register already reflects it', async (t) => {
   const {minor, file, officer} = await decidingOffice(t)
   const {fromPaper, page} = await minor()
   const record = async (fields: object) =>
@@ -186,7 +186,7 @@ test('a reduction from paper asks whether the register shows it already', async 
 })
 
 for (const outcome of ['refused', 'upheld'])
-  test(`an objection ${outcome} in time is recorded after the night has put the member out`, async (t) => {
+  test(`an objection ${outcome} in time can be recorded after the nightly job has removed the member`, async (t) => {
     const {caseOf, order, lawyer, night} = await inquiryOffice(t)
     const {fromPaper, accusedIds, take, keysOf, latest, opens, page} = await caseOf()
     await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})

@@ -14,7 +14,7 @@ async function reportedGift(t: ExecutionContext, by: 'head' | 'governor' = 'head
   return {...office, path, print: `${path}/print`}
 }
 
-test('a program finds the date of a ruling in the second line of `decider`, and the print has the post', async (t) => {
+test('the JSON has a ruling’s date as the second line of `decider`, and the printout shows the decider’s position', async (t) => {
   const {governor, path, print} = await reportedGift(t)
   await retype(governor, `${path}/decision`, {ruling: 'returned'})
   t.deepEqual((await governor.getJson(print)).json().decider, [`(${governor.name})`, '15 มกราคม พ.ศ. 2570'])
@@ -34,7 +34,7 @@ test('a ruling on paper archives the report with number and scan, and a correcti
   t.regex(await printedText(officer, print), /\(\s+\) ให้ส่ง/, 'the ruling is open again')
 })
 
-test('after a ruling on screen HR records number, date and scan, but not for its own gift', async (t) => {
+test('after an on-screen ruling, HR staff record the number, date and scan, except for their own gift', async (t) => {
   const {head, officer, governor, path, print} = await reportedGift(t)
   await retype(governor, `${path}/decision`, {ruling: 'returned'})
   const form = originalPath('gift-memorandum', path.split('/').at(-1) ?? '', 1)

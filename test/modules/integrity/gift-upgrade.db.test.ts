@@ -1,8 +1,8 @@
 import test from 'ava'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 
-// format 1 has no gifts
-test('released gifts stay as they are, and need no account any more', async (t) => {
+// Uses database format 2, because format 1 has no gifts.
+test('the upgrade leaves existing gifts unchanged and makes their account optional', async (t) => {
   const db = await releasedDatabase(t, 2)
   const gifts = db.selectFrom('gift').selectAll().orderBy('id')
   const before = await gifts.execute()

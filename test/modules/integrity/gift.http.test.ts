@@ -50,7 +50,7 @@ async function giftOffice(t: ExecutionContext) {
 
 const asks = async (who: Client, text: string) => (await who.get('/')).text.includes(text)
 
-test('a gift beyond custom is reported, ordered back, returned and closed', async (t) => {
+test('a gift above the customary limit is reported, ordered to be returned, returned and closed', async (t) => {
   const {official, governor, report, results} = await giftOffice(t)
   const {address: path, page, send} = await report(official, {value1: '3,000', what2: 'บัตร <b>', value2: '0.01'})
   t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
@@ -73,7 +73,7 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
   t.is((await official.get(`${path}/print?as=word`)).headers.get('content-type'), wordType)
 })
 
-test('reported in time and returned after day 30: the time to return runs from the order, and is the office’s own', async (t) => {
+test('the deadline to return a gift runs from the ruling, and missing it is only a departure from practice', async (t) => {
   const {deps, official, officer, governor, report, results} = await giftOffice(t)
   const {address: path, send} = await report(official, {receivedOn: '13/1/2570'})
   await send(governor, 'decision', {ruling: 'returned'})
@@ -89,7 +89,7 @@ test('reported in time and returned after day 30: the time to return runs from t
   t.notRegex((await official.get(path)).text, /ไม่เป็นไปตามเกณฑ์/)
 })
 
-test('what is to be handed over is not closed as returned; what cannot be returned is handed over', async (t) => {
+test('a gift ordered to be handed over cannot be closed as returned, but a gift that cannot be returned can be handed over', async (t) => {
   const {official, governor, report} = await giftOffice(t)
   const done = {settledOn: '15/1/2570', settledWords: 'ผู้ให้ไม่รับคืน มอบให้ฝ่ายพัสดุ'}
   for (const ruling of ['handed-over', 'returned']) {
@@ -127,7 +127,7 @@ test('a small gift and one from a relative may be kept; one given back at once i
   t.is((await page()).state, 'closed')
 })
 
-test('the days for a gift to the family run from knowing; a withdrawn report binds nobody', async (t) => {
+test('the deadline for a gift to a family member runs from when the official learnt of it, and a withdrawn report has no deadline', async (t) => {
   const {official, report, results, live} = await giftOffice(t)
   const family = {receivedOn: '1/11/2569', receiver: 'นางดี ตรงดี', relation: 'มารดา'}
   const {address: path, send} = await report(official, family)
@@ -141,7 +141,7 @@ test('the days for a gift to the family run from knowing; a withdrawn report bin
   t.regex(JSON.stringify(await live('gift-report')), /ไม่มีรายงาน/)
 })
 
-test('a wrong report is told all its errors at once, also in its folded parts', async (t) => {
+test('an invalid gift report shows all its errors at once and expands the collapsed sections that contain them', async (t) => {
   const {official} = await giftOffice(t)
   const typed = {what3: 'ปากกา', receivedOn: '16/1/2570', relation: 'บุตร', agencyId: 'x'}
   t.deepEqual(
@@ -153,7 +153,7 @@ test('a wrong report is told all its errors at once, also in its folded parts', 
   t.is(text.match(/<details class="past" open>/g)?.length, 2)
 })
 
-test('nobody decides his own gift, and the governor’s goes to the ministry', async (t) => {
+test('no one rules on their own gift, and the governor’s report goes to the ministry', async (t) => {
   const {governor, head, officer, report} = await giftOffice(t)
   const answer = {ruling: 'handed-over', decidedByName: 'ปลัดกระทรวงมหาดไทย', decidedOn: '15/1/2570'}
   t.is((await (await report(head)).send(head, 'paper-decision', answer)).status, 403)
@@ -171,7 +171,7 @@ test('nobody decides his own gift, and the governor’s goes to the ministry', a
 })
 
 quick(test)(
-  'whoever acts for the governor decides neither his own gift nor the governor’s, and a delegate none',
+  'an acting governor can rule on neither their own gift nor the governor’s, and a delegate can rule on none',
   (t) => {
     const decides = (kind: Mandate['kind']) => {
       const mandate: Mandate = {
@@ -221,7 +221,7 @@ test('only the reporter, the governor and HR find a gift, its photograph or its 
   t.notRegex(published, /ผ้าไหม|โขงทอง|ซื่อ/)
 })
 
-test('the policy of a year is declared by the governor’s signature, and is then for all to read', async (t) => {
+test('a year’s No Gift Policy is declared by the governor’s signature, and everyone can then read it', async (t) => {
   const {deps, province, official, officer, governor, live} = await giftOffice(t)
   const list = '/integrity/gift-policies'
   const propose = (text: string) => officer.post(`${list}/new`, {fiscalYear: '2570', words: text, route: 'governor'})
@@ -239,7 +239,7 @@ test('the policy of a year is declared by the governor’s signature, and is the
   t.regex((await official.get(items[0].href)).text, /ประกาศจังหวัดมุกดาหาร.*งดรับ งดให้.*15 มกราคม.*นายเกรียง/s)
 })
 
-test('an official without an account reported his gift on paper, and each step is put right while the others stay', async (t) => {
+test('a gift reported on paper by an official without an account is recorded, and each step can be corrected separately', async (t) => {
   const {deps, officer, official, province} = await giftOffice(t)
   const form = `/integrity/gifts/officials/${await officialIn(deps, province)}/from-paper`
   t.is(await retype(official, form), 404)
@@ -274,7 +274,7 @@ test('an official without an account reported his gift on paper, and each step i
   t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {state: 'withdrawn', outcome: null})
 })
 
-test('only the governor takes back what he ruled on screen', async (t) => {
+test('only the governor can withdraw a ruling that the governor made on screen', async (t) => {
   const {deps, officer, official, governor, report} = await giftOffice(t)
   const {address: path, send} = await report(official, {value1: '300'})
   await send(governor, 'decision', {ruling: 'kept'})
@@ -288,7 +288,7 @@ test('only the governor takes back what he ruled on screen', async (t) => {
   t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {state: 'reported', outcome: null})
 })
 
-test('a policy that was signed in October is recorded with its day, corrected and withdrawn', async (t) => {
+test('a No Gift Policy signed on paper is recorded with its date, and can be corrected and withdrawn', async (t) => {
   const {deps, officer, official, province} = await giftOffice(t)
   const form = '/integrity/gift-policies/from-paper'
   const paper = {fiscalYear: '2570', words: 'งดรับ', doneOn: '25/10/2569', signer: 'นายวิชัย ปกครองดี'}
@@ -306,7 +306,7 @@ test('a policy that was signed in October is recorded with its day, corrected an
   t.notRegex((await officer.get(`${href}/print`)).text, /วิชิต/)
 })
 
-test('a sending is taken back behind its ruling, and the days of a gift stay in order', async (t) => {
+test('a gift’s referral to the ministry can be withdrawn after its ruling, and its dates must stay in order', async (t) => {
   const {deps, officer, governor, report} = await giftOffice(t)
   const {address: path, send} = await report(governor)
   await deps.db.updateTable('gift').set({reportedOn: '2027-01-05'}).execute()
@@ -330,7 +330,7 @@ test('a sending is taken back behind its ruling, and the days of a gift stay in 
   t.is(await retype(officer, `${path}/correction`, {receivedOn: '3/1/2570'}), 303)
 })
 
-test('a wrong attachment of a gift is removed, but the scan of its report only from its mark', async (t) => {
+test('the correction form can remove a gift’s wrong attachment, but not the scan of its paper report', async (t) => {
   const {deps, officer, official} = await giftOffice(t)
   const form = `/integrity/gifts/officials/${official.officialId}/from-paper`
   const path = (await sendWithScan(officer, form, {...silk, doneOn: '4/1/2570'})).location

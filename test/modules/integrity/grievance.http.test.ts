@@ -35,7 +35,7 @@ async function grieving(t: ExecutionContext) {
 
 const kindsOf = (ways: {kind: string}[]) => ways.map(({kind}) => kind)
 
-test('the governor decides a grievance about a superior below him, and no step of discipline is offered', async (t) => {
+test('the governor decides a grievance about a lower-ranking superior, and no disciplinary step is offered', async (t) => {
   const {file, chief, governor, officer} = await grieving(t)
   const {page, send, sign} = await file()
   const {state, next, otherWays} = await page()
@@ -54,7 +54,7 @@ test('the governor decides a grievance about a superior below him, and no step o
   t.regex((await officer.get(decided.steps[0].paper)).text, /จำเลย สมมุติ[\s\S]*ฟังขึ้น ให้มอบหมายงาน[\s\S]*เกรียง เมืองมั่น/)
 })
 
-test('a grievance about the governor goes past him to the permanent secretary, whatever was ticked', async (t) => {
+test('a grievance about the governor goes to the permanent secretary, whichever option was selected', async (t) => {
   const {file, chief, governor, officer} = await grieving(t)
   const {address: path, page, send, sign} = await file({superior: 'เกรียง เมืองมั่น'})
   const {next} = await page()
@@ -67,14 +67,14 @@ test('a grievance about the governor goes past him to the permanent secretary, w
   t.like(await page(), {state: 'handed-over'})
 })
 
-test('a grievance is closed to both its sides, also to the one who enters it', async (t) => {
+test('a grievance is hidden from both parties, even from the party who entered it', async (t) => {
   const {file, head, officer, chief} = await grieving(t)
   const {address: path} = await file({aggrieved: 'อุทัย รับเรื่อง', superior: 'หาญ ดูแลคน'})
   const statuses = await Promise.all([officer, head, chief].map(async (who) => (await who.get(path)).status))
   t.deepEqual(statuses, [404, 404, 200])
 })
 
-test('a late grievance is marked, and a wrong one is refused with all its errors', async (t) => {
+test('a late grievance is marked as late, and an invalid one is rejected with all its errors', async (t) => {
   const {file, officer} = await grieving(t)
   const {page, send} = await file({causeKnownOn: '15/12/2569'})
   t.regex(JSON.stringify((await page()).steps[0].facts), /ยื่นเกินกำหนด \(ครบกำหนดวันที่ 14 มกราคม/)

@@ -14,7 +14,7 @@ const witness = {
 }
 const guilty = {guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
 
-test('one official finds the facts, and has the docket from his order until grounds are decided', async (t) => {
+test('a sole investigator has access to the docket from the order until grounds are decided', async (t) => {
   const {caseOf, lawyer, accused, night} = await inquiryOffice(t)
   const {send, take, put, next, opens, paper, accusedIds} = await caseOf(null)
   t.deepEqual(await next(), ['fact-finding-ordered'])
@@ -33,7 +33,7 @@ test('one official finds the facts, and has the docket from his order until grou
   t.deepEqual(await opens(lawyer), [false])
 })
 
-test('a serious inquiry asks for each step in turn, and every paper opens in print and Word', async (t) => {
+test('a serious inquiry suggests each step in turn, and every document opens in print and Word', async (t) => {
   const {caseOf, order, chair, lawyer, secretary, officer} = await inquiryOffice(t)
   const {take, next, meeting, keysOf, page, paper, accusedIds, address: path} = await caseOf()
   t.deepEqual(await next(), ['inquiry-ordered'])
@@ -71,7 +71,7 @@ test('a serious inquiry asks for each step in turn, and every paper opens in pri
   for (const each of [...papers, `${path}?lang=en&`]) t.is((await secretary.get(`${each}?as=word`)).status, 200)
 })
 
-test('all faults of a committee are said at once', async (t) => {
+test('all errors in an inquiry committee’s composition are reported at once', async (t) => {
   const {caseOf, colleague, order, accused} = await inquiryOffice(t)
   const {send, accusedIds} = await caseOf()
   const junior = await colleague('น้อย ใหม่มา', [], {positionLevel: 'ปฏิบัติการ'})
@@ -93,7 +93,7 @@ test('all faults of a committee are said at once', async (t) => {
   t.deepEqual(await refused({...order, members: junior.name, qualified: 'น้อย ใหม่มา', qualification: 'training'}), [])
 })
 
-test('posts of different types are compared by the officer, and the step says so', async (t) => {
+test('the officer must confirm the chair’s rank if position types differ, and the step records this', async (t) => {
   const {caseOf, colleague, order} = await inquiryOffice(t)
   const {send, take, latest, accusedIds} = await caseOf()
   const director = await colleague('อำนวย การดี', [], {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
@@ -103,7 +103,7 @@ test('posts of different types are compared by the officer, and the step says so
   t.regex(JSON.stringify((await latest('inquiry-ordered')).facts), /ได้เทียบแล้ว/)
 })
 
-test('an order whose member turned out to be kin since it was typed cannot be signed', async (t) => {
+test('an inquiry order cannot be signed if a member has since been recorded as a relative of the accused', async (t) => {
   const {caseOf, order, head, accused, lawyer} = await inquiryOffice(t)
   const {send, sign, page, opens, accusedIds} = await caseOf()
   await send('inquiry-ordered', {...order, accused: accusedIds})
@@ -119,7 +119,7 @@ test('an order whose member turned out to be kin since it was typed cannot be si
   t.deepEqual([(await page()).state, await opens(lawyer)], ['serious', [false]])
 })
 
-test('accused of two commanders get a joint order, which may have a member from outside', async (t) => {
+test('accused under two disciplinary authorities need a joint order, which may include an external member', async (t) => {
   const {caseOf, colleague, order, accused, deps, named, bySystem} = await inquiryOffice(t)
   const other = await colleague('ต่าง กระทรวง', [], {unitId: named('สำนักงานเกษตรจังหวัดมุกดาหาร').id})
   const {send, take, paper, accusedIds} = await caseOf('serious', {}, [accused, other])
@@ -142,7 +142,7 @@ test('accused of two commanders get a joint order, which may have a member from 
   t.is((await deps.db.selectFrom('docketDuty').select('id').where('duty', '=', 'investigator').execute()).length, 3)
 })
 
-test('a meeting needs its quorum, and a late first one its reason', async (t) => {
+test('an inquiry meeting requires a quorum, and a late first meeting requires a reason', async (t) => {
   const {caseOf, chair, lawyer, turnTo} = await inquiryOffice(t)
   const {appoint, send, take, meeting} = await caseOf()
   await appoint()
@@ -154,7 +154,7 @@ test('a meeting needs its quorum, and a late first one its reason', async (t) =>
   t.deepEqual(refusedAt(await send('meeting', await meeting('charge', chair, lawyer))), ['present'])
 })
 
-test('the charge names no witness, and any other person only when that was checked', async (t) => {
+test('a charge cannot name a witness, and naming any other person requires confirmation', async (t) => {
   const {caseOf} = await inquiryOffice(t)
   const {send, take} = await caseOf('minor', {witnesses: '1. นายแดง ยืนดู คนขับรถ\nเขียว นั่งฟัง'})
   await take('statement', witness)
@@ -167,7 +167,7 @@ test('the charge names no witness, and any other person only when that was check
   t.deepEqual(await refused({act: 'ด่าว่านายดำ ถูกว่า', namesChecked: 'yes'}), [])
 })
 
-test('a minor case needs no committee, and silence counts only after his time, moved past holidays', async (t) => {
+test('a minor case needs no committee, and the defence counts as waived only after its deadline, which moves past holidays', async (t) => {
   const {caseOf, turnTo} = await inquiryOffice(t)
   const {send, take, next, possible, paper, page} = await caseOf('minor')
   t.deepEqual(await next(), ['charged'])
@@ -176,7 +176,7 @@ test('a minor case needs no committee, and silence counts only after his time, m
   await take('charged', charge)
   t.regex(await paper('charged'), /มาตรา 92[\s\S]*ภายใน 15 วัน[\s\S]*ผู้ว่าราชการจังหวัด/)
   t.deepEqual(refusedAt(await send('charge-served', {way: 'refused'})), ['witness'])
-  // known on 29 March; fifteen days end on the first day of Songkran
+  // The charge is deemed served on 29 March, so the fifteen days end on the first day of Songkran.
   await take('charge-served', {way: 'post'})
   turnTo('2027-04-16')
   t.deepEqual(refusedAt(await send('heard', {answer: 'waived'})), ['answer'])
@@ -203,7 +203,7 @@ test('evidence shows the hash of each file as it was sent, and the report lists 
   t.true((await paper('inquiry-reported')).includes(hash('sha256', bytes)))
 })
 
-test('the report has a fitting opinion on each accused, and a statement belongs to who made it', async (t) => {
+test('an inquiry report requires a consistent opinion on each accused, and a statement is linked to the accused who made it', async (t) => {
   const {caseOf, colleague, accused, chair, lawyer} = await inquiryOffice(t)
   const second = await colleague('ร่วม ทำผิด')
   const {appoint, inquire, send, take, keysOf, dossier, accusedIds} = await caseOf('serious', {}, [accused, second])
@@ -227,7 +227,7 @@ test('the report has a fitting opinion on each accused, and a statement belongs 
   })
 })
 
-test('who was never charged can only be cleared', async (t) => {
+test('an accused who was never charged can only be found not guilty', async (t) => {
   const {caseOf} = await inquiryOffice(t)
   const {appoint, send, take, meeting} = await caseOf()
   await appoint()
@@ -236,7 +236,7 @@ test('who was never charged can only be cleared', async (t) => {
   await take('inquiry-reported', {...report, guilt1: 'none'})
 })
 
-test('an extension is at most sixty days, and an inquiry of 180 days waits to be reported', async (t) => {
+test('an extension is at most sixty days, and an inquiry that reaches 180 days prompts a delay report', async (t) => {
   const {caseOf, turnTo} = await inquiryOffice(t)
   const {appoint, send, take, meeting, next, paper} = await caseOf()
   turnTo('2027-02-05')
@@ -269,7 +269,7 @@ test('a minor inquiry that finds a serious offence, and proceedings begun anew, 
   t.deepEqual([await next(), await opens(chair, lawyer, other)], [['meeting'], [true, false, true]])
 })
 
-onBoth(test)('a minor case that was heard can still become a serious one, with the longest texts', async (t) => {
+onBoth(test)('a minor case can still become serious after the hearing, even with texts of maximum length', async (t) => {
   const {caseOf} = await inquiryOffice(t)
   const {take, appoint, inquire, paper} = await caseOf('minor')
   await take('charged', {...charge, act: 'ก'.repeat(8000), words: 'ข'.repeat(20_000)})

@@ -51,7 +51,7 @@ async function orderOffice(t: ExecutionContext) {
   return {...office, order, listed, outcomes}
 }
 
-quick(test)('a line of the setting lists a type of position, a type with its level, or a title', (t) => {
+quick(test)('a line of the designated positions setting matches a position type, a type with its level, or a title', (t) => {
   const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
   const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
   t.deepEqual(
@@ -60,7 +60,7 @@ quick(test)('a line of the setting lists a type of position, a type with its lev
   )
 })
 
-test('an order to a listed post asks for a declaration, for shares to be given up and for the notice', async (t) => {
+test('appointment to a designated position requires a declaration, giving up shares and a notice to the NACC', async (t) => {
   const {deps, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   const other = await colleague('อยู่ ที่เดิม')
@@ -100,7 +100,7 @@ test('an order to a listed post asks for a declaration, for shares to be given u
   }
 })
 
-test('leaving a listed post needs the notice alone, and an order that is undone needs nothing', async (t) => {
+test('leaving a designated position requires only the NACC notice, and a cancelled order requires nothing', async (t) => {
   const {colleague, officer, order, listed, outcomes} = await orderOffice(t)
   const who = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
   const correctsOrderId = await order({kind: 'resign'}, lineOf(who.officialId))
@@ -111,7 +111,7 @@ test('leaving a listed post needs the notice alone, and an order that is undone 
   t.is((await listed())[0].badge.label, 'คำสั่งถูกยกเลิกหรือแก้ไข')
 })
 
-test('Today stops asking for the declaration of an official who has left, and still asks for the notice', async (t) => {
+test('the Today page stops asking for the declaration of an official who has left, but still asks for the NACC notice', async (t) => {
   const {colleague, officer, order} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   const declarations = async () =>
@@ -123,7 +123,7 @@ test('Today stops asking for the declaration of an official who has left, and st
   t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\. เรื่องการพ้นจากตำแหน่ง/)
 })
 
-test('the notice is due from the signature of an order that takes effect months later', async (t) => {
+test('the NACC notice deadline runs from the order’s signature, even if the order takes effect months later', async (t) => {
   const {deps, bySystem, colleague, officer, order, listed, outcomes} = await orderOffice(t)
   const leaver = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
   const taker = await colleague('ก้าว หน้าดี')
@@ -143,7 +143,7 @@ test('the notice is due from the signature of an order that takes effect months 
   t.regex((await taker.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
 })
 
-test('whoever runs the room is warned of members with a tie, and learns nothing of it', async (t) => {
+test('the person running a meeting is warned of members with a possible conflict of interest, without details', async (t) => {
   const {secretary, members, meeting} = await subcommitteeOffice(t)
   const [, holder, input, longAgo, free] = members
   if (!holder || !input || !longAgo || !free) throw new Error('five members')
@@ -174,7 +174,7 @@ test('whoever runs the room is warned of members with a tie, and learns nothing 
   t.deepEqual(await warned(secretary, `${path}/room`), [holder.name])
 })
 
-test('the chief auditor is warned of an auditor with a tie to the agency, and a colleague is not', async (t) => {
+test('the chief auditor is warned of an auditor’s possible conflict of interest with the agency, but a colleague is not', async (t) => {
   const {chief, auditor, engagement, agency} = await opened(t)
   const warning = /อาจมีส่วนได้เสียกับหน่วยรับตรวจ/
   const team = `${engagement}/team`
@@ -188,7 +188,7 @@ test('the chief auditor is warned of an auditor with a tie to the agency, and a 
   t.notRegex(text + (await chief.client.get(team)).text, /ผ้าไหม|ให้ของ/)
 })
 
-test('a post is said to be listed by the office’s own setting; one found not to be asks for nothing until that is taken back', async (t) => {
+test('a position is shown as designated by the office’s own setting, and marking it as not designated suspends its duties until undone', async (t) => {
   const {colleague, officer, order, listed} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   await order({kind: 'promote'}, lineOf(who.officialId, director))
@@ -200,7 +200,7 @@ test('a post is said to be listed by the office’s own setting; one found not t
   t.regex((await who.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
 })
 
-test('HR comes to an official’s interests from his file', async (t) => {
+test('an official’s personnel file links to their private interests for HR, but not for an agency clerk', async (t) => {
   const {colleague, officer} = await docketOffice(t)
   const {officialId} = await colleague('ก้าว หน้าดี')
   const clerk = await colleague('ธุร การดี', ['agency-hr-clerk'])
@@ -215,7 +215,7 @@ test("the governor reads an official's interests, but cannot open the form that 
   t.deepEqual([(await governor.get(path)).status, (await governor.get(`${path}/new`)).status], [200, 403])
 })
 
-test('an officer of HR does not find his own new post to be one that is not listed', async (t) => {
+test('an HR officer cannot mark their own new position as not designated', async (t) => {
   const {head, officer, order, listed} = await orderOffice(t)
   await order({kind: 'promote'}, lineOf(officer.officialId, director))
   const [{href}] = await listed()
@@ -224,7 +224,7 @@ test('an officer of HR does not find his own new post to be one that is not list
   t.deepEqual([await waive(officer), await waive(head)], [403, 200])
 })
 
-test('HR dates and corrects declarations, but nobody his own', async (t) => {
+test('HR staff can backdate and correct declarations of interest, except their own', async (t) => {
   const {deps, colleague, officer, order, listed} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   await order({kind: 'promote'}, lineOf(who.officialId, director))

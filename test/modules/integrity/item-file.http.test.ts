@@ -25,7 +25,7 @@ async function office(t: ExecutionContext) {
 }
 type Seated = Colleague & {memberId: string}
 
-test("members read the accused's file from the invitation to the end of each meeting that has it", async (t) => {
+test('members can read the case bundle from the invitation until the end of each meeting that has the item', async (t) => {
   const {reported, meeting, members, secretary, colleague, accused, head, bySystem, deps} = await office(t)
   const docket = await reported({what: 'ผู้ร้องเป็นผู้รับเหมา'}, [accused, await colleague('ร่วม กระทำ')])
   const [own = '', other = ''] = docket.accusedIds
@@ -84,7 +84,9 @@ test("members read the accused's file from the invitation to the end of each mee
   t.deepEqual([(await member.get(fileOf(carried.id))).status, (await member.get(file)).status], [200, 404])
 })
 
-/** The pages of the committees, the trail and the rules that somebody reaches by links and that tell of the matter. */
+/**
+ * Crawls the committee, audit trail and compliance pages as `who`, and returns the paths whose text matches `telling`.
+ */
 async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
   const ahead = new Set([
     '/',
@@ -106,7 +108,7 @@ async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
   return found
 }
 
-test('whoever is barred, before or after the meeting, finds no trace of the item', async (t) => {
+test('a person excluded before or after the meeting sees no trace of the item', async (t) => {
   const {reported, meeting, members, secretary, colleague, bar, accused, seat, deps} = await office(t)
   withoutReplay(deps)
   const [chair, member, named, during] = members
@@ -136,7 +138,7 @@ test('whoever is barred, before or after the meeting, finds no trace of the item
   t.true((await tracesFor(member, telling)).length > 3, 'those who stayed find it')
 })
 
-test('a member who must leave the room loses the docket, and gets it back with his seat in the room', async (t) => {
+test('a recused member loses access to the docket, and regains it when the recusal is lifted', async (t) => {
   const {reported, meeting, members, secretary, deps} = await office(t)
   const [governor] = members
   const docket = await reported()
@@ -161,7 +163,7 @@ test('a member who must leave the room loses the docket, and gets it back with h
   t.deepEqual(await reads(), [200, 200, 200])
 })
 
-test("the secretary's own case is put on the agenda from the docket, and kept by the chair", async (t) => {
+test('the secretary’s own case is put on the agenda from the docket, and the chair manages the item', async (t) => {
   const {deps, reported, meeting, members, secretary, officer} = await office(t)
   const [chair] = members
   const docket = await reported({}, [secretary])
@@ -183,7 +185,7 @@ test("the secretary's own case is put on the agenda from the docket, and kept by
   t.is((await docket.page()).state, 'resolved')
 })
 
-test("whoever sets a member's password by a link reads no file, until the docket's keeper admits the account", async (t) => {
+test('after a member’s password is set through a link, the account cannot read the case bundle until the case manager confirms it', async (t) => {
   const {reported, meeting, members, head, officer, nobody, deps} = await office(t)
   const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const docket = await reported({title: 'นางสมศรี ถูกเรียกเงิน'})

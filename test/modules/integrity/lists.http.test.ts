@@ -6,7 +6,7 @@ import {docketOffice} from '../../support/integrity/dockets.ts'
 const references = async (who: Client, path: string): Promise<string[]> =>
   (await who.getJson(path)).json().items.map(({reference}: {reference: string}) => reference)
 
-test('complaints and cases are listed apart, the open ones first of all, and found by what people remember', async (t) => {
+test('complaints and cases have separate lists, which show open dockets by default and can be searched and filtered', async (t) => {
   const {docket, officer, colleague} = await docketOffice(t)
   const other = await colleague('สมศรี มาสาย')
   const old = await docket({receivedOn: '2026-09-30', title: 'ใช้รถหลวง 100%'})
@@ -38,7 +38,7 @@ test('complaints and cases are listed apart, the open ones first of all, and fou
   }
 })
 
-test('the pager passes over no docket and repeats none, also within one day', async (t) => {
+test('paging neither skips nor repeats a docket, even among dockets with the same date', async (t) => {
   const {docket, head} = await docketOffice(t)
   const all = []
   for (let count = 0; count < atOnce + 2; count++)
@@ -49,7 +49,7 @@ test('the pager passes over no docket and repeats none, also within one day', as
   t.is((await head.getJson(next)).json().next, null)
 })
 
-test('an officer who is on no docket has the lists, empty; others have none', async (t) => {
+test('an HR officer with no assigned docket sees empty lists, and other users cannot open the lists', async (t) => {
   const {docket, colleague, accused} = await docketOffice(t)
   const other = await colleague('อื่น ไกลเรื่อง', ['hr-officer'])
   const before = (await other.get('/integrity/complaints')).text

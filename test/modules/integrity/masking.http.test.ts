@@ -6,7 +6,7 @@ import {refusedAt} from '../../support/integrity/dockets.ts'
 
 const telling = 'คนเดียวที่นั่งหน้าห้องการเงิน'
 
-test('telling words of an anonymous text are masked in the docket, and the first text is sealed', async (t) => {
+test('identifying phrases in an anonymous complaint can be redacted, and the original text is sealed', async (t) => {
   const {deps, report, head, accused} = await openOffice(t)
   const {address, visitor, reference} = await report({what: `ฉันเป็น${telling} จึงเห็นซอง`, witnesses: telling})
   await visitor.post('/report/follow/words', {reference, words: `อย่าบอกว่า${telling}`})
@@ -21,7 +21,7 @@ test('telling words of an anonymous text are masked in the docket, and the first
   t.like(await deps.db.selectFrom('file').selectAll().execute(), [{subject: 'Complainant', sealed: 1}])
 })
 
-test('no word of a complaint stands on the cover of its folder', async (t) => {
+test('the cover sheet contains no text from the complaint', async (t) => {
   const {report, head} = await openOffice(t)
   const {address} = await report({against: 'หัวหน้าฝ่าย', witnesses: telling})
   const {status, text} = await head.get(`${address}/cover`)
@@ -29,14 +29,14 @@ test('no word of a complaint stands on the cover of its folder', async (t) => {
   t.notRegex(text, new RegExp(`เรียกรับเงิน|ขอเงินก่อน|หัวหน้าฝ่าย|${telling}`))
 })
 
-test('a writer who calls himself by his first name is taken out of his text, and a namesake is not', async (t) => {
+test('a complainant’s first name is removed from their text, but a namesake’s is not', async (t) => {
   const {report, deps} = await openOffice(t)
   await report({...writer, address: '7 หมู่ 2 บ้านนาทดลอง', what: 'ดิฉันนางสมศรี อยู่บ้านนาทดลอง ถูกนางสมศรี ใจร้าย ขอเงิน'})
   const {what} = await deps.db.selectFrom('docket').select('what').executeTakeFirstOrThrow()
   t.is(what, 'ดิฉันนาง[ผู้ร้อง] อยู่บ้าน[ผู้ร้อง] ถูกนางสมศรี ใจร้าย ขอเงิน')
 })
 
-test('who sends the same letter, or is joined, reads nothing from before and no name of another', async (t) => {
+test('a complainant with a duplicate or merged complaint sees no earlier notifications and no other complainant’s name', async (t) => {
   const {deps, head, report, bySystem} = await openOffice(t)
   const write = (id: string, step: object) =>
     bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step as never))
@@ -55,7 +55,7 @@ test('who sends the same letter, or is joined, reads nothing from before and no 
   for (const {address} of [first, joined]) t.regex((await head.get(address)).text, /มีใบโอนเงิน/)
 })
 
-test('a writer reads no result that was told in another docket before his was joined to it', async (t) => {
+test('a complainant cannot read a result that was notified in another docket before the merge', async (t) => {
   const {deps, report, bySystem} = await openOffice(t)
   const write = (id: string, step: object) =>
     bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step as never))

@@ -6,7 +6,7 @@ import {quorumOf} from '#modules/integrity/inquiry/meeting.ts'
 import {membersOf, restingOf} from '#modules/integrity/inquiry/members.ts'
 import {addDays} from '#thai'
 
-test('a quorum is half of the members, and for charge and opinion three as well', (t) => {
+test('a quorum is half of the members, and also at least three for charge and opinion meetings', (t) => {
   const wrong = []
   for (const purpose of ['first', 'questioning', 'charge', 'opinion'] as const)
     for (let members = 3; members <= 32; members++)
@@ -17,7 +17,7 @@ test('a quorum is half of the members, and for charge and opinion three as well'
   t.deepEqual(wrong, [])
 })
 
-test('levels are compared within one type of post only', (t) => {
+test('levels are compared only within one position type', (t) => {
   const post = (name: string) => ({positionType: name.split(' ')[0] ?? null, positionLevel: name.split(' ')[1] ?? null})
   const chairs = ['วิชาการ ปฏิบัติการ', 'วิชาการ ชำนาญการ', 'วิชาการ เชี่ยวชาญ', 'ทั่วไป อาวุโส', 'วิชาการ']
   t.deepEqual(
@@ -26,7 +26,7 @@ test('levels are compared within one type of post only', (t) => {
   )
 })
 
-test('on every day the members are those of a register kept day by day', (t) => {
+test('the active and suspended members on every date match a day-by-day simulation', (t) => {
   let state = 7
   const dice = (sides: number) => {
     state = (state * 48_271) % 2_147_483_647

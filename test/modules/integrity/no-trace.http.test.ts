@@ -40,7 +40,7 @@ async function night({deps}: Office): Promise<void> {
   await runJobs(deps)
 }
 
-/** Words, references and ids that nobody outside may meet. */
+/** Lists the text, references and IDs that must not appear on any outsider's page. */
 async function secretsOf({deps}: Office, rows: Rows): Promise<string[]> {
   const ids = [...rows].flatMap(([table, all]) =>
     /^(docket|accused|complainant|decision|file$)/.test(table) ? all : [],
@@ -53,7 +53,10 @@ async function secretsOf({deps}: Office, rows: Rows): Promise<string[]> {
   ]
 }
 
-/** Roles add up, so one reader may hold several. One more holds all that are not named. */
+/**
+ * Groups of roles that one test user holds together, since permissions are additive. One further user holds all
+ * remaining roles.
+ */
 const together: Role[][] = [
   ['hr-officer'],
   ['deputy-governor'],
@@ -61,7 +64,10 @@ const together: Role[][] = [
   ['chief-auditor', 'auditor', 'peer-reviewer', 'external-assessor'],
 ]
 
-/** Everybody who may know nothing: those concerned, each in the office that would let him in, and all other roles. */
+/**
+ * Creates the users who must see nothing of a docket: people whom it concerns, each in a role that would otherwise give
+ * access, and all other roles.
+ */
 async function outsidersOf(t: ExecutionContext, office: Office) {
   const {colleague, head, nobody} = office
   const kin = await colleague('ญาติ สนิท', ['hr-head'])
@@ -78,7 +84,10 @@ async function outsidersOf(t: ExecutionContext, office: Office) {
   return {all, named, admin, unserved}
 }
 
-/** A letter with its sealed writer, a report from the public page, a grievance, and a case up to its report with a paper waiting. */
+/**
+ * Creates a letter with a sealed complainant, a complaint from the public page, a grievance, and a case that has its
+ * inquiry report and a document awaiting signature.
+ */
 async function secretDockets(
   t: ExecutionContext,
   office: Office,
@@ -135,7 +144,7 @@ async function secretDockets(
   return {...docket, links: linksIn([(await chief.getJson(entered.location ?? '')).json(), await page(chief)])}
 }
 
-once('nobody concerned and nobody unassigned finds a trace of a docket, at any address', async (t) => {
+once('no concerned or unassigned user sees a trace of a docket at any URL', async (t) => {
   const office = await docketOffice(t)
   withoutReplay(office.deps)
   const {deps, bySystem, officer, accused, head, chief} = office
@@ -144,7 +153,7 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
   )
   for (const name of Object.values(members)) await office.colleague(name, [], {positionTitle: 'นิติกร'})
   const outsiders = await outsidersOf(t, office)
-  // some of them have a docket of their own against the same man, and so the pages of dockets
+  // Some outsiders work on another docket against the same accused, so they can open the docket pages.
   const known = await office.docket({receivedOn: '2026-12-20'})
   await head.postJson(`${known.address}/duties/new`, {official: 'ผู้ hr-officer'})
   const more = [
@@ -176,7 +185,7 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
   const rows = await rowsIn(deps, earlier)
   const secrets = await secretsOf(office, rows)
   const after = await pagesOf(outsiders.all, more, before)
-  // auditors whom it does not concern see the days of what was back-dated in it
+  // Expected exception: auditors whom the docket does not concern see how late its backdated steps were recorded.
   const isGapList = (page: string) => /^\/recorded-later\S* as chief-auditor/.test(page)
   t.deepEqual(
     changedPages(before, after).filter((page) => !isGapList(page)),
@@ -192,7 +201,7 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
   t.not(pagesWith(new Map([[path, await chief.get(path)]]), secrets).length, 0, 'its keeper finds it')
 })
 
-once('the governor finds no trace of a docket that concerns him, nor of the paper that goes past him', async (t) => {
+once('the governor sees no trace of a docket about the governor, nor of its approval request', async (t) => {
   const office = await docketOffice(t)
   withoutReplay(office.deps)
   const {deps, governor, chief} = office
@@ -211,7 +220,7 @@ once('the governor finds no trace of a docket that concerns him, nor of the pape
   t.deepEqual(await unlikeAbsent({governor}, rows, links, 'of dockets'), [])
 })
 
-once('an item and an order lead nobody to their docket, not even a member who must leave the room', async (t) => {
+once('an agenda item and an order reveal their docket to no outsider, including a recused member', async (t) => {
   const office = await subcommitteeOffice(t)
   withoutReplay(office.deps)
   const {deps, colleague, seat, head, accused, members, reported} = office
@@ -239,7 +248,8 @@ once('an item and an order lead nobody to their docket, not even a member who mu
   await take('penalty-ordered', {penalty: 'ไล่ออก', section: charge.section, words: marker})
   await runJobs(deps)
 
-  // that there is a meeting with a secret item, and an order, is no secret: their own events and results are left out
+  // The existence of a meeting with a secret item, and of an order, is not secret, so their events and results are
+  // ignored.
   const rows = await rowsIn(deps, earlier)
   for (const table of ['event', 'rule_result']) rows.delete(table)
   const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`

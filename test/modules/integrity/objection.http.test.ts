@@ -4,7 +4,7 @@ import {tryOut} from '../../support/integrity/docket-corrections.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
 
-/** The order is posted on 10 March 2570 and counts as known on the 17th. */
+/** Sets up an inquiry whose order is posted on 10 March 2570 and is deemed served on the 17th. */
 async function posted(t: ExecutionContext) {
   const office = await inquiryOffice(t)
   const {caseOf, order, turnTo, lawyer} = office
@@ -25,7 +25,7 @@ async function posted(t: ExecutionContext) {
   return {...office, ...docket, member, object}
 }
 
-test('an objected member rests, and works again when the objection is refused', async (t) => {
+test('an objection suspends a member, who resumes work when the objection is rejected', async (t) => {
   const {object, opens, lawyer, chair, next, send, take, meeting, turnTo, night} = await posted(t)
   const objection = await object('2027-03-22')
   t.deepEqual(
@@ -45,7 +45,7 @@ test('an objected member rests, and works again when the objection is refused', 
   t.deepEqual(refusedAt(await send('meeting', {...(await meeting('charge')), onDay: '2027-04-01'})), ['present'])
 })
 
-test('an objection is late from the eighth day, unless he learnt of its ground later', async (t) => {
+test('an objection is late from the eighth day, unless the accused learnt of its ground later', async (t) => {
   const {object, latest, dossier, officer} = await posted(t)
   const late = []
   for (const [on, more] of [['2027-03-24'], ['2027-03-25'], ['2027-03-25', {learntOn: '2027-03-20'}]] as const) {
@@ -56,7 +56,7 @@ test('an objection is late from the eighth day, unless he learnt of its ground l
   t.deepEqual(late, [[false], [true], [false]])
 })
 
-test('on day 16 the member is out by itself, before any job, and the job tells nothing', async (t) => {
+test('an undecided objection removes the member on day 16 before any job runs, and the job’s result reveals nothing', async (t) => {
   const {
     object,
     turnTo,
@@ -88,7 +88,7 @@ test('on day 16 the member is out by itself, before any job, and the job tells n
   t.is((await dossier()).steps.filter(({kind}) => kind === 'member-out').length, 1)
 })
 
-test('an upheld objection needs a new member, who is told to the accused; the old one never comes back', async (t) => {
+test('an upheld objection requires a new member and a notice to the accused, and the removed member cannot be reappointed', async (t) => {
   const {object, take, send, next, opens, order, colleague, lawyer, chair, keysOf} = await posted(t)
   const before = await keysOf(chair)
   await take('objection-decided', {objection: await object('2027-03-22'), outcome: 'upheld', words: 'มีคดีกันจริง'})
@@ -102,13 +102,13 @@ test('an upheld objection needs a new member, who is told to the accused; the ol
   )
 })
 
-test('a member who leaves loses the docket at once, and the committee waits', async (t) => {
+test('a member who leaves loses access at once, and the inquiry waits for a replacement', async (t) => {
   const {take, next, opens, member, lawyer} = await posted(t)
   await take('member-out', {member, why: 'left', words: 'ย้ายไปจังหวัดอื่น'})
   t.deepEqual([await next(), await opens(lawyer)], [['members-changed'], [false]])
 })
 
-test('a member whom the register shows to be kin stops the work, and is out by the next morning', async (t) => {
+test('a member recorded as a relative of the accused blocks the inquiry and is removed by the nightly job', async (t) => {
   const {head, accused, lawyer, chair, secretary, send, meeting, night, next, opens, latest} = await posted(t)
   const held = await meeting('questioning', chair, secretary)
   const entry = {kinship: 'sibling', relative: lawyer.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
@@ -119,7 +119,7 @@ test('a member whom the register shows to be kin stops the work, and is out by t
   t.regex(JSON.stringify((await latest('member-out')).facts), /นิติ รู้กฎ.*เป็นญาติ/)
 })
 
-test('a member whom the register shows to have left is not counted, and is out by the next morning', async (t) => {
+test('a member recorded as having left the service is not counted and is removed by the nightly job', async (t) => {
   const {bySystem, lawyer, send, meeting, night, next, dossier} = await posted(t)
   await bySystem(async (tx) => {
     await tx.db
@@ -135,7 +135,7 @@ test('a member whom the register shows to have left is not counted, and is out b
   t.deepEqual(await next(), ['members-changed'])
 })
 
-test('when the only investigator is out, another is ordered', async (t) => {
+test('when the sole investigator is removed, the next step is to appoint another', async (t) => {
   const {caseOf, lawyer, chair, officer} = await inquiryOffice(t)
   const {take, next, opens, address: path} = await caseOf(null)
   await take('fact-finding-ordered', {chair: lawyer.name})
@@ -146,7 +146,7 @@ test('when the only investigator is out, another is ordered', async (t) => {
   t.deepEqual(await opens(lawyer, chair), [false, true])
 })
 
-test('a late refusal from paper leaves the member out, until its date is corrected to one in time', async (t) => {
+test('a late rejection recorded from paper does not restore the member, unless its date is corrected to be in time', async (t) => {
   const {deps, object, turnTo, night, send, fromPaper, opens, lawyer, latest, officer} = await posted(t)
   const decision = {objection: await object('2027-03-22'), outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '220/2570'}
   const readState = async () => [

@@ -21,7 +21,7 @@ import {reprimand, suspension} from '../../support/services/decided.ts'
 const states = async (deps: Deps, rule: string) => (await checkedResults({deps}, rule)).map(({state}) => state)
 const inquiry = [...seriousGrounds, ...appointment]
 
-test('a lapsed objection stays a breach beside a later objection that was decided, and names nobody', async (t) => {
+test('a lapsed objection stays a breach after a later objection is decided, and the results name no one', async (t) => {
   const {deps, record, reference, night} = await paperCase(t, [...inquiry, objection])
   await night()
   await record([objection, ['objection-decided', {outcome: 'refused'}]], '2027-01-10')
@@ -31,7 +31,7 @@ test('a lapsed objection stays a breach beside a later objection that was decide
   ])
 })
 
-test('a death drops a duty that still had time, and keeps a breach', async (t) => {
+test('the accused’s death cancels a duty that was not yet overdue, and keeps an existing breach', async (t) => {
   const {deps, record} = await paperCase(t, inquiry)
   await record([['accused-died']], '2026-12-02')
   t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['not-applicable'])
@@ -46,7 +46,7 @@ test('a new committee erases neither a missed meeting nor a late notice', async 
   t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['late'])
 })
 
-test('new proceedings keep the late decision of the first, and link to its correction', async (t) => {
+test('new proceedings keep the late result of the first proceedings, which links to its correction form', async (t) => {
   const {deps, record, owner, page} = await paperCase(t, [...minorGrounds, confession])
   await record([['penalty-ordered', reprimand]], '2026-12-18')
   const {correct} = (await page()).steps[0]
@@ -81,7 +81,7 @@ test('letters that were forgotten stay open after the case is closed, and can be
   }
 })
 
-test('an order from paper with a chair below the accused stays a breach after the chair is replaced', async (t) => {
+test('an order recorded from paper with a chair ranked below the accused stays a breach after the chair is replaced', async (t) => {
   const {deps, record, submit, colleague} = await paperCase(t, seriousGrounds)
   const {name: chair} = await colleague('น้อย อาวุโส', [], {positionLevel: 'ปฏิบัติการ'})
   t.is((await submit(['inquiry-ordered', {...committee, chair}])).status, 422)
@@ -92,7 +92,7 @@ test('an order from paper with a chair below the accused stays a breach after th
   t.deepEqual((await states(deps, 'civil-service/inquiry-committee-composition')).sort(), ['met', 'past'])
 })
 
-test('fact-finding counts from the stated date on which a paper reached the commander', async (t) => {
+test('the fact-finding deadline runs from the entered date on which the complaint reached the disciplinary authority', async (t) => {
   const {deps, submit} = await paperCase(t, [])
   for (const [proposedOn, status] of [
     ['2026-09-30', 422],
@@ -103,7 +103,7 @@ test('fact-finding counts from the stated date on which a paper reached the comm
   t.like(await checkedResults({deps}, 'civil-service/fact-finding-time'), [{dueOn: '2026-11-19'}])
 })
 
-test('a result links only those who may take the step, and leads to the request once the step is proposed', async (t) => {
+test('a result shows its link only to users who may take the step, and links to the approval request once the step is submitted', async (t) => {
   const {deps, owner, governor, chair, accused, send} = await paperCase(t, inquiry)
   const [result] = await checkedResults({deps}, 'anti-corruption/inquiry-notified')
   const path = `/compliance/results/${result?.id}`

@@ -7,7 +7,7 @@ const governor = 'เกรียง ใจดี'
 const deputy = 'รอบคอบ ใจดี'
 const screening = {marks: ['signed', 'identified', 'enough'], end: 'other-commander', words: 'ส่งกระทรวง'}
 
-/** Only the head of HR has an account. */
+/** Sets up an office in which only the head of HR has an account. */
 async function office(t: ExecutionContext) {
   const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
   await start()
@@ -33,7 +33,7 @@ async function office(t: ExecutionContext) {
   return {deps, hr, register, complain}
 }
 
-test('what concerns a governor without an account goes to his deputy', async (t) => {
+test('a complaint about a governor who has no account is routed to the deputy governor', async (t) => {
   const {deps, hr, register, complain} = await office(t)
   await register()
   for (const fields of [{accused: governor}, {what: governor}, {against: 'ผู้ว่าฯ'}, {named: 'governor'}, {}])
@@ -50,7 +50,7 @@ test('what concerns a governor without an account goes to his deputy', async (t)
   )
 })
 
-test('the deputy signs it with a pen, and the governor does not, even under a typed name', async (t) => {
+test('for a complaint about the governor, the deputy’s paper signature is accepted and the governor’s is rejected, even as a typed name', async (t) => {
   const {deps, hr, register, complain} = await office(t)
   const {governorId, deputyId} = await register()
   await hr.post(await complain({named: 'governor'}), screening)
@@ -63,7 +63,7 @@ test('the deputy signs it with a pen, and the governor does not, even under a ty
   t.is(await sign({signer: deputyId}), 303)
 })
 
-test('nor is it recorded from paper as his, though he came into the register after it', async (t) => {
+test('the governor cannot be recorded as the signer in a complaint about the governor, even if registered after the complaint', async (t) => {
   const {hr, register, complain} = await office(t)
   const form = await complain({against: 'ผู้ว่าฯ'})
   await register()
@@ -74,7 +74,7 @@ test('nor is it recorded from paper as his, though he came into the register aft
   t.is(await record(`${deputy} รักษาราชการแทนผู้ว่าราชการจังหวัด`), 303)
 })
 
-test('no docket lies on the desk of somebody without an account', async (t) => {
+test('a person without an account is never made a docket’s case manager', async (t) => {
   const {deps, register, complain} = await office(t)
   await register()
   await complain({named: 'hr-head'})

@@ -1,4 +1,4 @@
-// What an order says is what was resolved and what the law allows, and its number is its own.
+// Tests that a disciplinary order matches the resolution and the law, and has a unique number.
 import test, {type ExecutionContext} from 'ava'
 import {clockOn} from '#lib'
 import {newStepPath, stepPath} from '#modules/integrity/docket/docket.ts'
@@ -22,7 +22,7 @@ async function inRoom(t: ExecutionContext) {
   return {...office, ...docket, room: meeting, item, signersPage}
 }
 
-test('the penalty is taken from the resolution, whose words the governor reads and the accused does not', async (t) => {
+test('the penalty is taken from the resolution, whose text is shown to the governor but not to the accused', async (t) => {
   const {room, item, send, take, sign, page, officer, signersPage} = await inRoom(t)
   await room.resolve(item, {text: 'ให้ลงโทษปลดออกจากราชการ ตามคำให้การของพยานปากเอก'})
   t.deepEqual(refusedAt(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
@@ -35,7 +35,7 @@ test('the penalty is taken from the resolution, whose words the governor reads a
   t.notRegex((await officer.get((await page()).steps[0].paper)).text, /พยานปากเอก/)
 })
 
-test('the secretary says which penalty was resolved where the words name two', async (t) => {
+test('the secretary must choose the resolved penalty if the resolution’s text names two', async (t) => {
   const {secretary, item, send, page} = await inRoom(t)
   await secretary.postJson(`${item}/opening`, {})
   const vote = (fields: object) => secretary.postJson(`${item}/resolution`, {way: 'assent', ...fields})
@@ -47,7 +47,7 @@ test('the secretary says which penalty was resolved where the words name two', a
   t.deepEqual(refusedAt(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
 })
 
-test('a cut takes no more than the rate and months that were resolved', async (t) => {
+test('a salary deduction cannot exceed the rate and months in the resolution', async (t) => {
   const {room, item, send, take} = await inRoom(t)
   await room.resolve(item, {text: 'ให้ลงโทษตัดเงินเดือนร้อยละ ๒ เป็นเวลา ๑ เดือน'})
   await take('resolved', {guilt: 'minor'})
@@ -63,7 +63,7 @@ test('the governor is warned of a resolution that names no penalty', async (t) =
   t.regex(await signersPage(), /เห็นชอบตามที่เสนอ.*ไม่ได้ระบุโทษไว้ชัดเจน/)
 })
 
-test('a stored reading of a resolution gives way to its words', async (t) => {
+test('a resolution’s text overrides a stored guilt or penalty that contradicts it', async (t) => {
   const {room, item, send, put, accusedIds} = await inRoom(t)
   await room.resolve(item, {text: 'ให้ลงโทษปลดออกจากราชการ'})
   const read = (guilt: 'serious' | 'none', penalty: 'ไล่ออก' | null) =>
@@ -75,7 +75,7 @@ test('a stored reading of a resolution gives way to its words', async (t) => {
   t.is((await send('penalty-ordered', {...act, penalty: 'ปลดออก'})).status, 200)
 })
 
-test('a section fits the gravity of the penalty, and the list of the office', async (t) => {
+test('the cited section must match the penalty’s severity and be on the office’s list', async (t) => {
   const {minor, serious, colleague, officer} = await decidingOffice(t)
   const slight = await minor()
   const grave = await serious('ปลดออก', await colleague('ร้าย แรงจริง'))
@@ -95,7 +95,7 @@ test('a section fits the gravity of the penalty, and the list of the office', as
   await slight.take('penalty-ordered', {...cut, section: 'มาตรา 82(2)'})
 })
 
-test('the note of a cut has its baht and months, and no clerk changes or removes it', async (t) => {
+test('the personnel file entry of a salary deduction shows its amount and months, and clerks cannot change or remove it', async (t) => {
   const {minor, colleague, notesAddress: notesPath, head, officer} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const clerk = await colleague('ธุรการ หน่วยงาน', ['agency-hr-clerk'])
@@ -111,7 +111,7 @@ test('the note of a cut has its baht and months, and no clerk changes or removes
   t.deepEqual((await clerk.getJson(notesPath)).json().items, [note])
 })
 
-test('the payer is told of a cut and of its end, and the docket waits for that', async (t) => {
+test('the paying office must be notified of a salary deduction and of its cancellation before the docket is closed', async (t) => {
   const {minor, officer} = await decidingOffice(t)
   const {id, take, send, paper, nextSteps} = await minor()
   const isTask = async () => (await officer.get('/')).text.includes(`/${id}/steps/new/payer-told`)
@@ -143,26 +143,26 @@ async function lowered(t: ExecutionContext, first: Record<string, string>, secon
   return {...office, note, paper: await docket.paper(), order: (await office.orders()).at(-1)}
 }
 
-test('an expulsion that is lowered to a dismissal keeps its day', async (t) => {
+test('an expulsion reduced to a dismissal keeps its effective date', async (t) => {
   const {note, paper, order} = await lowered(t, {...act, penalty: 'ไล่ออก'}, {...act, penalty: 'ปลดออก'})
   t.like([order, note], [{orderedOn: '2027-06-10', effectiveOn: '2027-01-15'}, {from: '2027-01-15'}])
   t.regex(paper, /ลงโทษปลด นายผิด วินัยจริง ออกจากราชการ ตั้งแต่วันที่ 15 มกราคม/)
 })
 
-test('a dismissal that is lowered to a cut leaves no gap, and the cut runs from the first month', async (t) => {
+test('an expulsion reduced to a salary deduction leaves no gap in service, and the deduction runs from the original month', async (t) => {
   const {note, paper, deps, accused} = await lowered(t, {...act, penalty: 'ไล่ออก'}, cut)
   t.like(await postsHeldOn(deps.db, [accused.officialId], '2027-02-01'), [{status: 'ปฏิบัติราชการ'}])
   t.regex(paper, /3,390 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570/)
   t.regex(note.beside, /มกราคม 2570 ถึงเดือนมีนาคม 2570/)
 })
 
-test('a reduction that is lowered to a reprimand gives the salary back from its first month', async (t) => {
+test('a salary reduction changed to a reprimand restores the salary from the original month', async (t) => {
   const {note, paper, order, file} = await lowered(t, reduction, reprimand)
   t.like([order, note, await file()], [{effectiveOn: '2027-01-01'}, {from: '2027-01-15'}, {salary: 2_845_500}])
   t.regex(paper, /ลงโทษภาคทัณฑ์ นายผิด วินัยจริง ตั้งแต่วันที่ 15 มกราคม/)
 })
 
-test('a cut that an appeal lowers gets no higher rate', async (t) => {
+test('a salary deduction reduced on appeal must be smaller than the original deduction', async (t) => {
   const {take, send} = await (await decidingOffice(t)).minor()
   await take('penalty-ordered', {...cut, cutPercent: '2'})
   await take('appealed')
@@ -172,7 +172,7 @@ test('a cut that an appeal lowers gets no higher rate', async (t) => {
   await take('penalty-ordered', {...cut, cutMonths: '1'})
 })
 
-test('a cut whose rate is raised from above runs from the month of the new order', async (t) => {
+test('a salary deduction raised by a higher authority runs from the month of the new order', async (t) => {
   const {minor, deps, head, notesAddress: notesPath} = await decidingOffice(t)
   const {take} = await minor()
   await take('penalty-ordered', {...cut, cutPercent: '2'})
@@ -183,7 +183,7 @@ test('a cut whose rate is raised from above runs from the month of the new order
   t.regex((await head.getJson(notesPath)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
 })
 
-test('a typed number of an order is refused if the register has given it', async (t) => {
+test('a manually entered order number is rejected if the register has already issued it', async (t) => {
   const {minor, orders, officer, chief, governor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const second = await minor()
@@ -204,7 +204,7 @@ test('a typed number of an order is refused if the register has given it', async
   t.is((await orders()).at(-1)?.number, '4')
 })
 
-test('a typed number may leave a gap in the register, and one far ahead is asked back', async (t) => {
+test('a manually entered number may leave a gap in the register, but a number far ahead requires confirmation', async (t) => {
   const {minor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const {send, take} = await minor()
@@ -213,7 +213,7 @@ test('a typed number may leave a gap in the register, and one far ahead is asked
   await (await minor()).take('discharged', {...innocent, letter: '7100/2570', confirmed: 'none'})
 })
 
-test('a numbered paper is not numbered again', async (t) => {
+test('a numbered document cannot be numbered again', async (t) => {
   const {minor, officer} = await decidingOffice(t)
   const {id, take, page} = await minor()
   await take('penalty-ordered', cut)
@@ -222,7 +222,7 @@ test('a numbered paper is not numbered again', async (t) => {
   t.is((await page()).steps[0].letter, '1/2570')
 })
 
-test('a mandate cites no number that the register gave to another order, and one far ahead is asked back', async (t) => {
+test('a mandate cannot cite a number issued to another order, and a number far ahead requires confirmation', async (t) => {
   const {minor, governor, chief, province} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const days = {orderedOn: '15/1/2570', fromDay: '15/1/2570'}
@@ -240,7 +240,7 @@ test('a mandate cites no number that the register gave to another order, and one
   t.is((await record('มท 2/2570')).status, 201)
 })
 
-test('a penalty in place of a lost one needs a vote of its own, also in a correction', async (t) => {
+test('an alternative penalty after a defeated motion needs its own vote, even in a correction', async (t) => {
   const {secretary, room, item, page} = await inRoom(t)
   await secretary.postJson(`${item}/opening`, {})
   const formAt = async (path: string) => (await secretary.getJson(`${item}/${path}`)).json().form

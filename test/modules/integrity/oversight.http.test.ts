@@ -6,7 +6,7 @@ import {decidingOffice, reduction} from '../../support/services/decided.ts'
 
 const order = {...reduction, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'}
 
-test('the chief auditor is alerted to a withdrawal, and reinstates the case for its keeper', async (t) => {
+test('the chief auditor is alerted to a withdrawn docket and can reinstate it for its case manager', async (t) => {
   const {docket, colleague, head, officer, accused} = await docketOffice(t)
   const auditor = await colleague('ตรง ตรวจดี', ['chief-auditor'])
   const {address, page, put} = await docket()
@@ -25,7 +25,7 @@ test('the chief auditor is alerted to a withdrawal, and reinstates the case for 
   t.regex(String(await alertTexts(head)), /คืนสถานะแฟ้ม/)
 })
 
-test('an order whose number was taken since stays withdrawn, also where an earlier release withdrew it', async (t) => {
+test('reinstating a docket does not restore an order whose number has been reused, even if an earlier release withdrew it', async (t) => {
   const {deps, minor, head, file} = await decidingOffice(t)
   const {address, fromPaper, page} = await minor()
   const {state} = await page()
@@ -38,7 +38,7 @@ test('an order whose number was taken since stays withdrawn, also where an earli
   t.deepEqual([(await page()).state, (await file()).salary], [state, salary])
 })
 
-test('whatever hides an accusation or bars an overseer raises an alert, and routine work none', async (t) => {
+test('an action that hides an accusation or excludes an oversight officer raises an alert, but routine work does not', async (t) => {
   const {deps, docket, head, chief, governor} = await docketOffice(t)
   const latest = async () => (await alertTexts(head))[0] ?? ''
   const {address, reference, put, take} = await docket()

@@ -7,7 +7,7 @@ import {takeOver, wayTo} from '../../support/secrecy.ts'
 const own = '/integrity/own'
 const byHand = {way: 'hand', knownOn: '2027-01-15'} as const
 
-/** Two accused before one committee; each paper says whose it is. */
+/** Sets up an inquiry with two accused. Each document contains its own name, so that tests can identify it. */
 async function inquiry(t: ExecutionContext) {
   const office = await docketOffice(t)
   const other = await office.colleague('ร่วม ถูกกล่าวหา')
@@ -18,7 +18,7 @@ async function inquiry(t: ExecutionContext) {
     const drawn = {form: 'record' as const, title: name, opening: `paper:${name}`, blocks: [], closing: ''}
     papers[name] = await docket.write({kind, details, paper: drawn} as never, accusedId)
   }
-  /** The papers that open to somebody, whether his page links to them or not. */
+  /** Lists the documents that `who` can open, and asserts that their page links to exactly those documents. */
   async function readBy(who: Client): Promise<string[]> {
     const list = (await who.get(own)).text
     const opened = [] as string[]
@@ -41,7 +41,7 @@ async function inquiry(t: ExecutionContext) {
   return {...office, ...docket, other, his, hers, paper, papers, readBy}
 }
 
-test('before service the accused has the page of somebody without a case', async (t) => {
+test('before being served, the accused sees the same page as someone without a case', async (t) => {
   const {accused, colleague, readBy, put, hers} = await inquiry(t)
   await put('order-served', byHand, undefined, hers)
   const stranger = await colleague('ไม่มี เรื่อง')
@@ -50,7 +50,7 @@ test('before service the accused has the page of somebody without a case', async
   t.notRegex((await accused.get('/')).text, /integrity(?!\/(gifts|own)")|id="notes".*integrity/s)
 })
 
-test('afterwards he reads what was served on him and what he said, and of the report only its result', async (t) => {
+test('once served, the accused can read the served documents, their own statements, and only the result of the report', async (t) => {
   const {accused, other, readBy, put, paper, papers, his, hers} = await inquiry(t)
   await put('order-served', byHand, undefined, his)
   await paper('change', 'members-changed', {members: [], chairBelowAccused: false})
@@ -76,7 +76,7 @@ test('afterwards he reads what was served on him and what he said, and of the re
   t.is((await accused.get(`${own}/${papers.penalty}?as=word`)).status, 200)
 })
 
-test('each of his views is on the trail, which he cannot read', async (t) => {
+test('each view by the accused is recorded in the docket’s audit trail, which the accused cannot read', async (t) => {
   const {accused, head, put, papers, his, id} = await inquiry(t)
   await put('order-served', byHand, undefined, his)
   await accused.get(own)
@@ -86,7 +86,7 @@ test('each of his views is on the trail, which he cannot read', async (t) => {
   t.deepEqual([await views(head), await views(accused)], [2, 0])
 })
 
-test('his papers do not open to whoever resets his password, and he is asked only after service', async (t) => {
+test('after a password reset the accused’s documents stay locked until the account is confirmed, which is offered only after service', async (t) => {
   const {accused, officer, colleague, readBy, put, page, his} = await inquiry(t)
   const taker = await takeOver(await colleague('แอด ระบบ', ['administrator']), accused)
   t.is(wayTo(await page(), 'ownAdmission'), '')
@@ -96,7 +96,7 @@ test('his papers do not open to whoever resets his password, and he is asked onl
   t.deepEqual(await readBy(taker), ['early', 'order'])
 })
 
-test('the accused reads his own last day to object, moved past a day off, and nobody else’s', async (t) => {
+test('the accused sees only their own deadline to object, moved to the next working day', async (t) => {
   const {accused, put, his, hers} = await inquiry(t)
   await put('order-served', {way: 'hand', knownOn: '2027-01-09'}, '2027-01-09', his)
   await put('order-served', byHand, undefined, hers)

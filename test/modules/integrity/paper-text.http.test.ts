@@ -11,7 +11,10 @@ import {act, decidingOffice, suspension} from '../../support/services/decided.ts
 
 const once = onceOf(test)
 
-/** Asserts that the waiting paper shows no difference from the records if an earlier release stored another phrase. */
+/**
+ * Asserts that the document awaiting signature is not reported as outdated if an earlier release stored `earlier` in
+ * place of `present`.
+ */
 async function acceptsEarlierText(t: ExecutionContext, deps: Deps, present: RegExp, earlier: string) {
   const step = await deps.db
     .selectFrom('docketStep')
@@ -43,7 +46,7 @@ once('a memorandum names its proposer’s post and unit, and a letter has unit a
   t.regex(await paper('told'), /สำนักงานคลังจังหวัดมุกดาหาร\s*<br>\s*โทร\. 0 4200 0000/)
 })
 
-once('the chair asks for more time, and the order on an objection omits its own deadline', async (t) => {
+once('the chair signs a request for an extension, and the order on an objection omits its own deadline', async (t) => {
   const {deps, caseOf, lawyer} = await inquiryOffice(t)
   const {appoint, take, send, paper, keysOf, latest, sign} = await caseOf()
   await appoint()
@@ -57,7 +60,7 @@ once('the chair asks for more time, and the order on an objection omits its own 
   t.notRegex(await paper('objection-decided'), /ต้องสั่ง(คำคัดค้าน)?ภายใน/)
 })
 
-once('a suspension states one criminal ground, and a program may still send the value for both', async (t) => {
+once('a suspension order states one criminal ground, and an API client may still send the combined value', async (t) => {
   const {begun, colleague, officer} = await decidingOffice(t)
   for (const [cause, name, ground] of [
     ['prosecuted', 'สมพร ดงหลวง', 'ถูกฟ้องคดีอาญา'],
@@ -71,7 +74,7 @@ once('a suspension states one criminal ground, and a program may still send the 
   }
 })
 
-once('a dismissal has the name within its verb, and one that was proposed earlier can still be signed', async (t) => {
+once('an expulsion order puts the name inside the Thai verb phrase, and an order submitted in the earlier wording can still be signed', async (t) => {
   const {deps, serious} = await decidingOffice(t)
   await (await serious()).send('penalty-ordered', {...act, penalty: 'ไล่ออก'})
   await acceptsEarlierText(t, deps, /ลงโทษไล่ (นายผิด วินัยจริง) ออกจากราชการ/, 'ลงโทษไล่ออกจากราชการ $1')
@@ -104,7 +107,7 @@ once('a request prints the number of its memorandum, but not that of an order', 
   t.deepEqual(numbers, ['มห 0017.5/ล 12', null])
 })
 
-once('the odd last signature of a committee is in a row like the others', async (t) => {
+once('an odd number of committee signatures puts the last one in a regular signature row', async (t) => {
   const {appoint, take, meeting, paper} = await (await inquiryOffice(t)).caseOf()
   await appoint()
   await take('meeting', await meeting('first'))

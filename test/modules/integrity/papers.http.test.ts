@@ -14,7 +14,7 @@ const once = onceOf(test)
 
 const marks = (html: string) => html.match(/<p class="secrecy" data-label="ลับ">/g)?.length
 
-inLibreOffice(test)('every page of each form of paper is marked secret in Word, above and below', async (t) => {
+inLibreOffice(test)('every page of each document type is marked secret at the top and bottom in Word', async (t) => {
   t.timeout(240_000)
   const {docket, bySystem, deps, officer} = await docketOffice(t)
   const {id, address: path} = await docket()
@@ -34,7 +34,7 @@ inLibreOffice(test)('every page of each form of paper is marked secret in Word, 
   }
 })
 
-once('a paper is a draft without a day until it is signed, and secret on its way up too', async (t) => {
+once('a document is an undated draft until it is signed, and its approval request is also marked secret', async (t) => {
   const {docket, officer, governor} = await docketOffice(t)
   const {put, send, sign, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
@@ -53,7 +53,7 @@ once('a paper is a draft without a day until it is signed, and secret on its way
   t.deepEqual([marks(draft), marks(signed)], [2, 2])
 })
 
-once('an order goes up under a memorandum with a clean copy to sign, so that nobody signs twice', async (t) => {
+once('an order is submitted with a covering memorandum and a clean copy for signature, so that no one signs twice', async (t) => {
   const {caseOf, order, officer, governor} = await inquiryOffice(t)
   const {send, page, accusedIds} = await caseOf()
   await send('inquiry-ordered', {...order, accused: accusedIds})
@@ -66,7 +66,7 @@ once('an order goes up under a memorandum with a clean copy to sign, so that nob
   t.regex((await governor.get(decision)).text, /คำสั่งที่เสนอให้ลงนาม.*เป็นประธานกรรมการ/s, 'on screen he reads it whole')
 })
 
-once('the cover sheet has the entry and an index of the steps, for those who may read the docket', async (t) => {
+once('the cover sheet shows the intake details and an index of steps, only to the docket’s readers', async (t) => {
   const {docket, officer, accused} = await docketOffice(t)
   const {address: path, take, reference} = await docket({anonymous: 1})
   await take('note', {words: 'โทรนัดพยาน'})

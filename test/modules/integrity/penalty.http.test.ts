@@ -13,7 +13,7 @@ const left = 'พ้นจากราชการ'
 const suspended = 'พักราชการ'
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
 
-test('a cut is in the register only once it is signed, with one number, and leaves the salary', async (t) => {
+test('a salary deduction enters the personnel register only when signed, under one order number, and leaves the salary unchanged', async (t) => {
   const {minor, orders, file, notes, head} = await decidingOffice(t)
   const {send, sign, paper, page, nextSteps} = await minor()
   t.deepEqual(await nextSteps(), ['penalty-ordered', 'discharged'])
@@ -31,7 +31,7 @@ test('a cut is in the register only once it is signed, with one number, and leav
   t.deepEqual(await nextSteps(), ['penalty-served', 'payer-told', 'reported-up'])
 })
 
-test('the register tells nothing of the case, and its pages cannot undo the order', async (t) => {
+test('the personnel register reveals nothing of the case, and cannot be used to cancel or correct a penalty order', async (t) => {
   const {serious, orders, colleague, chief} = await decidingOffice(t)
   const {take, reference, id} = await serious()
   await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
@@ -48,7 +48,7 @@ test('the register tells nothing of the case, and its pages cannot undo the orde
   t.deepEqual(refusedAt(await other.postJson(ordersPath, {...heading, kind: 'punish'})), ['kind'])
 })
 
-test('the note is read by those who read conduct and by the official, and is removed with a law', async (t) => {
+test('a penalty entry is visible only to the official and to roles that may read conduct records, and removing it requires a reason', async (t) => {
   const {minor, notes, notesAddress: notesPath, head, governor, chief, accused, colleague} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', reprimand)
   for (const who of [governor, accused]) t.deepEqual(await notes(who), ['ภาคทัณฑ์'])
@@ -64,7 +64,7 @@ test('the note is read by those who read conduct and by the official, and is rem
   t.notRegex((await accused.get(file)).text, /ภาคทัณฑ์/)
 })
 
-test('a penalty fits the offence, follows the resolution, and has all that it needs', async (t) => {
+test('a penalty must match the offence and the resolution, and have all its required fields', async (t) => {
   const {minor, serious} = await decidingOffice(t)
   const slight = await minor()
   const grave = await serious('ปลดออก')
@@ -81,7 +81,7 @@ test('a penalty fits the offence, follows the resolution, and has all that it ne
   t.deepEqual(await grave.nextSteps(), ['penalty-ordered'])
 })
 
-test('a reduction lowers the salary, and is not signed once the salary is another', async (t) => {
+test('a salary reduction lowers the salary, and a penalty calculated from the old salary can no longer be signed', async (t) => {
   const {minor, file, governor} = await decidingOffice(t)
   const first = await minor()
   const second = await minor()
@@ -93,7 +93,7 @@ test('a reduction lowers the salary, and is not signed once the salary is anothe
   t.regex((await governor.get((await second.page()).waiting[0].decision)).text, /27,325/)
 })
 
-test('a cut of somebody who is brought back by the same order still runs from its month', async (t) => {
+test('a salary deduction runs from its own month even if the same order ends a suspension', async (t) => {
   const {take, paper} = await (await decidingOffice(t)).minor()
   await take('suspended', {...suspension, effectiveOn: '1/12/2569'})
   await take('penalty-ordered', {...cut, effectiveOn: '20/12/2569'})
@@ -111,7 +111,7 @@ test('a dismissal ends service and roles, and names the resolution', async (t) =
   t.deepEqual(await grants.where('revokedAt', 'is', null).execute(), [])
 })
 
-test('a finding of ป.ป.ช. opens the way to court, and unusual wealth is expulsion without a resolution', async (t) => {
+test('a penalty on an NACC finding can be challenged in court, and unusual wealth requires expulsion without a resolution', async (t) => {
   const {begun, colleague} = await decidingOffice(t)
   const found = await begun('serious')
   const rich = await begun('serious', await colleague('ร่ำ รวยผิด'))
@@ -126,7 +126,7 @@ test('a finding of ป.ป.ช. opens the way to court, and unusual wealth is ex
   await rich.take('penalty-ordered', {...act, penalty: 'ไล่ออก', section: '122'})
 })
 
-test('who has left is punished only for a serious offence, and only for three years', async (t) => {
+test('an official who has left can be punished only for a serious offence, and only within three years', async (t) => {
   const {minor, serious, colleague, orders} = await decidingOffice(t)
   const gone = await colleague('ลา ออกแล้ว', [], {status: left})
   const slight = await minor(gone)
@@ -147,7 +147,7 @@ test('who has left is punished only for a serious offence, and only for three ye
   t.like(await orders(), [{kind: 'punish'}, undefined])
 })
 
-test('somebody outside the register is punished from a typed salary, under a number of the province', async (t) => {
+test('a penalty for someone outside the personnel register uses a manually entered salary and gets a provincial order number', async (t) => {
   const {minor, deps, orders} = await decidingOffice(t)
   const {send, take, page, paper} = await minor()
   await deps.db.updateTable('accused').set({officialId: null}).execute()
@@ -158,7 +158,7 @@ test('somebody outside the register is punished from a typed salary, under a num
   t.deepEqual(await orders(), [])
 })
 
-test('nobody stays suspended when his case ends, by whatever end', async (t) => {
+test('a suspension ends with its case, whatever the outcome', async (t) => {
   const {begun, colleague, file} = await decidingOffice(t)
   type Case = Awaited<ReturnType<typeof begun>>
   const back = async ({nextSteps, take}: Case) => {
@@ -185,7 +185,7 @@ test('nobody stays suspended when his case ends, by whatever end', async (t) => 
   }
 })
 
-test('the signature that finds no grounds also ends a suspension', async (t) => {
+test('signing a decision that there are no grounds also ends a suspension', async (t) => {
   const {begun, file} = await decidingOffice(t)
   const {take, page} = await begun('minor')
   await take('suspended', suspension)
@@ -209,7 +209,7 @@ test('a suspension needs a case and a ground, and another docket neither repeats
   t.is((await file()).status, suspended)
 })
 
-test('of a penalty and a discharge that wait together, only the first is signed', async (t) => {
+test('if a penalty and a discharge both await signature, only the first can be signed', async (t) => {
   const {minor, orders} = await decidingOffice(t)
   const {send, sign} = await minor()
   await send('discharged', innocent)
@@ -218,7 +218,7 @@ test('of a penalty and a discharge that wait together, only the first is signed'
   t.deepEqual(await orders(), [])
 })
 
-test('a docket writes nothing of an absence into the file, and asks for that only once he is served', async (t) => {
+test('an absence case is not written to the personnel file automatically, and the docket prompts for that only after the accused is served', async (t) => {
   const {docket, accused, deps, file, officer} = await decidingOffice(t)
   const absent = {absentSince: '2026-09-01', absenceExcused: 0}
   await deps.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
@@ -231,7 +231,7 @@ test('a docket writes nothing of an absence into the file, and asks for that onl
   t.is((await file()).disciplinaryCaseOpenedOn, null)
 })
 
-test('a penalty after more than a year of suspension stops its clock', async (t) => {
+test('a penalty after more than a year of suspension sets the date of return to work', async (t) => {
   const {minor, deps, bySystem} = await decidingOffice(t)
   const {take, id} = await minor()
   await take('suspended', suspension)
@@ -241,7 +241,7 @@ test('a penalty after more than a year of suspension stops its clock', async (t)
   t.like(caseFacts(dossier, {...dossier, who: dossier.accused[0] ?? null}, '2028-02-01'), {backAtWorkOn: '2028-02-01'})
 })
 
-test('a suspension and a return name the official before the verb, and earlier proposals do not differ', async (t) => {
+test('suspension and reinstatement orders name the official before the verb, and the earlier wording is not reported as outdated', async (t) => {
   const {deps, begun} = await decidingOffice(t)
   const {send, sign, paper} = await begun('serious')
   for (const [kind, fields, sentence, earlier] of [

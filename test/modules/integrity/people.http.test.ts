@@ -20,7 +20,7 @@ test('an accused is added from the register or from outside it, once', async (t)
   t.like((await page()).accused, [{name: accused.name}, {name: outside.name, post: 'วิศวกร'}])
 })
 
-test('every form of the panel opens in both languages, and only for who may use it', async (t) => {
+test('every form of the docket’s people panel opens in both languages, and only for permitted users', async (t) => {
   const {docket, head, officer, colleague} = await docketOffice(t)
   await colleague('สอง รับเรื่อง', ['hr-officer'])
   const {address, page} = await docket({what: 'นายชาติ สำนักดี รู้เห็น'})
@@ -38,7 +38,7 @@ test('every form of the panel opens in both languages, and only for who may use 
   }
 })
 
-test('who was accused by mistake is removed, and stays barred until the keeper lifts it', async (t) => {
+test('a person accused by mistake can be removed, and stays excluded until the case manager lifts the exclusion', async (t) => {
   const {docket, head, chief, officer, accused} = await docketOffice(t)
   const {address: path, page, write, accusedIds} = await docket({}, [head, accused])
   await write({kind: 'manifest', details: {ground: 'confession'}, isProposed: true}, accusedIds[1])
@@ -48,14 +48,14 @@ test('who was accused by mistake is removed, and stays barred until the keeper l
   t.deepEqual([lifted.location, await statusOf(head, path), await statusOf(chief, path)], ['/', 200, 404])
 })
 
-test('the bar of an accused is never lifted', async (t) => {
+test('the exclusion of an accused cannot be lifted', async (t) => {
   const {docket, head, deps} = await docketOffice(t)
   const {address: path} = await docket()
   const {id} = await deps.db.selectFrom('docketBar').select('id').executeTakeFirstOrThrow()
   t.is((await head.postJson(`${path}/bars/${id}/lifting`, reason)).status, 409)
 })
 
-test('an officer is assigned unless the docket concerns him, and loses the docket with his duty', async (t) => {
+test('an officer can be assigned unless the docket concerns them, and loses access when the assignment ends', async (t) => {
   const {docket, head, officer, colleague, accused} = await docketOffice(t)
   const second = await colleague('สอง รับเรื่อง', ['hr-officer'])
   const named = await colleague('สาม รู้เห็น', ['hr-officer'])
@@ -69,7 +69,7 @@ test('an officer is assigned unless the docket concerns him, and loses the docke
   t.deepEqual([await statusOf(second, path), await statusOf(officer, path)], [200, 404])
 })
 
-test('a reader by order reads, changes nothing, and is out after his last day', async (t) => {
+test('an authorised reader has read-only access until their end date', async (t) => {
   const office = await docketOffice(t)
   const {docket, head, colleague, deps} = office
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
@@ -92,7 +92,7 @@ test('a reader by order reads, changes nothing, and is out after his last day', 
   t.like((await page()).history[0], {what: 'พ้นจากหน้าที่ในเรื่องร้องเรียน'})
 })
 
-test('whoever steps back, or is barred by what he does, is led away and told', async (t) => {
+test('a user who recuses or excludes themselves is redirected and loses access', async (t) => {
   const {docket, head, chief, officer} = await docketOffice(t)
   const one = await docket()
   const other = await docket()
@@ -105,7 +105,7 @@ test('whoever steps back, or is barred by what he does, is led away and told', a
   t.like(peopleOf(await one.page()), {duties: [], bars: [{name: officer.name, why: 'recused'}]})
 })
 
-test('the last who could keep a docket does not leave it to nobody', async (t) => {
+test('the last possible case manager cannot recuse themselves', async (t) => {
   const {docket, head, chief, governor, officer} = await docketOffice(t)
   const {address: path} = await docket({}, [head, chief])
   await governor.postJson(`${path}/bars/new`, {account: officer.accountId, why: 'named', ...reason})
@@ -113,7 +113,7 @@ test('the last who could keep a docket does not leave it to nobody', async (t) =
   t.is((await governor.postJson(`${path}/recusal`, reason)).status, 409)
 })
 
-test('a paper whose proposer has stepped back is recalled by the keeper', async (t) => {
+test('the case manager can recall a document whose submitter has recused themselves', async (t) => {
   const {docket, head, officer} = await docketOffice(t)
   const {address: path, put, send, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
@@ -123,7 +123,7 @@ test('a paper whose proposer has stepped back is recalled by the keeper', async 
   t.deepEqual((await page()).waiting, [])
 })
 
-test('subject and category are corrected with a reason, and the second of two is told', async (t) => {
+test('correcting the subject and category requires a reason, and a stale correction gets a conflict', async (t) => {
   const {docket, officer, head} = await docketOffice(t)
   const {address: path, page} = await docket()
   const {version} = (await officer.getJson(`${path}/correction`)).json().form
@@ -137,7 +137,7 @@ test('subject and category are corrected with a reason, and the second of two is
   t.like(await page(), {lead: 'เบิกจ่ายล่าช้า', steps: [{words: reason.reason, facts: [{value: 'เรียกรับเงินจากผู้รับจ้าง'}]}]})
 })
 
-test('whom the complainant names later is barred; whom a witness names is pointed out', async (t) => {
+test('a person whom the complainant names later is excluded, and a person whom a witness names is only flagged', async (t) => {
   const {docket, head, chief, governor} = await docketOffice(t)
   const {address, page, write} = await docket()
   await write({kind: 'statement', details: {of: 'witness'}, words: `เห็น${governor.name}อยู่ด้วย`})
@@ -146,7 +146,7 @@ test('whom the complainant names later is barred; whom a witness names is pointe
   t.deepEqual([await statusOf(head, address), await statusOf(chief, address)], [404, 200])
 })
 
-test('a reader by order cannot open the forms that withdraw or number a step', async (t) => {
+test('an authorised reader cannot open the forms that withdraw or number a step', async (t) => {
   const {docket, head, colleague, deps} = await docketOffice(t)
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const {id, address: path, send} = await docket()

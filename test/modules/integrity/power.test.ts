@@ -14,7 +14,7 @@ const accused = (rank: string, more: object = {}) => ({
 const clerk = (more: object = {}) => accused('วิชาการ ชำนาญการ', more)
 const told = (who: Parameters<typeof powerOver>[0]) => Object.values(powerOver(who)).filter(Boolean).join(' ')
 
-test('each of the thirteen levels has its commander and its อ.ก.พ.', (t) => {
+test('each of the thirteen position levels maps to its disciplinary authority and sub-commission', (t) => {
   const levels = {
     'governor (11) province':
       'วิชาการ ปฏิบัติการ,วิชาการ ชำนาญการ,วิชาการ ชำนาญการพิเศษ,ทั่วไป ปฏิบัติงาน,ทั่วไป ชำนาญงาน,ทั่วไป อาวุโส',
@@ -37,12 +37,12 @@ test('the governor has no power over central posts, other provinces and other ki
   for (const personnelType of ['ลูกจ้างประจำ', 'พนักงานราชการ']) t.is(told(clerk({personnelType})), 'outside-act')
 })
 
-test('what the records do not tell is missing, unless nothing depends on it', (t) => {
+test('an unrecorded fact is reported as missing, unless the disciplinary authority does not depend on it', (t) => {
   for (const name of ['personnelType', 'positionLevel', 'administration']) t.is(told(clerk({[name]: null})), name)
   t.is(powerOver(accused('อำนวยการ สูง', {administration: null})).holder, 'permanent-secretary')
 })
 
-test('a joint inquiry is appointed as s.94 says', (t) => {
+test('the authority that appoints a joint inquiry follows section 94', (t) => {
   const interior = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง'}
   const beside = (other: ReturnType<typeof accused>) => {
     const {across, appointer} = jointOf({accused: [clerk(), other]})
@@ -60,7 +60,7 @@ test('a joint inquiry is appointed as s.94 says', (t) => {
   t.is(jointOf({accused: [colleague, colleague]}).appointer, 'governor')
 })
 
-test('the decision is reported to ก.พ. for several ministries and after a resolution of the ministry', (t) => {
+test('a decision is reported to the Civil Service Commission if it involves several ministries or follows a ministry’s resolution', (t) => {
   t.is(superiorOf({accused: [clerk({ministry: null})]}, 'province'), 'ministry-subcommittee')
   t.is(superiorOf({accused: [clerk()]}, 'ministry'), 'ocsc')
   t.is(superiorOf({accused: [clerk(), clerk({ministry: 'กระทรวงมหาดไทย'})]}), 'ocsc')

@@ -12,7 +12,7 @@ const wording = '/report/follow/words'
 const files = '/report/follow/files'
 const recording = (...tracks: string[]) => ({field: 'files', name: `${maker}.m4a`, bytes: m4a(...tracks)})
 
-test('the public page is there only once the office has switched it on', async (t) => {
+test('the public complaint page exists only once the office has enabled it', async (t) => {
   const {nobody, colleague} = await docketOffice(t)
   const seen = async () => [
     (await nobody.get('/report')).status,
@@ -30,7 +30,7 @@ test('the public page is there only once the office has switched it on', async (
   )
 })
 
-test('even one who is signed in leaves no account, address, request id or code behind', async (t) => {
+test('a public complaint stores no account, IP address, request ID or receipt code, even from a signed-in user', async (t) => {
   const {deps, accused, head, report} = await openOffice(t)
   const lines: string[] = []
   const logging = await serve(t, {...deps, log: pino({level: 'trace'}, {write: (line) => void lines.push(line)})})
@@ -59,7 +59,7 @@ test('even one who is signed in leaves no account, address, request id or code b
   t.false((await head.get(steps[0].files[0].href)).text.includes(maker))
 })
 
-test('a refused letter comes back as it was typed, with all that is wrong', async (t) => {
+test('a rejected complaint form keeps its input and shows all its errors', async (t) => {
   const {nobody} = await openOffice(t)
   t.deepEqual(refusedAt(await nobody.postJson('/report', {signed: 'yes', named: 'king'})), [
     'title',
@@ -74,7 +74,7 @@ test('a refused letter comes back as it was typed, with all that is wrong', asyn
   t.is((await nobody.upload(files, {}, recording())).status, 409)
 })
 
-test('it goes past those who are ticked, and the writer is told when it must go elsewhere', async (t) => {
+test('a complaint is hidden from the office holders it names, and the complainant is told if it must go elsewhere', async (t) => {
   const {head, chief, report} = await openOffice(t)
   const past = await report({named: 'hr-head'})
   t.deepEqual(
@@ -90,7 +90,7 @@ test('it goes past those who are ticked, and the writer is told when it must go 
   t.is((await chief.get(later.address)).status, 404)
 })
 
-test('sent on a Friday night it is received on Monday, and can be worked on before', async (t) => {
+test('a complaint sent on Friday night is received on Monday, but can be worked on earlier', async (t) => {
   const {deps, head, report} = await openOffice(t)
   const {now} = deps.clock
   deps.clock.now = () => '2027-01-15T15:00:00.000Z'
@@ -100,7 +100,7 @@ test('sent on a Friday night it is received on Monday, and can be worked on befo
   t.is((await head.post(`${address}/steps/new/note`, {onDay: '15/1/2570', words: 'อ่านแล้ว'})).status, 303)
 })
 
-test('the same letter five times is one docket, and each code opens it', async (t) => {
+test('the same complaint sent five times creates one docket, and each receipt code opens it', async (t) => {
   const {deps, nobody, report} = await openOffice(t)
   const sent = []
   for (const what of ['ขอ เงิน', 'ขอเงิน', 'ขอ\nเงิน', 'ขอเงิน', 'ขอเงิน']) sent.push(await report({what, ...writer}))
@@ -110,7 +110,7 @@ test('the same letter five times is one docket, and each code opens it', async (
     t.like((await nobody.postJson(follow, {code: code.toLowerCase().replaceAll('-', ' ')})).json(), {reference})
 })
 
-test('the progress follows a joined docket, and tells only what was written for the complainant', async (t) => {
+test('the progress page follows a merged docket and shows only what was written for this complainant', async (t) => {
   const {deps, head, bySystem, docket, report} = await openOffice(t)
   const {id, visitor, reference} = await report(writer)
   const first = await docket()
@@ -135,7 +135,7 @@ test('the progress follows a joined docket, and tells only what was written for 
   t.deepEqual([late.status, late.text.includes('มาช้าไป')], [409, true])
 })
 
-test('guessing is slowed, and a visit ends by itself', async (t) => {
+test('guessing receipt codes is rate-limited, and a complainant’s session expires', async (t) => {
   const {nobody, pass, report} = await openOffice(t)
   const {code, visitor, reference} = await report()
   const tries = async (code: string) => (await nobody.post(follow, {code})).status
@@ -147,7 +147,7 @@ test('guessing is slowed, and a visit ends by itself', async (t) => {
   t.deepEqual([back.status, back.text.includes('เขียนนานมาก'), back.text.includes(code)], [409, true, false])
 })
 
-test('a flood is held, and somebody who takes time to write passes, even from the same network', async (t) => {
+test('a flood of complaints is rate-limited, but a visitor who spent time on the form can submit, even from the same network', async (t) => {
   const {deps, nobody, pass} = await openOffice(t)
   const ticketNow = async () => String((await nobody.getJson('/report')).json().ticket)
   const own = await ticketNow()
@@ -166,7 +166,7 @@ test('a flood is held, and somebody who takes time to write passes, even from th
   t.is((await nobody.post('/report', quick)).status, 303)
 })
 
-test('a line that breaks leaves nothing, and the recording is sent again', async (t) => {
+test('an interrupted upload stores nothing, and the recording can be uploaded again', async (t) => {
   const {deps, report} = await openOffice(t)
   const {visitor, reference} = await report()
   const kept = () => deps.db.selectFrom('file').select('size').execute()
@@ -190,7 +190,7 @@ test('a line that breaks leaves nothing, and the recording is sent again', async
   t.is(cutShort.status, 400)
 })
 
-test('only so many files of strangers travel at once', async (t) => {
+test('the number of concurrent public uploads is limited', async (t) => {
   const {report} = await openOffice(t)
   const travelling = []
   for (let time = 0; time < 4; time++) {

@@ -65,7 +65,7 @@ test('a serious case becomes a secret item that names nobody, and is resolved on
   t.deepEqual(JSON.parse(details), {by: 'province', resolutionId: id, ...dismissal})
 })
 
-test('a resolution that is corrected must be read anew; after the order the docket is warned', async (t) => {
+test('a corrected resolution must be recorded in the docket again, and causes a warning if the order was already issued', async (t) => {
   const {held, item, take, send: step, put, page, correct, accusedIds} = await inRoom(t)
   await held.resolve(item)
   const first = (await page()).steps[0].id
@@ -90,7 +90,7 @@ test('a resolution that is corrected must be read anew; after the order the dock
   t.regex(standing(await page())?.warning ?? '', /แก้ไขบันทึกมติ/)
 })
 
-test('a case that is lost, only noted, withdrawn or refused is sent again', async (t) => {
+test('a case can be sent to the committee again after its item is defeated, only noted, withdrawn or rejected', async (t) => {
   const {held, item, take, page, secretary, deps} = await inRoom(t)
   const again = async (outcome: string) => {
     t.deepEqual([standing(await page())?.standing, ours(await page())], [outcome, ['sent-to-committee']])
@@ -139,7 +139,7 @@ test('the resolution of a department is recorded from its letter, with the scan'
   t.deepEqual(await deps.db.selectFrom('agendaOffer').select('id').execute(), [])
 })
 
-test('a finding goes to the committee once there is one; unusual wealth does not', async (t) => {
+test('an NACC finding can be sent to the sub-commission once one exists, but a finding of unusual wealth cannot', async (t) => {
   const {docket, deps, province} = await docketOffice(t)
   const found = async (finder: 'nacc' | 'nacc-unusual-wealth') => {
     const made = await docket()
@@ -158,14 +158,14 @@ test('a finding goes to the committee once there is one; unusual wealth does not
   t.is((await step('sent-to-committee', covering)).status, 200)
 })
 
-test('the secretary finds the offer of a docket, and his token does not', async (t) => {
+test('the secretary sees a docket’s agenda proposal, but not through an API token', async (t) => {
   const {reported, secretary} = await subcommitteeOffice(t)
   await (await reported()).take('sent-to-committee', covering)
   t.is((await secretary.getJson('/meetings/offers')).json().total, 1)
   t.is((await (await programOf(secretary)).get('/meetings/offers')).json().total, 0)
 })
 
-test('the docket quotes a lost motion as lost, and follows the corrected number of its meeting', async (t) => {
+test('the docket quotes a defeated motion as defeated, and follows a corrected meeting number', async (t) => {
   const {held, item, secretary, deps} = await inRoom(t)
   const answers = deps.db.selectFrom('docketStep').select(['letter', 'words']).where('kind', '=', 'committee-answered')
   await held.resolve(item, {way: 'show', for: '1', against: '4', instead: 'ให้สอบสวนเพิ่มเติม'})

@@ -1,4 +1,4 @@
-// What a keeper does alone reaches somebody else, also when the case concerns the chief auditor.
+// Tests that a second person reviews what a case manager does alone, even when the case concerns the chief auditor.
 import test, {type ExecutionContext} from 'ava'
 import {read} from '../../support/audit/audit-plans.ts'
 import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
@@ -15,7 +15,7 @@ async function withCase(t: ExecutionContext, against: 'auditor' | 'clerk' | 'gov
   return {...office, ...docket, governor, moveReceipt, tell}
 }
 
-test('the governor reads a case that is not submitted yet once it has an alert, and acknowledges the alert', async (t) => {
+test('an alert lets the governor read a case that has not been submitted yet, and acknowledge the alert', async (t) => {
   const {governor, auditor, path, moveReceipt} = await withCase(t, 'auditor')
   t.is((await governor.client.get(path)).status, 404)
   t.is((await moveReceipt()).status, 303)
@@ -39,7 +39,7 @@ test('an alert does not open a case to a governor whom the case concerns', async
 
 const earlyResult = 'แจ้งผลการพิจารณาแก่ผู้ร้องเรียน ทั้งที่ยังไม่มีการบันทึกคำวินิจฉัย'
 
-test('telling the complainant a result before any decision raises an alert, and telling progress does not', async (t) => {
+test('notifying the complainant of a result before any decision raises an alert, but a progress notification does not', async (t) => {
   const {governor, tell} = await withCase(t, 'auditor')
   t.is((await tell('progress')).status, 303)
   t.deepEqual(await alertTexts(governor.client), [])
@@ -47,7 +47,7 @@ test('telling the complainant a result before any decision raises an alert, and 
   t.deepEqual(await alertTexts(governor.client), [earlyResult])
 })
 
-test('correcting news of progress into a result raises the same alert', async (t) => {
+test('correcting a progress notification into a result before any decision raises an alert', async (t) => {
   const {governor, hr, path, send, tell} = await withCase(t, 'clerk')
   await tell('progress')
   const [{correct}] = (await read(hr, path)).steps
@@ -55,14 +55,14 @@ test('correcting news of progress into a result raises the same alert', async (t
   t.deepEqual(await alertTexts(governor.client), [earlyResult])
 })
 
-test('telling the result of a decided case raises no alert', async (t) => {
+test('notifying the complainant of a decided case’s result raises no alert', async (t) => {
   const {governor, record, tell} = await withCase(t, 'clerk')
   await record('screened', dismissed)
   t.is((await tell('result')).status, 303)
   t.false((await alertTexts(governor.client)).includes(earlyResult))
 })
 
-test('while the second person is away, the keeper admits the governor, who then compares the scan', async (t) => {
+test('if no second person is available, the case manager adds the governor as a reader to verify the scan', async (t) => {
   const {governor, hr, record, admit, state} = await withCase(t, 'auditor')
   const sent = await record('screened', dismissed)
   t.regex((await read(hr, sent.location ?? '')).status.text, /เพิ่มผู้อ่านตามคำสั่ง/)

@@ -16,7 +16,7 @@ const once = onceOf(test)
 const sentence = 'อนึ่ง ให้ถือปฏิบัติโดยเคร่งครัด'
 const withSentence = (text: string) => `${text}\n${sentence}`
 
-/** Minutes, receipts and prescribed forms. */
+/** The steps whose documents cannot be reworded: minutes, receipts and prescribed forms. */
 const fixedPapers = [
   'chair-informed',
   'order-served',
@@ -29,7 +29,7 @@ const fixedPapers = [
 ]
 
 for (const [name, story] of Object.entries(stories))
-  once(`each paper of the story '${name}' is reworded by its writer and archived in that wording`, async (t) => {
+  once(`each document of the scenario '${name}' can be reworded by its author and is archived with that wording`, async (t) => {
     const {docket, officer, colleague, deps, province} = await inquiryOffice(t)
     await committeeIn(deps, province, {kind: 'ocsc-subcommittee'})
     await colleague('สำรอง มาแทน')
@@ -38,7 +38,7 @@ for (const [name, story] of Object.entries(stories))
     const {address, put, sign, accusedIds} = await (isGrievance ? docket({kind: 'grievance'}, []) : docket())
     if (isGrievance) await put('grievance-filed', {causeKnownOn: '2026-09-20'}, '2026-10-01')
     for (const [kind, own = {}] of story) {
-      // A resolution needs a meeting and has no paper.
+      // Writes the resolution directly, because it needs a meeting and has no document.
       if (kind === 'resolved') {
         await put(
           kind,
@@ -78,7 +78,7 @@ async function proposedPenalty(t: ExecutionContext) {
   return {...office, ...docket, waiting, editors: (await waiting()).reword}
 }
 
-test('rewording replaces the request, is only for the proposer, and ends with the first signature', async (t) => {
+test('only the submitter can reword a document, which replaces its approval request, and only until the first signature', async (t) => {
   const {officer, head, chief, governor, waiting, editors, sign, paper} = await proposedPenalty(t)
   const first = (await waiting()).decision
   const opinion = 'เห็นว่าโทษเหมาะสมแก่ความผิด'
@@ -93,7 +93,7 @@ test('rewording replaces the request, is only for the proposer, and ends with th
   t.true((await paper()).includes(sentence))
 })
 
-once('a wording keeps the right of appeal and names no witness, and a default says nothing of the case', async (t) => {
+once('edited wording must keep the right of appeal and name no witness, and a saved default cannot mention the case', async (t) => {
   const {deps, officer, editors, reference, id, minor, colleague} = await proposedPenalty(t)
   const events = (type: string) => deps.db.selectFrom('event').select('subjectId').where('type', '=', type).execute()
   const views = (await events('integrity.docket.viewed')).length
@@ -155,7 +155,7 @@ once('a draft of the No Gift Policy is printed, and its memorandum reworded, bef
   t.true((await printedText(officer, `${location}/print`)).includes(sentence))
 })
 
-once('only its reporter rewords the report of a gift, and the default of HR changes no earlier report', async (t) => {
+once('only the reporter can reword a gift report, and a default saved by HR changes no earlier report', async (t) => {
   const {officer, accused: official} = await docketOffice(t)
   const gift = {
     what1: 'ผ้าไหม',

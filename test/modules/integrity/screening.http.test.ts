@@ -8,7 +8,7 @@ import {refusedAt} from '../../support/integrity/dockets.ts'
 const text = 'ตรวจสอบแล้ว'
 const statesOn = (page: {accused: {state: string}[]}) => page.accused.map(({state}) => state)
 
-test('screening has five ends, each with a memo of its own', async (t) => {
+test('screening has five outcomes, each with its own memorandum', async (t) => {
   const {docket, paperOf, director, accused} = await screeningOffice(t)
   const above = await director()
   for (const [end, state, memo] of [
@@ -26,7 +26,7 @@ test('screening has five ends, each with a memo of its own', async (t) => {
   }
 })
 
-test('an accusation is taken up only when it is clear, and unsigned only with evidence or as a suspicion', async (t) => {
+test('a complaint is accepted only if it is specific, and an anonymous one only with evidence or as a suspicion', async (t) => {
   const {docket} = await screeningOffice(t)
   const bare = await docket({anonymous: 1})
   const named = await docket({anonymous: 1, evidence: 'สลิปโอนเงิน'})
@@ -38,7 +38,7 @@ test('an accusation is taken up only when it is clear, and unsigned only with ev
   await named.take('screened', {...clear, unsigned: 'evidence'})
 })
 
-test('the governor takes up nobody outside his power, and passes on nobody within it', async (t) => {
+test('screening can neither accept a case outside the governor’s authority nor refer one within it to another authority', async (t) => {
   const {docket, director, colleague} = await screeningOffice(t)
   const employee = await colleague('จ้าง ประจำดี', [], {personnelType: 'ลูกจ้างประจำ'})
   for (const against of [[await director()], [employee], []])
@@ -47,7 +47,7 @@ test('the governor takes up nobody outside his power, and passes on nobody withi
   t.deepEqual(refusedAt(await (await docket()).send('screened', {end: 'other-commander', words: text})), ['end'])
 })
 
-test('what the register does not tell of a post is asked of the officer', async (t) => {
+test('the officer must enter position details that the personnel register lacks', async (t) => {
   const {docket, bySystem, officer} = await screeningOffice(t)
   const {id, page, send, take} = await docket({}, [])
   await bySystem(async (tx) => addAccused(tx, await lockDocket(tx, id), {name: 'นายนอก ทะเบียน'}))
@@ -62,7 +62,7 @@ test('what the register does not tell of a post is asked of the officer', async 
   await take('screened', ours)
 })
 
-test('a matter is sent on with a letter, and its receipt makes the hand-over record', async (t) => {
+test('a complaint is referred by letter, and recording its receipt creates the handover record', async (t) => {
   const {docket, paperOf} = await screeningOffice(t)
   const one = await docket({what: 'ข้าพเจ้า นางแจ้ง เบาะแส เห็นเหตุการณ์'})
   await one.take('screened', {end: 'anti-corruption', words: text})
@@ -80,7 +80,7 @@ test('a matter is sent on with a letter, and its receipt makes the hand-over rec
   t.is((await one.page()).state, 'report')
 })
 
-test('of several accused the governor keeps his own, and the others are sent on', async (t) => {
+test('with several accused, those under the governor’s authority stay and the others are referred', async (t) => {
   const {docket, director, accused, paperOf} = await screeningOffice(t)
   const one = await docket({}, [accused, await director()])
   const [own = '', other = ''] = one.accusedIds
@@ -97,7 +97,7 @@ test('of several accused the governor keeps his own, and the others are sent on'
   t.regex(await paperOf(one, 'grounds-decided'), /ให้ยุติเรื่องตามมาตรา 91/)
 })
 
-test('a docket that concerns the governor can only leave, signed by another', async (t) => {
+test('a docket that concerns the governor can only be referred elsewhere, under another person’s signature', async (t) => {
   const {docket, governor, chief, officer, paperOf} = await screeningOffice(t)
   const one = await docket({against: 'ผู้ว่าราชการจังหวัด'})
   t.regex(panelsOn(await one.page(), 'top'), /ปลัดกระทรวงมหาดไทย/)
@@ -113,7 +113,7 @@ test('a docket that concerns the governor can only leave, signed by another', as
   t.is((await governor.get(one.address)).status, 404)
 })
 
-test('a closed complaint is screened again when its sender brings more', async (t) => {
+test('a closed complaint can be screened again after the complainant adds information', async (t) => {
   const {docket} = await screeningOffice(t)
   const {take, page, put} = await docket()
   await take('screened', {end: 'closed', words: text})
@@ -123,7 +123,7 @@ test('a closed complaint is screened again when its sender brings more', async (
   t.is((await page()).state, 'investigating')
 })
 
-test('the same letter five times is one docket that lists the other four', async (t) => {
+test('five copies of a complaint can be merged into one docket that lists the other four', async (t) => {
   const {docket, colleague} = await screeningOffice(t)
   const first = await docket({}, [])
   const unlike = await docket({title: 'มาสายทุกวัน', what: 'เข้างานสิบโมง'}, [await colleague('สาย เสมอ')])
@@ -139,7 +139,7 @@ test('the same letter five times is one docket that lists the other four', async
   for (const copy of copies) t.true(listed.includes(copy.reference) && (await copy.page()).state === 'joined')
 })
 
-test('joining shows nobody a docket that is closed to him, nor that there is one', async (t) => {
+test('merging reveals neither the content nor the existence of a docket to an excluded user', async (t) => {
   const {docket, head, officer, governor, accused} = await screeningOffice(t)
   const earlier = await docket({}, [accused, head])
   const later = await docket({receivedOn: '2026-10-05'})
@@ -160,7 +160,7 @@ test('joining shows nobody a docket that is closed to him, nor that there is one
   t.false(shown.includes(hidden) || shown.includes(earlier.id))
 })
 
-test('a complaint does not join a docket that is open to somebody who is barred from it', async (t) => {
+test('a complaint cannot be merged into a docket that is readable by someone excluded from the complaint', async (t) => {
   const {docket, chief, bySystem} = await screeningOffice(t)
   const earlier = await docket()
   const later = await docket({receivedOn: '2026-10-05'})
@@ -171,7 +171,7 @@ test('a complaint does not join a docket that is open to somebody who is barred 
   await later.take('joined', {reference: earlier.reference})
 })
 
-test('a complaint does not join a docket that is open to somebody it accuses', async (t) => {
+test('a complaint cannot be merged into a docket that is readable by someone whom the complaint accuses', async (t) => {
   const {docket, head, accused} = await screeningOffice(t)
   const {reference} = await docket()
   const later = await docket({receivedOn: '2026-10-05'}, [accused, head])

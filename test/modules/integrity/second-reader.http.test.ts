@@ -14,7 +14,7 @@ import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 const promise = /ระบบจะส่งเรื่องให้ผู้ที่ไม่เกี่ยวข้องแทน/
 const elsewhere = /ปลัดกระทรวงมหาดไทย/
 
-/** The head of HR is the only one in the line of command who has an account. */
+/** Sets up an office in which the head of HR is the only person in the chain of command with an open account. */
 async function smallOffice(t: ExecutionContext) {
   const office = await openOffice(t)
   const {deps, colleague, chief, governor, officer} = office
@@ -28,7 +28,7 @@ async function smallOffice(t: ExecutionContext) {
   return {...office, admin, set, health, addAuditor: () => colleague('ตรง ตรวจดี', ['chief-auditor'])}
 }
 
-test('the chief auditor keeps a complaint against the head of HR, and no other', async (t) => {
+test('the chief auditor manages a complaint against the head of HR, and cannot read other complaints', async (t) => {
   const {deps, report, head, admin, nobody, health, addAuditor} = await smallOffice(t)
   const auditor = await addAuditor()
   t.regex((await nobody.get('/report')).text, promise)
@@ -47,7 +47,7 @@ test('the chief auditor keeps a complaint against the head of HR, and no other',
   t.is((await head.get(`/decisions/${id}`)).status, 404)
 })
 
-test('without a second reader nothing is promised, and the waiting case goes to the first who comes', async (t) => {
+test('without an alternative case manager the public page promises none, and a waiting case goes to the first one appointed', async (t) => {
   const {deps, pass, report, nobody, head, accused, health, addAuditor} = await smallOffice(t)
   const {text} = await nobody.get('/report')
   t.deepEqual([promise.test(text), elsewhere.test(text)], [false, true])
@@ -74,7 +74,7 @@ test('without a second reader nothing is promised, and the waiting case goes to 
   t.deepEqual(await health(), before)
 })
 
-test('an account that was never used is no reader', async (t) => {
+test('an account that has never signed in does not count as an alternative case manager', async (t) => {
   const {report, nobody, governor, set, health, addAuditor} = await smallOffice(t)
   await set(governor, {closedAt: null, lastSignInAt: null})
   t.notRegex((await nobody.get('/report')).text, promise)
@@ -84,7 +84,7 @@ test('an account that was never used is no reader', async (t) => {
   t.is((await auditor.get((await report({named: 'hr-head', title: 'อีกเรื่อง'})).address)).status, 200)
 })
 
-test('another second reader, and a role that takes a case from her, raise alerts', async (t) => {
+test('appointing a further alternative case manager, or granting a role that takes over their case, raises an alert', async (t) => {
   const {deps, province, report, colleague, head, accused} = await smallOffice(t)
   const scope = {scopeKind: 'unit', scopeId: province, fromDay: '2027-01-01', toDay: null, reason: null} as const
   const grant = async ({accountId}: Colleague, role: 'chief-auditor' | 'deputy-governor') =>
@@ -102,7 +102,7 @@ test('another second reader, and a role that takes a case from her, raise alerts
   t.notRegex(String(await alertTexts(head)), /เรื่องลับ|เปลี่ยนผู้ดูแล/)
 })
 
-test('a keeper does not hide a withdrawal by barring the last who would see it', async (t) => {
+test('a case manager cannot hide a withdrawal by excluding the last person who would see its alert', async (t) => {
   const {docket, head, accused, addAuditor} = await smallOffice(t)
   const auditor = await addAuditor()
   const {address} = await docket()
@@ -117,7 +117,7 @@ test('a keeper does not hide a withdrawal by barring the last who would see it',
   t.is((await head.post(`${(await docket({}, [accused, auditor])).address}/withdrawal`, {reason})).status, 409)
 })
 
-test('the centre’s public page and the health page say when the centre has nobody', async (t) => {
+test('the centre’s public page and the system status page warn when the centre has no staff', async (t) => {
   const {bySystem, nobody, colleague, health} = await smallOffice(t)
   t.like(await health('matters'), {ok: true})
   await bySystem((tx) => changeSetting(tx, 'centre.open', {value: 'on', from: null, to: null, reason, version: 0}))

@@ -30,7 +30,7 @@ test('a letter keeps its scan and the signer’s changes when it gets a number a
   t.deepEqual([(await officer.get(download)).status, (await governor.get(download)).status], [200, 404])
 })
 
-test('a wrong scan is removed from all editions of the same paper', async (t) => {
+test('a wrong scan is removed from all versions of the document', async (t) => {
   const {officer, paper, formOf} = await changedLetter(t)
   const correction = {reason: 'บันทึกผิด', version: '1'}
   t.is((await officer.post(formOf(1), {...correction, letter: 'มห 7', signedOn: '15/1/2570'})).status, 303)
@@ -39,7 +39,7 @@ test('a wrong scan is removed from all editions of the same paper', async (t) =>
   for (const edition of [1, 2]) t.is((await officer.get(`${paper}?edition=${edition}&as=scan`)).status, 404)
 })
 
-test('the signer’s changes outlast the settlement of a gift, but not a ruling that is signed anew', async (t) => {
+test('the signer’s changes survive the settlement of a gift, but are cleared when the ruling is signed again', async (t) => {
   const {head, officer, governor} = await docketOffice(t)
   const gift = {what1: 'ผ้าไหม', value1: '4,000', giver: 'ร้านโขงทอง', giverIs: 'other', occasion: 'ปีใหม่'}
   const path = (await head.post('/integrity/gifts/new', {...gift, receivedOn: '1/1/2570'})).location ?? ''

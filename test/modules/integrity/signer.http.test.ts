@@ -16,7 +16,7 @@ async function withCase(t: ExecutionContext, against: 'secretary' | 'clerk' | 'h
   return {...office, ...(await smallCase(office, office[against], typed))}
 }
 
-/** Asserts that neither a page, a list nor Today tells this person of the comparison. */
+/** Asserts that the user can neither open the scan verification nor see it in the list or on the Today page. */
 async function assertUnaware(t: ExecutionContext, {client}: {client: Client}, comparison: string) {
   t.is((await client.get(comparison)).status, 404)
   t.is((await client.post(comparison, {outcome: 'confirmed'})).status, 404)
@@ -24,7 +24,7 @@ async function assertUnaware(t: ExecutionContext, {client}: {client: Client}, co
   t.notRegex((await client.get('/')).text, /ตรวจเทียบการลงนาม/)
 }
 
-test('the chief auditor compares the dismissal of a case against HR’s colleague without reading the case', async (t) => {
+test('the chief auditor verifies the scan that dismisses a case against HR’s colleague, without access to the case', async (t) => {
   const {hr, auditor, admin, secretary, path, record, state} = await withCase(t, 'secretary')
   const sent = await record('screened', {...dismissed, onDay: '4/9/2569'})
   const comparison = sent.location ?? ''
@@ -42,7 +42,7 @@ test('the chief auditor compares the dismissal of a case against HR’s colleagu
   t.deepEqual((await read(auditor, '/recorded-later/print')).sections[0].rows[0][0].text, 'เรื่องลับ')
 })
 
-test('the decision of another agency’s case counts at once and raises one alert', async (t) => {
+test('a paper decision in a case against another agency’s official takes effect at once and raises one alert', async (t) => {
   const {auditor, path, record, admit, state} = await withCase(t, 'clerk')
   t.is((await record('screened', takenUp)).location, path)
   t.deepEqual(await alertTexts(auditor.client), [])
@@ -54,7 +54,7 @@ test('the decision of another agency’s case counts at once and raises one aler
   t.like(await openAlerts(auditor.client), [{href: path}])
 })
 
-test('a correction that makes a step the dismissal of a live case raises an alert, whatever its date', async (t) => {
+test('correcting a step into the dismissal of an open case raises an alert, whatever its date', async (t) => {
   const {hr, auditor, governor, path, record, state} = await withCase(t, 'clerk')
   await record('screened', takenUp)
   const [{correct}] = (await read(hr, path)).steps
@@ -66,7 +66,7 @@ test('a correction that makes a step the dismissal of a live case raises an aler
   }
 })
 
-test('a dismissal from before the case was entered is the office’s ordinary past', async (t) => {
+test('a dismissal dated before the case was entered takes effect without verification or alert', async (t) => {
   const {auditor, path, record, state} = await withCase(t, 'clerk')
   t.is((await record('screened', {...dismissed, onDay: '4/9/2569'})).location, path)
   t.is(await state(), 'closed-no-accusation')
@@ -87,7 +87,7 @@ test('moving the receipt to before the start of records raises an alert, and mov
   t.regex((await alertTexts(auditor.client)).join(), /แก้ไขวันที่รับเรื่อง/)
 })
 
-test('a dismissal that is signed by pen on its route needs its scan, counts at once and raises one alert', async (t) => {
+test('a dismissal signed on paper in its approval route requires a scan, takes effect at once and raises one alert', async (t) => {
   const {hr, auditor, chief, governor, path, state} = await withCase(t, 'clerk')
   await hr.client.post(`${path}/steps/new/screened`, dismissed)
   const [{decision}] = (await read(hr, path)).waiting
@@ -116,7 +116,7 @@ test('an auditor whom a case accuses or names sees none of its alerts', async (t
   t.deepEqual(counts, [0, 0, 1])
 })
 
-test('the secretary compares the end of a case against the chief auditor, who learns nothing of it', async (t) => {
+test('the secretary verifies the dismissal of a case against the chief auditor, who sees nothing of it', async (t) => {
   const {auditor, secretary, path, record, state} = await withCase(t, 'auditor')
   const sent = await record('screened', dismissed)
   await assertUnaware(t, auditor, sent.location ?? '')
@@ -126,14 +126,14 @@ test('the secretary compares the end of a case against the chief auditor, who le
   t.deepEqual(await alertTexts(auditor.client), [])
 })
 
-test('the end of a case that only names the chief auditor waits too, since she would not read its alert', async (t) => {
+test('the dismissal of a case that only names the chief auditor also needs verification, because she cannot see its alert', async (t) => {
   const {auditor, secretary, record} = await withCase(t, 'clerk', {what: 'รับเงินร่วมกับ นายเที่ยง ตรวจดี'})
   const sent = await record('screened', dismissed)
   await assertUnaware(t, auditor, sent.location ?? '')
   await compared(secretary.client, sent)
 })
 
-test('a secretary whom the complaint names is not asked, and an account for the Chief ends the wait', async (t) => {
+test('a secretary named in the complaint is not asked to verify the scan, and the Chief can verify it once given an account', async (t) => {
   const {hr, secretary, chief, account, record} = await withCase(t, 'auditor', {what: 'ร่วมกับ นายวาระ ประชุมดี'})
   const sent = await record('screened', dismissed)
   await assertUnaware(t, secretary, sent.location ?? '')
@@ -141,7 +141,7 @@ test('a secretary whom the complaint names is not asked, and an account for the 
   await compared((await account('head-of-office', chief)).client, sent)
 })
 
-test('the governor is not the only one who is asked to compare his own order, and nobody further is', async (t) => {
+test('an order signed by the governor is also offered to the chief auditor for verification, but to no one else', async (t) => {
   const {hr, auditor, secretary, governor, deputy, account, record} = await withCase(t, 'admin')
   await account('governor', governor)
   const second = await account('deputy-governor', deputy)
@@ -150,7 +150,7 @@ test('the governor is not the only one who is asked to compare his own order, an
   for (const other of [second, secretary]) await assertUnaware(t, other, comparison)
 })
 
-test('the keeper opens the complainant’s address with a logged reason, but no sealed file', async (t) => {
+test('the case manager can unseal the complainant’s contact details with a recorded reason, but not a sealed file', async (t) => {
   const {deps, hr, auditor} = await fourAccounts(t)
   const letter = {channel: 'letter', receivedOn: today, title: 'ก', category: 'duty', what: 'ข', signed: 'yes'}
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ')}
@@ -172,7 +172,7 @@ test('the keeper opens the complainant’s address with a logged reason, but no 
   t.notRegex((await hr.client.get('/')).text, /รับทราบการเปิดผนึก/)
 })
 
-test('a colleague stays one when HR corrects his unit', async (t) => {
+test('HR cannot avoid verification of a colleague’s case by correcting the colleague’s unit', async (t) => {
   const {hr, secretary, treasury, record} = await withCase(t, 'secretary')
   t.is(
     (await correctFile(hr.client, secretary.officialId, {unitId: treasury, postingManner: 'correction'})).status,
@@ -181,7 +181,7 @@ test('a colleague stays one when HR corrects his unit', async (t) => {
   t.true(awaitsComparison(await record('screened', {...dismissed, onDay: '4/9/2569'})))
 })
 
-test('a bar that a wrong tie caused ends with that tie', async (t) => {
+test('an exclusion caused by linking an account to the wrong official ends when the link is corrected', async (t) => {
   const {admin, hr, clerk, path} = await withCase(t, 'clerk')
   for (const [{officialId}, status] of [
     [clerk, 404],
@@ -192,7 +192,7 @@ test('a bar that a wrong tie caused ends with that tie', async (t) => {
   }
 })
 
-test('HR cannot make herself the chief auditor’s relative; another’s entry is told, and its bar ends with it', async (t) => {
+test('HR cannot record herself as the chief auditor’s relative; another relative raises an alert and an exclusion that ends with the entry', async (t) => {
   const {deps, hr, auditor, clerk} = await withCase(t, 'clerk')
   const entries = `/personnel/officials/${auditor.officialId}/entries/family`
   const enter = ({name}: {name: string}) =>
@@ -210,7 +210,7 @@ test('HR cannot make herself the chief auditor’s relative; another’s entry i
   t.is(await bars(), 0)
 })
 
-test('the chief auditor decides a case against HR only with the secretary, whatever its date', async (t) => {
+test('the chief auditor’s dismissal of a case against HR needs the secretary’s verification, whatever its date', async (t) => {
   const {hr, secretary, record, state} = await withCase(t, 'hr')
   const sent = await record('screened', {...dismissed, onDay: '4/9/2569'})
   await assertUnaware(t, hr, sent.location ?? '')

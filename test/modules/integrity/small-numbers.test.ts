@@ -6,7 +6,7 @@ import {channels} from '#modules/integrity/docket/docket.ts'
 import {withoutSmall} from '#modules/integrity/statistics/small-numbers.ts'
 import {type Counted, figuresOf, type Shares} from '#modules/integrity/statistics/statistics.ts'
 
-test('a small number takes the next one with it, and zeros hide among them', (t) => {
+test('suppressing a small count also suppresses the next smallest count and any zeros', (t) => {
   t.deepEqual(partsShown([9, 0, 2, 6], 5), [9, null, null, null])
   t.deepEqual(partsShown([9, 0, 2, 4], 5), [9, null, null, null])
   t.deepEqual(partsShown([9, 0, 0, 6], 5), [9, 0, 0, 6])

@@ -20,7 +20,7 @@ const order = {
   orderId: null,
 }
 
-/** Each table as its rows that are not 'ไม่มี'. */
+/** Returns the rows of each statistics table as text, omitting rows whose count is 'ไม่มี' (none). */
 async function tablesFor(who: Client, query: string): Promise<Record<string, string[]>> {
   const {tables} = (await who.getJson(`${at}?${query}`)).json() as {tables: {name: string; rows: {text: string}[][]}[]}
   const told = (rows: {text: string}[][]) =>
@@ -35,7 +35,7 @@ const sheetFor = async ({url, cookie}: Client, address: string) =>
     )
   ).rows.map(({cells}) => cells)
 
-/** The fiscal year 2569, which has ended. */
+/** Sets up dockets in and around fiscal year 2569, which has ended. */
 async function year(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {docket, accused, colleague} = office
@@ -69,7 +69,7 @@ async function year(t: ExecutionContext) {
   return {...office, came, pair, auditor: await colleague('ตรวจ ภายใน', ['auditor'])}
 }
 
-test('the figures of a year agree with a count made apart', async (t) => {
+test('a year’s statistics match an independent count', async (t) => {
   const {head} = await year(t)
   t.deepEqual(await tablesFor(head, 'year=2569'), {
     category: ['ทุจริตหรือเรียกรับผลประโยชน์ 3', 'ละเลยหรือปฏิบัติหน้าที่โดยมิชอบ 1', 'รวม 4'],
@@ -89,7 +89,7 @@ test('the figures of a year agree with a count made apart', async (t) => {
     t.is((await head.get(`${at}?${query}`)).status, 200, query)
 })
 
-test('nothing changes for somebody when a docket comes that is closed to him', async (t) => {
+test('a user’s statistics do not change when a docket hidden from them is added', async (t) => {
   const {head, governor, auditor, came, colleague} = await year(t)
   for (const _ of 'abcde') await came('2026-03-09')
   const queries = [
@@ -109,7 +109,7 @@ test('nothing changes for somebody when a docket comes that is closed to him', a
   for (const end of ['', '/print', '/export.xlsx', '/ministry.xlsx']) t.is((await idle.get(at + end)).status, 404)
 })
 
-test('internal audit gets ended years as they stood on their last day, without small numbers and names', async (t) => {
+test('auditors see only completed years, as of their last day, without small counts or names', async (t) => {
   const {auditor, came} = await year(t)
   t.deepEqual(await tablesFor(auditor, 'report=ita'), {corruption: ['รวม 4 * *']})
   for (const path of [at, `${at}/print`]) {
@@ -133,7 +133,7 @@ test('internal audit gets ended years as they stood on their last day, without s
   )
 })
 
-test('the live page has the figures of the public edition and no others', async (t) => {
+test('the generated disclosure page shows only the figures of the public version', async (t) => {
   const office = await year(t)
   const {head, auditor, came} = office
   for (const _ of 'abcdef') await came('2026-03-09')
@@ -150,7 +150,7 @@ test('the live page has the figures of the public edition and no others', async 
   t.true((await linesOf(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
 })
 
-test("the ministry's workbook has a row for each accused of the reader's cases, and each trail tells of it", async (t) => {
+test('the ministry’s workbook has a row for each accused in readable cases, and each docket’s audit trail records the export', async (t) => {
   const {head, came, pair, deps} = await year(t)
   await came('2026-03-10', {}, [head])
   const [headings = [], ...rows] = await sheetFor(head, `${at}/ministry.xlsx?year=2569`)
@@ -168,7 +168,7 @@ test("the ministry's workbook has a row for each accused of the reader's cases, 
   t.is(new Set(told.map(({subjectId}) => subjectId)).size, 3)
 })
 
-test('more dockets take no more queries', async (t) => {
+test('the query count does not grow with the number of dockets', async (t) => {
   const {head, came, deps} = await year(t)
   const queries = countQueries(deps)
   const client = (await serve(t, deps)).as(head.cookie)

@@ -6,7 +6,7 @@ import {past} from '../../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {person} from '../../support/people.ts'
 
-test('a docket’s paper is closed to whoever has no duty in it, but is barred by account or file, or once proposed it', async (t) => {
+test('a docket’s approval request is hidden from unassigned users who are excluded by account or personnel file, or who once submitted it', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const paper = await deps.db
     .selectFrom('decision')

@@ -5,7 +5,7 @@ import {signedIn} from '../../support/people.ts'
 
 type Row = {label: string; note: string; href: string; when?: string}
 
-test('a late committee is a task for who keeps the docket, and a figure for who only watches', async (t) => {
+test('an overdue inquiry committee is a task for the case manager, and only a figure for the governor', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function cardsOf(account: string) {

@@ -5,7 +5,7 @@ import {nextOrderNumber} from '#services/registers'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 
 for (const isChanged of [false, true])
-  test(`a stored note of a cut says what its order wrote, with baht and months${isChanged ? ', though a clerk changed it' : ''}`, async (t) => {
+  test(`the upgrade rewrites a salary deduction’s file entry from its order, with amount and months${isChanged ? ', though a clerk changed it' : ''}`, async (t) => {
     const db = await releasedDatabase(t, 2)
     const notes = db.selectFrom('officialEntry').selectAll().where('kind', '=', 'penalty')
     const note = await notes.where('details', 'like', '%ตัดเงินเดือน%').executeTakeFirstOrThrow()
@@ -33,7 +33,7 @@ test('a database from before there were dockets is upgraded', async (t) => {
   await t.notThrowsAsync(upgraded(await releasedDatabase(t, 1)))
 })
 
-test('the register does not give a number that was typed on a stored order of a docket', async (t) => {
+test('after the upgrade, the register skips numbers that were entered manually on existing docket orders', async (t) => {
   const db = await releasedDatabase(t, 2)
   await db
     .updateTable('docketStep')

@@ -44,7 +44,7 @@ async function changing(t: ExecutionContext) {
   return {...office, governor, appoint, dismiss, standIn, admin: await colleague('แอด ระบบ', ['administrator'])}
 }
 
-test('who takes a desk later does not get the dockets that name him, not even ended ones or from midnight on', async (t) => {
+test('a new head of HR cannot read dockets that name them, even closed ones or when the role starts at midnight', async (t) => {
   const {docket, colleague, appoint, deps} = await changing(t)
   const now = await colleague('ใหม่ มารับ')
   const later = await colleague('หน้า เดือนหน้า')
@@ -58,7 +58,7 @@ test('who takes a desk later does not get the dockets that name him, not even en
     t.deepEqual([await statusOf(who, naming.address), await statusOf(who, other.address)], [404, 200])
 })
 
-test('who comes to act for the governor does not get the dockets that name him', async (t) => {
+test('a new acting governor cannot read dockets that name them', async (t) => {
   const {docket, colleague, standIn} = await changing(t)
   const acting = await colleague('แทน รักษาการ')
   const both = [await docket({witnesses: acting.name}), await docket()]
@@ -67,7 +67,7 @@ test('who comes to act for the governor does not get the dockets that name him',
   t.deepEqual(await Promise.all(both.map(({address}) => statusOf(acting, address))), [404, 200])
 })
 
-test('a delegation of all matters brings no paper of a docket, whichever office gave it', async (t) => {
+test('a general delegation gives no access to a docket’s approval request, whichever office delegated', async (t) => {
   const {governor, docket, colleague, standIn} = await changing(t)
   const {put, send, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
@@ -83,7 +83,7 @@ test('a delegation of all matters brings no paper of a docket, whichever office 
   }
 })
 
-test('an open docket does not lie on a vacant desk, and comes back to its next holder', async (t) => {
+test('an open docket moves to another case manager while the head of HR position is vacant, and returns to its next holder', async (t) => {
   const {docket, colleague, appoint, dismiss, head, chief, deps} = await changing(t)
   const {address} = await docket()
   await dismiss(head)
@@ -96,7 +96,7 @@ test('an open docket does not lie on a vacant desk, and comes back to its next h
   t.deepEqual([await statusOf(next, address), await statusOf(chief, address)], [200, 404])
 })
 
-test('a relative entered later in either file closes the docket at once', async (t) => {
+test('recording a relative in either person’s personnel file excludes that relative from the docket at once', async (t) => {
   const {docket, head, officer, accused, colleague} = await changing(t)
   const clerk = await colleague('ทะเบียน ประวัติ', ['hr-head'])
   const {address} = await docket()
@@ -110,7 +110,7 @@ test('a relative entered later in either file closes the docket at once', async 
   t.deepEqual([await statusOf(head, address), await statusOf(clerk, address)], [404, 200])
 })
 
-test('the kin of whom a letter is against is barred before anybody is entered as accused', async (t) => {
+test('a relative of the person complained about is excluded before any accused is recorded', async (t) => {
   const {docket, head, accused, colleague} = await changing(t)
   const clerk = await colleague('ทะเบียน ประวัติ', ['hr-head'])
   const entry = {kinship: 'spouse', relative: accused.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
@@ -119,7 +119,7 @@ test('the kin of whom a letter is against is barred before anybody is entered as
   t.deepEqual([await statusOf(head, address), await statusOf(clerk, address)], [404, 200])
 })
 
-test('an accused keeper gains nothing by having his account untied and renamed', async (t) => {
+test('an accused case manager stays excluded after their account is unlinked and renamed', async (t) => {
   const {docket, head, admin, colleague} = await changing(t)
   await colleague('รอง ดูแลคน', ['hr-head'])
   const {address} = await docket({}, [head])
@@ -128,7 +128,7 @@ test('an accused keeper gains nothing by having his account untied and renamed',
   t.is(await statusOf(head, address), 404)
 })
 
-test('whoever sets a new password by a link finds no docket and no paper, until a keeper admits the account', async (t) => {
+test('after a password is set through a link, the account sees no docket or approval request until a case manager confirms it', async (t) => {
   const {docket, head, admin, colleague} = await changing(t)
   const member = await colleague('สอบ สวนดี')
   const both = [await docket(), await docket()]
@@ -151,7 +151,7 @@ test('whoever sets a new password by a link finds no docket and no paper, until 
   t.deepEqual(await Promise.all([address, other.address, paper].map((each) => statusOf(taker, each))), [200, 200, 200])
 })
 
-test('whoever signs on by the national id of an assigned official opens nothing until a keeper admits him', async (t) => {
+test('signing in through an identity provider with an assigned official’s national ID opens no docket until a case manager confirms the account', async (t) => {
   const {docket, head, colleague, deps, nobody} = await changing(t)
   const member = await colleague('สอบ สวนดี')
   const {address: path, page} = await docket()
@@ -166,7 +166,7 @@ test('whoever signs on by the national id of an assigned official opens nothing 
   t.is((await his.go(path)).status, 200)
 })
 
-test('an account tied to an assigned official later opens nothing until a keeper admits it', async (t) => {
+test('an account linked to an official after their assignment opens no docket until a case manager confirms it', async (t) => {
   const {docket, head, admin, colleague, deps, nobody} = await changing(t)
   const member = await colleague('สอบ สวนดี')
   await admin.post(`/accounts/${member.accountId}/person`, {officialId: ''})
@@ -180,7 +180,7 @@ test('an account tied to an assigned official later opens nothing until a keeper
   t.is(await statusOf(nobody.as(made.cookie), path), 200)
 })
 
-test('an officer does not take a docket out of the HR group, nor anybody out of the service', async (t) => {
+test('an officer loses a docket on leaving the HR group, and any assignee on leaving the service', async (t) => {
   const {docket, head, officer, dismiss, colleague, deps} = await changing(t)
   const left = await colleague('เกษียณ ไปแล้ว')
   const {address: path} = await docket()
@@ -193,7 +193,7 @@ test('an officer does not take a docket out of the HR group, nor anybody out of 
   t.is(await statusOf(left, path), 404)
 })
 
-test('an officer whose role in the HR group ran out yesterday finds no docket, until he is assigned anew', async (t) => {
+test('an officer whose HR role expired yesterday cannot open a docket until reassigned', async (t) => {
   const {docket, head, officer, deps} = await changing(t)
   const {address: path} = await docket()
   await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', officer.accountId).execute()
@@ -207,7 +207,7 @@ test('an officer whose role in the HR group ran out yesterday finds no docket, u
   t.is(await statusOf(officer, path), 200)
 })
 
-test('who left the service yesterday finds no docket, also before any job has run', async (t) => {
+test('an official who has left the service cannot open a docket the next day, even before any job has run', async (t) => {
   const {docket, head, colleague, deps} = await changing(t)
   const left = await colleague('เกษียณ ไปแล้ว')
   const {address: path} = await docket()
@@ -218,7 +218,7 @@ test('who left the service yesterday finds no docket, also before any job has ru
   t.is(await statusOf(left, path), 404)
 })
 
-test('who signed a paper of a docket does not take it with him out of his office', async (t) => {
+test('a signer loses access to a docket’s approval request on leaving the position', async (t) => {
   const {docket, chief, governor, dismiss} = await changing(t)
   const {put, send, sign, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})

@@ -7,7 +7,7 @@ import {highestRateIn} from '#modules/integrity/resolution/resolved.ts'
 
 const runs = {seed: 2570, numRuns: 300}
 
-test('the words of a resolution name its penalty, or leave it open', (t) => {
+test('parsing a resolution’s text finds the penalties that it names, if any', (t) => {
   const cases: Record<string, string[]> = {
     'กรรมการสอบสวนเสนอไล่ออก แต่ไม่เคยถูกลงโทษจึงให้ปลดออก': ['ปลดออก', 'ไล่ออก'],
     ผิดวินัยเพราะไล่ผู้มาติดต่อออกจากสำนักงาน: [],
@@ -21,7 +21,7 @@ test('the words of a resolution name its penalty, or leave it open', (t) => {
   for (const [text, named] of Object.entries(cases)) t.deepEqual(penaltiesIn(text), named, text)
 })
 
-test('a penalty that the secretary may choose is the one that is read from the stored words', (t) => {
+test('any penalty that the secretary may choose is parsed back from the stored text', (t) => {
   const labels = fc.array(fc.constantFrom(...penaltyChoices, 'ไม่', 'ให้', 'ปลด', 'ออก', 'โทษตามมติ: ', ' ', '\n'))
   const property = fc.property(labels, fc.constantFrom(...penaltyChoices), (pieces, chosen) => {
     const text = pieces.join('')
@@ -30,7 +30,7 @@ test('a penalty that the secretary may choose is the one that is read from the s
   t.notThrows(() => fc.assert(property, runs))
 })
 
-test('the rate of a cut is the highest that follows its name', (t) => {
+test('the parsed rate and months of a salary deduction are the highest that follow the penalty’s name', (t) => {
   t.deepEqual(highestRateIn('ขาดราชการ 1 เดือน ให้ตัดเงินเดือนสามเดือน'), {cutPercent: 0, cutMonths: 0})
   const rates = fc.array(fc.tuple(fc.integer({min: 1, max: 20}), fc.integer({min: 1, max: 12})), {minLength: 1})
   const property = fc.property(rates, fc.constantFrom('', ' '), fc.boolean(), (named, gap, isSign) => {
@@ -46,7 +46,7 @@ test('the rate of a cut is the highest that follows its name', (t) => {
   t.notThrows(() => fc.assert(property, runs))
 })
 
-test('sections are read however they are spaced and joined', (t) => {
+test('section citations are parsed with any spacing and separators', (t) => {
   t.deepEqual(sectionsIn('ม.๘๒(๒) และ (๓) วรรค 2 พ.ศ. 2551'), ['82 (2)', '82 (3)'])
   const section = fc.tuple(fc.integer({min: 1, max: 139}), fc.integer({min: 1, max: 12}))
   const space = fc.constantFrom('', ' ')

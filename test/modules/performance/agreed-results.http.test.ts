@@ -15,7 +15,7 @@ import {
   resultsOffice,
 } from '../../support/performance/period-results.ts'
 
-/** Two agencies carry the province's only indicator, and have sent 21 and 20 cases. */
+/** Cascades the province's only indicator to two agencies, which have reported 21 and 20 cases. */
 async function cascaded(t: ExecutionContext, rollUp: string) {
   const office = await resultsOffice(t)
   const {hr, id, drafted, signedOnPaper, send, step, deps} = office
@@ -41,7 +41,7 @@ async function cascaded(t: ExecutionContext, rollUp: string) {
   return {...office, top, report, indicator, farming, reopen, correct}
 }
 
-test('every reader of a verified score is warned of an agency’s correction, until HR has put it right', async (t) => {
+test('every page with a verified score warns of an agency’s later correction until HR updates the report', async (t) => {
   const {hr, governor, top, report, indicator, send, step, reopen, correct} = await cascaded(t, 'sum')
   await postGrid(hr, report, {rollUp1: 'sum'})
   await send(hr, report)
@@ -82,7 +82,7 @@ test('every reader of a verified score is warned of an agency’s correction, un
   await assertWarned(false)
 })
 
-test('the signed way of combining binds the grid, the single form and the workbook', async (t) => {
+test('the agreed roll-up method is enforced in the grid, the single result form and the workbook import', async (t) => {
   const {hr, top, report, indicator, farming, send, reopen} = await cascaded(t, 'mean')
   t.regex(await inWord(hr, top), /ตัวชี้วัดที่ 1: ค่าเฉลี่ยจากรายงาน/)
   const others: Record<string, string>[] = [
@@ -106,7 +106,7 @@ test('the signed way of combining binds the grid, the single form and the workbo
   t.regex(await html(hr, report), outdated, 'by a report that came late')
 })
 
-test('without a signed way none is chosen later, and a typed figure is outdated by a correction too', async (t) => {
+test('a roll-up method cannot be chosen if none was agreed, and a correction also marks a manually entered figure as outdated', async (t) => {
   const {hr, governor, report, send, reopen, correct} = await cascaded(t, '')
   t.is((await postGrid(hr, report, {rollUp1: 'sum'})).status, 422)
   await postGrid(hr, report, {value1: '41'})
@@ -121,7 +121,7 @@ test('without a signed way none is chosen later, and a typed figure is outdated 
   t.notRegex(await html(governor, dashboard), outdated)
 })
 
-test('a result that was combined before the way was a term goes on in the same way', async (t) => {
+test('a result rolled up before agreements included the method keeps using its original method', async (t) => {
   const {hr, report, correct, deps} = await cascaded(t, 'sum')
   await postGrid(hr, report, {rollUp1: 'sum'})
   await deps.db.updateTable('indicator').set({rollUp: null}).execute()
@@ -131,14 +131,14 @@ test('a result that was combined before the way was a term goes on in the same w
   t.is((await pageOf(hr, report)).score, '2.60')
 })
 
-test('a sum of percentages without their parts cannot be agreed', async (t) => {
+test('percentages without a numerator and denominator cannot be rolled up as a sum', async (t) => {
   const {hr, measured} = await resultsOffice(t)
   const [{measure}] = (await pageOf(hr, await measured())).indicators
   t.regex((await hr.client.post(measure, {rollUp: 'sum', version: '2'})).text, /บวกกันไม่ได้/)
   await sent(t, hr.client, measure, {rollUp: 'mean', version: '2'})
 })
 
-test('what is not yet due has neither score nor weight, and what is due cannot be put off', async (t) => {
+test('an indicator that is not yet due has no score or weight, and a due indicator cannot be deferred', async (t) => {
   const {clerk, governor, measured, signedOnPaper, send, deps} = await resultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
@@ -162,7 +162,7 @@ test('what is not yet due has neither score nor weight, and what is due cannot b
   t.is((await postGrid(clerk, `${path}/reports/12`, later(3))).status, 422, 'the last period')
 })
 
-test('a cumulative figure that falls is asked back, and a fraction whose denominator grew is not', async (t) => {
+test('a falling cumulative figure requires confirmation, but a ratio that falls because its denominator grew does not', async (t) => {
   const {clerk, measured, signedOnPaper} = await resultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
@@ -178,7 +178,7 @@ test('a cumulative figure that falls is asked back, and a fraction whose denomin
   t.is((await postGrid(clerk, report, {value2: '14'})).status, 303)
 })
 
-test('the papers name who signed and when, and a score that a change has moved says so', async (t) => {
+test('documents show who signed and when, and a score changed by an amendment also shows the reported score', async (t) => {
   const {hr, drafted, signedOnPaper, proposed, pageVersion} = await resultsOffice(t)
   const path = await drafted()
   await sent(t, hr.client, `${path}/indicators`, {...cases, weight: '100'})

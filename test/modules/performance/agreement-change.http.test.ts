@@ -7,10 +7,10 @@ import {sendNow} from '../../support/performance/appraisals.ts'
 import {retype} from '../../support/retype.ts'
 import {sign} from '../../support/services/paper-office.ts'
 
-/** A day after the first half of fiscal year 2570. */
+/** A date shortly after the first half of fiscal year 2570. */
 const april = {today: '2027-04-05'}
 
-/** From May on, the framework requires three levels and one report a year. */
+/** Adds a framework version that requires a three-level scale and one report a year from May 2027. */
 const midYear = (t: ExecutionContext, framework: string): void => {
   const versions = frameworks.find((each) => each.framework === framework)?.versions as FrameworkVersion[]
   const [last] = versions.slice(-1)
@@ -19,7 +19,7 @@ const midYear = (t: ExecutionContext, framework: string): void => {
   t.teardown(() => void versions.pop())
 }
 
-test('a report stays as it was sent, also after it was reopened and sent again', async (t) => {
+test('the first version of a report stays unchanged after the report is reopened and sent again', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head, clerk, deps} = office
   const path = await office.signed()
@@ -94,7 +94,7 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('a change of the province’s agreement holds once the ministry has signed it too', async (t) => {
+test('an amendment of the province’s agreement takes effect once the ministry has also signed it', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, governor, id} = office
   const path = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})

@@ -27,7 +27,7 @@ async function desk(t: ExecutionContext) {
   return {...office, send, preview, inputs}
 }
 
-once('the tables of indicators that offices keep give their right results', async (t) => {
+once('each sample indicator workbook imports with the expected values', async (t) => {
   const {drafted, inputs, preview} = await desk(t)
   const path = `${await drafted()}/imports/indicators`
   const wanted = await inputs(path, formFile('76-indicators-control.xlsx'))
@@ -42,7 +42,7 @@ once('the tables of indicators that offices keep give their right results', asyn
   t.regex(fractions.items[0].problems[0], /รวมกันได้ 1 แทนที่จะเป็น 100/)
 })
 
-once('the filled templates give the same in every layout and mixture', async (t) => {
+once('filled templates import the same values in every layout and combination of layouts', async (t) => {
   const {hr, drafted, proposed, inputs} = await desk(t)
   const pagePath = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${pagePath}/indicators`, each)
@@ -66,7 +66,7 @@ once('the filled templates give the same in every layout and mixture', async (t)
   }
 })
 
-test('a column that the file lacks leaves what is stored, and an empty cell says what it deletes', async (t) => {
+test('a missing column keeps stored values, and the preview lists the values that empty cells will clear', async (t) => {
   const {deps, hr, drafted, proposed, preview} = await desk(t)
   const path = await drafted()
   await sent(t, hr.client, `${path}/indicators`, {
@@ -97,7 +97,7 @@ test('a column that the file lacks leaves what is stored, and an empty cell says
 
 const unknown = csv('งานที่วัด,น้ำหนัก,หน่วยวัด,ทิศทาง', 'ก,60,วัน,ลง', 'ข,40,-,Done or not done')
 
-test('an unknown heading and word are asked once and remembered for the agency', async (t) => {
+test('the import asks once about an unknown heading or value, and saves the choice for the agency', async (t) => {
   const {hr, head, auditor, drafted, send} = await desk(t)
   const path = `${await drafted()}/imports/indicators`
   const asking = await send(path, unknown)
@@ -115,7 +115,7 @@ test('an unknown heading and word are asked once and remembered for the agency',
   t.deepEqual((await pageOf(auditor, '/settings/words')).items, [])
 })
 
-once('an official without a role answers for his own file, not for his office', async (t) => {
+once('import choices made by an official without a role apply only to that file and are not saved for the office', async (t) => {
   const {deps, hr, unitId, drafted, send} = await desk(t)
   const officialId = await officialIn(deps, unitId, {firstName: 'ห้า'})
   const client = hr.client.as((await person(deps, {roles: [], officialId})).cookie)

@@ -22,7 +22,7 @@ async function drafted(t: ExecutionContext) {
   return {...office, path, record, row, mark}
 }
 
-test('an agreement signed in October counts from October, and says who recorded it from paper', async (t) => {
+test('an agreement recorded from paper counts from its signature date, and shows who recorded it', async (t) => {
   const {hr, head, deps, path, record, row} = await drafted(t)
   t.is((await record({makerSignedOn: '12/10/2569'})).status, 303)
   t.like(await row(), {state: 'signed', makerSignedOn: '2026-10-12', signedOn: '2026-10-15'})
@@ -37,7 +37,7 @@ test('an agreement signed in October counts from October, and says who recorded 
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('without its scan, on a day to come or with the sides in the wrong order, nothing is recorded', async (t) => {
+test('recording from paper is rejected without a scan, with a future date, or with the signatures in the wrong order', async (t) => {
   const {record, row} = await drafted(t)
   const wrong = await record({makerSignedOn: '16/10/2569'}, [])
   t.is(wrong.status, 422)
@@ -47,7 +47,7 @@ test('without its scan, on a day to come or with the sides in the wrong order, n
   t.is((await row()).state, 'draft')
 })
 
-test('a day more than a year ago is asked back once, and again if it is changed for another such day', async (t) => {
+test('a date over a year ago requires confirmation, and again if it is changed to another such date', async (t) => {
   const {record, row} = await drafted(t)
   const asked = await record({doneOn: '15/10/2568', confirmed: 'none'})
   t.regex(asked.text, /ผ่านมาแล้ว 467 วัน/)
@@ -57,7 +57,7 @@ test('a day more than a year ago is asked back once, and again if it is changed 
   t.is((await record({doneOn: '15/10/2568', confirmed})).status, 303)
 })
 
-test('a mistyped day is corrected with a reason, and a scan is added without one', async (t) => {
+test('correcting the signature date requires a reason, but adding a scan does not', async (t) => {
   const {hr, governor, auditor, record, row, mark} = await drafted(t)
   await record()
   const {correct} = await mark()
@@ -72,7 +72,7 @@ test('a mistyped day is corrected with a reason, and a scan is added without one
   t.is((await mark()).scans.length, 2)
 })
 
-test('a withdrawal first shows what follows, and auditors still see the entry with its gap', async (t) => {
+test('withdrawing a paper record first shows the consequences, and auditors still see the entry and how late it was recorded', async (t) => {
   const {hr, auditor, record, row, mark} = await drafted(t)
   await record()
   const {withdraw} = await mark()
@@ -92,7 +92,7 @@ test('a withdrawal first shows what follows, and auditors still see the entry wi
   t.is((await auditor.client.get('/recorded-later')).status, 200)
 })
 
-test('its request leads back to the mark, so that no mark is left on an unsigned agreement', async (t) => {
+test('a signature recorded from paper can be withdrawn only through its paper record, not through the approval request', async (t) => {
   const {hr, deps, record} = await drafted(t)
   await record()
   const {id, version} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
@@ -113,14 +113,14 @@ test('a wrong scan is replaced, with a reason', async (t) => {
   t.is((await hr.client.get(`/files/${scans[0].id}`)).status, 404)
 })
 
-test('an outside signature that was recorded from paper is corrected at its mark', async (t) => {
+test('an external party’s signature recorded from paper can be corrected only through its paper record', async (t) => {
   const {deps, hr, path, record} = await drafted(t)
   await record()
   await deps.db.updateTable('agreement').set({framework: 'ministry'}).execute()
   t.regex((await hr.client.get(`${path}/signature/correction`)).text, /โปรดแก้ไขรายการนั้นในหน้าคำรับรอง/)
 })
 
-test('the first signature is corrected while a change is on its way and after it, and the change keeps its own', async (t) => {
+test('the original signature date can be corrected during and after an amendment, which keeps its own date', async (t) => {
   const office = await drafted(t)
   const {deps, hr, head, governor, path, record, row, mark} = office
   await record()

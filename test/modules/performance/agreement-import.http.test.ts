@@ -14,7 +14,7 @@ const file = async (headings: string[], rows: (string | number | null)[][]) => (
 const levels = [1, 2, 3, 4, 5].map((level) => `ระดับ ${level}`)
 const headings = ['ตัวชี้วัด', 'น้ำหนัก', 'หน่วยวัด', 'ทิศทาง', ...levels]
 
-test('indicators come from a workbook: each is looked at first, and what is wrong is told at its column', async (t) => {
+test('an indicator import previews each row and reports errors by column', async (t) => {
   const {hr, head, drafted} = await agreementOffice(t)
   const path = await drafted()
   await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '30'})
@@ -45,7 +45,7 @@ test('indicators come from a workbook: each is looked at first, and what is wron
   t.is((await hr.client.post(preview.apply.action)).status, 409, 'it takes effect once')
 })
 
-test('results of a period come from a workbook, and leave alone what somebody reported meanwhile', async (t) => {
+test('importing a period’s results does not overwrite a result that was reported after the preview', async (t) => {
   const {head, clerk, governor, signed} = await agreementOffice(t, april)
   const pagePath = await signed()
   const [first] = (await pageOf(clerk, pagePath)).indicators

@@ -36,7 +36,7 @@ test('HR drafts the agreement of an agency; its head signs, then the governor, a
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('everything wrong with an indicator is told at once at its field, and what was typed stays', async (t) => {
+test('all errors in an indicator form are shown at once at their fields, and the input is kept', async (t) => {
   const {hr, drafted} = await agreementOffice(t)
   const path = await drafted()
   await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '60.01'})
@@ -60,7 +60,7 @@ test('everything wrong with an indicator is told at once at its field, and what 
   t.deepEqual(Object.keys(fields).sort(), ['target3', 'weight'])
 })
 
-test('weights of 99.99, an indicator without targets or targets of another scale are not signed', async (t) => {
+test('an agreement cannot be submitted if its weights total 99.99 or an indicator lacks targets for its scale', async (t) => {
   const {hr, drafted, pageVersion} = await agreementOffice(t)
   const path = await drafted()
   const proposal = async () => hr.client.post(`${path}/proposal`, {version: String((await pageVersion(path)).version)})
@@ -88,7 +88,7 @@ test('weights of 99.99, an indicator without targets or targets of another scale
   t.is(weights.status, 422)
 })
 
-test('the weights of all are set together, and come to exactly 100', async (t) => {
+test('all indicator weights are set in one form and must total exactly 100', async (t) => {
   const {hr, drafted} = await agreementOffice(t)
   const path = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
@@ -107,7 +107,7 @@ test('the weights of all are set together, and come to exactly 100', async (t) =
   t.is((await hr.client.post(`${path}/weights`, set('50', '25', '25'))).status, 409, 'seen before the others were set')
 })
 
-test('of two who change one indicator the second is told, and sees both', async (t) => {
+test('when two users edit one indicator, the second gets a conflict that shows both versions', async (t) => {
   const {hr, head, drafted} = await agreementOffice(t)
   const path = await drafted()
   await sent(t, hr.client, `${path}/indicators`, indicators[0])
@@ -121,7 +121,7 @@ test('of two who change one indicator the second is told, and sees both', async 
   t.is((await pageOf(hr, path)).indicators.length, 0)
 })
 
-test('one side has one agreement a year and framework, and nobody drafts beyond his reach', async (t) => {
+test('a unit has one agreement per year and framework, and users can draft only within their scope', async (t) => {
   const {hr, head, governor, id, drafted, staff} = await agreementOffice(t)
   await drafted()
   const fields = {kind: 'governor.agency', fiscalYear: '2570', unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}
@@ -133,7 +133,7 @@ test('one side has one agreement a year and framework, and nobody drafts beyond 
   t.is((await stranger.client.get('/agreements')).status, 404)
 })
 
-test('an agreement names its papers to everybody who reads it, and leads only those to them who may open them', async (t) => {
+test('an agreement lists its approval requests to every reader, but links them only for users who may open them', async (t) => {
   const {hr, head, clerk, signed} = await agreementOffice(t)
   const path = await signed()
   for (const reader of [hr, head]) {
@@ -145,7 +145,7 @@ test('an agreement names its papers to everybody who reads it, and leads only th
   t.regex((await clerk.client.get(path)).text, new RegExp(`<div>${paper.title}`))
 })
 
-test('who sends an indicator or weights after the signing is told why not, and keeps what he typed', async (t) => {
+test('submitting an indicator or weights after signing gets a conflict that keeps the input', async (t) => {
   const {hr, signed} = await agreementOffice(t)
   const path = await signed()
   const late = await hr.client.post(`${path}/indicators`, {...indicators[0], name: 'ตัวชี้วัดที่มาช้า'})

@@ -19,13 +19,13 @@ import {
 } from '../../support/performance/appraisals.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
-/** Runs the nightly job as the program does. */
+/** Runs the nightly job that updates appraisals from the personnel register. */
 async function follow(deps: Deps) {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   return followOfficials(deps, {caller, signal: new AbortController().signal} as never)
 }
 
-test('forms follow the register each night until they are scored', async (t) => {
+test('the nightly job updates appraisals from the personnel register until they are scored', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, official, colleague, head, otherHead, id} = office
   await openRound(t, office)
@@ -58,7 +58,7 @@ test('forms follow the register each night until they are scored', async (t) => 
   )
   t.is((await formOf(deps, colleague.id)).shares.length, 1)
 
-  // the register is corrected later: he moved a month earlier
+  // After scoring, the register is corrected to show that the official moved a month earlier.
   await sendNow(t, head.client, `${after.share(0)}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${after.share(0)}/scores`, levels('4'))
   await deps.db
@@ -75,7 +75,7 @@ test('forms follow the register each night until they are scored', async (t) => 
   t.is((await formOf(deps, newcomer)).shares[0]?.days, 31)
 })
 
-test('who is on probation is judged half by results, half by behaviour; who is away the whole round has no form', async (t) => {
+test('results and behaviour have equal weight for an official on probation, and an official away for the whole round has no appraisal', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, id} = office
   const probationer = await officialIn(deps, id(treasury), {enteredOn: '2026-10-01', positionSince: '2026-10-01'})
@@ -87,7 +87,7 @@ test('who is on probation is judged half by results, half by behaviour; who is a
   t.is(await deps.db.selectFrom('appraisal').select('id').where('officialId', '=', away).executeTakeFirst(), undefined)
 })
 
-test('HR names who assesses a group, and its people follow; two who would assess each other are refused', async (t) => {
+test('naming a unit’s appraiser updates its appraisals, and two people cannot be made to appraise each other', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, id, official, colleague, clerk} = office
   await openRound(t, office)
@@ -105,7 +105,7 @@ test('HR names who assesses a group, and its people follow; two who would assess
   )
   await doJobs(t, deps)
   t.is((await formOf(deps, official.id)).form.assessorId, colleague.id)
-  // the person who was named does not assess himself
+  // The named appraiser's own appraisal goes to someone else.
   t.is((await formOf(deps, colleague.id)).form.assessorOffice, 'governor')
   const {items} = (await hr.getJson('/appraisal/assessors')).json()
   t.is(items[0].name, 'นายมานะ อดทน')
@@ -118,7 +118,7 @@ test('HR names who assesses a group, and its people follow; two who would assess
   await send(t, hr, items[0].end, {toDay: '30/4/2570', reason: 'ปรับโครงสร้าง'})
 })
 
-test('who heads two offices has one form of his own, and assesses the people of both but never himself', async (t) => {
+test('the head of two offices has one appraisal and appraises the staff of both, but not themselves', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, id, head, otherHead, official, somebody} = office
   const other = await somebody(culture, {firstName: 'ดวงใจ', surname: 'งามตา'})
@@ -181,7 +181,7 @@ test('government employees have a round of their own for the whole year', async 
   t.regex(page.text, /ประกาศหลังจากเริ่มรอบแล้ว 106 วัน/)
 })
 
-/** A signed agreement of an office, with one indicator that somebody answers for and its reported results. */
+/** Inserts an office's signed agreement with one indicator, owned by `ownerOfficialId`, and its reported result. */
 async function agreementWith(deps: Deps, unitId: string, ownerOfficialId: string) {
   const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ', version: 1}
   const agreementId = newId()
@@ -247,7 +247,7 @@ async function agreementWith(deps: Deps, unitId: string, ownerOfficialId: string
     .execute()
 }
 
-test('the indicators somebody answers for in a signed agreement stand on his form, with the level that was reported', async (t) => {
+test('the indicators that an official owns in a signed agreement appear on their appraisal with the reported level', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, official, colleague, head, id} = office
   await agreementWith(deps, id(treasury), official.id)

@@ -12,7 +12,7 @@ const places = ['จังหวัดมุกดาหาร', 'สำนั�
 const states = ['under-way', 'scored', 'forwarded', 'reviewed', 'told', 'acknowledged'] as const
 const actions = ['read', 'edit', 'review', 'transcribe', 'witness', 'develop', 'acknowledge', 'grieve'] as const
 
-test('a list holds exactly the forms and results that each may see, over generated forms of every state', async (t) => {
+test('lists contain exactly the appraisals and results that each user may read, for generated appraisals in every status', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const units = places.map(id)

@@ -15,7 +15,7 @@ import {
   sendNow,
 } from '../../support/performance/appraisals.ts'
 
-quick(test)('a round goes from its announcement to the signature of the official', async (t) => {
+quick(test)('an appraisal round runs from its announcement to the official’s acknowledgement', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official, colleague, clerk, admin} = office
   const round = await openRound(t, office)
@@ -38,7 +38,7 @@ quick(test)('a round goes from its announcement to the signature of the official
   }
 
   const seen = (await governor.getJson(pagePath)).json()
-  // (4.5 x 60 + 4 x 40) / 5 = 86; 80; 86 x 0.7 + 80 x 0.3 = 84.2
+  // Results: (4.5 x 60 + 4 x 40) / 5 = 86. Behaviour: 80. Total: 86 x 0.7 + 80 x 0.3 = 84.2.
   t.deepEqual(
     seen.result.tiles.map((tile: {value: string}) => tile.value),
     ['86.00', '80.00', '84.20'],
@@ -64,7 +64,7 @@ quick(test)('a round goes from its announcement to the signature of the official
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('the announcement says all that is wrong with it at once, and nothing typed is lost', async (t) => {
+test('the round’s announcement form shows all its errors at once and keeps the input', async (t) => {
   const {hr, id} = await appraisalOffice(t)
   await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')})
   const {items} = (await hr.getJson('/appraisal?year=2570')).json()
@@ -111,7 +111,7 @@ test('weights of 99.99, levels over the scale and forms that are not finished ar
   t.regex(over.text, /value="5\.01"/)
 })
 
-test('two who score one form lose nothing: the later one sees both', async (t) => {
+test('when two users score one appraisal at once, the second gets a conflict that shows both scores', async (t) => {
   const office = await appraisalOffice(t)
   await openRound(t, office)
   const {head, official, deps} = office
@@ -128,7 +128,7 @@ test('two who score one form lose nothing: the later one sees both', async (t) =
   t.regex(refused?.text ?? '', new RegExp(`เบิกจ่ายงบประมาณตามเป้าหมาย[^<]*${stands}`))
 })
 
-test('whoever moved in mid-round is scored by both heads, each for his days and neither seeing the other', async (t) => {
+test('an official who moved mid-round is scored by both heads, weighted by days, and the former head sees only their own segment', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, head, otherHead, official, hr, id} = office
   await moved(deps, official.id, id('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'), '2027-01-01')
@@ -152,12 +152,12 @@ test('whoever moved in mid-round is scored by both heads, each for his days and 
     await sendNow(t, client, `${share(at)}/indicators`, {...indicators, agreed: 'yes'})
     await sendNow(t, client, `${share(at)}/scores`, levels(level))
   }
-  // 100 for 92 days and 60 for 90
+  // The weighted mean of a score of 100 for 92 days and 60 for 90 days.
   t.is((await formOf(deps, official.id)).form.score, Math.round(((100 * 92 + 60 * 90) / 182) * 100))
   t.regex((await hr.get(path)).text, /92 วัน/)
 })
 
-test('HR names another assessor, never the official himself nor one whom he assesses', async (t) => {
+test('HR can name another appraiser, but not the official or someone whom the official appraises', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, head, official, colleague} = office
   await openRound(t, office)
@@ -177,7 +177,7 @@ test('HR names another assessor, never the official himself nor one whom he asse
   t.regex(circle.text, /ลำดับผู้ประเมินวนกลับมาที่คนเดิม/)
 })
 
-test('a superior agrees to a page of results at once, but not to one that was scored anew since he saw it', async (t) => {
+test('a reviewer can approve a page of results at once, unless one was rescored after the page was loaded', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, governor, head, official, colleague} = office
   await openRound(t, office)
@@ -203,7 +203,7 @@ test('a superior agrees to a page of results at once, but not to one that was sc
 })
 
 quick(test)(
-  'an official who will not sign has a witness, and his grievance is hidden from who assessed him',
+  'a refusal to sign requires a witness, and the official’s grievance is hidden from the appraiser',
   async (t) => {
     const office = await appraisalOffice(t)
     const {deps, hr, governor, head, official} = office
@@ -247,7 +247,7 @@ test('HR records who signed the printed form, for an official without an account
   t.regex((await hr.get(path)).text, /บันทึกการลงนามรับทราบบนกระดาษ/)
 })
 
-test('what superiors signed on paper is written down by HR, and the page says who signed and who recorded', async (t) => {
+test('HR records what superiors signed on paper, and the page shows who signed and who recorded it', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, head, official, colleague, clerk} = office
   const round = await openRound(t, office)
@@ -295,7 +295,7 @@ test('what superiors signed on paper is written down by HR, and the page says wh
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('who of a list signed the printed form is recorded at once, and the others wait on', async (t) => {
+test('paper acknowledgements are recorded in bulk for the selected officials, and the others stay pending', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official, colleague} = office
   const round = await openRound(t, office)
@@ -323,7 +323,7 @@ test('who of a list signed the printed form is recorded at once, and the others 
   t.deepEqual(states.sort(), ['acknowledged', 'told'])
 })
 
-test('what waits stands on the page of each, and every page is valid HTML', async (t) => {
+test('each user’s Today page shows their appraisal tasks, and every page is valid HTML', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)

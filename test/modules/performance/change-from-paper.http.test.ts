@@ -5,7 +5,10 @@ import {errorAt, hrPapers} from '../../support/personnel/hr-papers.ts'
 const reason = 'งบประมาณถูกปรับลด'
 const lowered = {target1: '50', target2: '55', target3: '60', target4: '65', target5: '70'}
 
-/** An agreement from paper with a result of 70, and a drafted change that lowers the targets of that result. */
+/**
+ * Sets up an agreement recorded from paper with a result of 70, and a draft amendment that lowers that indicator's
+ * targets.
+ */
 async function changing(t: ExecutionContext, {isProvince = false} = {}) {
   const office = await hrPapers(t)
   const {agreement, send, page, post, provinceId, client} = office
@@ -21,7 +24,7 @@ async function changing(t: ExecutionContext, {isProvince = false} = {}) {
 }
 
 for (const isProvince of [false, true])
-  test(`a change of ${isProvince ? 'the province’s' : 'an agency’s'} agreement takes its true date, and can be corrected and withdrawn`, async (t) => {
+  test(`a paper amendment of ${isProvince ? 'the province’s' : 'an agency’s'} agreement takes its actual date, and can be corrected and withdrawn`, async (t) => {
     const {path, record, page, send, client, print} = await changing(t, {isProvince})
     t.true((await page(path)).menu.some(({href}: {href: string}) => href === `${path}/change/from-paper`))
     t.regex(errorAt(await record({doneOn: '1/10/2568'}), 'doneOn'), /15 ต\.ค\./)
@@ -40,7 +43,7 @@ for (const isProvince of [false, true])
     t.regex(await print(), /20.มิถุนายน.*18.มิถุนายน/s)
   })
 
-test('a change is signed by the head of its day, who need not be the maker of the agreement', async (t) => {
+test('an amendment is signed by the head in office on its date, who need not have signed the original agreement', async (t) => {
   const {deps, record, print, secretary, treasurer} = await changing(t)
   await deps.db.updateTable('agreement').set({makerName: 'นายคนเก่า ย้ายไป'}).execute()
   t.regex(errorAt(await record({makerName: secretary.name}), 'makerName'), /อำนาจ/)
@@ -48,7 +51,7 @@ test('a change is signed by the head of its day, who need not be the maker of th
   t.true((await print()).includes(`(${treasurer.name})`))
 })
 
-test('a change cannot be withdrawn while a later change is drafted', async (t) => {
+test('an amendment cannot be withdrawn while a later amendment is in draft', async (t) => {
   const {path, record, send, client} = await changing(t)
   await record()
   await send(`${path}/change`, {reason}, [])

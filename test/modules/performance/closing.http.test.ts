@@ -11,7 +11,7 @@ import {sign} from '../../support/services/paper-office.ts'
 const reason = 'หลักฐานรองรับเพียงร้อยละ 80'
 const paper = {doneOn: '20/10/2570', signer: 'นายลงนาม ด้วยปากกา'}
 
-/** The treasury has reported full marks on the year, which is over. */
+/** Sets up a completed fiscal year for which the treasury has reported full marks. */
 async function reportedYear(t: ExecutionContext) {
   const office = await resultsOffice(t)
   const {deps, hr, head} = office
@@ -43,7 +43,7 @@ async function reportedYear(t: ExecutionContext) {
   return {...office, path, report, assess, scores, closing, propose, approve, notice}
 }
 
-test('an assessed figure stands beside the reported one and counts, while the agency’s paper stays', async (t) => {
+test('an assessed figure is shown beside the reported figure and determines the score, and the agency’s report is unchanged', async (t) => {
   const {hr, head, report, assess, scores} = await reportedYear(t)
   const printed = await inWord(head, report)
   t.deepEqual([await assess('80', head), await assess('แปดสิบ'), await assess('80')], [403, 422, 303])
@@ -58,7 +58,7 @@ test('an assessed figure stands beside the reported one and counts, while the ag
   t.deepEqual(await scores(), ['4.02'])
 })
 
-test('a change that is signed after the report gives every page the same score', async (t) => {
+test('an amendment signed after the report changes the score consistently on every page', async (t) => {
   const {hr, path, assess, scores, proposed} = await reportedYear(t)
   await assess('80')
   await sendWithScan(hr.client, `${path}/change`, {reason: 'ปรับเป้าหมาย'}, [])
@@ -68,7 +68,7 @@ test('a change that is signed after the report gives every page the same score',
   t.deepEqual(await scores(), ['3.40'])
 })
 
-test('the province’s figure is combined from the assessed results of the agencies', async (t) => {
+test('the province’s figure is rolled up from the agencies’ assessed results', async (t) => {
   const {deps, hr, path, assess, drafted, signedOnPaper} = await reportedYear(t)
   const {id: unitId} = await deps.db
     .selectFrom('unit')
@@ -84,7 +84,7 @@ test('the province’s figure is combined from the assessed results of the agenc
   t.regex((await pageOf(hr, `${province}/reports/12/results`)).rows[0].carriers[0].text, /^80 /)
 })
 
-test('the signed closing sheet fixes the score and the notice until an amendment is signed', async (t) => {
+test('the signed year-end score sheet freezes the score and the result notice until an amendment is signed', async (t) => {
   const {hr, head, path, closing, assess, scores, propose, approve, notice} = await reportedYear(t)
   await assess('80')
   t.regex(await notice(), /\(ร่าง\)/)
@@ -116,7 +116,7 @@ test('the signer is warned of an unverified report, gets the notices, and cannot
   t.is((await sign(office, office.governor, request, {outcome: 'approve'})).status, 303)
 })
 
-test('a closing sheet from paper takes its true date, and can be corrected and withdrawn', async (t) => {
+test('a year-end score sheet recorded from paper takes its actual date, and can be corrected and withdrawn', async (t) => {
   const {hr, closing, assess, scores, notice} = await reportedYear(t)
   const record = async (doneOn: string) =>
     (await sendWithScan(hr.client, `${closing}/from-paper`, {...paper, doneOn})).status
@@ -184,7 +184,7 @@ test('the workbook of the dashboard gives the signed score and says that the rec
   t.regex(sheet, /<v>4\.2<\/v>.{0,200}ข้อมูลปัจจุบันได้ 4\.60/)
 })
 
-test('Today asks HR to close the year, and later to amend a sheet whose scores have changed', async (t) => {
+test('the Today page prompts HR to close the year, and later to amend a score sheet whose scores have changed', async (t) => {
   const office = await reportedYear(t)
   const {deps, hr, head, report, step, send, assess, propose} = office
   const asked = async (reader = hr) =>
@@ -204,7 +204,7 @@ test('Today asks HR to close the year, and later to amend a sheet whose scores h
   t.is(await asked(), 'แก้ไ')
 })
 
-test('after the approval Today tells the agency of its notice, and the governor finds the sheet in the list', async (t) => {
+test('after approval, the agency’s Today page links to its result notice, and the governor’s agreement list links to the score sheet', async (t) => {
   const {deps, hr, head, governor, path, approve} = await reportedYear(t)
   const isNotified = async (reader = head) => (await html(reader, '/')).includes(`${path}/notice/print`)
   const link = async (reader: Staff) => (await pageOf(reader, '/agreements?year=2570')).closing

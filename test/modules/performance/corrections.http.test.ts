@@ -23,7 +23,7 @@ async function reviewedForm(t: ExecutionContext) {
   return {...office, round, path, form: async () => (await formOf(office.deps, office.official.id)).form}
 }
 
-test('HR takes back an acknowledgement, the reviews or the scores, and the personnel file follows', async (t) => {
+test('HR can undo an acknowledgement, the reviews or the scores, and the personnel file is updated', async (t) => {
   const {deps, hr, head, governor, official, round, path, form} = await reviewedForm(t)
   const file = async () => (await hr.getJson(`/personnel/officials/${official.id}/entries/appraisal`)).json().items
   const {correct} = (await hr.getJson(path)).json()
@@ -51,7 +51,7 @@ test('HR takes back an acknowledgement, the reviews or the scores, and the perso
   t.regex((await file())[0].beside, /100\.00/)
 })
 
-test('only the official withdraws his grievance, and only HR takes back its outcome', async (t) => {
+test('only the official can withdraw their grievance, and only HR can undo its outcome', async (t) => {
   const {hr, official, round, path} = await reviewedForm(t)
   const grievance = async (by = hr) => (await by.getJson(path)).json().grievances[0]
   await send(t, hr, `${round}/results`)
@@ -68,7 +68,7 @@ test('only the official withdraws his grievance, and only HR takes back its outc
   t.is(await grievance(), undefined)
 })
 
-test('an opinion is withdrawn, and the decision on it is corrected', async (t) => {
+test('a screening committee’s opinion can be withdrawn, and the decision on it corrected', async (t) => {
   const office = await reviewedForm(t)
   const {deps, nobody, hr, official, round, form} = office
   const {committeeId, meetingId, secretary, member} = await screeningCommittee(t, office)
@@ -94,7 +94,7 @@ test('an opinion is withdrawn, and the decision on it is corrected', async (t) =
   t.is(await opinion(), undefined)
 })
 
-test('when the wrong assessor of a unit is withdrawn, the one before goes on', async (t) => {
+test('withdrawing a unit’s wrongly named appraiser restores the previous appraiser', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, clerk, id, official, colleague} = office
   await openRound(t, office)

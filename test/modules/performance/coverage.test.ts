@@ -20,7 +20,7 @@ const agreements: Agreement[] = [
   {id: 'X', level: 'person'},
 ]
 
-test('an indicator of the province is followed down to the person who carries it, and what nobody carries is named', (t) => {
+test('coverage follows a province’s indicator down to individuals, and reports unassigned indicators', (t) => {
   const all = [
     indicator('p1', 'P', null, 6000),
     indicator('p2', 'P', null, 4000),
@@ -37,12 +37,12 @@ test('an indicator of the province is followed down to the person who carries it
   t.is(uncarriedWeight(coverageOf('P', all, agreements)), 4000)
 })
 
-test('a circle of indicators, should one ever be stored, ends where it closes', (t) => {
+test('coverage terminates on a cycle of indicators', (t) => {
   const all = [indicator('p1', 'P', 'a1'), indicator('a1', 'A', 'p1')]
   t.deepEqual(coverageOf('P', all, agreements)[0]?.counts, {agency: 1, group: 0, person: 0})
 })
 
-/** Trees in which each indicator may carry any earlier one. */
+/** Generates indicator trees in which any earlier indicator can be the parent. */
 const cascade = fc
   .array(fc.record({agreement: fc.nat({max: 29}), parent: fc.option(fc.nat()), weight: fc.nat({max: 3000})}), {
     minLength: 1,
@@ -60,7 +60,7 @@ const generated: Agreement[] = Array.from({length: 30}, (_, at) => ({id: `a${at}
 const idsUnder = (carriers: readonly Carrier<Carried, Agreement>[]): string[] =>
   carriers.flatMap(({indicator: {id}, carriers: below}) => [id, ...idsUnder(below)])
 
-test('who carries an indicator is who comes to it when climbing from below, whatever the agreements are', (t) => {
+test('an indicator’s coverage lists exactly its descendants, for any cascade of agreements', (t) => {
   fc.assert(
     fc.property(cascade, (all) => {
       const byId = new Map(all.map((each) => [each.id, each]))

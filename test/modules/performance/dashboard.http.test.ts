@@ -10,8 +10,8 @@ import {province} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 /**
- * The province promises four things. The treasury carries the first; the agriculture office carries the second but
- * reports nothing on it.
+ * Sets up a provincial agreement with four indicators. The first is cascaded to the treasury, and the second to the
+ * agriculture office, which has reported nothing.
  */
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -47,7 +47,7 @@ const rowsAt = async ({url, cookie}: Reader, address: string) => {
   return (await parseSheet(new Uint8Array(await response.arrayBuffer()))).rows
 }
 
-test('the governor sees how each indicator stands, what endangers the score most, and who has not reported', async (t) => {
+test('the governor sees each indicator’s status, the largest risks to the score, and who has not reported', async (t) => {
   const {as} = await house(t)
   const governor = await as({roles: ['governor']})
   const page = (await governor.getJson('/agreements/dashboard')).json()
@@ -83,7 +83,7 @@ type Tile = {value: string; tone: string; note: string | null}
 const tilesFor = async (reader: Client, query = ''): Promise<Tile[]> =>
   (await reader.getJson(`/agreements/dashboard${query}`)).json().shown.tiles
 
-test('an indicator whose next report is late stays as weak as it was last reported', async (t) => {
+test('an indicator whose next report is late keeps the weak status of its last report', async (t) => {
   const {as, deps} = await house(t)
   const governor = await as({roles: ['governor']})
   t.like(await tilesFor(governor), [{tone: 'neutral'}, {value: '1'}, {value: '2', tone: 'attention'}])
@@ -102,7 +102,7 @@ test('an indicator whose next report is late stays as weak as it was last report
   t.true((await rowsAt(governor, page.export.href)).some(({cells}) => cells.includes(both)))
 })
 
-test('no tile is green for what was not reported or is not due', async (t) => {
+test('no tile is green for results that are unreported or not yet due', async (t) => {
   const {as, deps, id} = await house(t)
   const governor = await as({roles: ['governor']})
   const next = await agreementRow(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2571})
@@ -117,7 +117,7 @@ test('no tile is green for what was not reported or is not due', async (t) => {
   t.deepEqual(await tones(), ['attention', 'neutral', 'neutral'])
 })
 
-test('the Monday page has the late reports and the weak indicators, each on its own', async (t) => {
+test('the Monday briefing lists late reports and weak indicators separately', async (t) => {
   const {as, deps, farming} = await house(t)
   const report = {period: 3, endsOn: '2026-12-31', recordedAt: deps.clock.now(), recordedByName: '-', version: 1}
   await deps.db
@@ -132,7 +132,7 @@ test('the Monday page has the late reports and the weak indicators, each on its 
   ])
 })
 
-test('the dashboard goes to a meeting on paper, in Word, and as a workbook that is told in the trail', async (t) => {
+test('the dashboard is available in print, in Word and as a workbook, whose export is recorded in the audit trail', async (t) => {
   const {deps, as} = await house(t)
   const governor = await as({roles: ['governor']})
   const {print, export: workbook} = (await governor.getJson('/agreements/dashboard')).json()
@@ -148,7 +148,7 @@ test('the dashboard goes to a meeting on paper, in Word, and as a workbook that 
   t.deepEqual(told, [{type: 'performance.agreements.exported'}])
 })
 
-test('what nobody carries of the province is named with its weight, also in the workbook', async (t) => {
+test('the province’s unassigned indicators are listed with their weight, on the page and in the workbook', async (t) => {
   const {as, treasury, indicators} = await house(t)
   const hr = await as({roles: ['hr-head']})
   const page = (await hr.getJson('/agreements/coverage')).json()
@@ -165,7 +165,7 @@ test('what nobody carries of the province is named with its weight, also in the 
   )
 })
 
-test('an agreement stands beside those of the years before, though their scales differ', async (t) => {
+test('an agreement is compared with earlier years’ agreements even if their scales differ', async (t) => {
   const {deps, id, as, top} = await house(t)
   const before = await agreementRow(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2569, scale: '50-75-100'})
   const same = await indicatorRow(deps, before, {number: 3, name: 'ร้อยละของ งานที่ 1', weight: 10_000})
@@ -190,7 +190,7 @@ test('an agreement stands beside those of the years before, though their scales 
   t.is((await other.get(`/agreements/${id('จังหวัดมุกดาหาร')}/years`)).status, 404)
 })
 
-test('who reads no agreement finds no dashboard', async (t) => {
+test('a user who may read no agreement gets 404 for the dashboard', async (t) => {
   const {as} = await house(t)
   t.is((await (await as({roles: ['administrator']})).get('/agreements/dashboard')).status, 404)
 })

@@ -20,7 +20,7 @@ import {officialIn} from '../../support/personnel/officials.ts'
 import {typeOver} from '../../support/salary/salary.ts'
 import {sign} from '../../support/services/paper-office.ts'
 
-/** On 5 April 2570, after the end of the round. */
+/** Sets up an appraisal round whose period has ended. Today is 5 April 2570. */
 async function endedRound(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   await openRound(t, office)
@@ -30,7 +30,7 @@ async function endedRound(t: ExecutionContext) {
     await sendNow(t, by, `${share()}/indicators`, {...indicators, agreed: 'yes'})
     await sendNow(t, by, `${share()}/scores`, levels('4'))
   }
-  /** Leaving ends his sessions. */
+  /** Signs an official in again, because leaving the service ends their sessions. */
   async function signIn({id}: {id: string}) {
     const account = await office.deps.db
       .selectFrom('account')
@@ -42,7 +42,7 @@ async function endedRound(t: ExecutionContext) {
   return {...office, ...(await departures(t, office, office.nobody)), form, score, signIn}
 }
 
-test('what a retired head has not scored goes up the line and then to his successor, and his scores stay his', async (t) => {
+test('a retired head’s unscored appraisals go to the superior and then to the successor, and scored ones keep the head’s name', async (t) => {
   const {head, otherHead, official, colleague, governor, hr, id, form, score, leave, move, night, signIn} =
     await endedRound(t)
   await score(head.client, colleague)
@@ -76,7 +76,7 @@ test('a head who has moved reads neither the open nor the scored forms of his fo
   t.deepEqual(await statuses(), [404, 404])
 })
 
-test('a review passes on with the post, but one on paper counts for who was in office on its day', async (t) => {
+test('a pending review passes on when the reviewer leaves, but a paper review is attributed to the reviewer on its date', async (t) => {
   const {head, official, colleague, governor, hr, form, score, leave, night, kind} = await endedRound(t)
   const {address, share} = await form(official)
   await sendNow(t, hr, `${share()}/assessor`, {assessor: 'มานะ อดทน', reason: 'ผู้มอบหมายงาน'})
@@ -90,7 +90,7 @@ test('a review passes on with the post, but one on paper counts for who was in o
   t.like((await form(official)).form, {state: 'forwarded', reviewerId: head.id, upperOffice: 'governor'})
 })
 
-test('a late handover still finds the appraisals, and makes nobody his own assessor', async (t) => {
+test('a handover after the departure still lists the appraisals, and cannot make anyone their own appraiser', async (t) => {
   const {head, official, colleague, form, score, leave, night, kind} = await endedRound(t)
   await leave(head.id, '1/4/2570')
   await night()
@@ -106,7 +106,7 @@ test('a late handover still finds the appraisals, and makes nobody his own asses
   t.is((await form(official)).form.reviewerOffice, 'governor')
 })
 
-test('the assessor of a unit is succeeded from a day or ends when he leaves, and individual plans follow', async (t) => {
+test('a unit’s appraiser can be replaced from a given date or removed on leaving, and access to individual plans follows', async (t) => {
   const {head, otherHead, official, colleague, hr, id, leave, night, kind} = await endedRound(t)
   const naming = {unitId: id(treasury), assessor: 'ชูใจ รักวัฒนธรรม', fromDay: '1/4/2570', reason: 'มอบหมาย'}
   await send(t, hr, '/appraisal/assessors', naming)
@@ -126,7 +126,7 @@ test('the assessor of a unit is succeeded from a day or ends when he leaves, and
   t.is((await hr.post('/appraisal/assessors', {...naming, assessor: 'มานะ อดทน', fromDay: '5/4/2570'})).status, 422)
 })
 
-test('an indicator of a signed agreement changes its owner, who loses it when he moves away', async (t) => {
+test('an indicator of a signed agreement can be reassigned, and its owner loses access on moving to another unit', async (t) => {
   const office = await agreementOffice(t)
   const {deps, unitId, hr, clerk, id} = office
   const {kind, move} = await departures(t, office, hr.client)
@@ -152,7 +152,7 @@ test('an indicator of a signed agreement changes its owner, who loses it when he
   t.false((await successor.get('/indicators')).text.includes(path))
 })
 
-/** A draft that names a head who is not the one who will sign. */
+/** Sets up a draft agreement that names a predecessor of the head who will sign it. */
 async function draftOfPredecessor(t: ExecutionContext) {
   const office = await agreementOffice(t)
   const {deps, hr, unitId} = office

@@ -26,11 +26,17 @@ import {columnsLike, rowsWith, tablesAmong, tablesWith} from '../../support/priv
 
 const word = 'ควายเผือก'
 const day = '5/4/2570'
-/** Results are to be acknowledged by 30 April 2027. */
+/**
+ * The first date after the round's ten-year retention period, which counts from the acknowledgement deadline of 30
+ * April 2027.
+ */
 const runOut = '2037-05-01'
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
-/** A round in which everybody is told, with the word in all that can be written about one official. */
+/**
+ * Sets up an appraisal round whose results are all released, with the marker `word` in every free-text field about one
+ * official.
+ */
 async function toldRound(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   const {deps, nobody, id, hr, head, official, governor} = office
@@ -71,7 +77,7 @@ async function toldRound(t: ExecutionContext) {
       const {id} = await deps.db.selectFrom('appraisalGrievance').select('id').executeTakeFirstOrThrow()
       await sendNow(t, hr, `${path}/grievances/${id}`, {outcome: word, decidedOn})
     },
-    /** Opens the second round of the year, without its way through the governor. */
+    /** Opens the second round of the year, skipping the governor's approval. */
     async openNext() {
       const second = deps.db.selectFrom('appraisalRound').select('id').where('number', '=', 2)
       const {id} = await second.executeTakeFirstOrThrow()
@@ -83,7 +89,7 @@ async function toldRound(t: ExecutionContext) {
   }
 }
 
-test('a round goes with its forms and papers; files, plans and the next round stay', async (t) => {
+test('destroying an appraisal round removes its forms and documents, but keeps personnel files, development plans and the next round', async (t) => {
   const office = await toldRound(t)
   const {deps, hr, official, clerk, admin, round, address, on} = office
   await office.grieve()
@@ -140,7 +146,7 @@ test('a round goes with its forms and papers; files, plans and the next round st
   t.regex((await official.client.get(`/personnel/officials/${official.id}/entries/appraisal`)).text, /100\.00/)
 })
 
-test('a round ends with its last grievance, and not while one or an objection is undecided', async (t) => {
+test('a round’s retention period counts from its last grievance decision, and does not run while a grievance or objection is undecided', async (t) => {
   const {deps, hr, round, on, offered, listed, grieve, decide, object} = await toldRound(t)
   on('2037-04-30')
   t.deepEqual(await offered(), [])
@@ -161,7 +167,7 @@ test('a round ends with its last grievance, and not while one or an objection is
   t.deepEqual(await offered(), [])
 })
 
-test('a round is held by its code, and by the name of anybody who stands in it', async (t) => {
+test('a legal hold on a round’s reference code, or on anyone named in the round, prevents its disposal', async (t) => {
   const {hr, dpo, round, on, offered, hold} = await toldRound(t)
   on(runOut)
   const reference = `1/2570-${round.slice(-8)}`
@@ -180,7 +186,7 @@ test('a round is held by its code, and by the name of anybody who stands in it',
   t.is((await dpo.get(`${at}/retention/appraisal/list`)).status, 404)
 })
 
-test('no round takes the emptied rules of a destroyed one, or appraises its time anew', async (t) => {
+test('other rounds neither copy the cleared criteria of a destroyed round nor create new forms for its period', async (t) => {
   const {deps, hr, id, on, listed, round} = await toldRound(t)
   await deps.db.deleteFrom('appraisalRound').where('id', '<>', idOf(round)).execute()
   await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasury)})
@@ -198,7 +204,7 @@ test('no round takes the emptied rules of a destroyed one, or appraises its time
   t.deepEqual(empty, [{id: idOf(round)}])
 })
 
-onceOf(test)('the destruction of a round knows every table that points to it or to its forms', async (t) => {
+onceOf(test)('the disposal of a round accounts for every table that references the round or its forms', async (t) => {
   t.deepEqual(
     await columnsLike(await testDeps(t), /^(?!.*salary).*[._](round|appraisal|share|opinion|screening)_id$/),
     [

@@ -28,7 +28,7 @@ test('all results of a period are entered in one form, and scored against the ta
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('everything wrong in the grid is told at once at its cell, and nothing is saved', async (t) => {
+test('all errors in the results grid are shown together at their cells, and nothing is saved', async (t) => {
   const {clerk, measured, signedOnPaper} = await resultsOffice(t)
   const report = await signedOnPaper(await measured())
   const wrong = await postGrid(clerk, report, {numerator1: '206', value2: 'สามสิบ', value3: 'yes'})
@@ -47,7 +47,7 @@ test('everything wrong in the grid is told at once at its cell, and nothing is s
   t.is(errorsIn(await postGrid(clerk, report, {value2: ''})), 1, 'a result is not emptied without a reason')
 })
 
-test('the grid refuses a stale form, a period to come, a sent report and whoever only reads', async (t) => {
+test('the results grid rejects a stale form, a future period, a submitted report and a read-only user', async (t) => {
   const {clerk, head, governor, measured, signedOnPaper, send} = await resultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
@@ -64,7 +64,7 @@ test('the grid refuses a stale form, a period to come, a sent report and whoever
   t.is((await clerk.client.post(toCome, {version: '1'})).status, 409)
 })
 
-test('824 for a percentage, or ten times the last period’s value, is asked back once', async (t) => {
+test('an implausible result (824 %, or ten times the previous period’s value) needs one confirmation', async (t) => {
   const {clerk, measured, signedOnPaper} = await resultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
@@ -91,7 +91,7 @@ test('824 for a percentage, or ten times the last period’s value, is asked bac
   t.regex((await pageOf(clerk, location ?? '')).apply.follows[0], /สิบเท่า/)
 })
 
-test('targets of a period are agreed like any other term, and follow the scale', async (t) => {
+test('period targets are validated, converted when the scale changes, and locked once the agreement is signed', async (t) => {
   const {hr, clerk, measured, signedOnPaper, pageVersion} = await resultsOffice(t)
   const path = await measured()
   const [, second, third] = (await pageOf(hr, path)).indicators
@@ -128,7 +128,7 @@ test('a signed change gives a running agreement its period targets, and its resu
     reason: 'กำหนดเป้าหมายรายรอบ',
     version: String((await pageVersion(path)).version),
   })
-  // as a version without these columns stored it
+  // Rewrites the change as an older release stored it, without `periodTargets` and `fraction`.
   const {newEdition} = await deps.db.selectFrom('agreementChange').select('newEdition').executeTakeFirstOrThrow()
   const older = newEdition.replace(/,"(periodTargets|fraction)":null/g, '')
   await deps.db.updateTable('agreementChange').set({newEdition: older}).execute()
@@ -138,7 +138,7 @@ test('a signed change gives a running agreement its period targets, and its resu
   t.is((await pageOf(hr, `${path}/reports/6`)).score, '5.00')
 })
 
-test('what agencies have sent is offered to the province, which is told when it changes', async (t) => {
+test('results that agencies submitted are offered to the province as a roll-up, which is flagged as outdated when they change', async (t) => {
   const {hr, id, drafted, measured, signedOnPaper, send, step, deps} = await resultsOffice(t)
   const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
@@ -171,7 +171,7 @@ test('what agencies have sent is offered to the province, which is told when it 
   t.like((await pageOf(hr, report)).items[1], {value: '27 (เรื่อง)', outdated: null})
 })
 
-test('pages lead to the grid alone, which takes evidence for a result, also later', async (t) => {
+test('report and indicator pages link only to the results grid, which accepts evidence with a result or afterwards', async (t) => {
   const {clerk, measured, signedOnPaper} = await resultsOffice(t)
   const report = await signedOnPaper(await measured())
   const {href, record} = (await pageOf(clerk, report)).items[1]

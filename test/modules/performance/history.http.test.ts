@@ -28,7 +28,7 @@ test('the history of an agreement names a changed indicator, with what changed a
   t.deepEqual(after, {indicator: first.name, weight: '30', dataSource: changed.dataSource})
 })
 
-test('what an official may not know before he is told stands only in the history of the result', async (t) => {
+test('scores and ratings, which are confidential until released, appear in the history of the result and not of the appraisal form', async (t) => {
   const office = await appraisalOffice(t)
   await openRound(t, office)
   await scored(t, office, office.official.id, '4')

@@ -1,4 +1,4 @@
-// An indicator's targets and results. Values are in ten-thousandths.
+// Tests an indicator's targets and results. Values are in ten-thousandths.
 import test from 'ava'
 import fc from 'fast-check'
 import {figureProblems, valueFrom} from '#modules/performance/indicator/figures.ts'
@@ -45,7 +45,7 @@ test('a percentage is within half a hundredth of the exact fraction, however lar
   )
 })
 
-test('a result is refused if it lacks a part, differs from its fraction or is too large to store', (t) => {
+test('a result is rejected if its fraction is incomplete, its value differs from the fraction, or it is too large to store', (t) => {
   const refusedFields = (typed: object) => figureProblems(eighty, {...twoThirds, ...typed}).map(({field}) => field)
   t.deepEqual(refusedFields({value: 666_700}), [])
   t.deepEqual(refusedFields({value: 666_600}), ['value'])

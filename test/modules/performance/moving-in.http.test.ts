@@ -2,7 +2,7 @@ import test from 'ava'
 import {signedAgreement} from '../../support/moving-in/yearly.ts'
 import {newOffice} from '../../support/new-office.ts'
 
-test('the head of HR of a new office enters a signed agreement in five forms, and puts its day right', async (t) => {
+test('the head of HR of a new office enters a signed agreement in five forms, and corrects its date of signature', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
   await start()
   await addUnits()

@@ -5,7 +5,7 @@ import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 const lowered = {...indicators[0], target1: '50', target2: '55', target3: '60', target4: '65', target5: '70'}
 
-/** The treasury's draft, to which HR has cascaded the province's first indicator. */
+/** Sets up a draft agreement of the treasury office, to which HR has cascaded the province's first indicator. */
 async function cascaded(t: ExecutionContext) {
   const office = await agreementOffice(t)
   const {hr, deps, drafted} = office
@@ -24,7 +24,7 @@ async function cascaded(t: ExecutionContext) {
   return {...office, path, cascade, first, deviations: async () => (await pageOf(hr, path)).deviations}
 }
 
-test('HR and the signer see a lowered target beside the target that was asked', async (t) => {
+test('HR and the signer see a target that the agency lowered beside the cascaded target', async (t) => {
   const {hr, head, governor, path, first, deviations, proposed} = await cascaded(t)
   t.deepEqual(await deviations(), [])
   await sent(t, head.client, (await first()).href, {...lowered, version: '1'})
@@ -37,7 +37,7 @@ test('HR and the signer see a lowered target beside the target that was asked', 
   t.regex((await governor.client.getJson(`${await proposed(path)}/print`)).text, line)
 })
 
-test('another weight is shown until HR asks for that weight', async (t) => {
+test('a weight that the agency changed is shown as a deviation until HR cascades the same weight', async (t) => {
   const {head, first, deviations, cascade} = await cascaded(t)
   await sent(t, head.client, (await first()).href, {...indicators[0], weight: '5', version: '1'})
   t.like(await deviations(), [{asked: '40', offered: '5'}])
@@ -54,7 +54,7 @@ test('an indicator that the agency removes is shown as left out, and one that HR
   t.deepEqual(await deviations(), [])
 })
 
-test('a target that a later change lowers for one period is shown', async (t) => {
+test('a period target that a later change to the agreement lowers is shown as a deviation', async (t) => {
   const {hr, head, path, first, deviations, proposed} = await cascaded(t)
   for (const each of indicators.slice(1)) await sent(t, hr.client, `${path}/indicators`, each)
   await proposed(path)

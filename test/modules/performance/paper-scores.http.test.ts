@@ -41,7 +41,7 @@ async function announcedRound(t: ExecutionContext, today?: string) {
   return {...office, upload, preview, filed}
 }
 
-test('scores from a workbook count as told on their day, and nobody waits for a step', async (t) => {
+test('appraisal scores imported from a workbook count as released on the stated date, and leave no step pending', async (t) => {
   const {deps, hr, official, colleague, path, preview, row, filed} = await announcedRound(t)
   const file = await deps.db.selectFrom('official').selectAll().where('id', '=', colleague.id).execute()
   const nationalId = file.map((each) => readableNationalId(deps.keys, each))
@@ -68,7 +68,7 @@ test('scores from a workbook count as told on their day, and nobody waits for a 
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('rows that cannot be taken say why, and the others are taken', async (t) => {
+test('invalid rows of a score workbook are rejected with a reason, and the valid rows are imported', async (t) => {
   const {deps, nobody, hr, id, head, somebody, preview} = await announcedRound(t)
   await somebody(treasury, {firstName: 'มานะ', surname: 'อดทน'})
   await somebody(treasury, {firstName: 'ปิติ', surname: 'รับจ้าง', personnelType: 'พนักงานราชการ'})
@@ -91,7 +91,7 @@ test('rows that cannot be taken say why, and the others are taken', async (t) =>
   t.is((await deps.db.selectFrom('appraisal').select('id').execute()).length, 1)
 })
 
-test('a wrong score, day or person is put right', async (t) => {
+test('an imported score or its date can be corrected, and a score for the wrong person can be withdrawn', async (t) => {
   const {deps, hr, official, path, preview, row, filed} = await announcedRound(t)
   await (await preview(['วีระ ขยันยิ่ง,61.5,,'])).apply()
   await (await preview(['วีระ ขยันยิ่ง,91.5,,'])).apply()
@@ -106,7 +106,7 @@ test('a wrong score, day or person is put right', async (t) => {
   t.is(await filed(), '[]', 'it has left the personnel file')
 })
 
-test('a result replaces a form that is not scored, and stays once a grievance rests on it', async (t) => {
+test('an imported result replaces an unscored appraisal form, and cannot be withdrawn once a grievance is filed against it', async (t) => {
   const {deps, hr, head, official, colleague, path, preview, row} = await announcedRound(t)
   await send(t, hr, `${path}/forms`)
   await doJobs(t, deps)
@@ -124,7 +124,7 @@ test('a result replaces a form that is not scored, and stays once a grievance re
   t.is((await hr.post(`${address}/withdrawal`, {reason: 'ผิดคน'})).status, 409)
 })
 
-test('a round that is not over takes no results, and an agency’s HR does not see the scans of the province', async (t) => {
+test('results cannot be imported before the round ends, and an agency’s HR cannot see the province’s scans', async (t) => {
   const {deps, nobody, id, path, upload} = await announcedRound(t, '2027-01-25')
   t.is((await upload(['วีระ ขยันยิ่ง,80,,'])).status, 409)
   const {cookie} = await person(deps, {
@@ -135,7 +135,7 @@ test('a round that is not over takes no results, and an agency’s HR does not s
   t.is(await markOf(nobody.as(cookie), path), undefined)
 })
 
-test('the workbook and the scan of scores are closed to a sender who has left HR', async (t) => {
+test('the uploader of a score workbook and its scan loses access to both after leaving HR', async (t) => {
   const {deps, nobody, id, preview, row} = await announcedRound(t)
   const officialId = await officialIn(deps, id(treasury), {firstName: 'ผู้ส่ง'})
   const sender = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})

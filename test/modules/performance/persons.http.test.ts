@@ -5,7 +5,7 @@ import {sign} from '../../support/services/paper-office.ts'
 
 const whole = {...indicators[0], weight: '100'}
 
-test('an official gives his own agreement: by sending it he signs, and the head of his agency receives it', async (t) => {
+test('an official signs their personal agreement by submitting it, and the head of their agency is the receiving party', async (t) => {
   const office = await agreementOffice(t)
   const {head, governor, hr, staff, deps, unitId} = office
   const officialId = await officialIn(deps, unitId, {firstName: 'หก'})
@@ -29,7 +29,7 @@ test('an official gives his own agreement: by sending it he signs, and the head 
   t.is((await pageOf(colleague, '/agreements')).total, 0)
 })
 
-test('what a person signed on paper is recorded with the day of his pen, and his head does not sign his own', async (t) => {
+test('a personal agreement signed on paper keeps its date of signature, and a unit head cannot countersign their own agreement', async (t) => {
   const office = await agreementOffice(t)
   const {hr, head} = office
   const fields = {kind: 'agency.person', fiscalYear: '2570', unitId: office.unitId, official: 'สี่ ใจดี'}
@@ -44,7 +44,7 @@ test('what a person signed on paper is recorded with the day of his pen, and his
   t.regex((await pageOf(hr, path)).facts[0].note, /5 มกราคม/)
 })
 
-test('the province’s agreement is signed by the governor, and outside the house by who receives it', async (t) => {
+test('the province’s agreement is signed by the governor, and HR records the signature of the external receiving party', async (t) => {
   const office = await agreementOffice(t)
   const {hr, governor, id} = office
   const fields = {kind: 'public-sector-development.province', fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')}

@@ -47,7 +47,7 @@ test('progress is reported with evidence, scored between the levels, and sent as
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('two who report one result: the second is told, and nothing is lost', async (t) => {
+test('when two users report the same result, the second gets a conflict that shows both values', async (t) => {
   const {head, clerk, signed} = await agreementOffice(t, april)
   const [{href}] = (await pageOf(clerk, await signed())).indicators
   await sent(t, clerk.client, `${href}/results/6`, {value: '82', version: '0'})
@@ -59,7 +59,7 @@ test('two who report one result: the second is told, and nothing is lost', async
   t.is((await clerk.client.get(`${href}/results/7`)).status, 404)
 })
 
-test('whoever answers for an indicator reports it, and finds nothing else of the agreement', async (t) => {
+test('the owner of an indicator can report its results, but cannot open the rest of the agreement', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, staff, deps, unitId} = office
   const officialId = await officialIn(deps, unitId, {firstName: 'ห้า', surname: 'รับผิดชอบ'})
@@ -80,7 +80,7 @@ test('whoever answers for an indicator reports it, and finds nothing else of the
   t.is((await owner.client.post(`${other.href}/results/6`, {value: '1', version: '0'})).status, 404)
 })
 
-test('a change in mid-period leaves what is signed alone until both sides signed it', async (t) => {
+test('a mid-period change does not affect the signed agreement until both parties have signed the change', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head, governor} = office
   const path = await office.signed()
@@ -116,7 +116,7 @@ test('a change in mid-period leaves what is signed alone until both sides signed
   t.is((await pageOf(governor, `${path}/reports/6`)).items.length, 2)
 })
 
-test('a change that one side does not sign can be put right or given up', async (t) => {
+test('a change to an agreement that one party declines to sign can be revised or withdrawn', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head} = office
   const path = await office.signed()

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {agreementOffice, pageOf, sent} from '../../support/performance/agreements.ts'
 
-test('an agreement follows a renaming of its agency only within its year', async (t) => {
+test('an agreement shows its agency’s new name only if the renaming took effect by the end of its fiscal year', async (t) => {
   const {deps, hr, unitId, drafted} = await agreementOffice(t)
   await drafted()
   const naming = {manner: 'change', since: '1/10/2569', version: '1', ministry: 'กระทรวงการคลัง'}

@@ -18,7 +18,9 @@ const provinceName = 'จังหวัดมุกดาหาร'
 const retiring = {firstName: 'เกษม', birthDate: '1967-03-05'}
 const idIn = (path: string) => path.split('/').at(-1) ?? ''
 
-/** August of 2570. The treasury carries the first of the province's three indicators. */
+/**
+ * Sets up an office in August 2570, with the first of the province's three indicators cascaded to the treasury office.
+ */
 async function august(t: ExecutionContext) {
   const office = await resultsOffice(t)
   const {hr, id, deps, measured} = office
@@ -43,7 +45,7 @@ async function august(t: ExecutionContext) {
   return {...office, province, agency, on, renew, drafts, draftOf, post, rowsOf, setOwner}
 }
 
-test('one form drafts all agreements with their formulas and cascade, and only once', async (t) => {
+test('the renewal form drafts all of next year’s agreements with their formulas and cascade, and never drafts one twice', async (t) => {
   const {hr, governor, province, renew, drafts, draftOf, rowsOf, post} = await august(t)
   t.like(await pageOf(hr, '/agreements/renewal'), {address: renewal, act: {total: 2}})
   t.deepEqual(await htmlProblems(await html(hr, renewal)), [])
@@ -73,7 +75,7 @@ test('one form drafts all agreements with their formulas and cascade, and only o
   t.is((await remove()).status, 303, 'and carries nothing')
 })
 
-test('an agency that starts first is linked when the province follows, and an empty draft is filled', async (t) => {
+test('when the province renews after an agency, its empty draft is filled and the agency’s indicators are linked to it', async (t) => {
   const {deps, hr, head, id, province, drafted, renew, drafts, draftOf, rowsOf} = await august(t)
   t.is((await head.client.post(renewal, {ids: idIn(province)})).status, 409)
   await renew(head)
@@ -84,7 +86,7 @@ test('an agency that starts first is linked when the province follows, and an em
   t.like(await rowsOf(await draftOf(treasury)), [{parentId: (await rowsOf(above))[0]!.id}])
 })
 
-test('the baseline is the latest result that was sent, also one that comes in October', async (t) => {
+test('a renewed indicator’s baseline is the latest submitted result, even if it is submitted in October', async (t) => {
   const {hr, agency, signedOnPaper, send, on, renew, draftOf} = await august(t)
   await signedOnPaper(agency)
   await renew()
@@ -106,7 +108,7 @@ test('the baseline is the latest result that was sent, also one that comes in Oc
   t.regex((await second()).baseline, /58.*จำนวนเรื่องที่ยุติ/)
 })
 
-test('whoever retires is no maker or owner of the new year, and his group goes on under its new head', async (t) => {
+test('a retiring official is neither a party nor an indicator owner next year, and their group’s indicators pass to its new head', async (t) => {
   const {hr, deps, id, unitId, staff, agency, measured, drafted, setOwner, renew, drafts, draftOf, rowsOf} =
     await august(t)
   await officialIn(deps, unitId, retiring)
@@ -130,7 +132,7 @@ test('whoever retires is no maker or owner of the new year, and his group goes o
   t.is((await rowsOf(group)).length, 3)
 })
 
-test('a draft that names the former governor takes the new one when it is submitted, or by the same form', async (t) => {
+test('a draft that names the former governor is updated to the new governor on submission or on renewal', async (t) => {
   const {hr, deps, governor, staff, on, renew, draftOf, post} = await august(t)
   await renew()
   await deps.db
@@ -152,7 +154,7 @@ test('a draft that names the former governor takes the new one when it is submit
 })
 
 for (const when of ['before', 'after'])
-  test(`an agency that is merged ${when} the drafting brings its indicators to its successor`, async (t) => {
+  test(`the indicators of an agency that is merged ${when} the renewal are added to its successor's draft`, async (t) => {
     const {hr, id, drafted, merge, renew, draftOf, post} = await august(t)
     const other = await drafted({unitId: id(health)})
     for (const each of indicators) await sent(t, hr.client, `${other}/indicators`, each)
@@ -167,7 +169,7 @@ for (const when of ['before', 'after'])
     else t.is(await draftOf(health), '')
   })
 
-test('a closed agency gets no draft', async (t) => {
+test('the renewal drafts no agreement for a closed agency', async (t) => {
   const {hr, id, measured, renew, drafts} = await august(t)
   const unitId = id('สำนักงานสถิติจังหวัดมุกดาหาร')
   await measured({unitId})
@@ -210,7 +212,7 @@ for (const book of ['own', 'th', 'en'])
     t.regex((await pageOf(hr, draft)).indicators[0].baseline, /2570/)
   })
 
-test('somebody who leaves after the drafting is removed as owner, and his own draft is not signed', async (t) => {
+test('an official who leaves after the renewal is removed as indicator owner, and their personal draft cannot be signed', async (t) => {
   const {hr, deps, unitId, agency, measured, setOwner, renew, draftOf, rowsOf, post} = await august(t)
   const owner = await officialIn(deps, unitId, {firstName: 'มานะ'})
   await setOwner(agency, 'มานะ ใจดี')
@@ -224,7 +226,7 @@ test('somebody who leaves after the drafting is removed as owner, and his own dr
   t.regex((await post(own, 'proposal', {signedOn: '16/8/2570'})).text, /ผู้ทำคำรับรองไม่ได้เป็นบุคลากรในสังกัด/)
 })
 
-test('the draft of an agency whose head retires names nobody, and not the Chief of the Provincial Office', async (t) => {
+test('when an agency’s head retires, its draft leaves the responsible party blank instead of naming the Chief of the Provincial Office', async (t) => {
   const {deps, head, staff, renew, draftOf} = await august(t)
   await staff('head-of-office', 'หัวหน้าสำนักงาน')
   await retires(deps, head, '2027-10-01')
@@ -244,7 +246,7 @@ const setTerm = ({deps}: August, {accountId}: Staff, days: {fromDay?: string; to
 const partiesOf = ({deps}: August, path: string) =>
   deps.db.selectFrom('agreement').selectAll().where('id', '=', idIn(path)).executeTakeFirstOrThrow()
 
-/** Somebody who signs for the head of the treasury. */
+/** Creates a user with a delegation or acting order to sign for the head of the treasury office. */
 async function standIn({deps, staff, unitId}: August, kind: 'delegated' | 'acting-for') {
   const who = await staff('hr-officer', 'นางแทน ทำการ')
   const order = {orderNumber: '1/2570', orderedOn: '2027-08-01', fromDay: '2027-08-01', position: 'นักวิชาการคลัง'}
@@ -281,7 +283,7 @@ test('the outgoing governor does not sign in the name of the incoming one, for e
   for (const each of requests) t.is((await sign(office, incoming, each, {outcome: 'sign'})).status, 303)
 })
 
-test('the first edition names who signed, on screen or on paper', async (t) => {
+test('the first version of an agreement names the actual signer, whether signed on screen or on paper', async (t) => {
   const office = await august(t)
   const {hr, governor, agency, renew, draftOf, post} = office
   await renew()
@@ -295,7 +297,7 @@ test('the first edition names who signed, on screen or on paper', async (t) => {
   t.like((await pageOf(hr, `${draft}/print`)).sides, [{name: 'นายลงนาม ด้วยปากกา'}, {name: 'คลังจังหวัด'}])
 })
 
-test('a vacant post is given neither to a delegate nor to the Chief, also in an older draft', async (t) => {
+test('for a vacant position, neither new nor existing drafts name a delegate or the Chief of the Provincial Office as the responsible party', async (t) => {
   const office = await august(t)
   const {deps, head, agency, staff, renew, draftOf} = office
   await staff('head-of-office', 'หัวหน้าสำนักงาน')
@@ -314,7 +316,7 @@ test('a vacant post is given neither to a delegate nor to the Chief, also in an 
   t.like(await partiesOf(office, draft), {makerName: ''})
 })
 
-test('whoever acts in a vacant post is named as acting, and the next head reports without that title', async (t) => {
+test('a draft names an acting head with the acting title, and the next head’s report omits that title', async (t) => {
   const office = await august(t)
   const {deps, hr, head, agency, unitId, staff, renew, draftOf, signedOnPaper} = office
   await signedOnPaper(agency)
@@ -334,7 +336,7 @@ test('whoever acts in a vacant post is named as acting, and the next head report
 })
 
 for (const way of ['handover', 'renewal'])
-  test(`the successor of an owner gets next year’s indicator by the ${way}`, async (t) => {
+  test(`the ${way} makes a departing owner's successor the owner of next year's indicator`, async (t) => {
     const office = await august(t)
     const {hr, deps, unitId, agency, setOwner, renew, draftOf, rowsOf} = office
     const from = await officialIn(deps, unitId, retiring)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
-test('an agency’s report counts from the day of its letter, until it is reopened', async (t) => {
+test('an agency’s report recorded from paper counts as submitted on the date of its letter, until it is reopened', async (t) => {
   const {deps, hr, head, drafted} = await agreementOffice(t, {today: '2027-04-20'})
   const path = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)

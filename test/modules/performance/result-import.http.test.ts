@@ -1,4 +1,4 @@
-// Results come from the workbooks that agencies keep, and from the template.
+// Tests the import of indicator results from agencies' own workbooks and from the template.
 import test, {type ExecutionContext} from 'ava'
 import {cleanTable} from '../../support/formats/table-forms.ts'
 import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
@@ -33,7 +33,7 @@ test('one workbook with a column for each period gives each period its own resul
   t.like(await applied(lines, 9), [{value: '88 (ร้อยละ)'}])
 })
 
-test('the latest results in the workbook of the dashboard are read', async (t) => {
+test('the latest results can be imported from the workbook that the dashboard exports', async (t) => {
   const {clerk, send, path, applied} = await importing(t)
   await applied(['ตัวชี้วัด,ผล', `${spending},72`, `${cases.name},14`, `${indicators[2]?.name},ได้`])
   await send(clerk, `${path}/reports/6`)
@@ -45,7 +45,7 @@ test('the latest results in the workbook of the dashboard are read', async (t) =
   }
 })
 
-test('the template of one period raises a question in another period', async (t) => {
+test('uploading one period’s template for another period raises a question in the preview', async (t) => {
   const {clerk, path, applied} = await importing(t)
   await applied(['ตัวชี้วัด,ผล', `${spending},72`])
   const address = `${clerk.client.url}${path}/imports/6/template.xlsx`
@@ -69,7 +69,7 @@ test('a table whose rows all name another agency raises a question', async (t) =
   t.like(await preview('สำนักงานสาธารณสุขจังหวัดมุกดาหาร'), {questions: {length: 1}})
 })
 
-test('of rows for several periods, only the row of the period is read', async (t) => {
+test('when a table has rows for several periods, only the row of the chosen period is imported', async (t) => {
   const {applied} = await importing(t)
   const lines = ['ตัวชี้วัด,รอบ,ผล', `${spending},6 เดือน,72`, `${spending},9 เดือน,88`]
   t.like(await applied(lines, 9), [{value: '88 (ร้อยละ)'}])
@@ -82,7 +82,7 @@ test('the preview shows each result and the result that it replaces', async (t) 
   t.like(await preview(['ตัวชี้วัด,ผล', `${spending},75`]), {items: [{figure: '75 (เดิม 72)'}]})
 })
 
-test('the choice of a column for six months is not used for nine', async (t) => {
+test('a column mapping saved for the six-month period is not reused for the nine-month period', async (t) => {
   const {clerk, path} = await importing(t)
   const lines = ['ตัวชี้วัด,ทำได้ 6 เดือน,ทำได้ 9 เดือน', `${spending},72,88`]
   const april = await previewOf(clerk.client, `${path}/imports/6`, lines)
@@ -96,7 +96,7 @@ test('the choice of a column for six months is not used for nine', async (t) => 
   t.regex(july.html, /กำลังนำเข้าข้อมูลของช่วง 1 .*2569 ถึง 30 .*2570 แต่หัวคอลัมน์ระบุว่า “ทำได้ 6 เดือน”/)
 })
 
-test('a name may follow a number, and a value may have the unit of its indicator', async (t) => {
+test('an imported indicator name may be prefixed with a number, and a value may include the indicator’s unit of measure', async (t) => {
   const {preview, applied} = await importing(t)
   const lines = ['ตัวชี้วัด,ผล', `1. ${spending},82`, `ตัวชี้วัดที่ 2 ${cases.name},14 เรื่อง`]
   t.like(await applied(lines), [{value: '82 (ร้อยละ)'}, {value: '14 (เรื่อง)'}])
@@ -117,7 +117,7 @@ test('the template takes a numerator and a denominator, and whichever figure was
   t.like(await applied([headings, `1,${spending},85,,200,250`]), [{value: '85 (ร้อยละ)', basis: null}])
 })
 
-test('parts that are incomplete, contradict the value or have no formula are refused at their column', async (t) => {
+test('a numerator and denominator are rejected at their column if incomplete, inconsistent with the value, or given for an indicator without a formula', async (t) => {
   const {preview} = await importing(t)
   const rows = [`${spending},,206,`, `${spending},90,206,250`, `${spending},,1,0`, `${cases.name},,1,2`]
   const {items} = await preview(['ตัวชี้วัด,ผล,ตัวตั้ง,ตัวหาร', ...rows])

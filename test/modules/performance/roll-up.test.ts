@@ -22,7 +22,7 @@ const carrier = (value: number | null, more: Partial<Carrier> = {}): Carrier => 
 const offered = (indicator: IndicatorTable, carriers: Carrier[]): Partial<Record<RollUp, number | null>> =>
   Object.fromEntries(offersFor(indicator, carriers).map(({rollUp, value}) => [rollUp, value]))
 
-test('sum and means are exact to half a hundredth, in any order, and what is missing never counts as zero', (t) => {
+test('rolled-up sums and means are accurate to half a hundredth in any order, and missing values never count as zero', (t) => {
   const row = fc.record({value: fc.integer({min: -1e13, max: 1e13}), weight: fc.integer({min: 1, max: 10_000})})
   const property = fc.property(fc.array(row, {minLength: 1, maxLength: 30}), (rows) => {
     const carriers = rows.map(({value, weight}) => carrier(value, {weight}))
@@ -43,7 +43,7 @@ test('sum and means are exact to half a hundredth, in any order, and what is mis
   fc.assert(property, {seed: 2570, numRuns: 200})
 })
 
-test('fractions add up by their parts, however the work is divided among agencies', (t) => {
+test('fractions roll up by summing numerators and denominators, however the work is divided among agencies', (t) => {
   const parts = fc.record({numerator: fc.nat(1e9), denominator: fc.integer({min: 1e4, max: 1e9})})
   const property = fc.property(fc.array(parts, {minLength: 1, maxLength: 30}), (rows) => {
     const numerator = rows.reduce((sum, row) => sum + row.numerator, 0)
@@ -58,7 +58,7 @@ test('fractions add up by their parts, however the work is divided among agencie
   fc.assert(property, {seed: 2570, numRuns: 200})
 })
 
-test('what cannot be added up is not offered', (t) => {
+test('no sum is offered for percentages without their fractions, missing values, yes/no indicators or oversized totals', (t) => {
   const rates = [carrier(800_000, {measure: 'ร้อยละ'}), carrier(900_000, {measure: 'ร้อยละ', weight: 3000})]
   t.deepEqual(offered(percent, rates), {mean: 850_000, weighted: 875_000})
   t.deepEqual(offered(share, rates), {mean: 850_000, weighted: 875_000}, 'their parts are not known')

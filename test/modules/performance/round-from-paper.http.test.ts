@@ -19,7 +19,7 @@ test('a round that was announced on paper in time is never shown as late', async
   t.is((await announce({version: String((await row()).version)})).status, 409)
 })
 
-test('an announcement is corrected at any time, and withdrawn until the round has forms', async (t) => {
+test('a round’s announcement can be corrected at any time, but withdrawn only until the round has appraisal forms', async (t) => {
   const {deps, hr, path, announce, row} = await paperRound(t)
   await announce()
   t.is((await sendWithScan(hr, (await markOf(hr, path)).withdraw, {reason: 'ผิดรอบ'}, [])).status, 303)

@@ -5,7 +5,7 @@ import {levelPoints, scoreOf, targetsOnScale, weightedScore} from '#modules/perf
 
 const units = (...values: number[]) => values.map((value) => value * 10_000)
 
-test('a result between two levels has the points between them', (t) => {
+test('a result between two target levels gets an interpolated score, capped at both ends of the scale', (t) => {
   const targets = units(70, 75, 80, 85, 90)
   const scored = {scale: '1-5', direction: 'rising', targets} as const
   t.is(scoreOf({...scored, value: 820_000}), 340_000)
@@ -15,20 +15,20 @@ test('a result between two levels has the points between them', (t) => {
   t.is(scoreOf({...scored, value: null}), 100_000, 'no data')
 })
 
-test('where less is better, less has more points', (t) => {
+test('for an indicator where lower is better, a lower result scores more points', (t) => {
   const scored = {scale: '50-75-100', direction: 'falling', targets: units(30, 20, 15)} as const
   t.is(scoreOf({...scored, value: 250_000}), 6_250_000)
   t.is(scoreOf({...scored, value: 150_000}), 10_000_000)
   t.is(scoreOf({...scored, value: 400_000}), 5_000_000)
 })
 
-test('a yes has the highest points, a no the lowest', (t) => {
+test('a yes/no indicator scores the highest points for yes and the lowest for no', (t) => {
   const scored = {scale: '1-5', direction: 'yes-no', targets: []} as const
   t.is(scoreOf({...scored, value: 10_000}), 500_000)
   t.is(scoreOf({...scored, value: 0}), 100_000)
 })
 
-/** The exact score as a fraction, calculated in another way: the line through both ends of each segment, in BigInt. */
+/** Reference implementation of the score: interpolates linearly between the two nearest targets, using BigInt. */
 function independent(points: readonly number[], targets: number[], value: number, falling: boolean): number {
   const [xs, x] = falling ? [targets.map((at) => -at), -value] : [targets, value]
   if (x <= xs[0]!) return points[0]!
@@ -60,7 +60,7 @@ const agreement = fc.constantFrom('1-5' as const, '50-75-100' as const).chain((s
   return fc.record({scale: fc.constant(scale), indicators: fc.array(indicator, {minLength: 1, maxLength: 12})})
 })
 
-test('every score of any agreement is that of an independent calculation', (t) => {
+test('the scores of randomly generated agreements match an independent calculation', (t) => {
   fc.assert(
     fc.property(agreement, ({scale, indicators}) => {
       const rows = indicators.map(({targets, falling, value, weight}) => {
@@ -78,7 +78,7 @@ test('every score of any agreement is that of an independent calculation', (t) =
   )
 })
 
-test('a number is kept as it was written', (t) => {
+test('decimal numbers are parsed and formatted without losing precision', (t) => {
   t.deepEqual(readDecimal('๙๙.๙๙ %', 2), {ok: true, units: 9999})
   t.deepEqual(readDecimal('-1,234.5', 4), {ok: true, units: -12_345_000})
   t.false(readDecimal('1,23', 4).ok)

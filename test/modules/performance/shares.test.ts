@@ -24,7 +24,7 @@ const house = (claims: Record<string, Claim[]>) => ({
 })
 const all = {from: round.startsOn, to: round.endsOn, rank: 1}
 
-test('an official is assessed by the head of his unit, a head by the one above, the head of an agency by the governor', (t) => {
+test('an official is appraised by their unit head, a unit head by the next head up, and an agency head by the governor', (t) => {
   const place = house({office: [{...all, officialId: 'head'}], group: [{...all, officialId: 'leader'}]})
   const names = (id: string, unit: string) =>
     superiorsOn(place, id, unit, round.startsOn).map((each) => each.officialId ?? each.office)
@@ -34,13 +34,13 @@ test('an official is assessed by the head of his unit, a head by the one above, 
   t.deepEqual(names('somebody', 'other'), ['governor'])
 })
 
-test('who heads a group and the office above it is not his own assessor, nor anybody else’s twice', (t) => {
+test('someone who heads both a group and its parent office is not their own appraiser, and appears once among others’ superiors', (t) => {
   const place = house({office: [{...all, officialId: 'both'}], group: [{...all, officialId: 'both'}]})
   t.deepEqual(superiorsOn(place, 'both', 'group', round.startsOn), [{officialId: null, office: 'governor'}])
   t.is(superiorsOn(place, 'clerk', 'group', round.startsOn).length, 2)
 })
 
-test('while a unit has no head, who comes next signs for that time too', (t) => {
+test('a period in which a unit has no head is assigned to the next head, or to the last head if none follows', (t) => {
   const claims = [
     {from: round.startsOn, to: '2026-11-15', officialId: 'left', rank: 1},
     {from: '2027-01-05', to: round.endsOn, officialId: 'came', rank: 1},
@@ -53,7 +53,7 @@ test('while a unit has no head, who comes next signs for that time too', (t) => 
   t.deepEqual(headSpans([], round), [])
 })
 
-test('people who assess each other in a circle are found, and those who merely lead to it are not', (t) => {
+test('cycle detection finds people who appraise each other in a loop, but not people whose chain only leads into the loop', (t) => {
   const next = new Map([
     ['a', 'b'],
     ['b', 'c'],
@@ -79,7 +79,9 @@ const claim = fc
   })
   .map(({from, length, ...more}) => ({...more, from: dayAt(from), to: dayAt(from + length)}))
 
-/** Finds the assessor of each day separately, without using any of the program's code. */
+/**
+ * Reference implementation: counts working days per unit and appraiser one day at a time, without the code under test.
+ */
 function countedByDay(
   legs: {from: string; to: string; unitId: string; works: boolean}[],
   claims: Record<string, Claim[]>,
@@ -115,7 +117,7 @@ function countedByDay(
   return days
 }
 
-test('shares hold exactly the days somebody worked in each unit under each assessor, counted day by day', (t) => {
+test('appraisal segments match a day-by-day count of the days worked in each unit under each appraiser', (t) => {
   fc.assert(
     fc.property(
       fc.array(leg, {minLength: 1, maxLength: 5}),
@@ -153,7 +155,7 @@ const byHand = (dividend: bigint, divisor: bigint) => {
   return Number(tenths / 10n + (tenths % 10n >= 5n ? 1n : 0n))
 }
 
-test('a form of several shares scores what adding it up by hand gives, for any weights and levels', (t) => {
+test('the score of an appraisal with several segments matches a manual calculation, for any weights and levels', (t) => {
   const item = fc.record({weight: fc.integer({min: 1, max: 100}), score: fc.integer({min: 100, max: 500})})
   const share = fc.record({
     days: fc.integer({min: 1, max: 183}),
@@ -199,7 +201,7 @@ test('a form of several shares scores what adding it up by hand gives, for any w
   )
 })
 
-test('a form has no score while one share of it has none', (t) => {
+test('an appraisal has no score while any of its segments is unscored', (t) => {
   const done = {days: 90, resultsScore: 8000, behaviourScore: 9000}
   const open = {days: 92, resultsScore: 8000, behaviourScore: null}
   t.is(scoresOf([done, open], {resultsWeight: 7000, behaviourWeight: 3000}).score, null)
@@ -213,7 +215,7 @@ test('a form has no score while one share of it has none', (t) => {
   t.is(partScore([]), null)
 })
 
-test('a grade begins at the lower end of its band', (t) => {
+test('a score equal to the lower bound of a band gets that band’s rating', (t) => {
   const bands = [
     {grade: 'ดีเด่น', from: 9000},
     {grade: 'ดีมาก', from: 8000},
@@ -225,7 +227,7 @@ test('a grade begins at the lower end of its band', (t) => {
   )
 })
 
-test('officials have two rounds a fiscal year, government employees one', (t) => {
+test('civil servants have two appraisal rounds per fiscal year, and government employees have one', (t) => {
   t.deepEqual(periodsOf('ข้าราชการ', 2570), [
     {number: 1, startsOn: '2026-10-01', endsOn: '2027-03-31'},
     {number: 2, startsOn: '2027-04-01', endsOn: '2027-09-30'},
@@ -234,7 +236,7 @@ test('officials have two rounds a fiscal year, government employees one', (t) =>
   t.throws(() => periodsOf('ผู้อื่น', 2570))
 })
 
-test('behaviour is judged by what is for all and what is for the type of position, with the level expected there', (t) => {
+test('an official’s competencies are the common ones plus those of the position type, each with the level expected of the position', (t) => {
   const set: Competencies = {forAll: ['บริการที่ดี'], byType: {วิชาการ: ['การคิดวิเคราะห์', 'บริการที่ดี']}}
   t.deepEqual(competenciesOf(set, {positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'}), [
     {name: 'บริการที่ดี', expected: 2},

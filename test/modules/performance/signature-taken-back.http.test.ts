@@ -8,7 +8,7 @@ import {penOf} from '../../support/services/pen.ts'
 const today = '2027-01-25'
 const day = '25/1/2570'
 
-test('a signature under an agreement or an announcement is taken back until something rests on it', async (t) => {
+test('a signature on an agreement or a round’s announcement can be withdrawn until a later step depends on it', async (t) => {
   const {deps, hr, head, governor, id, drafted} = await agreementOffice(t, {today})
   const path = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
@@ -33,7 +33,7 @@ test('a signature under an agreement or an announcement is taken back until some
   t.is(await other.takeBack(), 409)
 })
 
-test('so is one under the control report, a risk plan or a quality report', async (t) => {
+test('a signature on a control report, risk plan or quality report can be withdrawn until a later step depends on it', async (t) => {
   const office = await controlOffice(t, await agreementOffice(t, {today}))
   const {secretary, governor, chief} = office
   async function takenBack(
@@ -69,7 +69,7 @@ test('so is one under the control report, a risk plan or a quality report', asyn
   await takenBack(chief, earlier, 'note', 'sending', {sentLetter: 'มห 2', sentOn: day})
 })
 
-test('a mistyped signature under a change is taken back, which restores the previous targets', async (t) => {
+test('withdrawing a wrongly recorded signature on an agreement change restores the previous targets', async (t) => {
   const {hr, head, governor, signed} = await agreementOffice(t, {today})
   const path = await signed()
   await fill(hr, `${path}/change`, {reason: 'ปรับเป้าหมาย'})

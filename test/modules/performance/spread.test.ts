@@ -14,7 +14,7 @@ test('the mean score is weighted by the number of forms, and each grade has its 
   t.deepEqual(spreadOf([], bands), {count: 0, mean: 0, grades: [0, 0, 0]})
 })
 
-test('the shares of the grades adjoin, add up to 100 % and are each within a hundredth of the exact share', (t) => {
+test('the bar segments of the ratings are contiguous, add up to 100 % and are each within a hundredth of the exact percentage', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(500), {minLength: 1}), (counts) => {
       const total = counts.reduce((sum, count) => sum + count)
@@ -30,7 +30,7 @@ test('the shares of the grades adjoin, add up to 100 % and are each within a hun
   )
 })
 
-test('the chart adds up the scores of each column and keeps the empty columns between', (t) => {
+test('the score histogram sums the counts of each column and includes the empty columns in between', (t) => {
   t.deepEqual(
     columnsOf([
       {from: 8400, count: 1},

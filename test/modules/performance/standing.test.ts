@@ -20,14 +20,14 @@ const result = (indicatorId: string, period: number, score: number, value: numbe
   sentScore: null,
 })
 
-test('a period is awaited from the day after it ends', (t) => {
+test('a reporting period counts as ended from the day after its end date', (t) => {
   t.is(periodEnd(2570, 6), '2027-03-31')
   t.is(endedPeriod([3, 6, 9, 12], 2570, '2026-12-31'), null)
   t.is(endedPeriod([3, 6, 9, 12], 2570, '2027-01-01'), 3)
   t.is(endedPeriod([6, 12], 2570, '2027-10-01'), 12)
 })
 
-test('an indicator stands by what was reported of it last', (t) => {
+test('an indicator’s status and trend follow from its latest reported results', (t) => {
   t.is(standingOf([], null, '1-5'), 'coming')
   t.is(standingOf([], 3, '1-5'), 'awaited')
   t.is(standingOf([result('i', 3, 500_000)], 6, '1-5'), 'awaited', 'of the period before alone')
@@ -39,7 +39,7 @@ test('an indicator stands by what was reported of it last', (t) => {
   t.is(trendOf([result('i', 3, 300_000), result('i', 6, 200_000)]), 'worse')
 })
 
-test('what endangers the score most is what has weight and lacks points, not what is light or not due yet', (t) => {
+test('at-risk indicators are ranked by their weighted missing points, and indicators that are not yet due are left out', (t) => {
   const agreement = {
     id: 'P',
     fiscalYear: 2570,

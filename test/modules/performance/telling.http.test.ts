@@ -8,7 +8,7 @@ import {scored, screeningCommittee} from '../../support/integrity/screening.ts'
 import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../../support/performance/appraisals.ts'
 import {model, typeOver} from '../../support/salary/salary.ts'
 
-test('a round of which some were told says how many, and a screening committee can still be named', async (t) => {
+test('a partly released round shows how many officials were notified, and a screening committee can still be assigned', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, official, colleague, head, otherHead} = office
   const round = await openRound(t, office)
@@ -33,7 +33,7 @@ test('a round of which some were told says how many, and a screening committee c
   t.is((await hr.post(`${round}/screening`, {committeeId, version: '1'})).status, 409, 'everybody knows his result')
 })
 
-test('results that can be told stand on the first page of HR, and lead to their round', async (t) => {
+test('results that are ready for release appear on HR’s home page, with a link to their round', async (t) => {
   const office = await appraisalOffice(t)
   const {hr, official, clerk} = office
   const round = await openRound(t, office)
@@ -47,7 +47,7 @@ test('results that can be told stand on the first page of HR, and lead to their 
   t.is(await tile(hr), undefined)
 })
 
-test('from somebody who is scored a way leads to the next who waits for a score, and so with indicators', async (t) => {
+test('a scored appraisal links the appraiser to the next official who awaits a score', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, head, official, colleague} = office
   await openRound(t, office)
@@ -65,7 +65,7 @@ test('from somebody who is scored a way leads to the next who waits for a score,
   t.is(await following(second.address), null, 'nobody is left')
 })
 
-test('the results of a round lead to the salary round, and the list for an order on pay keeps its address', async (t) => {
+test('a round with released results links to the salary round, and its salary annex can still be downloaded at its URL', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, head, official} = office
   const round = await openRound(t, office)
@@ -94,7 +94,7 @@ test('the results of a round lead to the salary round, and the list for an order
   t.deepEqual(lines, [{officialId: official.id, toSalary: 2_610_000}])
 })
 
-test('the next step of an announced round is its most prominent button, and a lesser one once it is done', async (t) => {
+test('creating the appraisal forms is the primary button of an announced round, and a secondary button afterwards', async (t) => {
   const office = await appraisalOffice(t)
   const round = await openRound(t, office)
   const buttonOf = async (text: string) =>
@@ -108,7 +108,7 @@ test('the next step of an announced round is its most prominent button, and a le
   t.is(await buttonOf('จัดทำแบบประเมิน'), 'btn btn-primary')
 })
 
-test('results that were told in time and released a week later are in time once HR states the date', async (t) => {
+test('results announced on time but released in Mukda a week later meet the deadline once HR corrects the release date', async (t) => {
   const office = await appraisalOffice(t, {today: '2027-06-06'})
   const {deps, hr, official} = office
   const round = await openRound(t, office)

@@ -14,7 +14,10 @@ import {
 
 const typed = {value1: '100', value2: '19', value3: 'yes'}
 
-/** Agencies carry one of the province's indicators, which has verified its own figures before any of them reports. */
+/**
+ * Sets up a province indicator that is cascaded to two agencies. The province's own figures are verified before either
+ * agency reports.
+ */
 async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
   const office = await resultsOffice(t)
   const {hr, step, governor, id, drafted, measured, signedOnPaper, send, deps} = office
@@ -43,7 +46,7 @@ async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
   return {...office, top, report, indicator, reopen, agencySends, assertWarned}
 }
 
-test('a bare percentage switches off neither the signed sum nor the warning', async (t) => {
+test('an agency’s percentage without numerator and denominator disables neither the agreed roll-up nor the outdated-result warning', async (t) => {
   const {hr, top, report, indicator, send, reopen, agencySends, assertWarned} = await verifiedFirst(t, 1, 'sum')
   const issued = await inWord(hr, report)
   for (const page of [top, report, indicator, `${report}/print`]) t.regex(await html(hr, page), /กรอกเอง ไม่ได้รวม/, page)
@@ -65,7 +68,7 @@ test('a bare percentage switches off neither the signed sum nor the warning', as
   await assertWarned(true)
 })
 
-test('a typed figure that differs from an agency’s is asked back, and the paper gives both', async (t) => {
+test('a manually entered result that differs from an agency’s needs confirmation, and the printed report shows both', async (t) => {
   const {hr, report, send, reopen, agencySends, assertWarned} = await verifiedFirst(t, 2)
   await agencySends(0, {value1: '19'})
   await assertWarned(false)
@@ -81,7 +84,7 @@ test('a typed figure that differs from an agency’s is asked back, and the pape
   await assertWarned(false)
 })
 
-test('an agency’s first report outdates a typed answer only if it says otherwise', async (t) => {
+test('an agency’s first report marks the province’s manual yes/no result as outdated only if the two differ', async (t) => {
   const {agencySends, assertWarned} = await verifiedFirst(t, 3)
   await agencySends(0, {value1: 'yes'})
   await assertWarned(false)
@@ -89,7 +92,7 @@ test('an agency’s first report outdates a typed answer only if it says otherwi
   await assertWarned(true)
 })
 
-test('the forms for results offer nothing that the signed way refuses', async (t) => {
+test('the result forms offer only the options that the agreed roll-up method accepts', async (t) => {
   const {hr, report, indicator, reopen, agencySends} = await verifiedFirst(t, 1, 'sum')
   const single = `${indicator}/results/6`
   await reopen(report)
@@ -102,7 +105,7 @@ test('the forms for results offer nothing that the signed way refuses', async (t
   t.is((await hr.client.post(single, {notDue: 'yes', value: '50', version: '1'})).status, 422)
 })
 
-test('a report that its own sender verified says so', async (t) => {
+test('a report verified by its own submitter is marked as self-verified on pages and in the export', async (t) => {
   const {governor, top, report, indicator} = await verifiedFirst(t, 2)
   for (const page of [top, report, `${report}/print`, indicator, dashboard, `${dashboard}/print`, '/overview'])
     t.regex(await html(governor, page), /ตรวจโดยผู้บันทึกเอง|ผู้บันทึกตรวจเอง/, page)
@@ -112,7 +115,7 @@ test('a report that its own sender verified says so', async (t) => {
   )
 })
 
-test('putting off a reported result is asked back, and the score says what it leaves out', async (t) => {
+test('marking a reported result as not yet due needs confirmation, and the score states the excluded weight', async (t) => {
   const {hr, clerk, governor, id, measured, signedOnPaper, send, step} = await resultsOffice(t)
   await signedOnPaper(await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')}))
   const path = await measured()

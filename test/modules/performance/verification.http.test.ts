@@ -6,7 +6,7 @@ import {samples} from '../../support/services/files.ts'
 
 const complete = {value1: '82.37', value2: '22', value3: 'yes'}
 
-test('the governor finds nothing of a report until it is sent, nor after it is returned', async (t) => {
+test('the governor cannot see a report’s content before it is submitted or after it is returned', async (t) => {
   const {hr, clerk, governor, measured, signedOnPaper, step, send, deps} = await resultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
@@ -44,7 +44,7 @@ test('the governor finds nothing of a report until it is sent, nor after it is r
   t.deepEqual(await showing(governor, [...pages, ...trail]), [])
 })
 
-test('a report is a draft, is sent, and is then verified or returned by HR', async (t) => {
+test('a report goes from draft to submitted, and is then verified or returned by HR', async (t) => {
   const {hr, head, clerk, governor, measured, signedOnPaper, step, send} = await resultsOffice(t)
   const report = await signedOnPaper(await measured())
   const state = async () => (await pageOf(clerk, report)).state
@@ -86,7 +86,7 @@ test('nobody in HR verifies the report on an agreement of their own', async (t) 
   t.is(await step(hr, report, 'verification'), 403)
 })
 
-test('a report that an earlier version sent opens with what it had', async (t) => {
+test('a report submitted by an older release of Mukda still shows the same results', async (t) => {
   const {clerk, signed, send, deps} = await resultsOffice(t)
   const report = `${await signed()}/reports/6`
   await postGrid(clerk, report, complete)

@@ -38,7 +38,7 @@ test('a waiting request shows its purpose and date, and the reason field appears
   t.regex((await hr.get(href)).text, /data-shown-if="[^"]+">\s*<label[^>]*for="f-reason"/)
 })
 
-test('an official asks for a certificate with his salary, HR issues it with a number, and it stays as it was', async (t) => {
+test('an official requests a salary certificate, HR issues it with a number, and its content is then frozen', async (t) => {
   const {deps, official, owner, hr, auditor, base} = await house(t)
   t.deepEqual(await htmlProblems((await owner.get(`${base}/certificates/new`)).text), [])
   t.is((await auditor.get(`${base}/certificates/new`)).status, 403)
@@ -98,7 +98,7 @@ test('after HR issues a certificate, the print page offers the next request and 
   t.true((await hr.get(print)).text.includes(`<a class="btn" href="${list}?state`), 'a later visit leads to the list')
 })
 
-test('HR issues one for an official who has no account, never for himself, and refuses with a reason', async (t) => {
+test('HR can request a certificate on an official’s behalf and reject it with a reason, but cannot issue their own', async (t) => {
   const {officer, owner, hr, base} = await house(t)
   const {location} = await hr.post(`${base}/certificates`, {})
   const without = (await hr.getJson(location ?? '')).json()
@@ -115,7 +115,7 @@ test('HR issues one for an official who has no account, never for himself, and r
   t.is((await hr.post(`${list}/${own.id}/issue`, {outcome: 'issue', version: '1'})).status, 403)
 })
 
-test('a mistaken refusal waits again, and a revoked certificate keeps its number and says so', async (t) => {
+test('withdrawing a rejection makes the request pending again, and a revoked certificate keeps its number and is marked as cancelled', async (t) => {
   const {owner, hr, base} = await house(t)
   await owner.post(`${base}/certificates`)
   const [{href, id}] = await waiting(hr)

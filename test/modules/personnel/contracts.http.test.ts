@@ -45,7 +45,7 @@ async function house(t: ExecutionContext) {
 
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])
 
-test('contracts run out by their last day: six months ahead to the day, and those that are over first', async (t) => {
+test('the list of expiring contracts covers exactly the next six months, with expired contracts first', async (t) => {
   const {hr, employed} = await house(t)
   await employed('เกินแล้ว', '2027-01-14')
   await employed('พอดี', addMonths(testDay, 6))
@@ -61,7 +61,7 @@ test('contracts run out by their last day: six months ahead to the day, and thos
   t.regex((await hr.get('/')).text, /ใกล้ครบหรือครบกำหนดแล้ว/)
 })
 
-test('a later contract is the renewal; an order on its way is named', async (t) => {
+test('a contract that has a successor is not listed as expiring, and a pending renewal order is linked', async (t) => {
   const {hr, employed} = await house(t)
   const renewed = await employed('ต่อแล้ว', '2027-03-31')
   await hr.post(`/personnel/officials/${renewed.id}/entries/contract`, {
@@ -80,7 +80,7 @@ test('a later contract is the renewal; an order on its way is named', async (t) 
   t.deepEqual(page.items[0].renewal, {label: 'ร่าง', href: order})
 })
 
-test('who may not know of contracts finds nobody by them; the workbook is the registrars’', async (t) => {
+test('the contract list is empty for users who may not read contracts, and only registrars can export it', async (t) => {
   const {as, employed, unitId} = await house(t)
   await employed('เกินแล้ว', '2027-01-14')
   const auditor = await as('auditor')
@@ -92,7 +92,7 @@ test('who may not know of contracts finds nobody by them; the workbook is the re
   t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
 })
 
-test('the list asks the same number of questions however many contracts there are', async (t) => {
+test('the contract list runs the same number of queries however many contracts there are', async (t) => {
   const {hr, deps, employed} = await house(t)
   await employed('หนึ่ง', '2027-01-14')
   const queries = countQueries(deps)
@@ -108,7 +108,7 @@ test('the list asks the same number of questions however many contracts there ar
   t.is(await asked(), few)
 })
 
-test('the first page counts the contracts that are due in the reader’s units, at once after each change', async (t) => {
+test('the home page counts the expiring contracts in the user’s units, and updates immediately after each change', async (t) => {
   const {hr, as, employed, unitId} = await house(t)
   const officer = await as('hr-officer', unitId)
   const counted = async (client: typeof hr) => {

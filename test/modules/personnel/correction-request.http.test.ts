@@ -32,7 +32,7 @@ async function house(t: ExecutionContext) {
 const requestsOf = async (client: Client) => (await client.getJson(inbox)).json().items
 const formAt = async (client: Client, path: string) => asShown((await client.getJson(path)).json().form)
 
-test('an official asks for another value of an entry; HR finds it filled in, and saving it answers him', async (t) => {
+test('an official’s request to correct an entry pre-fills HR’s form, and saving the form answers the request', async (t) => {
   const {owner, stranger, hr, base} = await house(t)
   await hr.post(`${base}/entries/education`, degree)
   const parts = await owner.get(`${base}/correction-requests/new`)
@@ -71,7 +71,7 @@ test('an official asks for another value of an entry; HR finds it filled in, and
   t.deepEqual(await htmlProblems((await owner.get(base)).text), [])
 })
 
-test('what is missing is asked for with its values; what is personal is corrected in the file', async (t) => {
+test('a correction request can add a missing entry or change personal details in the file', async (t) => {
   const {owner, hr, base} = await house(t)
   await owner.post(`${base}/correction-requests/education`, {...degree, request: 'ยังไม่มีในแฟ้ม'})
   const [missing] = await requestsOf(hr)
@@ -94,7 +94,7 @@ test('what is missing is asked for with its values; what is personal is correcte
   t.is((await requestsOf(hr))[0].ways, null)
 })
 
-test('a request is refused with a reason, once, and by nobody for himself', async (t) => {
+test('a correction request is rejected only with a reason, only once, and never by the requester', async (t) => {
   const {owner, hr, stranger, base, ownOfHr} = await house(t)
   await hr.post(`${ownOfHr}/correction-requests/file`, {request: 'ของตนเอง'})
   const own = (await requestsOf(hr))[0]

@@ -4,7 +4,7 @@ import {correct, officialIn} from '../../support/personnel/official-form.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {retype} from '../../support/retype.ts'
 
-test('the changes of a unit get their true day or are taken back, the latest first', async (t) => {
+test('changes to a unit can be redated or withdrawn, the latest first', async (t) => {
   const {hr, as, treasury, page} = await hrDesk(t)
   const open = async (name: string) =>
     (
@@ -34,7 +34,7 @@ test('the changes of a unit get their true day or are taken back, the latest fir
   t.is((await page(at)).states.length, 1)
 })
 
-test('the abolition of a post gets its true day and is taken back, and then its freezing', async (t) => {
+test('the abolition of a position can be redated and withdrawn, after which its freezing can be withdrawn too', async (t) => {
   const {deps, hr, treasury} = await hrDesk(t)
   await hr.postJson(
     '/personnel/positions',
@@ -53,7 +53,7 @@ test('the abolition of a post gets its true day and is taken back, and then its 
   t.is(await retype(hr, `${at}/mistake`, {manner: 'withdraw'}), 422)
 })
 
-test('the answer to a letter is taken back, and then the letter', async (t) => {
+test('withdrawing an answered OCSC letter first removes its answer, and a second withdrawal removes the letter', async (t) => {
   const {deps, hr} = await hrDesk(t)
   const at = (await hr.post('/personnel/liaison/letters/new', {number: 'นร 1', title: 'สำรวจ', datedOn: '5/1/2570'}))
     .location
@@ -64,7 +64,7 @@ test('the answer to a letter is taken back, and then the letter', async (t) => {
   t.deepEqual(await deps.db.selectFrom('commissionLetter').select('id').execute(), [])
 })
 
-test('a request for a correction that was refused by mistake waits again', async (t) => {
+test('HR can reopen a correction request that was rejected by mistake', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
   const owner = await as({officialId: official.id})
   t.is(await retype(owner, `/personnel/officials/${official.id}/correction-requests/file`, {request: 'ชื่อผิด'}), 303)
@@ -85,7 +85,7 @@ test('a request for a correction that was refused by mistake waits again', async
   })
 })
 
-test('a typed change of pay is withdrawn also behind a later one, but not the first pay nor that of an order', async (t) => {
+test('a manual salary change can be withdrawn even after a later change, but the initial salary and an order’s change cannot', async (t) => {
   const {deps, hr, as, official, inForce, file} = await hrDesk(t)
   const change = (salary: string, salarySince: string) =>
     correct(hr, official.id, {salary, salarySince, salaryManner: 'change'})
@@ -117,7 +117,7 @@ async function withdrawLatest({deps, hr, official}: Desk, table: 'officialPostin
 const posted = {postingManner: 'change', postingSince: '5/1/2570', positionSince: '5/1/2570'}
 const withStatus = (status: string, statusSince = '5/1/2570') => ({status, statusSince, statusManner: 'change'})
 
-test('a withdrawn posting returns the official to his unit, its readers and the search', async (t) => {
+test('withdrawing a posting restores the official’s former unit, its access rights and the search results', async (t) => {
   const desk = await hrDesk(t)
   const {hr, as, official, named, treasury, file} = desk
   const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
@@ -154,7 +154,7 @@ for (const [table, leaving] of [
   ['officialPosting', {...posted, positionNumber: '78'}],
   ['officialStatus', withStatus('พ้นจากราชการ')],
 ] as const)
-  test(`withdrawing an ${table} returns nobody to a post that another has filled`, async (t) => {
+  test(`an ${table} row cannot be withdrawn if that would return the official to a position that someone else now holds`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, hr, official, treasury} = desk
     const positionNumber = official.positionNumber ?? ''
@@ -168,7 +168,7 @@ for (const [table, leaving] of [
     t.is(await withdrawLatest(desk, table), 409)
   })
 
-test('a merger is taken back, and then the moves of its posts and people', async (t) => {
+test('a unit merger can be withdrawn, and then so can the moves of its positions and staff', async (t) => {
   const desk = await hrDesk(t)
   const {deps, hr, official, named, treasury, page, file} = desk
   const at = `/personnel/units/${treasury}`
@@ -188,7 +188,7 @@ test('a merger is taken back, and then the moves of its posts and people', async
   t.like(await file(), {unitId: treasury, positionId: id})
 })
 
-test('only its owner withdraws the certification of a file, and the one before it stays', async (t) => {
+test('only the owner of a personnel file can withdraw its certification, and the previous certification remains', async (t) => {
   const {hr, as, official} = await hrDesk(t)
   const owner = await as({officialId: official.id})
   const base = `/personnel/officials/${official.id}`
@@ -207,7 +207,7 @@ test('only its owner withdraws the certification of a file, and the one before i
 const lostRoles = /สิ้นสุดลงตามรายการซึ่งถูกถอนหรือแก้ไขในภายหลัง/
 
 for (const table of ['officialStatus', 'officialPosting'] as const)
-  test(`HR and the administrator hear of the roles that a withdrawn ${table} cannot give back to an account with a new password`, async (t) => {
+  test(`HR and the administrator are notified of roles that withdrawing an ${table} row cannot restore because the password was reset`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, hr, as, official, named} = desk
     const administrator = await as({roles: ['administrator']})
@@ -241,7 +241,7 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
     t.notRegex((await administrator.get('/')).text, lostRoles)
   })
 
-test('roles that a true suspension ended are not called lost, though another entry is withdrawn', async (t) => {
+test('roles ended by a valid suspension are not reported as lost when an unrelated entry is withdrawn', async (t) => {
   const desk = await hrDesk(t)
   const {deps, as, official} = desk
   let instant = Date.parse('2027-01-15T03:00:00Z')

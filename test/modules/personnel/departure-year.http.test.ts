@@ -14,7 +14,9 @@ type Desk = Awaited<ReturnType<typeof hrDesk>>
 
 const listPath = '/personnel/officials/retirements'
 
-/** Reads the last cell of a row of a generated page, as the page is drawn when the fiscal year 2571 has ended. */
+/**
+ * Reads the number in the last cell of the row with `label`, from a generated page as rendered after fiscal year 2571.
+ */
 async function readCount({deps, province}: Desk, page: string, year: number, label: string) {
   const later = {...deps, clock: {...deps.clock, today: () => '2028-10-05'}}
   const lines = await linesOf({deps: later, province}, page, year)

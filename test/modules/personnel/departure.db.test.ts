@@ -16,7 +16,7 @@ import {hrDesk} from '../../support/personnel/hr-desk.ts'
 
 const days = ['2026-10-01', '2026-10-02', '2026-10-03', '2026-10-04']
 
-test('queries and functions agree on who is out and who has moved, whatever the file records', async (t) => {
+test('SQL queries and in-memory functions agree on who is out of service and who has moved, for any personnel history', async (t) => {
   const {deps, official, named, province} = await hrDesk(t)
   const {db} = deps
   const agency = await db
@@ -83,7 +83,7 @@ test('queries and functions agree on who is out and who has moved, whatever the 
   await t.notThrowsAsync(fc.assert(property, {seed: 2570, numRuns: 60}))
 })
 
-test('a secondment that waits is a move there and back, and does not end his work in the unit', async (t) => {
+test('a future secondment counts as two expected moves, and does not end the official’s service in the home unit', async (t) => {
   const {deps, official, named, treasury, inForce} = await hrDesk(t)
   await inForce(
     {kind: 'second', effectiveOn: '1/3/2570'},

@@ -27,7 +27,7 @@ async function graduate(t: ExecutionContext) {
   return {...desk, address: path, entry: `${path}/entries/education/${entryId}`, caller, exported, assertEducation}
 }
 
-test('a new degree is the education in file and export, and follows when it is corrected or removed', async (t) => {
+test('the education shown in the file and the export follows a degree entry when it is added, corrected or removed', async (t) => {
   const {send, entry, assertEducation} = await graduate(t)
   await assertEducation('ปริญญาโท รป.ม.')
   await send(`${entry}/correction`, {educationLevel: 'doctor', degree: 'ปร.ด.', reason: 'พิมพ์ผิด'})
@@ -36,7 +36,7 @@ test('a new degree is the education in file and export, and follows when it is c
   await assertEducation('ปริญญาตรี')
 })
 
-test('neither the form nor a workbook copies a degree or contradicts it', async (t) => {
+test('neither the edit form nor an import copies a recorded degree into the education field or overrides it', async (t) => {
   const {deps, hr, official, caller, exported, file} = await graduate(t)
   t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
   t.regex((await correct(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามีวุฒิที่สูงกว่า คือ ปริญญาโท รป.ม./)
@@ -50,7 +50,7 @@ test('neither the form nor a workbook copies a degree or contradicts it', async 
   t.is((await file())?.education, 'ปริญญาตรี')
 })
 
-test('DPIS is compared with the highest degree', async (t) => {
+test('a DPIS comparison checks education against the official’s highest degree', async (t) => {
   const {hr, page} = await graduate(t)
   async function differences(education: string) {
     const bytes = Buffer.from(`per_cardno,per_name,per_surname,education\n${idOf(1)},สมชาย,ใจดี,${education}`)
@@ -61,14 +61,14 @@ test('DPIS is compared with the highest degree', async (t) => {
   t.deepEqual([await differences('ปริญญาโท'), await differences('ปริญญาตรี')], [0, 1])
 })
 
-test('the printed record has the education of a file without degrees', async (t) => {
+test('the printed record falls back to the education field when the file has no degree entries', async (t) => {
   const {official, page} = await hrDesk(t)
   t.like((await page(`/personnel/officials/${official.id}/record`)).education, [{what: 'ปริญญาตรี'}])
 })
 
 const degree = (educationLevel: string) => ({details: {educationLevel, degree: 'ก'}})
 
-quick(test)('a degree replaces only what is known to be lower', (t) => {
+quick(test)('a recorded degree replaces the free-text education only if that text is recognised as a lower level', (t) => {
   const cases: [string | null, string][] = [
     [null, 'ปริญญาตรี ก'],
     ['ปวส.', 'ปริญญาตรี ก'],
@@ -84,7 +84,7 @@ quick(test)('a degree replaces only what is known to be lower', (t) => {
   t.is(educationOf('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
 })
 
-quick(test)('whatever was typed, the education that results is stable and fits its field', (t) => {
+quick(test)('for any free-text education, combining it with a degree is idempotent and stays within 255 characters', (t) => {
   const pieces = ['ปริญญา', 'โท', 'ตรี', 'ป.', 'ม.', 'บ.', ' ', '6', 'บัณฑิต', 'ปวช.', 'x', '(', 'ก'.repeat(120)]
   let seed = 98
   const pick = <T>(list: readonly T[]) => {

@@ -40,7 +40,7 @@ async function province(t: ExecutionContext) {
       const rows = inputs.map(([unitId, more]) => positionRow(positionInput(unitId, more), tx.now))
       return addPositions(tx, rows, null)
     })
-  /** From a day on, the official has another post, title or status. */
+  /** Changes the official's position, title or status from a given date. */
   const change = async (id: string, fields: Record<string, string>) => {
     const row = await visibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
@@ -50,7 +50,7 @@ async function province(t: ExecutionContext) {
   return {deps, named, units, caller, client: client.as(cookie), add, change}
 }
 
-test('the table counts posts by unit, kind, type and level, and tells since when nobody holds one', async (t) => {
+test('the establishment table counts positions by unit, staff category, type and level, and shows when each vacancy began', async (t) => {
   const {named, client, add, change, deps} = await province(t)
   const finance = named(treasury).id
   const hospital = named(health).id
@@ -92,7 +92,7 @@ test('the table counts posts by unit, kind, type and level, and tells since when
     t.is((await client.get(`/personnel/establishment${more}`)).status, 200, more)
 })
 
-test('since when a post is vacant, the one query says what the story of its holders says', async (t) => {
+test('the vacancy dates from the establishment query match those calculated from each position’s holders', async (t) => {
   const {named, add, change, deps, caller} = await province(t)
   const finance = named(treasury).id
   const numbers = ['1', '2', '3']
@@ -116,7 +116,7 @@ test('since when a post is vacant, the one query says what the story of its hold
   )
 })
 
-test('the table of sixty units is one query', async (t) => {
+test('the establishment table for sixty units loads in one query', async (t) => {
   const {deps, units, add, caller} = await province(t)
   const sixty = units.slice(0, 60)
   await add(sixty.map(({id}, at) => [id, {number: String(at)}]))
@@ -126,7 +126,7 @@ test('the table of sixty units is one query', async (t) => {
   t.is(queries.count(), 1)
 })
 
-test('a table of no unit there is can be taken away: it is empty, and the trail names a unit there is', async (t) => {
+test('an export filtered by a non-existent unit succeeds, and is recorded in the trail against the province', async (t) => {
   const {client, deps, named} = await province(t)
   for (const list of ['establishment', 'positions'])
     for (const unit of ['x', newId()])

@@ -3,7 +3,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
-test('a new installation tells its administrator all that is left to do, until it is done', async (t) => {
+test('a new installation lists each remaining setup step for the administrator until the step is done', async (t) => {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
   const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)

@@ -4,7 +4,7 @@ import {governorPowerOver} from '#modules/personnel/position/governor-power.ts'
 
 const civil = {kind: 'ข้าราชการ', administration: 'provincial'}
 
-test('the governor orders academic posts up to ชำนาญการพิเศษ and general ones up to อาวุโส of the provincial administration', (t) => {
+test('the governor appoints provincial knowledge workers up to level ชำนาญการพิเศษ and general staff up to level อาวุโส', (t) => {
   const ordered = positionTypes.flatMap((positionType) =>
     levelsOf[positionType]
       .filter((level) => governorPower({...civil, positionType, level})?.appointment === 'orders')
@@ -20,7 +20,7 @@ test('the governor orders academic posts up to ชำนาญการพิเ
   ])
 })
 
-test('of heads of agencies he is asked about their salary increase, of those above he is told', (t) => {
+test('the governor gives an opinion on agency heads’ salary increases, and is only notified for higher positions', (t) => {
   const head = governorPower({...civil, positionType: 'อำนวยการ', level: 'สูง'})
   t.is(head?.appointment, 'told')
   t.is(head?.salary, 'opinion')
@@ -28,14 +28,14 @@ test('of heads of agencies he is asked about their salary increase, of those abo
   t.is(governorPower({...civil, positionType: 'บริหาร', level: 'ต้น'})?.appointment, 'told')
 })
 
-test('central staff are their department’s, employees their agency’s', (t) => {
+test('central staff are appointed by their department, and government employees by their agency', (t) => {
   const academic = {kind: 'ข้าราชการ', positionType: 'วิชาการ', level: 'ชำนาญการ'}
   t.is(governorPower({...academic, administration: 'central'})?.appointment, 'told')
   const employee = {kind: 'พนักงานราชการ', positionType: null, level: null, administration: 'provincial'}
   t.is(governorPower(employee)?.appointment, 'agency')
 })
 
-test('where the administration, the type or the level is not known, nothing is said', (t) => {
+test('the governor’s power is null when the position’s administration, type or level does not determine it', (t) => {
   t.is(governorPower({...civil, administration: null, positionType: 'วิชาการ', level: 'ชำนาญการ'}), null)
   t.is(governorPower({...civil, positionType: 'วิชาการ', level: null}), null)
   t.is(governorPower({...civil, positionType: 'ทั่วไป', level: 'ทักษะพิเศษ'}), null)

@@ -4,7 +4,7 @@ import {headTitle} from '#modules/personnel/position/head-title.ts'
 const post = (title: string, positionType = 'อำนวยการ', positionLevel = 'สูง') => ({title, positionType, positionLevel})
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
-test('the title of a head names the place of his office', (t) => {
+test('a unit head’s title includes the place name of the office', (t) => {
   for (const [unit, title, called] of [
     [treasury, 'คลังจังหวัด', 'คลังจังหวัดมุกดาหาร'],
     [treasury, 'คลังจังหวัดมุกดาหาร', 'คลังจังหวัดมุกดาหาร'],
@@ -20,7 +20,7 @@ test('the title of a head names the place of his office', (t) => {
     t.is(headTitle(unit, [post(title)]), called)
 })
 
-test('the head is the highest who directs, never a deputy, and need not hold a directing post', (t) => {
+test('the head’s title comes from the highest managerial position, never a deputy’s, or else from a position named after the office', (t) => {
   const land = 'สำนักงานที่ดินจังหวัดมุกดาหาร'
   const posts = [post('หัวหน้าฝ่ายทะเบียน', 'อำนวยการ', 'ต้น'), post('รองเจ้าพนักงานที่ดินจังหวัด')]
   t.is(headTitle(land, [...posts, post('เจ้าพนักงานที่ดินจังหวัด')]), 'เจ้าพนักงานที่ดินจังหวัดมุกดาหาร')
@@ -29,7 +29,7 @@ test('the head is the highest who directs, never a deputy, and need not hold a d
   t.is(headTitle(land, posts), null)
 })
 
-test('the heads of the provincial and district administration are known without any post', (t) => {
+test('the titles of the provincial and district administration heads follow from the unit name alone', (t) => {
   t.is(headTitle('ที่ทำการปกครองจังหวัดมุกดาหาร', []), 'ปลัดจังหวัดมุกดาหาร')
   t.is(headTitle('ที่ว่าการอำเภอดอนตาล', [post('นักปกครอง')]), 'นายอำเภอดอนตาล')
   t.is(headTitle('อำเภอคำชะอี', []), 'นายอำเภอคำชะอี')

@@ -32,7 +32,7 @@ type Seen = {reading: {action: string; form: {version: number}; questions: {fiel
 const answer = (client: Client, {reading: {action, form, questions}}: Seen, value: string, more = '') =>
   client.post(action + more, {version: String(form.version), [questions[0]?.field.name ?? '']: value})
 
-test('a word is asked once, known to colleagues next time, and changed or forgotten in the settings', async (t) => {
+test('an unknown value raises one question, whose answer is reused for colleagues and can be changed or deleted in the settings', async (t) => {
   const {id, as, page, send, hr} = await desk(t)
   const first = await send(hr, await unknown())
   t.like(first, {counts: {created: 1, refused: 2}, reading: {questions: {length: 1, 0: {value: 'ตึกสอง', rows: 2}}}})
@@ -51,7 +51,7 @@ test('a word is asked once, known to colleagues next time, and changed or forgot
   t.is((await send(hr, await unknown())).reading.questions.length, 1)
 })
 
-test("an agency's answers hold for it alone, and only the sender answers", async (t) => {
+test('an agency’s saved import choices apply only to that agency, and only the uploader can answer an import’s questions', async (t) => {
   const {id, as, page, send, hr} = await desk(t)
   const clerk = await as('agency-hr-clerk', office)
   const other = await as('agency-hr-clerk', health)
@@ -71,7 +71,7 @@ test("an agency's answers hold for it alone, and only the sender answers", async
   t.is((await send(hr, await unknown())).counts.refused, 2)
 })
 
-test('a second tab neither undoes an answer nor applies what it did not show; after applying nothing is answered', async (t) => {
+test('a stale tab can neither overwrite an answer nor apply the import, and an applied import accepts no answers', async (t) => {
   const {id, page, send, hr} = await desk(t)
   const old = await send(hr, await fileOf([person(1, {unit: 'ตึกสอง'}), person(2, {unit: 'ตึกสาม'}), person(3)]))
   await answer(hr, old, id(office))
@@ -84,7 +84,7 @@ test('a second tab neither undoes an answer nor applies what it did not show; af
   t.is((await page(hr, '/settings/words')).items.length, 1)
 })
 
-test('a file that lacks a heading is read once somebody says which column it is; rows are named with their sheets', async (t) => {
+test('a workbook with a missing heading is read once the user maps the column, and rows are labelled with their sheet', async (t) => {
   const {deps, page, send, hr} = await desk(t)
   const {headings, rows} = await cleanTable(await fileOf([person(1), person(2, {salary: 'x'})]))
   const renamed = headings.map((each) => (each === 'วันบรรจุ' ? 'เริ่มนับอายุงาน' : each))
@@ -112,7 +112,7 @@ test('values that empty cells would delete are counted before anything is writte
   t.like((await importOfficials(deps, caller, emptied, {dryRun: true})).warnings, [{column: 'โทรศัพท์'}])
 })
 
-test('whoever has another duty now no longer reaches the tables he sent', async (t) => {
+test('a user can read their own uploaded tables only in the area of their current role', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const {caller, accountId} = await account(deps, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
@@ -121,7 +121,7 @@ test('whoever has another duty now no longer reaches the tables he sent', async 
   t.deepEqual(['audit', 'personnel'].map(reads), [true, false])
 })
 
-test('a declared column that is left unread in one file is read in the next, and can be taken back', async (t) => {
+test('skipping a recognised column applies only to that upload, and can be undone', async (t) => {
   const {page, send, hr} = await desk(t)
   const bytes = await fileOf([person(1)])
   const sent = await send(hr, bytes)
@@ -134,7 +134,7 @@ test('a declared column that is left unread in one file is read in the next, and
   t.deepEqual((await page(hr, '/settings/words')).items, [])
 })
 
-test('the preview shows the salary of a new official, so that a slip is seen before the import', async (t) => {
+test('the preview shows a new official’s salary, so that a typing error is noticed before the import', async (t) => {
   const {send, hr} = await desk(t)
   const {items} = await send(hr, await fileOf([person(1, {salary: 28_500})]))
   t.like(items[0].figures, [{column: 'เงินเดือน', value: '28,500'}])

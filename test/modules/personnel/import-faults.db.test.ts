@@ -23,13 +23,16 @@ const send = (client: Client, bytes: Uint8Array) =>
 
 const officials = async ({db}: Deps) => (await db.selectFrom('official').select('id').execute()).length
 
-/** Limits by how many pages the embedded database may grow. The largest number lifts the limit. */
+/**
+ * Limits the embedded database to growing by `pages` pages, to simulate a full disk. A very large number lifts the
+ * limit.
+ */
 async function roomFor({db}: Deps, pages: number): Promise<void> {
   const {rows} = await sql<{pageCount: number}>`pragma page_count`.execute(db)
   await sql.raw(`pragma max_page_count = ${(rows[0]?.pageCount ?? 0) + pages}`).execute(db)
 }
 
-test('a full disk refuses an import whole, and it succeeds when there is room', async (t) => {
+test('an import on a full disk fails without writing anything, and succeeds once there is space', async (t) => {
   const {deps} = await clerk(t)
   if (isServer(deps.db)) return t.pass('the room of a server is its own affair')
   const caller = await consoleCaller(deps)
@@ -73,7 +76,7 @@ test('a file over the limit is refused before it is read', async (t) => {
   t.is((await deps.db.selectFrom('import').select('id').execute()).length, 0)
 })
 
-test('a workbook that inflates without end is refused on its page', async (t) => {
+test('a zip bomb is shown as unreadable on the import page', async (t) => {
   const {deps, client} = await clerk(t)
   const relation = (type: string, target: string) =>
     `<Relationships><Relationship Id="r1" Type="x/${type}" Target="${target}"/></Relationships>`
@@ -110,7 +113,7 @@ test('formulas and scripts in cells are text on every page', async (t) => {
   t.like((await client.getJson(location ?? '')).json(), {counts: {created: 1, refused: 2}})
 })
 
-test('two imports of the same new officials at the same moment bring each of them once', async (t) => {
+test('two concurrent imports of the same new officials create each official once', async (t) => {
   const {deps} = await clerk(t)
   const caller = await consoleCaller(deps)
   const bytes = await fileOf(Array.from({length: 300}, (_, at) => person(at)))
@@ -120,7 +123,7 @@ test('two imports of the same new officials at the same moment bring each of the
   t.is(await officials(deps), 300)
 })
 
-test('two imports that change the same officials at the same moment follow one another', async (t) => {
+test('two concurrent imports that change the same officials are applied one after the other', async (t) => {
   const {deps} = await clerk(t)
   const caller = await consoleCaller(deps)
   await transact(deps, caller, (tx) =>

@@ -17,7 +17,9 @@ async function register(t: ExecutionContext, first: string | null = '00-base.xls
   return {deps, bring}
 }
 
-/** What has to be said of a file; of the others nothing is. */
+/**
+ * The warning expected for each fixture workbook, by its number. Workbooks that are not listed must give no warning.
+ */
 const remarks: Record<string, RegExp> = {
   '08': /เดือน\/วัน\/ปี/,
   12: /รวมยอด 1 แถว \(แถวที่ 10\)/,
@@ -35,13 +37,13 @@ const remarks: Record<string, RegExp> = {
 }
 const questions: Record<string, string[]> = {57: ['repeated:nationalId'], 69: ['zero:nationalId']}
 
-test('every form of the personnel workbook gives its right result, and says what is unusual about it', async (t) => {
+test('every variant of the personnel workbook gives the expected counts, warnings and questions', async (t) => {
   const {bring} = await register(t)
   for (const [name, counts] of Object.entries(expected)) {
     const [number = ''] = name.split('-')
     const report = await bring(name)
     t.like(report, counts, name)
-    // the forms use the same names and birthdays again under other ids
+    // Ignores namesake warnings, because the fixtures reuse names and birth dates under other national IDs.
     const said = report.warnings.map(({problem}) => problem).filter((text) => !text.includes('วันเกิดตรงกัน'))
     t.regex(said.join(' '), remarks[number] ?? /^$/, name)
     t.deepEqual(
@@ -58,7 +60,7 @@ for (const name of [
   '40-office-with-line-breaks',
   '11-post-number-with-decimal',
 ])
-  test(`${name} is stored as the clean workbook is`, async (t) => {
+  test(`importing ${name} stores the same data as the clean workbook`, async (t) => {
     const {deps} = await register(t, `${name}.xlsx`)
     const stored = await deps.db.selectFrom('official').selectAll().execute()
     for (const it of JSON.parse(formFile('people.json').toString()))
@@ -76,7 +78,7 @@ for (const name of [
       )
   })
 
-test('staff whom the register does not keep are told so once each', async (t) => {
+test('each row with a staff category that the register does not cover is reported once, as needing no fix', async (t) => {
   const {problems} = await (await register(t)).bring('48-other-kinds-of-staff.xlsx')
   t.deepEqual(
     problems.map(({row, hint}) => [row, hint]),
@@ -84,7 +86,7 @@ test('staff whom the register does not keep are told so once each', async (t) =>
   )
 })
 
-test('an answer says which of two rows counts, and gives an id its first zero back', async (t) => {
+test('answers to import questions choose between duplicate rows and restore a national ID’s leading zero', async (t) => {
   const {bring} = await register(t)
   const twice = (answer: string) =>
     bring('57-person-in-two-offices.xlsx', {dryRun: true, answers: {'repeated:nationalId': answer}})

@@ -13,7 +13,7 @@ import {province} from '../../support/personnel/province.ts'
 
 const many = 1100
 
-/** A register with a file to import, in a database that another process can open. */
+/** Uploads a personnel workbook for import, into a database that another process can open. */
 async function sent(t: ExecutionContext) {
   const url = await freshDatabaseUrl()
   const db = openDatabase(url)
@@ -27,7 +27,7 @@ async function sent(t: ExecutionContext) {
   return {address: url, deps, caller, importId: location?.split('/').at(-1) ?? ''}
 }
 
-/** Another process takes the job and is killed in the middle of it. */
+/** Starts a child process that claims the job of type `kind`, and kills the process mid-job. */
 async function killedDoing(kind: string, address: string, {keys}: Deps): Promise<void> {
   const program = fileURLToPath(new URL('../../support/personnel/killed-import.ts', import.meta.url))
   const told = [keys.field, keys.index, keys.file].map((key) => key.toString('base64url')).join(' ')
@@ -54,7 +54,7 @@ const count = async ({db}: Deps, table: 'official' | 'officialPosting' | 'event'
 const stateOf = async ({db}: Deps, id: string) =>
   (await db.selectFrom('import').select('state').where('id', '=', id).executeTakeFirst())?.state
 
-test('a program killed while it applies an import leaves nothing half-written, and another one finishes', async (t) => {
+test('a process killed while applying an import leaves nothing half-written, and another process finishes the job', async (t) => {
   t.timeout(180_000)
   const {address, deps, caller, importId} = await sent(t)
   await runJobs(deps)
@@ -73,7 +73,7 @@ test('a program killed while it applies an import leaves nothing half-written, a
   t.is(await count(deps, 'event', 'personnel.official.imported'), many)
 })
 
-test('a program killed while it reads a file leaves it to another one, which begins anew', async (t) => {
+test('when a process is killed while reading a workbook, another process restarts the preview', async (t) => {
   t.timeout(180_000)
   const {address, deps, importId} = await sent(t)
   await killedDoing('personnel.preview-import', address, deps)

@@ -142,7 +142,7 @@ async function untrueRows({db, clock}: Deps): Promise<string[]> {
   return wrong
 }
 
-test('whatever is imported and taken back in whatever order, the register is what a simple model says', async (t) => {
+test('after any sequence of imports and undos, the register matches a reference model', async (t) => {
   t.timeout(600_000)
   const run = fc.asyncProperty(fc.array(step, {minLength: 2, maxLength: 8}), async (steps) => {
     const deps = await testDeps(t)
@@ -188,6 +188,6 @@ const ofImport = async (deps: Deps, which: number): Promise<[string, number]> =>
 
 const sorted = <V>(map: Map<number, V>) => [...map].sort(([one], [other]) => one - other)
 
-quick(test)('the ids of this test are those of its numbers', (t) => {
+quick(test)('a generated national ID encodes the test person’s number, as the reference model assumes', (t) => {
   t.is(Number(idOf(3).slice(1, 12)), 3)
 })

@@ -31,7 +31,7 @@ async function house(t: ExecutionContext, first: (at: number) => Person = () => 
 const salaries = async (deps: Awaited<ReturnType<typeof house>>['deps']) =>
   new Set((await deps.db.selectFrom('official').select('salary').execute()).map(({salary}) => salary))
 
-test('a file that moves more officials than the office allows is refused, and points to an order', async (t) => {
+test('an import that changes more officials’ salaries than the configured limit is rejected, with a link to orders', async (t) => {
   const {deps, client, sent} = await house(t)
   const at = await sent(await book(() => ({salary: 26_000})))
   const page = (await client.getJson(at)).json()
@@ -44,7 +44,7 @@ test('a file that moves more officials than the office allows is refused, and po
   t.deepEqual(await salaries(deps), new Set([2_547_000]))
 })
 
-test('as many as are allowed are put right, with the import as their source', async (t) => {
+test('an import that changes exactly as many officials’ salaries as the limit allows is applied', async (t) => {
   const {deps, client, sent} = await house(t)
   const at = await sent(await book((row) => (row === 0 ? {} : {salary: 26_000})))
   const page = (await client.getJson(at)).json()
@@ -54,13 +54,13 @@ test('as many as are allowed are put right, with the import as their source', as
   t.deepEqual(await salaries(deps), new Set([2_547_000, 2_600_000]))
 })
 
-test('blanks filled in and other columns put right move nobody', async (t) => {
+test('filling in blank salaries and changing phone or education do not count towards the limit on moved officials', async (t) => {
   const {client, sent} = await house(t, () => ({salary: null}))
   const at = await sent(await book(() => ({salary: 25_470, phone: '042-111-111', education: 'ปริญญาโท'})))
   t.true((await client.getJson(at)).json().can.apply)
 })
 
-test('the command line tells the same, and writes nothing', async (t) => {
+test('a command-line import over the limit on moved officials is rejected and writes nothing', async (t) => {
   const {deps} = await house(t)
   const bytes = await book(() => ({status: 'ช่วยราชการ'}))
   const caller = await consoleCaller(deps)
@@ -72,7 +72,7 @@ test('the command line tells the same, and writes nothing', async (t) => {
   t.deepEqual(rows, [{status: 'ปฏิบัติราชการ'}])
 })
 
-test('the number is the office’s own', async (t) => {
+test('an office can raise the limit on moved officials with the `imports.movedRows` setting', async (t) => {
   const {deps, client, sent} = await house(t)
   await transact(deps, await consoleCaller(deps), (tx) =>
     changeSetting(tx, 'imports.movedRows', {value: 100, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),

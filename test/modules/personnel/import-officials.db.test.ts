@@ -25,7 +25,7 @@ const counts = ({read, created, changed, unchanged, refused}: Record<string, unk
   refused,
 })
 
-test('the example workbook brings 390 officials, and nothing the second time', async (t) => {
+test('the example workbook creates 390 officials, and a second import changes nothing', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   const caller = await consoleCaller(deps)
@@ -51,7 +51,7 @@ test('the example workbook brings 390 officials, and nothing the second time', a
   t.deepEqual(again.changes, [])
 })
 
-test('who is new stands in the register whole, with his dated rows and one event', async (t) => {
+test('a new official is stored with all fields, dated rows and one trail event', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   t.deepEqual(counts(await register(deps, [person(1)])), {read: 1, created: 1, changed: 0, unchanged: 0, refused: 0})
@@ -86,7 +86,7 @@ test('who is new stands in the register whole, with his dated rows and one event
   t.false(JSON.stringify(history).includes(idOf(1)), 'encrypted fields stand in the trail encrypted')
 })
 
-test('the same person written differently is unchanged', async (t) => {
+test('a row with the same values in different formats counts as unchanged', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   await register(deps, [person(1)])
@@ -104,7 +104,7 @@ test('the same person written differently is unchanged', async (t) => {
   t.deepEqual(counts(await register(deps, [otherwise])), {read: 1, created: 0, changed: 0, unchanged: 1, refused: 0})
 })
 
-test('a change says old and new, makes dated rows from its day, and leaves what was', async (t) => {
+test('a changed row reports old and new values, adds dated rows from the effective date, and keeps the history', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   await register(deps, [person(1), person(2)])
@@ -144,7 +144,7 @@ test('a change says old and new, makes dated rows from its day, and leaves what 
   t.like(event?.payload?.after, {salary: 2700000, positionLevel: 'ชำนาญการพิเศษ'})
 })
 
-test('a column that is not there leaves what is stored, an empty cell clears it', async (t) => {
+test('a missing column keeps the stored value, and an empty cell clears it', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   await register(deps, [person(1)])
@@ -155,7 +155,7 @@ test('a column that is not there leaves what is stored, an empty cell clears it'
   t.like((await officials(deps))[0], {phone: null, salary: null})
 })
 
-test('a required column that is missing refuses the whole file', async (t) => {
+test('a workbook without a required column is rejected entirely', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   const report = await register(
@@ -169,14 +169,14 @@ test('a required column that is missing refuses the whole file', async (t) => {
   t.is((await officials(deps)).length, 0)
 })
 
-test('one bad row is refused, the others are imported', async (t) => {
+test('invalid rows are rejected, and the other rows are imported', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   const people = Array.from({length: 50}, (_, at) => person(at, at % 5 < 2 ? {salary: 'ตามวุฒิ'} : {}))
   t.deepEqual(counts(await register(deps, people)), {read: 50, created: 30, changed: 0, unchanged: 0, refused: 20})
 })
 
-test('two officials in one post are warned of, in the file and in the register', async (t) => {
+test('an import warns when two officials share a position number, within the workbook or with the register', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   const first = await register(deps, [person(1, {positionNumber: '7'}), person(2, {positionNumber: '7'})])
@@ -195,7 +195,7 @@ test('two officials in one post are warned of, in the file and in the register',
   t.like(third, {unchanged: 1, warnings: []})
 })
 
-test('a retirement day that was put right stays until the birth date changes', async (t) => {
+test('a manually corrected retirement date survives imports until the birth date changes', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   await register(deps, [person(1)])
@@ -206,7 +206,7 @@ test('a retirement day that was put right stays until the birth date changes', a
   t.is((await officials(deps))[0]?.retiresOn, '2048-10-01')
 })
 
-test('a clerk imports into the units of his grant, and learns nothing of others', async (t) => {
+test('a clerk can import only into units within their scope, and errors reveal nothing about other units', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const elsewhere = 'สำนักงานพาณิชย์จังหวัดมุกดาหาร'
@@ -230,14 +230,14 @@ test('a clerk imports into the units of his grant, and learns nothing of others'
   t.false(report.problems[1]?.hint.includes('พาณิชย์'), 'no unit beyond his own is named')
 })
 
-test('who may not keep the register imports nothing', async (t) => {
+test('a user without permission to maintain the register cannot import officials', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const {caller} = await account(deps, {roles: ['unit-head'], unitId: id(office)})
   await t.throwsAsync(importOfficials(deps, caller, await fileOf([person(1)])), {message: /forbidden/})
 })
 
-test('nobody changes his own data by a file', async (t) => {
+test('an HR officer cannot change their own record through an import', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   await register(deps, [person(1), person(2)])

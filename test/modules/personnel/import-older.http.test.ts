@@ -41,7 +41,7 @@ async function register(t: ExecutionContext, people = [person(1)]) {
   }
 }
 
-test('an older workbook undoes no salary, promotion or corrected birthday unless that is chosen', async (t) => {
+test('an older workbook does not revert a salary, promotion or corrected birth date unless the user chooses to', async (t) => {
   const {hr, file, change, send, choose, apply} = await register(t)
   await change({salary: '26,000', salaryManner: 'change', salarySince: '1/1/2570'})
   await change({positionLevel: 'ชำนาญการพิเศษ', postingManner: 'change', postingSince: '2/1/2570'})
@@ -59,7 +59,7 @@ test('an older workbook undoes no salary, promotion or corrected birthday unless
   t.like(await send(older), {counts: {changed: 0}, reading: {questions: {length: 3}}})
 })
 
-test('the command line keeps what was changed in the file until its question is answered', async (t) => {
+test('a command-line import keeps a manually corrected value until the question about it is answered', async (t) => {
   const {change, command} = await register(t)
   await change({birthDate: '6/3/2531'})
   const report = await command([person(1)])
@@ -71,7 +71,7 @@ test('the command line keeps what was changed in the file until its question is 
   })
 })
 
-test('going back behind a later workbook is asked, and one answer serves all who have none of their own', async (t) => {
+test('reverting a later import’s values raises questions, and one general answer covers all rows without their own answer', async (t) => {
   const paid = (salary: number) => [1, 2, 3, 4, 5].map((number) => person(number, {salary}))
   const {send, choose, apply} = await register(t, paid(25_000))
   t.is((await apply(await send(...paid(26_000)))).counts.changed, 5)
@@ -83,7 +83,7 @@ test('going back behind a later workbook is asked, and one answer serves all who
   })
 })
 
-test('an implausible salary in a workbook is asked about, and taken only if it is chosen', async (t) => {
+test('an implausible salary in a workbook raises a question, and is imported only if the user confirms it', async (t) => {
   const {file, send, choose, apply} = await register(t)
   const rows = [person(1, {salary: 35_470}), person(2, {salary: 2547}), person(3)]
   const salaries = async () => [(await file(1)).salary, (await file(2)).salary, (await file(3)).salary]
@@ -96,7 +96,7 @@ test('an implausible salary in a workbook is asked about, and taken only if it i
   t.deepEqual(await salaries(), [3_547_000, null, 2_547_000])
 })
 
-test('people in service whom a workbook leaves out are named, but not those of its refused rows', async (t) => {
+test('the preview lists serving officials who are missing from the workbook, but not those whose rows were rejected', async (t) => {
   const {hr, send, command} = await register(t, [person(1), person(2), person(3), person(4, {status: 'พ้นจากราชการ'})])
   const rows = [person(1), person(2, {birthDate: 'ไม่ทราบ'})]
   const name = `นาย${person(3).firstName} ${person(3).surname}`
@@ -109,7 +109,7 @@ test('people in service whom a workbook leaves out are named, but not those of i
   t.is((await send(...rows, person(3))).missing, null)
 })
 
-test('a merged or voided file, or a corrected national id, comes back only if that is chosen', async (t) => {
+test('an import recreates a merged or voided file, or a file under a corrected national ID, only if the user chooses to', async (t) => {
   const people = [1, 2, 3, 4].map((number) => person(number))
   const {hr, file, change, command, send, choose, apply} = await register(t, people)
   await change({nationalId: idOf(9)})

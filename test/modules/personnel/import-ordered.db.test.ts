@@ -46,7 +46,7 @@ async function house(t: ExecutionContext) {
 
 const columnsOf = ({problems}: {problems: {column: string}[]}) => problems.map(({column}) => column)
 
-test('a workbook older than an order brings nobody back to service, and names the order', async (t) => {
+test('an outdated workbook cannot return a resigned official to service, and the error names the order', async (t) => {
   const {deps, hr, send, row, order} = await house(t)
   await order({kind: 'resign', number: '12'})
   const report = await send(person(1), person(2, {phone: '042-111-111'}))
@@ -63,7 +63,7 @@ test('a workbook older than an order brings nobody back to service, and names th
   t.regex(JSON.stringify((await client.getJson(`${at}?view=refused`)).json()), /12\/2570/)
 })
 
-test('who was promoted keeps level, pay and first day; his other cells may still be put right', async (t) => {
+test('an import cannot revert a promotion’s level, salary or start date, but can correct the official’s other fields', async (t) => {
   const {send, row, order} = await house(t)
   await order({kind: 'promote'}, {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: 3_000_000})
   t.deepEqual(columnsOf(await send(person(1))), ['ระดับ', 'เงินเดือน', 'วันที่ดำรงตำแหน่งปัจจุบัน'])
@@ -77,7 +77,7 @@ test('who was promoted keeps level, pay and first day; his other cells may still
   )
 })
 
-test('who is seconded by a secret order stays there, and the order is not named', async (t) => {
+test('an import cannot revert a secondment by secret order, and the error does not name the order', async (t) => {
   const {id, send, row, order} = await house(t)
   await order({kind: 'second', secret: true}, {toUnitId: id(other), untilOn: '2030-01-01'})
   const report = await send(person(1))
@@ -86,7 +86,7 @@ test('who is seconded by a secret order stays there, and the order is not named'
   t.is((await row()).unitId, id(other))
 })
 
-test('a file from the days of a secondment does not bring it back after its end', async (t) => {
+test('a workbook made during a secondment does not restore the secondment after it has ended', async (t) => {
   const {id, send, row, order} = await house(t)
   await order({kind: 'second'}, {toUnitId: id(other), untilOn: '2027-01-11'})
   t.is((await row()).unitId, id(office))
@@ -95,7 +95,7 @@ test('a file from the days of a secondment does not bring it back after its end'
   t.like(await send(person(1, {status: 'ลาศึกษาต่อ'})), {changed: 1})
 })
 
-test('once its order is cancelled, a value may be changed by a file again', async (t) => {
+test('an import can change a value again once the order that set it is cancelled', async (t) => {
   const {send, order} = await house(t)
   const first = await order({kind: 'salary'}, {toSalary: 3_000_000})
   t.like(await send(person(1)), {refused: 1})

@@ -29,7 +29,7 @@ async function hrOffice(t: ExecutionContext): Promise<Office> {
 const sendBytes = async (client: Client, bytes: Uint8Array, name = 'บุคลากร.xlsx') =>
   client.upload('/personnel/imports', {}, {field: 'file', name, bytes})
 
-/** Sends a file and has it read. Returns the address of its page. */
+/** Uploads a workbook and runs its preview job. Returns the path of the import's page. */
 async function previewed({deps, client}: Office, people: Person[], fields = allFields): Promise<string> {
   const sent = await sendBytes(client, await fileOf(people, fields))
   await runJobs(deps)
@@ -50,7 +50,7 @@ const press = async (at: Office, path: string, noun: string) => {
 
 const officials = ({deps}: Office) => deps.db.selectFrom('official').selectAll().orderBy('id').execute()
 
-test('a file is sent, previewed, applied and taken back', async (t) => {
+test('a workbook is uploaded, previewed, applied and undone', async (t) => {
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
   const sent = await sendBytes(
@@ -84,7 +84,7 @@ test('a file is sent, previewed, applied and taken back', async (t) => {
   t.is((await at.client.get(path)).status, 200)
 })
 
-test('the preview shows each row with what becomes of it, and no national id', async (t) => {
+test('the preview shows each row’s outcome and masks national IDs', async (t) => {
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
   const path = await previewed(at, [
@@ -116,7 +116,7 @@ test('the preview shows each row with what becomes of it, and no national id', a
     }
 })
 
-test('rows are found by outcome, by column and by their number, a page at a time', async (t) => {
+test('preview rows can be filtered by outcome, column and row number, and are paginated', async (t) => {
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
   const many = Array.from({length: 120}, (_, each) => person(100 + each))
@@ -152,7 +152,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
   )
 })
 
-test('a preview opens on what would change, not on all that stays as it is', async (t) => {
+test('the preview opens on the tab of changed or rejected rows, and on all rows only if nothing changes', async (t) => {
   const at = await hrOffice(t)
   await at.register([person(1), person(2), person(3)])
   const shown = async (people: Parameters<typeof previewed>[1]) => {
@@ -167,7 +167,7 @@ test('a preview opens on what would change, not on all that stays as it is', asy
   t.deepEqual(await shown(unchanged), [[2, 3], 'ทั้งหมด 2'])
 })
 
-test('somebody who changed an official after the preview is named, and nothing is applied', async (t) => {
+test('if an official was changed after the preview, nothing is applied and the page names who made the change', async (t) => {
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
   const address = await previewed(at, [person(1, {salary: 27_000}), person(2, {salary: 27_500}), person(3)])
@@ -193,7 +193,7 @@ test('somebody who changed an official after the preview is named, and nothing i
   )
 })
 
-test('two people importing the same rows at once: the second is told, and nobody is there twice', async (t) => {
+test('when two users import the same rows, the second sees a conflict and no official is duplicated', async (t) => {
   const at = await hrOffice(t)
   const people = [person(1), person(2)]
   const mine = await previewed(at, people)
@@ -210,7 +210,7 @@ test('two people importing the same rows at once: the second is told, and nobody
   t.is((await at.client.get(path)).status, 404, 'an import is its sender’s own')
 })
 
-test('an import is not taken back over what somebody did later, and says what', async (t) => {
+test('an import cannot be undone after a later change, and the page names the affected row', async (t) => {
   const at = await hrOffice(t)
   const address = await previewed(at, [person(1), person(2)])
   await press(at, address, 'application')
@@ -223,7 +223,7 @@ test('an import is not taken back over what somebody did later, and says what', 
   t.is((await officials(at)).length, 2)
 })
 
-test('an import whose officials have accounts is not taken back', async (t) => {
+test('an import cannot be undone once an official that it created has an account', async (t) => {
   const at = await hrOffice(t)
   const address = await previewed(at, [person(1)])
   await press(at, address, 'application')
@@ -234,7 +234,7 @@ test('an import whose officials have accounts is not taken back', async (t) => {
   t.is((await officials(at)).length, 1)
 })
 
-test('the refused rows come back with their cells and the reasons beside them', async (t) => {
+test('rejected rows can be downloaded with their original cells and the reasons', async (t) => {
   const at = await hrOffice(t)
   const bad = [person(1, {salary: 'ตามวุฒิ'}), person(2), person(3, {surname: null, education: '=1+1'})]
   const path = await previewed(at, bad)
@@ -253,7 +253,7 @@ test('the refused rows come back with their cells and the reasons beside them', 
   )
 })
 
-test('the same form sent twice has one effect', async (t) => {
+test('submitting the upload or apply form twice has only one effect', async (t) => {
   const at = await hrOffice(t)
   const bytes = await fileOf([person(1)])
   const submission = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
@@ -282,7 +282,7 @@ test('the same form sent twice has one effect', async (t) => {
   t.is(again.status, 409)
 })
 
-test('what is no workbook is told so in the form, and nothing of it is kept', async (t) => {
+test('a file that is not a workbook is rejected on the form and is not stored', async (t) => {
   const at = await hrOffice(t)
   const program = Buffer.concat([Buffer.from('MZ'), Buffer.alloc(200)])
   for (const [bytes, name, payload] of [
@@ -299,7 +299,7 @@ test('what is no workbook is told so in the form, and nothing of it is kept', as
   t.is((await at.deps.db.selectFrom('file').select('id').execute()).length, 0)
 })
 
-test('a workbook without a required heading is refused whole, on its page', async (t) => {
+test('a workbook without a required heading is shown as unreadable, with the missing heading named', async (t) => {
   const at = await hrOffice(t)
   const path = await previewed(
     at,
@@ -311,7 +311,7 @@ test('a workbook without a required heading is refused whole, on its page', asyn
   t.regex(html, /ไม่พบหัวคอลัมน์ “หน่วยงาน”/)
 })
 
-test('who may not keep the register sees no imports, and another’s is not there', async (t) => {
+test('imports are closed to non-registrars, and the head of HR can view but not apply another user’s import', async (t) => {
   const at = await hrOffice(t)
   const path = await previewed(at, [person(1)])
   const head = await account(at.deps, {roles: ['unit-head'], unitId: at.unitId})
@@ -325,7 +325,7 @@ test('who may not keep the register sees no imports, and another’s is not ther
   t.is((await client.as(chief.cookie).post(`${path}/application`, {version: '2'})).status, 403)
 })
 
-test('an import is deleted with its file at once when asked, else when its time is over', async (t) => {
+test('an import and its file are deleted immediately on request, or otherwise when they expire', async (t) => {
   const at = await hrOffice(t)
   const rows = async () => (await at.deps.db.selectFrom('importRow').select('sheetRow').execute()).length
   const files = async () => (await at.deps.db.selectFrom('file').select('id').execute()).length
@@ -345,7 +345,7 @@ test('an import is deleted with its file at once when asked, else when its time 
   t.is((await at.client.get(second)).status, 404)
 })
 
-test('nothing of a preview stands readable in the database', async (t) => {
+test('a preview’s rows and file name are not stored in plain text', async (t) => {
   const at = await hrOffice(t)
   await previewed(at, [person(1), person(2, {salary: 'ตามวุฒิ'})])
   const rows = await at.deps.db.selectFrom('importRow').selectAll().execute()
@@ -358,7 +358,7 @@ test('nothing of a preview stands readable in the database', async (t) => {
   t.false(JSON.stringify(imports).includes('บุคลากร'))
 })
 
-test('signing out meanwhile does not stop what was asked for', async (t) => {
+test('a queued import is still applied after the user signs out', async (t) => {
   const at = await hrOffice(t)
   const path = await previewed(at, [person(1)])
   const {version} = await page(at, path)

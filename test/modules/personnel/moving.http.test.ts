@@ -33,7 +33,7 @@ async function desk(t: ExecutionContext) {
   }
 }
 
-test('whoever moves out serves elsewhere in file, lists and certificate, until the order is cancelled', async (t) => {
+test('an official who moves out is shown as serving elsewhere in the file, lists and certificates, until the order is cancelled', async (t) => {
   const {inForce, page, path, status, cancel, hr, official, as, deps} = await desk(t)
   const self = await as({officialId: official.id})
   t.is((await self.post(`${path}/certificates`, {purpose: 'กู้เงิน'})).status, 303)
@@ -57,7 +57,7 @@ test('whoever moves out serves elsewhere in file, lists and certificate, until t
   t.is(await status(), atWork)
 })
 
-test('a move out needs its office, and is followed only by his increase or his return', async (t) => {
+test('a move-out order requires the new office, and can be followed only by a salary increase or a move-in', async (t) => {
   const {draft, enforce, inForce, post} = await desk(t)
   t.is(await enforce(await draft({...out, number: '1'})), 422)
   await inForce(out, {otherOffice})
@@ -68,7 +68,7 @@ test('a move out needs its office, and is followed only by his increase or his r
   t.is(await enforce(await draft({kind: 'move-in', number: '5'}, post)), 422)
 })
 
-test('he returns to the same file with unbroken service, and takes the vacation that he carries', async (t) => {
+test('an official who moves back in keeps the same file, unbroken service and carried-over vacation', async (t) => {
   const {inForce, page, path, post, hasBreak, send, official, as, cancel, status} = await desk(t)
   await inForce({...out, effectiveOn: '1/10/2567'}, {otherOffice})
   t.regex(JSON.stringify((await page(path)).menu), /kind=move-in/)
@@ -86,7 +86,7 @@ test('he returns to the same file with unbroken service, and takes the vacation 
 })
 
 for (const first of [elsewhere, atWork])
-  test(`a newcomer was not here before his move in, if his file began as ${first}`, async (t) => {
+  test(`a newcomer counts as serving elsewhere before the move-in date, if the file was created with status ${first}`, async (t) => {
     const {deps, treasury, inForce, post, status, cancel, send} = await desk(t)
     const {id} = await officialIn(deps, 2, treasury, {status: first, positionSince: back.effectiveOn})
     const path = `/personnel/officials/${id}`
@@ -97,7 +97,7 @@ for (const first of [elsewhere, atWork])
     t.is(await status('', path), first)
   })
 
-test('the paper for the new office has the order and his leave, and says what is not recorded', async (t) => {
+test('the record printed for the new office shows the order and the official’s leave, and marks figures that are not recorded', async (t) => {
   const {deps, official, inForce, hr, page, path, send} = await desk(t)
   const paper = `${path}/record?for=new-office`
   t.is((await hr.get(paper)).status, 404)
@@ -132,13 +132,13 @@ test('a move that was recorded as resignation and reinstatement is reclassified 
   t.true(await hasBreak())
 })
 
-test('what another kind of order says is not reclassified', async (t) => {
+test('a departure by another type of order, such as failed probation, cannot be reclassified as a move', async (t) => {
   const {inForce, exitForm, send} = await desk(t)
   await inForce({...out, kind: 'probation-failed'})
   t.is((await send(await exitForm(), {status: elsewhere, reason: 'ย้าย'})).status, 409)
 })
 
-test('a workbook that says โอนออก of somebody who had left keeps the day of his exit', async (t) => {
+test('importing the status โอนออก (transferred out) for an official who had left keeps the departure date', async (t) => {
   const {deps, hr, treasury, status} = await desk(t)
   const {id} = await officialIn(deps, 2, treasury, {status: left})
   const path = `/personnel/officials/${id}`
@@ -162,7 +162,7 @@ test('a workbook that says โอนออก of somebody who had left keeps the
   ])
 })
 
-test('the paper has the balance of his leave page, and names a request that waits', async (t) => {
+test('the record printed for the new office shows the same balance as the leave page, and lists pending requests', async (t) => {
   const {deps, official, inForce, page, path, send} = await desk(t)
   await send(`/personnel/leave/totals/2026-04-01/officials/${official.id}`, {vacationLeft: '14'})
   await leaveIn(deps, official.id, ['vacation', '2027-01-28', '2027-01-29'], {state: 'waiting'})
@@ -173,7 +173,7 @@ test('the paper has the balance of his leave page, and names a request that wait
   t.regex(facts.at(-1).value, /^ลาพักผ่อน 28 ม.ค./)
 })
 
-test('a move in warns of a held post only until the move out of its holder is issued', async (t) => {
+test('a move-in order warns of an occupied position only until its holder’s move-out order is issued', async (t) => {
   const {deps, treasury, draft, inForce, hr} = await desk(t)
   const {id} = await officialIn(deps, 2, treasury, {status: elsewhere})
   const effectiveOn = '1/10/2570'

@@ -20,7 +20,7 @@ function replayed<T>(rows: readonly {validFrom: Day | null; what: T}[], on: Day)
   return latest?.what
 }
 
-test('who holds a post on a day, worked out from dated rows, is what a plain replay says', (t) => {
+test('a position’s holder on any date, calculated from dated rows, matches a naive scan of the rows', (t) => {
   fc.assert(
     fc.property(
       said(fc.constantFrom('a', 'b', null)),
@@ -46,7 +46,7 @@ test('who holds a post on a day, worked out from dated rows, is what a plain rep
   )
 })
 
-test('a post is vacant since its last holder left it, and nobody says since when where none was ever known', (t) => {
+test('a position is vacant from the date its last holder left, and has no vacancy date if it never had a holder', (t) => {
   const posted = (validFrom: Day | null, positionId: string | null) => ({id: validFrom ?? '', validFrom, positionId})
   const stated = (validFrom: Day | null, status: string) => ({id: validFrom ?? '', validFrom, status})
   const left = holdingsOf('one', [posted(null, 'a')], [stated(null, 'ปฏิบัติราชการ'), stated('2026-10-01', 'พ้นจากราชการ')])

@@ -43,7 +43,7 @@ async function house(t: ExecutionContext) {
   }
 }
 
-test('the record names posts and pay by day with their orders, says what it does not hold and that it is no register', async (t) => {
+test('the printed record lists positions and salaries by date with their orders, and states its omissions and that it is not the legal register', async (t) => {
   const {hr, address: path, pay} = await house(t)
   await pay('2027-01-10', 2_600_000, {number: '4521'})
   const {text} = await hr.get(path)
@@ -56,7 +56,7 @@ test('the record names posts and pay by day with their orders, says what it does
   t.is((await hr.get(`${path}?as=word`)).headers.get('content-type'), wordType)
 })
 
-test('as of a day it says what was true then', async (t) => {
+test('the printed record as of a date shows only what was true on that date', async (t) => {
   const {hr, address: path, pay} = await house(t)
   await pay('2027-01-10', 2_600_000, {number: '4521'})
   const {text} = await hr.get(`${path}?asOf=2027-01-09`)
@@ -65,7 +65,7 @@ test('as of a day it says what was true then', async (t) => {
   t.is((await hr.get(`${path}?asOf=31 เม.ย. 2570`)).status, 200)
 })
 
-test('a secret order is named only to who reads orders', async (t) => {
+test('the number of a secret order is shown only to users who may read orders', async (t) => {
   const {hr, as, address: path, official, pay} = await house(t)
   await pay('2027-01-10', 2_600_000, {number: '4521', secret: true})
   t.regex((await hr.get(path)).text, /4521/)
@@ -76,7 +76,7 @@ test('a secret order is named only to who reads orders', async (t) => {
   t.notRegex(text, /4521/)
 })
 
-test('who may not read all of a file has no record of it to print', async (t) => {
+test('only users who may read the whole personnel file can print its record', async (t) => {
   const {as, address: path, unitId} = await house(t)
   for (const role of ['unit-head', 'auditor', 'committee-secretary'] as const) {
     const client = await as(role, unitId)
@@ -92,7 +92,7 @@ type Told = {on: string; what: string; note: string | null; quiet: string | null
 const storyOf = async (client: Client, path: string): Promise<Told[]> =>
   (await client.getJson(path)).json().timeline.flatMap(({items}: {items: Told[]}) => items)
 
-test('the story of a file says by which order something came, and tells of orders that wrote nothing there', async (t) => {
+test('a file’s timeline names the order behind each change, and shows only the order to users who may not see the change', async (t) => {
   const {hr, as, official, pay, unitId} = await house(t)
   const base = `/personnel/officials/${official.id}`
   await pay('2027-01-10', 2_600_000, {number: '4521'})
@@ -110,7 +110,7 @@ test('the story of a file says by which order something came, and tells of order
   t.false(JSON.stringify(await storyOf(head, `${base}?asOf=2027-01-09`)).includes('4521'))
 })
 
-test('earlier posts and orders keep the name that their unit had on the day', async (t) => {
+test('earlier postings and orders show the name that their unit had at the time', async (t) => {
   const {deps, hr, official, address, unitId} = await house(t)
   const file = `/personnel/officials/${official.id}`
   const line = {officialId: official.id, otherOffice: 'นครพนม'}

@@ -9,7 +9,7 @@ import {correct, officialIn} from '../../support/personnel/official-form.ts'
 const ee = '\u0e40\u0e40'
 const sought = (list: string, q: string) => `/personnel/${list}?${new URLSearchParams({q})}`
 
-test('a form stores clean values, and the name is found with the surname first', async (t) => {
+test('the form normalises invisible characters, Thai digits and mistyped vowels, and search accepts the surname first', async (t) => {
   const {hr, official, file, page} = await hrDesk(t)
   const typed = {
     surname: `\u202a${ee}ก้วดี\u202c`,
@@ -26,7 +26,7 @@ test('a form stores clean values, and the name is found with the surname first',
 })
 
 onBoth(test)(
-  'names that an earlier version stored with slips are found and sorted once their keys are renewed',
+  'names that an older release stored with mistyped vowels are found and sorted once search keys are rebuilt',
   async (t) => {
     const {deps, hr, official, province, treasury, page, file} = await hrDesk(t)
     const other = await officialIn(deps, 2, treasury, {firstName: 'ขวัญ'})
@@ -48,7 +48,7 @@ onBoth(test)(
   },
 )
 
-test('a text without a search key is found in either kind of digits, and with its slips', async (t) => {
+test('text without a search key is found with Thai or Arabic digits, and despite mistyped vowels', async (t) => {
   const {deps, record, page} = await hrDesk(t)
   await record()
   await deps.db

@@ -6,7 +6,7 @@ import {officialIn} from '../../support/personnel/official-form.ts'
 import {office} from '../../support/personnel/personnel-file.ts'
 import {province} from '../../support/personnel/province.ts'
 
-test('an owner certifies his file, hears how often it changed since, and sees who looked', async (t) => {
+test('an official certifies their own file, and sees how many changes followed and who viewed it', async (t) => {
   const deps = await testDeps(t)
   const {id, units} = await province(deps)
   const official = await officialIn(deps, 1, id(office))
@@ -37,7 +37,7 @@ test('an owner certifies his file, hears how often it changed since, and sees wh
   for (const {who} of looks) t.is(who, 'เจ้าหน้าที่บริหารทรัพยากรบุคคล')
 })
 
-test('who looks at a file by duty stands in the trail once a day, whatever part he opens', async (t) => {
+test('work-related access to a personnel file is recorded in the trail once per reader and day, whichever part is opened', async (t) => {
   const deps = await testDeps(t)
   const {id, units} = await province(deps)
   const official = await officialIn(deps, 1, id(office))

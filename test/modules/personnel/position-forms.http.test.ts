@@ -23,7 +23,7 @@ async function desk(t: ExecutionContext) {
   return {...hr, apply, send: (bytes: Uint8Array) => hr.send(imports, bytes)}
 }
 
-test('every form of a table of posts gives its right result, and a number is the same in any writing', async (t) => {
+test('every variant of the positions workbook gives the expected result, and position numbers match in any notation', async (t) => {
   const {send, apply} = await desk(t)
   const good = {wrong: false, total: 5, reading: {questions: {length: 0}}}
   t.like(await send(formFile('82-posts-title-rows.xlsx')), good)
@@ -44,7 +44,7 @@ test('every form of a table of posts gives its right result, and a number is the
   t.regex((await apply(early)).failed, /ส่งไฟล์เพื่อตรวจสอบอีกครั้ง/)
 })
 
-once('offices stand in the title or between the posts, and levels end the titles', async (t) => {
+once('units are read from the sheet title or from section rows, and levels from the end of position titles', async (t) => {
   const {send} = await desk(t)
   const post = (number: number, title: string) => `${number},${title},ข้าราชการ,กระทรวงการคลัง,กรมบัญชีกลาง`
   const lines = [
@@ -65,7 +65,7 @@ once('offices stand in the title or between the posts, and levels end the titles
   t.regex(items[2].unit, /กลุ่มงานอำนวยการ/)
 })
 
-once('the example gives the same posts in every layout and in their mixtures', async (t) => {
+once('the example workbook gives the same positions in every layout and combination of layouts', async (t) => {
   const {send, download, units} = await desk(t)
   const clean = reworded(await download(`${imports}/example.xlsx`), {ชื่อหน่วยงานของท่าน: treasury})
   const posts = async (file: Buffer) => (await send(file)).items.map((each: Item) => ({...each, row: 0, sheet: ''}))
@@ -75,7 +75,7 @@ once('the example gives the same posts in every layout and in their mixtures', a
   for (const table of [clean, await control()]) readsAlikeInMixtures(t, table, positionsForm(units, '2027-01-15'))
 })
 
-once('the pages of a preview go on from sheet to sheet', async (t) => {
+once('a preview’s pagination continues across the workbook’s sheets', async (t) => {
   const {send, page} = await desk(t)
   const {headings, rows} = await control()
   const first = await send(
@@ -84,7 +84,7 @@ once('the pages of a preview go on from sheet to sheet', async (t) => {
   t.like((await page(first.next)).items, {length: 10, 0: {number: '51', row: 22, sheet: 'ชุด 2'}})
 })
 
-test('an unknown heading and an unknown office are asked once and remembered', async (t) => {
+test('an unknown heading and an unknown office each raise one question, and the answers are remembered', async (t) => {
   const {send, answered, id} = await desk(t)
   const file = fileIn(reworded(await control(), {กรม: 'เจ้าของอัตรา', [office]: 'ตึกสอง'}))
   const first = await send(file)
@@ -95,7 +95,7 @@ test('an unknown heading and an unknown office are asked once and remembered', a
   t.like(await send(file), {wrong: false, total: 5})
 })
 
-test('a second tab does not apply a reading that it has not shown, and what is applied is not read again', async (t) => {
+test('a stale tab cannot apply a position import, and an applied import accepts no more answers', async (t) => {
   const {deps, client, send, answer, answered, id} = await desk(t)
   const {headings, rows} = await control()
   const old = await send(
@@ -111,7 +111,7 @@ test('a second tab does not apply a reading that it has not shown, and what is a
   t.is((await deps.db.selectFrom('position').select('id').execute()).length, 4)
 })
 
-test('a preview from before files were kept opens and is applied', async (t) => {
+test('a preview from an older release that did not store the file can still be opened and applied', async (t) => {
   const {deps, send, apply, client} = await desk(t)
   const sent = await send(formFile('80-posts-control.xlsx'))
   const {content} = await deps.db.selectFrom('positionImport').select('content').executeTakeFirstOrThrow()

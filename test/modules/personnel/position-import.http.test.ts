@@ -54,7 +54,7 @@ type Preview = {
   items: {row: number; problems: {column: string; problem: string; todo: string}[]}[]
 }
 
-test('posts of a workbook are looked at, accepted and added once, and their holders hold them', async (t) => {
+test('positions in a workbook are previewed, added only once, and linked to their holders', async (t) => {
   const {deps, named, client, send, numbers} = await office(t)
   const official = await officialIn(deps, named(treasury).id, {positionNumber: '2', positionTitle: 'นักวิชาการคลัง'})
   const sent = await send(await workbook([post(), post({number: '2'}), post({number: '3', unitId: health})]))
@@ -79,7 +79,7 @@ test('posts of a workbook are looked at, accepted and added once, and their hold
   t.true((await client.get(path)).text.includes('นำเข้าแล้ว 3 ตำแหน่ง'))
 })
 
-test('each bad row is told with what to do, and the good ones can be added', async (t) => {
+test('each invalid row is reported with advice, and the valid rows can still be added', async (t) => {
   const {deps, client, send, numbers} = await office(t)
   await send(await workbook([post({number: '9'})])).then(({location}) => client.post(`${location}/application`, {}))
   await runJobs(deps)
@@ -121,7 +121,7 @@ test('each bad row is told with what to do, and the good ones can be added', asy
   t.deepEqual(await numbers(), ['1', '9'])
 })
 
-test('a file without its headings or that is no workbook is refused beside the field', async (t) => {
+test('a file that lacks required headings or is not a workbook is rejected at the upload field', async (t) => {
   const {client, send} = await office(t)
   const answer = await send(await workbook([post()], ['kind', 'number', 'title']))
   t.is(answer.status, 422)
@@ -132,7 +132,7 @@ test('a file without its headings or that is no workbook is refused beside the f
   t.is((await client.get('/personnel/positions/imports')).status, 200)
 })
 
-test('where a number was taken after the look, nothing is added and that is told', async (t) => {
+test('if a position number is taken after the preview, nothing is added and the page reports the failure', async (t) => {
   const {deps, client, send, numbers} = await office(t)
   const first = (await send(await workbook([post({number: '1'}), post({number: '2'})]))).location ?? ''
   const second = (await send(await workbook([post({number: '2'})]))).location ?? ''
@@ -145,7 +145,7 @@ test('where a number was taken after the look, nothing is added and that is told
   t.true(failed?.includes('ส่งไฟล์เพื่อตรวจสอบอีกครั้ง'))
 })
 
-test('an agency adds posts of its own units only, who only reads none, and nobody sees another’s file', async (t) => {
+test('a clerk imports positions only into their own units, a read-only user cannot import, and an upload is private to its uploader', async (t) => {
   const {sign, send, client} = await office(t)
   const clerk = await sign('agency-hr-clerk', health)
   const sent = await send(await workbook([post(), post({number: '2', unitId: health})]), clerk)
@@ -160,7 +160,7 @@ test('an agency adds posts of its own units only, who only reads none, and nobod
   t.is((await send(await workbook([post()]), head)).status, 403)
 })
 
-test('the numbers in the files of officials become posts once their department is named', async (t) => {
+test('positions are created from the numbers in personnel files once the user names their department', async (t) => {
   const {deps, named, client, sign, numbers} = await office(t)
   const held = {positionTitle: 'นักวิชาการคลัง', positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'} as const
   await officialIn(deps, named(treasury).id, {...held, positionNumber: '2'})

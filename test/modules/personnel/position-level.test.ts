@@ -2,7 +2,7 @@ import test from 'ava'
 import {levelsOf, positionTypes} from '#modules/personnel'
 import {levelRank, positionLevels, salaryCeiling, typeOfLevel} from '#modules/personnel/position/position-level.ts'
 
-test('the law knows thirteen levels in four types', (t) => {
+test('there are thirteen position levels across four position types', (t) => {
   t.is(positionTypes.flatMap((type) => levelsOf[type]).length, 13)
   t.is(positionLevels.length, 11)
 })
@@ -12,14 +12,14 @@ test('levels have an order within their type', (t) => {
   t.is(levelRank('ทั่วไป', 'ชำนาญการ'), -1)
 })
 
-test('ต้น and สูง belong to two types, every other level to one', (t) => {
+test('the levels ต้น (primary) and สูง (higher) belong to two position types, and every other level to one', (t) => {
   t.deepEqual(
     positionLevels.filter((level) => typeOfLevel(level) === null),
     ['ต้น', 'สูง'],
   )
 })
 
-test('every level has its ceiling from 1 December 2557, and none before', (t) => {
+test('every level has a salary ceiling from 1 December 2557, and none before', (t) => {
   for (const type of positionTypes) {
     for (const level of levelsOf[type]) {
       t.is(typeof salaryCeiling(type, level, '2014-12-01'), 'number')
@@ -28,7 +28,7 @@ test('every level has its ceiling from 1 December 2557, and none before', (t) =>
   }
 })
 
-test('since 18 October 2559 salaries go on to the extended ceilings', (t) => {
+test('the extended salary ceilings apply from 18 October 2559', (t) => {
   t.is(salaryCeiling('วิชาการ', 'ชำนาญการ', '2016-10-17'), 4_360_000)
   t.is(salaryCeiling('วิชาการ', 'ชำนาญการ', '2016-10-18'), 5_839_000)
   t.deepEqual(

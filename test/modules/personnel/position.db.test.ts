@@ -32,7 +32,7 @@ async function office(t: ExecutionContext) {
   return {deps, named, unitId, act, refused, row, ability: caller.ability}
 }
 
-test('a post gives itself to whoever was written with its number, and to nobody where two departments use it', async (t) => {
+test('a new position is linked to officials with its number, but not across staff categories or departments', async (t) => {
   const {deps, unitId, act, ability, named} = await office(t)
   const holder = await officialIn(deps, unitId, {positionNumber: '1001'})
   const twin = await officialIn(deps, unitId, {
@@ -59,7 +59,7 @@ test('a post gives itself to whoever was written with its number, and to nobody 
   t.like(holding, {officialId: holder, from: '2022-04-01', to: null})
 })
 
-test('a number stands once in a department, and a second one is refused at its field', async (t) => {
+test('a duplicate position number within a department is rejected at its field', async (t) => {
   const {unitId, act, refused} = await office(t)
   await act((tx) => createPosition(tx, {...positionInput(unitId), since: null}))
   t.deepEqual(await refused((tx) => createPosition(tx, {...positionInput(unitId), since: null})), [
@@ -69,7 +69,7 @@ test('a number stands once in a department, and a second one is refused at its f
   ])
 })
 
-test('a change counts from its day and keeps what was before; a correction takes its place', async (t) => {
+test('a change to a position applies from its date and keeps the history, while a correction replaces the value', async (t) => {
   const {deps, unitId, act, refused, row, named} = await office(t)
   const id = await act((tx) => createPosition(tx, {...positionInput(unitId), since: '2020-10-01'}))
   const input = {...positionInput(named(health).id), reason: 'ตัดโอนตำแหน่ง', version: 1}
@@ -106,7 +106,7 @@ test('a post is frozen and released with a reason, and abolished only when nobod
   t.is((await refused((tx) => freezePosition(tx, empty, {...input, version: 2})))[1], 'position.problem.isAbolished')
 })
 
-test('for every role, a list of posts holds those its ability allows one by one, and nobody but a registrar keeps one', async (t) => {
+test('for every role, the position list matches the row-level permission, and only registrars can edit positions', async (t) => {
   const {deps, named, act} = await office(t)
   const units = ['จังหวัดมุกดาหาร', treasury, health, 'หน่วยงานตรวจสอบภายใน'].map((name) => named(name))
   for (const [at, unit] of units.entries())

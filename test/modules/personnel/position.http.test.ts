@@ -33,7 +33,7 @@ type Listed = {
   next: string | null
 }
 
-test('posts are listed as people count, found by number and title, and filtered by whether anybody holds them', async (t) => {
+test('positions are listed in numeric order, searched by number and title, and filtered by occupancy', async (t) => {
   const {deps, named, head, add} = await office(t)
   const holder = await officialIn(deps, named(treasury).id, {positionNumber: '10'})
   for (const number of ['10', '2', '100']) t.is((await add({number})).status, 303)
@@ -68,7 +68,7 @@ test('posts are listed as people count, found by number and title, and filtered 
   t.is(file.status, 200)
 })
 
-test('more posts than a page holds follow one another without a gap', async (t) => {
+test('paging through the position list returns every position in order', async (t) => {
   const {head, add} = await office(t)
   for (let at = 1; at <= 53; at++) await add({number: String(at)})
   const seen: string[] = []
@@ -83,7 +83,7 @@ test('more posts than a page holds follow one another without a gap', async (t) 
   )
 })
 
-test('everything wrong with a post is told at once, beside what was typed', async (t) => {
+test('the position form reports all errors at once, each at its field', async (t) => {
   const {head} = await office(t)
   const answer = await head.post('/personnel/positions', {
     kind: 'ข้าราชการ',
@@ -96,7 +96,7 @@ test('everything wrong with a post is told at once, beside what was typed', asyn
     t.true(answer.text.includes(`#f-${field}`), field)
 })
 
-test('a post is changed, frozen, released and abolished on its pages; an agency’s clerk keeps his own only', async (t) => {
+test('HR can freeze, release and abolish a position, which a unit head can only read and another agency’s clerk cannot see', async (t) => {
   const {head, add, sign, named} = await office(t)
   const location = (await add()).location ?? ''
   const clerk = await sign(['agency-hr-clerk'], health)
@@ -113,7 +113,7 @@ test('a post is changed, frozen, released and abolished on its pages; an agency�
   t.is((await head.get(`${location}/change`)).status, 409, named(treasury).id)
 })
 
-test('what the governor may do stands on the post, and is left open where the administration is not known', async (t) => {
+test('a position’s page shows the governor’s powers, or insufficient data if its administration is unknown', async (t) => {
   const {head, add} = await office(t)
   const known = (await add()).location ?? ''
   const unknown = (await add({number: '2', administration: null})).location ?? ''
@@ -128,7 +128,7 @@ test('the number of a post is corrected', async (t) => {
   t.like((await head.getJson('/personnel/positions')).json().items, [{number: '77'}])
 })
 
-test('a corrected title that would make the official’s post vacant is asked about first', async (t) => {
+test('correcting an official’s position title needs confirmation if it would leave their position vacant', async (t) => {
   const {deps, named, head, add} = await office(t)
   const {title, number} = positionInput('')
   const {id} = await officialByForm(deps, 1, named(treasury).id, {positionNumber: number, positionTitle: title})

@@ -49,7 +49,7 @@ async function register(t: ExecutionContext) {
   }
 }
 
-test('nobody gets the post of another ministry, department or title, and the import says so', async (t) => {
+test('an import warns instead of linking an official to a position of another ministry, department or title', async (t) => {
   const {post, warnings, links} = await register(t)
   await post(office, '111')
   const text = await warnings([
@@ -63,14 +63,14 @@ test('nobody gets the post of another ministry, department or title, and the imp
   t.deepEqual(await links(), [null, own, null])
 })
 
-test('an import tells nothing of a post that its sender may not see', async (t) => {
+test('an import reveals nothing about a position that the uploader may not see', async (t) => {
   const {post, warnings, links, head} = await register(t)
   await post(office, '111')
   t.is(await warnings([row(1, treasury, '111')], (await head(treasury)).caller), '')
   t.deepEqual(await links(), [null])
 })
 
-test('a number is the same however it is written, whichever was stored first', async (t) => {
+test('position numbers match in any notation, whether the position or the official was stored first', async (t) => {
   const {post, official, links} = await register(t)
   for (const number of ['๑๑', '11.0', '0011']) await official(office, number)
   const first = await post(office, '11')
@@ -81,7 +81,7 @@ test('a number is the same however it is written, whichever was stored first', a
   t.like(await t.throwsAsync(post(office, '0012')), {problems: [{message: {key: 'position.problem.numberTaken'}}]})
 })
 
-test('two share a post only within one department and kind of staff', async (t) => {
+test('the shared-position warning applies only within one department and staff category', async (t) => {
   const {warnings} = await register(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null}
   t.is(await warnings([row(1, office, '1'), row(2, treasury, '1'), row(3, office, '1', employee)]), '')
@@ -89,7 +89,7 @@ test('two share a post only within one department and kind of staff', async (t) 
   t.regex(await warnings([row(4, works, '1'), ...districts, row(7, treasury, '01')]), /^4 .*แถวที่ 3.*\n5 .*ในทะเบียน.*$/)
 })
 
-test("the treasury's posts 111 and 116 are not those of the Provincial Office", async (t) => {
+test('treasury officials with numbers 111 and 116 are not linked to the Provincial Office’s positions with those numbers', async (t) => {
   const {post, bring, links} = await register(t)
   for (const number of ['111', '116']) await post(office, number)
   await bring('00-base.xlsx')
@@ -97,7 +97,7 @@ test("the treasury's posts 111 and 116 are not those of the Provincial Office", 
   t.deepEqual(await links(), Array(8).fill(null))
 })
 
-test('a seconded holder keeps his post and shares none with his hosts; under another title he loses it', async (t) => {
+test('a seconded official keeps their position without clashing with the host unit’s numbers, but is unlinked when the title changes', async (t) => {
   const {post, warnings, links} = await register(t)
   const id = await post(office, '5')
   await warnings([row(1, office, '5'), row(2, treasury, '5')])
@@ -107,7 +107,7 @@ test('a seconded holder keeps his post and shares none with his hosts; under ano
   t.deepEqual(await links(), [null, null])
 })
 
-test('the file of an official tells of a shared post only within his department', async (t) => {
+test('a personnel file warns of a shared position number only within the official’s department', async (t) => {
   const {official, client} = await register(t)
   const reader = await client()
   const id = await official(office, '7')

@@ -37,7 +37,7 @@ async function office(t: ExecutionContext) {
 
 const keysOf = (refusal: Refusal | undefined) => refusal?.problems.map(({message}) => message)
 
-test('a post that somebody holds is refused to a second, who is told who holds it; left, it is free', async (t) => {
+test('assigning an occupied position is rejected with the holder’s name, and succeeds once the holder has moved', async (t) => {
   const {deps, named, post, move} = await office(t)
   const holder = await officialIn(deps, named(treasury).id, {positionNumber: '1', firstName: 'สมศรี'})
   const other = await officialIn(deps, named(treasury).id, {positionNumber: '2'})
@@ -60,7 +60,7 @@ test('a frozen or abolished post cannot be filled', async (t) => {
   t.is(keysOf(await t.throwsAsync<Refusal>(move(official, '3')))?.[0]?.key, 'position.problem.abolished')
 })
 
-test('a unit with posts is not closed; merged into another, its posts stand there from that day', async (t) => {
+test('a unit with positions cannot be closed, and a merger moves its positions to the other unit from the merger date', async (t) => {
   const {deps, named, act, post} = await office(t)
   const id = await post('1', labour)
   const unit = named(labour)
@@ -86,7 +86,7 @@ test('a unit with posts is not closed; merged into another, its posts stand ther
   )
 })
 
-test('the file links to the post, says where it stands, and what the governor may do and why', async (t) => {
+test('a personnel file links to its position, names the position’s unit, and shows the governor’s powers with their legal basis', async (t) => {
   const {deps, named, post, move} = await office(t)
   const official = await officialIn(deps, named(treasury).id, {positionNumber: '1'})
   const unknown = await officialIn(deps, named(labour).id, {positionNumber: '2'})

@@ -25,7 +25,7 @@ test('a late evaluation stays late after probation and service end, until its da
   t.deepEqual(await states(deps), [])
 })
 
-test('the last evaluation is followed by the offer of the order with the result, until that order exists', async (t) => {
+test('after the last probation evaluation, HR has a task to draft the result order until that order exists', async (t) => {
   const {deps, id, pass} = await officeWithFile(t, {onProbationSince: '2026-07-20', probationEvaluations: '1'})
   const {id: unitId} = await deps.db
     .selectFrom('unit')
@@ -43,7 +43,7 @@ test('the last evaluation is followed by the offer of the order with the result,
   t.notRegex((await hr.get('/')).text, offer)
 })
 
-test('a dated evaluation follows a corrected first day, and outlasts emptied fields', async (t) => {
+test('a dated evaluation is checked against the corrected probation start, and survives clearing the probation fields', async (t) => {
   const {deps, evaluate, change} = await officeWithFile(t, overdue)
   await evaluate('2026-12-20')
   await change({onProbationSince: '2026-06-10'})
@@ -51,7 +51,7 @@ test('a dated evaluation follows a corrected first day, and outlasts emptied fie
   t.like(await checkedResults({deps}, probationRule), [{state: 'late', dueOn: '2026-12-10'}])
 })
 
-test('an evaluation that was counted after the deadline is undecided until the linked form dates it', async (t) => {
+test('an undated evaluation recorded after the deadline is undecided until its date is entered on the linked form', async (t) => {
   const {deps, owner} = await officeWithFile(t, {...overdue, probationEvaluations: '2'})
   const result = (await checkedResults({deps}, probationRule)).find(({state}) => state === 'undecided')
   const {mend} = (await owner.getJson(`/compliance/results/${result?.id}`)).json()
@@ -60,7 +60,7 @@ test('an evaluation that was counted after the deadline is undecided until the l
   t.deepEqual(await states(deps), ['met', 'due'])
 })
 
-test('an evaluation that was counted before the deadline stays met after later changes', async (t) => {
+test('an undated evaluation recorded before the deadline stays met after later changes', async (t) => {
   const {deps, pass} = await officeWithFile(t, {onProbationSince: '2026-07-15', probationEvaluations: '2'})
   setToday(deps, '2027-02-01')
   await pass('2027-02-01')
@@ -79,7 +79,7 @@ test('leaving the service keeps the breaches that had arisen, and creates none',
   }
 })
 
-test('impossible dates and unexplained corrections are refused, and a withdrawal reopens the duty', async (t) => {
+test('invalid evaluation dates and corrections without a reason are rejected, and removing an evaluation makes it outstanding again', async (t) => {
   const {deps, owner, id, as, evaluate} = await officeWithFile(t, overdue)
   await evaluate('2026-12-01')
   const version = String((await owner.getJson(evaluationPath(id))).json().form.version)

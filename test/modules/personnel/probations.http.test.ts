@@ -70,7 +70,7 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
   t.deepEqual(await htmlProblems(text), [])
 })
 
-test('Today names a few overdue evaluations with their days, counts more, and tells nobody who drafts no orders', async (t) => {
+test('the Today page lists a few overdue evaluations by name, shows a count for more, and hides them from users who cannot draft orders', async (t) => {
   const {hr, as, begun} = await house(t)
   const first = async (client = hr) =>
     (await client.getJson('/'))
@@ -86,7 +86,7 @@ test('Today names a few overdue evaluations with their days, counts more, and te
   t.deepEqual(await first(), [['4', 'เกินกำหนด 4 วัน', `${path}?tab=overdue`]])
 })
 
-test('each extension has its own evaluation, and a probation that is never decided does not stay met', async (t) => {
+test('each probation extension needs its own evaluation, and a probation with no final decision becomes a breach', async (t) => {
   const {hr, deps, begun} = await house(t)
   const {id} = await begun('ขยาย', '2026-03-15', 2)
   const after = async (stage: string, typed: Fields) => {
@@ -108,7 +108,7 @@ test('each extension has its own evaluation, and a probation that is never decid
   t.regex(refused.text, /href="#f-probationExtendedAgain"/)
 })
 
-test('a number the office set moves the day, as it does in the results of the rule', async (t) => {
+test('an office-defined probation length changes the due date in the probation calendar', async (t) => {
   const {hr, begun} = await house(t)
   await begun('ช้า', '2027-01-15')
   t.is((await hr.getJson(path)).json().items[0].last.dueOn, '2027-07-15')
@@ -119,7 +119,7 @@ test('a number the office set moves the day, as it does in the results of the ru
   t.is(item.last.dueOn, '2027-05-15')
 })
 
-test('each unit has its own count, the calendar is narrowed to one, and the workbook holds the same people', async (t) => {
+test('the probation calendar shows counts per unit and can be filtered by unit, and its export matches the filter', async (t) => {
   const {id, as, begun} = await house(t)
   await begun('คลัง', '2026-10-01')
   await begun('แรงงาน', '2026-12-01', 0, {}, labour)
@@ -140,7 +140,7 @@ test('each unit has its own count, the calendar is narrowed to one, and the work
   t.is(rows[1]?.cells[0], 'นายแรงงาน ใจดี')
 })
 
-test('who was evaluated gets the order on his result from the calendar, with his name in it; passed, he leaves it', async (t) => {
+test('the calendar starts a pre-filled result order for a fully evaluated official, who leaves the calendar on passing', async (t) => {
   const {deps, hr, begun} = await house(t)
   const official = await begun('ครบ', '2026-07-01', 2)
   const [item] = (await hr.getJson(path)).json().items
@@ -162,7 +162,7 @@ test('who was evaluated gets the order on his result from the calendar, with his
   t.deepEqual(names((await hr.getJson(path)).json()), [])
 })
 
-test('an order that says more than a name is begun with the form that asks for the rest', async (t) => {
+test('starting an order that needs more details for an official opens the line form with that official selected', async (t) => {
   const {hr, begun} = await house(t)
   const official = await begun('ย้าย', '2026-07-01')
   const head = {kind: 'relocate', subject: 'ย้าย', effectiveOn: '1/2/2570', official: official.id}
@@ -176,7 +176,7 @@ test('an order that says more than a name is begun with the form that asks for t
   )
 })
 
-test('who may not know of somebody’s probation does not find him here', async (t) => {
+test('the probation calendar hides officials whose probation the reader may not see', async (t) => {
   const {as, begun, id} = await house(t)
   await begun('คลัง', '2026-10-01')
   t.deepEqual(names((await (await as('auditor')).client.getJson(path)).json()), [])
@@ -186,7 +186,7 @@ test('who may not know of somebody’s probation does not find him here', async 
   t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
 })
 
-test('the calendar asks the same number of questions however many there are', async (t) => {
+test('the probation calendar runs the same number of queries however many officials it lists', async (t) => {
   const {hr, deps, begun} = await house(t)
   await begun('หนึ่ง', '2026-10-01')
   const queries = countQueries(deps)

@@ -5,7 +5,7 @@ import {officialIn} from '../../support/personnel/official-form.ts'
 
 const born = {birthDate: '5/3/2510'}
 
-test('the list of retirements says who has an order, to those who read orders', async (t) => {
+test('the retirement list shows each official’s retirement order only to users who may read orders', async (t) => {
   const {deps, treasury, inForce, page, as} = await hrDesk(t)
   const {id} = await officialIn(deps, 2, treasury, {...born, firstName: 'กมล'})
   await officialIn(deps, 3, treasury, born)
@@ -18,7 +18,7 @@ test('the list of retirements says who has an order, to those who read orders', 
   t.like((await clerk.getJson(retirementsPath)).json(), {ordered: null, items: [{order: null}]})
 })
 
-test('each cell of the notice names its column, for a phone', async (t) => {
+test('each cell of the retirement notice carries its column label, for small screens', async (t) => {
   const {deps, treasury, hr} = await hrDesk(t)
   await officialIn(deps, 2, treasury, born)
   t.regex((await hr.get(`${retirementsPath}/notice`)).text, /<td data-label="ตำแหน่ง">นักวิชาการเงินและบัญชีชำนาญการ</)

@@ -31,7 +31,7 @@ async function register(t: ExecutionContext) {
 
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name)
 
-quick(test)('a fiscal year holds those whose last day in service lies in it', (t) => {
+quick(test)('a retirement belongs to the fiscal year that contains the last day of service', (t) => {
   const {from, until} = spanOf(2570)
   const within = (day: string) => day >= from && day < until
   t.true(within(retirementDay('1967-10-01', retirementAge)))
@@ -41,7 +41,7 @@ quick(test)('a fiscal year holds those whose last day in service lies in it', (t
   t.deepEqual(yearsFrom('2027-01-15'), [2570, 2571, 2572, 2573, 2574, 2575, 2576, 2577, 2578, 2579])
 })
 
-test('who was born on 1 October leaves that 1 October, who was born a day later a year later', async (t) => {
+test('the list shows an official born on 1 October retiring a year before one born on 2 October', async (t) => {
   const {sign} = await register(t)
   const head = await sign(['hr-head'])
   const first = (await head.getJson('/personnel/officials/retirements?to=2570')).json()
@@ -53,7 +53,7 @@ test('who was born on 1 October leaves that 1 October, who was born a day later 
   t.is((await head.get('/personnel/officials/retirements?from=2571&to=2571')).status, 200)
 })
 
-test('whose day of leaving one may not know, one does not find by it', async (t) => {
+test('the retirement list hides officials whose retirement date the reader may not see', async (t) => {
   const {sign, ids} = await register(t)
   for (const role of ['auditor', 'unit-head'] as const) {
     const reader = await sign([role])
@@ -65,7 +65,7 @@ test('whose day of leaving one may not know, one does not find by it', async (t)
   t.is((await governor.getJson('/personnel/officials/retirements?to=2570')).json().total, 1)
 })
 
-test('the JSON of the first page tells how many leave within a year, and leads everybody to his own file', async (t) => {
+test('the home page JSON links HR to this year’s retirements, and each official to their own file', async (t) => {
   const {sign, ids} = await register(t)
   const tiles = async (client: Awaited<ReturnType<typeof sign>>) => {
     const {text} = await client.getJson('/')
@@ -80,7 +80,7 @@ test('the JSON of the first page tells how many leave within a year, and leads e
   t.is((await (await sign(['hr-head'])).get('/personnel/officials/own')).status, 404)
 })
 
-test('ten years lie side by side, by kind, rank and unit, and lead to the names of each', async (t) => {
+test('the retirement chart shows ten years by staff category, level or unit, and links each year to its names', async (t) => {
   const {sign} = await register(t)
   const head = await sign(['hr-head'])
   const page = (await head.getJson('/personnel/officials/retirements')).json()
@@ -102,7 +102,7 @@ test('ten years lie side by side, by kind, rank and unit, and lead to the names 
   t.is((await head.getJson('/personnel/officials/retirements?from=2580&to=2500&unit=x')).json().total, 0)
 })
 
-test('filters narrow list, chart, paper and workbook alike; only registrars take the workbook away', async (t) => {
+test('filters apply equally to the list, chart, printout and export, and only registrars can export', async (t) => {
   const {sign, deps} = await register(t)
   const head = await sign(['hr-head'])
   const path = '/personnel/officials/retirements'
@@ -127,14 +127,15 @@ test('filters narrow list, chart, paper and workbook alike; only registrars take
 })
 
 quick(test)(
-  'whoever is born on 1 October or before leaves with his fiscal year, the next day’s child a year later',
+  'officials born on or before 1 October retire with that year’s fiscal year, and those born later with the next',
   (t) => {
     fc.assert(
       fc.property(fc.integer({min: 0, max: 20_000}), (days) => {
         const birthDate = addDays('1950-01-01', days)
         const [year = 0, month = 0, day = 0] = birthDate.split('-').map(Number)
         const early = month < 10 || (month === 10 && day === 1)
-        // calculated independently: 30 September of the fiscal year in which the 60th year is completed
+        // Calculated independently: service ends on 30 September of the fiscal year in which the official completes 60
+        // years.
         return yearOfLeaving(retirementDay(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
       }),
     )
@@ -143,7 +144,7 @@ quick(test)(
   },
 )
 
-test('the list asks the same number of questions however many leave', async (t) => {
+test('the retirement list runs the same number of queries however many officials retire', async (t) => {
   const {sign, deps, treasuryId} = await register(t)
   const head = await sign(['hr-head'])
   const asked = async () => {
@@ -160,7 +161,7 @@ test('the list asks the same number of questions however many leave', async (t) 
   t.is(await asked(), few)
 })
 
-test('the notice of a fiscal year names everybody who leaves at its end, and cites the law for officials alone', async (t) => {
+test('a fiscal year’s retirement notice names everyone who retires at its end, and cites the law only for civil servants', async (t) => {
   const {deps, sign, treasuryId} = await register(t)
   await officialIn(deps, treasuryId, {
     firstName: 'สี่',

@@ -19,7 +19,7 @@ const statistics = '/personnel/statistics'
 
 const listed = async (client: Client, query: string) => rowsOf((await client.getJson(`${lists}?${query}`)).json())
 
-/** A browser that asks for a roster is sent to the staff list. */
+/** Requests a roster as a browser does, following the redirect to the staff list. */
 const inBrowser = async (client: Client, path: string) => client.get((await client.get(path)).location ?? '')
 
 async function workbook({url, cookie}: Client, path: string) {
@@ -54,7 +54,7 @@ test('a list has the chosen columns, and is filtered by age, service and retirem
   t.deepEqual(await pageProblems(await inBrowser(hr, `${lists}?ageFrom=55`)), [])
 })
 
-test('the age in a list is that of the calendar, on any day', async (t) => {
+test('the age column matches a calendar calculation on any as-of date', async (t) => {
   const {hr, add} = await rosterOffice(t)
   const born = ['1980-02-29', '1975-10-01', '1985-12-31']
   for (const [at, birthDate] of born.entries()) await add(`${'กขค'[at]}มล`, {birthDate})
@@ -71,7 +71,7 @@ test('the age in a list is that of the calendar, on any day', async (t) => {
   await fc.assert(ages, {numRuns: 25, seed: 48, examples: [[44], [45], [409], [410]]})
 })
 
-test('time out of service is no service, and a past day has its own salary and people', async (t) => {
+test('years of service exclude breaks, and a list as of a past date shows that date’s salaries and staff', async (t) => {
   const {hr, add} = await rosterOffice(t)
   const {id} = await add('กมล', {enteredOn: '1/10/2555'})
   await correct(hr, id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2566'})
@@ -86,7 +86,7 @@ test('time out of service is no service, and a past day has its own salary and p
   t.is((await listed(hr, 'asOf=1/10/2591')).length, 0, 'he has retired by then')
 })
 
-test('national id and salary come only when chosen, and each look is recorded with its columns', async (t) => {
+test('national ID and salary appear only when their columns are chosen, and each such view is recorded in the trail', async (t) => {
   const {deps, hr, add} = await rosterOffice(t)
   await add('กมล')
   for (const text of [(await inBrowser(hr, lists)).text, await workbook(hr, `${lists}/export.xlsx`)])
@@ -100,7 +100,7 @@ test('national id and salary come only when chosen, and each look is recorded wi
   t.is((await looks.execute()).length, 2)
 })
 
-test('a column that the reader may not read is neither offered nor shown, and filters tell nothing of it', async (t) => {
+test('a column that the reader may not read is neither offered nor shown, and cannot be inferred through filters', async (t) => {
   const {as, add, own, other} = await rosterOffice(t)
   const head = await add('กมล')
   const colleague = await add('ขจร')
@@ -129,7 +129,7 @@ test('the governor cannot find a birthday by asking for ages day by day', async 
   t.regex((await governor.get(statistics)).text, /อายุ ณ วันที่ 1 ตุลาคม ซึ่งเป็นวันเริ่มปีงบประมาณ/)
 })
 
-test('a choice is kept under a name for its owner alone, replaced and deleted', async (t) => {
+test('a saved list is private to its owner, is replaced when saved under the same name, and can be deleted', async (t) => {
   const {hr, as} = await rosterOffice(t)
   const saved = async (client: Client) => (await client.getJson(lists)).json().saved
   t.is((await hr.post(`${lists}/choice`, {columns: ['age', 'sex']})).location, `${lists}?columns=age%2Csex`)
@@ -145,7 +145,7 @@ test('a choice is kept under a name for its owner alone, replaced and deleted', 
   t.deepEqual(await saved(hr), [])
 })
 
-test('a wrong choice is told whole, at its fields, with what was typed', async (t) => {
+test('invalid list options are all reported at their fields, and the form keeps the input', async (t) => {
   const {hr} = await rosterOffice(t)
   const sent = await hr.post(`${lists}/choice`, {ageFrom: '50', ageTo: '40', serviceTo: 'มาก', asOf: '31/2/2569'})
   t.is(sent.status, 422)
@@ -158,7 +158,7 @@ test('a wrong choice is told whole, at its fields, with what was typed', async (
   t.deepEqual(await listed(hr, 'agency=nowhere&after=%00'), [])
 })
 
-test('statistics keep not recorded apart from none, and each figure leads to those whom it counts', async (t) => {
+test('statistics distinguish not recorded from none, and each count links to the officials that it counts', async (t) => {
   const {hr, add, other} = await rosterOffice(t)
   await add('กมล', {title: 'ว่าที่ร้อยตรี', education: ''})
   await add('ขวัญ', {title: 'นางสาว', education: 'ศศ.ม.', birthDate: '15/1/2515'}, other)
@@ -183,7 +183,7 @@ test('statistics keep not recorded apart from none, and each figure leads to tho
   t.deepEqual(await pageProblems(await hr.get(statistics)), [])
 })
 
-test('a list longer than one reading is counted whole, and its pages neither skip nor repeat', async (t) => {
+test('a list longer than one batch is counted in full, and its pages neither skip nor repeat rows', async (t) => {
   const {deps, hr, own} = await rosterOffice(t)
   const rows = Array.from({length: 1100}, (_, at) => {
     const form = filledForm(at + 1, own, {title: at % 10 === 0 ? 'นาง' : 'นาย'})
@@ -204,7 +204,7 @@ test('a list longer than one reading is counted whole, and its pages neither ski
   t.deepEqual(ids, rows.flatMap(({id, title}) => (title === 'นาง' ? id : [])).sort())
 })
 
-test('a degree counts from its day on, where it is higher than what was typed', async (t) => {
+test('a degree counts in statistics from its date, if it is higher than the free-text education', async (t) => {
   const {hr, add} = await rosterOffice(t)
   const {id} = await add('กมล')
   const degree = {validFrom: '1/6/2565', educationLevel: 'master', degree: 'รัฐศาสตรมหาบัณฑิต', institution: 'มข.'}
@@ -213,14 +213,14 @@ test('a degree counts from its day on, where it is higher than what was typed', 
   t.deepEqual((await counts(hr, 'asOf=31/5/2565')).educationLevel, {ปริญญาตรี: 1})
 })
 
-test('a long list is left to a job', async (t) => {
+test('a roster can be exported by a background job', async (t) => {
   const {as, own} = await rosterOffice(t)
   const clerk = await as('agency-hr-clerk', own)
   t.regex((await clerk.post(`${lists}/export`, {list: 'columns=age'})).location ?? '', /^\/jobs\//)
   t.is((await clerk.postJson(`${lists}/export`, {list: 'columns=age'})).status, 201)
 })
 
-test('choosing columns keeps the people of the list of officials', async (t) => {
+test('the column chooser keeps the filters of the officials list', async (t) => {
   const {hr, add} = await rosterOffice(t)
   await add('กมล', {})
   await add('งาม', {status: 'พ้นจากราชการ'})

@@ -49,7 +49,7 @@ test('a recorded order that is corrected to secret has its scans encrypted', asy
   t.false(await isStoredPlain(deps, 'สำเนา'))
 })
 
-test('the scan of a secret paper that was signed with a pen is encrypted', async (t) => {
+test('the scan of a secret order’s approval request that was signed on paper is encrypted', async (t) => {
   const {deps, holder, hr, official} = await register(t)
   const governor = await holder('governor')
   const front = hr.as((await holder('front-office')).cookie)
@@ -61,7 +61,7 @@ test('the scan of a secret paper that was signed with a pen is encrypted', async
   t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
 })
 
-test('the evidence of a request goes to the entry that answers it, and to no entry of another kind', async (t) => {
+test('a correction request’s evidence is attached to the entry that fulfils it, but not to an entry of another type', async (t) => {
   const {deps, hr, official} = await register(t)
   const owner = hr.as((await person(deps, {officialId: official.id})).cookie)
   const file = `/personnel/officials/${official.id}`
@@ -86,7 +86,7 @@ test('the evidence of a request goes to the entry that answers it, and to no ent
   t.notRegex(await answered('file', 'บัตรประชาชน.pdf', {}), /บัตรประชาชน\.pdf/)
 })
 
-test('the scan of a paper that was sent back with a pen is encrypted when its order becomes secret', async (t) => {
+test('the scan of an approval request that was returned on paper is encrypted when its order becomes secret', async (t) => {
   const {deps, holder, hr, official} = await register(t)
   const governor = await holder('governor')
   const front = hr.as((await holder('front-office')).cookie)

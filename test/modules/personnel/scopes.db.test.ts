@@ -21,7 +21,7 @@ async function reach(deps: Deps, unitId: string): Promise<Set<string>> {
   return new Set(reached?.get(grant.id))
 }
 
-test('a role over the Provincial Office does not reach the internal audit unit housed in it', async (t) => {
+test('a role scoped to the Provincial Office does not cover the internal audit unit that belongs to it', async (t) => {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
   const reached = await reach(deps, named(provincialOffice).id)
@@ -30,20 +30,20 @@ test('a role over the Provincial Office does not reach the internal audit unit h
   t.false(reached.has(named(auditUnit).id))
 })
 
-test('a role over the province reaches everything that reports to it', async (t) => {
+test('a role scoped to the province covers every unit that reports to it', async (t) => {
   const deps = await testDeps(t)
   const {named, units} = await seededUnits(deps)
   const reached = await reach(deps, named('จังหวัดมุกดาหาร').id)
   t.is(reached.size, units.length)
 })
 
-test('a role over a unit without others below it reaches that unit alone', async (t) => {
+test('a role scoped to a unit without subunits covers only that unit', async (t) => {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
   t.deepEqual([...(await reach(deps, named(auditUnit).id))], [named(auditUnit).id])
 })
 
-test('a role over a unit reaches what became part of it, and what became part of that', async (t) => {
+test('a role scoped to a unit covers the units merged into it, directly or indirectly', async (t) => {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
   const [first, second, third] = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานพาณิชย์จังหวัดมุกดาหาร', 'สำนักงานเกษตรจังหวัดมุกดาหาร'].map(
@@ -84,7 +84,7 @@ const other = `name,abbreviation,parent,reports_to,ministry,kind
 หน่วยตรวจสอบภายในจังหวัดนครพนม,ตภจ.นพ,สำนักงานจังหวัดนครพนม,จังหวัดนครพนม,กระทรวงมหาดไทย,audit-unit
 `
 
-test('several provinces in one database stay apart', async (t) => {
+test('a role scoped to one province covers no unit of another province in the same database', async (t) => {
   const deps = await testDeps(t)
   const mukdahan = await seededUnits(deps)
   const both = await seededUnits(deps, other)
@@ -94,7 +94,7 @@ test('several provinces in one database stay apart', async (t) => {
   t.is((await reach(deps, both.named('จังหวัดมุกดาหาร').id)).size, mukdahan.units.length)
 })
 
-test('all grants of a person are resolved at once, also when there are none', async (t) => {
+test('the scopes of several role assignments are resolved in one call, and an empty list gives an empty result', async (t) => {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
   const grants = [named(provincialOffice), named(auditUnit)].map(({id}) => ({

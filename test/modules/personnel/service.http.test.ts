@@ -38,7 +38,7 @@ async function veteran(t: ExecutionContext, more: Fields = {}) {
   return {becomes, certificate, years, career, leavingDays}
 }
 
-test('entered 2550, left 2565, back 2570: certificate and file count the two periods', async (t) => {
+test('the certificate and the file count both periods of service of an official who left and returned', async (t) => {
   const {becomes, certificate, years} = await veteran(t)
   await becomes(left, '1/1/2565')
   t.regex(await certificate(), /ตั้งแต่วันที่ 1 มกราคม พ.ศ. 2550 และพ้นจากราชการตั้งแต่วันที่ 1 มกราคม พ.ศ. 2565$/)
@@ -52,7 +52,7 @@ test('entered 2550, left 2565, back 2570: certificate and file count the two per
   t.deepEqual(await years('?asOf=1/1/2562'), ['12 ปีแล้ว', '2 ปีแล้ว'])
 })
 
-test('file and printed record give the day on which somebody left, not that of a retirement to come', async (t) => {
+test('the file and printed record show the actual departure date of an official who left, not the future retirement date', async (t) => {
   const {becomes, leavingDays} = await veteran(t)
   await becomes(left, '1/1/2565')
   t.deepEqual(await leavingDays(), ['1 ม.ค. 2565', '1 มกราคม พ.ศ. 2565'])
@@ -60,7 +60,7 @@ test('file and printed record give the day on which somebody left, not that of a
   t.deepEqual(await leavingDays(), ['1 ต.ค. 2580', '1 ตุลาคม พ.ศ. 2580'])
 })
 
-test('a period whose last day is not known is neither certified as unbroken nor counted', async (t) => {
+test('a period of service with an unknown end date is neither certified as unbroken nor counted', async (t) => {
   const {becomes, certificate, years} = await veteran(t, {status: left})
   t.deepEqual(await years(), [null, null])
   await becomes(atWork, '1/1/2568')
@@ -70,7 +70,7 @@ test('a period whose last day is not known is neither certified as unbroken nor 
 
 const terms = termsOf(2570) as Terms
 
-test('the medal needs 25 years of service, not 25 years since the first day', async (t) => {
+test('the long-service medal requires 25 years of actual service, not 25 years since the first appointment', async (t) => {
   const {becomes, career} = await veteran(t, {enteredOn: '1/1/2543'})
   t.truthy(medalFor(await career(), terms)?.decoration)
   await becomes(left, '1/1/2565')
@@ -78,7 +78,7 @@ test('the medal needs 25 years of service, not 25 years since the first day', as
   t.is(medalFor(await career(), terms), null)
 })
 
-test('years of service and at a level leave out a break, and the reasons name it', async (t) => {
+test('eligibility for a decoration excludes a break from years of service and years at a level, and the reasons mention the break', async (t) => {
   const skilled = {enteredOn: '1/1/2562', positionSince: '1/1/2562', positionType: 'ทั่วไป', positionLevel: 'ชำนาญงาน'}
   const {becomes, career} = await veteran(t, skilled)
   t.regex(orderFor(await career(), terms).decoration ?? '', /ต\.ช\./)
@@ -95,7 +95,7 @@ test('years of service and at a level leave out a break, and the reasons name it
   t.regex(orderFor({...returned, enteredOn: '2010-01-01'}, terms).decoration ?? '', /ต\.ม\./)
 })
 
-quick(test)('breaks are the days out of service after the entry, and move a first day by their length', (t) => {
+quick(test)('breaks are the periods out of service after the first appointment, and shift a counting start date by their length', (t) => {
   const statuses = [
     [null, left],
     ['2000-01-01', atWork],

@@ -5,7 +5,7 @@ const directory = '/personnel/directory'
 
 type Box = {name: string; head: {name: string} | null; count: number; below: Box[]}
 
-test('all staff find name, post and the office’s telephone, and nothing of a file', async (t) => {
+test('the directory shows all staff each official’s name, position and office telephone, but no personal data', async (t) => {
   const {hr, as, add, own, other, units} = await rosterOffice(t)
   const group = units.find(({kind}) => kind === 'group')
   const me = await add('กมล', {phone: '0812345678'})
@@ -32,7 +32,7 @@ test('all staff find name, post and the office’s telephone, and nothing of a f
   for (const path of ['', '/chart', '/filters']) t.is((await administrator.get(directory + path)).status, 404)
 })
 
-test('a unit’s telephone is kept by those who keep its register, and a mobile number is asked back', async (t) => {
+test('only a unit’s registrars can change its telephone number, and a mobile number needs confirmation', async (t) => {
   const {as, own, other} = await rosterOffice(t)
   const clerk = await as('agency-hr-clerk', own)
   const send = (unit: string, phone: string, version = '1') =>
@@ -44,7 +44,7 @@ test('a unit’s telephone is kept by those who keep its register, and a mobile 
   t.is((await send(own, '', '2')).status, 303)
 })
 
-test('the chart counts the units below, and names a head only where there is one', async (t) => {
+test('the organisation chart counts staff including subunits, and names a head only if exactly one official qualifies', async (t) => {
   const {hr, add, own, other, units} = await rosterOffice(t)
   const director = {positionTitle: 'ผู้อำนวยการ', positionType: 'อำนวยการ', positionLevel: 'สูง'}
   await add('กมล', director)

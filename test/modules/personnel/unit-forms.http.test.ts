@@ -29,7 +29,7 @@ for (const name of [
     )
   })
 
-once('an office in its everyday writing is the one that the register has', async (t) => {
+once('an office name written informally matches the existing unit instead of creating another', async (t) => {
   const {deps, upload} = await sendingOffice(t, 'administrator')
   const rows = ['สนง.คลังจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัด'].map((name) => [
     name,
@@ -43,11 +43,11 @@ once('an office in its everyday writing is the one that the register has', async
   t.is((await allUnits(deps.db)).length, 51)
 })
 
-once('the example gives the same units in every layout and in their mixtures', async (t) => {
+once('the example table gives the same units in every layout and combination of layouts', async (t) => {
   const {deps, upload, page, answer, download} = await sendingOffice(t, 'administrator')
   const clean = await download(`${path}/example.csv`)
   for (const layout of layouts) {
-    // another province each time
+    // Appends the layout to the names, so that each layout imports a different province.
     const rows = clean.rows.map((cells) => cells.map((cell, at) => (cell && at < 4 ? `${cell} ${layout}` : cell)))
     const {location} = await upload(path, fileIn({...clean, rows}, layout))
     if (location !== list) await answer(await page(location), '')
@@ -56,7 +56,7 @@ once('the example gives the same units in every layout and in their mixtures', a
   readsAlikeInMixtures(t, clean, unitsForm)
 })
 
-test('no unit is added until an unknown heading and an unknown kind are answered, which are remembered', async (t) => {
+test('no unit is added until questions about an unknown heading and unit type are answered, and the answers are remembered', async (t) => {
   const {deps, send, answered} = await sendingOffice(t, 'administrator')
   const file = fileIn(reworded(await control(), {parent: 'หน่วยเหนือ', agency: 'ภูมิภาค'}))
   const first = await send(path, file)
@@ -69,7 +69,7 @@ test('no unit is added until an unknown heading and an unknown kind are answered
   t.deepEqual(askedOn(await send(path, file)), [])
 })
 
-test('a wrong row is named with its sheet, and a missing column beside the field', async (t) => {
+test('an invalid row is reported with its sheet, and missing columns are reported at the upload field', async (t) => {
   const {send, upload, answer} = await sendingOffice(t, 'administrator')
   const sent = await send(path, fileIn(reworded(await control(), {กระทรวงแรงงาน: '#N/A'}), 'sheets'))
   const {status, text} = await answer(sent, '')

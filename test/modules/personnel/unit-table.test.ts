@@ -9,7 +9,7 @@ const province = 'จังหวัดก,จ.ก,,,มท,province'
 const office = 'สำนักงานจังหวัดก,สนจ.ก,จังหวัดก,,มท,provincial-office'
 const table = (...lines: string[]) => Buffer.from([head, ...lines].join('\r\n'))
 
-/** `[row, key]` of each problem for which a table is refused. Each key must have a message. */
+/** Returns `[row, key]` for each error in a table of units. Also checks that each key has a translation. */
 function problemsOf(...lines: string[]): [string, string][] {
   try {
     readUnits(table(...lines))
@@ -47,14 +47,14 @@ test('the units of the example province are read, parents before children', (t) 
   }
 })
 
-test('a child may stand before its parent in the file', (t) => {
+test('a child unit may appear before its parent in the file', (t) => {
   t.deepEqual(
     readUnits(table(office, province)).map(({kind}) => kind),
     ['province', 'provincial-office'],
   )
 })
 
-test('a unit that belongs or reports to none that is there is refused, as to one of several of a name', (t) => {
+test('a unit is rejected if the unit that it belongs or reports to is unknown or ambiguous', (t) => {
   t.deepEqual(problemsOf(province, 'ข,,จังหวัดค,,มท,agency'), [['3', 'parentUnknown']])
   t.deepEqual(problemsOf(province, 'ข,,จังหวัดก,จังหวัดค,มท,agency'), [['3', 'parentUnknown']])
   const group = (parent: string) => `ฝ่าย,,${parent},,มท,group`
@@ -63,12 +63,12 @@ test('a unit that belongs or reports to none that is there is refused, as to one
   ])
 })
 
-test('name and parent together stand once, an abbreviation stands once', (t) => {
+test('a unit’s name must be unique under its parent, and its abbreviation must be unique in the table', (t) => {
   t.deepEqual(problemsOf(province, office, 'สำนักงาน จังหวัดก,,จังหวัดก,,มท,agency'), [['4', 'nameTwice']])
   t.deepEqual(problemsOf(province, office, 'ข,สนจ.ก,จังหวัดก,,มท,agency'), [['4', 'abbreviationTwice']])
 })
 
-test('units that belong or report to themselves in a circle are refused', (t) => {
+test('units that form a cycle of belonging or reporting are rejected', (t) => {
   t.deepEqual(problemsOf('ก,,ข,,มท,agency', 'ข,,ก,,มท,agency'), [
     ['2', 'circle'],
     ['3', 'circle'],
@@ -80,7 +80,7 @@ test('units that belong or report to themselves in a circle are refused', (t) =>
   t.deepEqual(problemsOf('ก,,ก,,มท,agency'), [['2', 'circle']])
 })
 
-test('every problem of a table is told at once', (t) => {
+test('all errors in a table of units are reported at once', (t) => {
   t.deepEqual(
     problemsOf(province, ',,จังหวัดก,,มท,palace', 'ข,#N/A,จังหวัดก,,,agency', `${'ค'.repeat(256)},,จังหวัดก,,มท,agency`),
     [

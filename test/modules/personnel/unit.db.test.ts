@@ -40,7 +40,7 @@ const keysOf = (error: Refusal) => [
   ...error.problems.map(({field, message}) => `${field} ${message.key}`),
 ]
 
-test('the same table of units again has no effect', async (t) => {
+test('importing the same table of units again changes nothing', async (t) => {
   const {deps, units} = await office(t)
   const again = await seededUnits(deps)
   t.deepEqual(again.units, units)
@@ -63,7 +63,7 @@ test('the internal audit unit cannot be made to report to the Provincial Office'
   t.deepEqual(keysOf(error), ['refusal.invalid', 'reportsToId personnel.unit.auditReportsToGovernor'])
 })
 
-test('a unit opened from a day stands under its parent, and who may reach it reaches it from then on', async (t) => {
+test('a new unit exists from its opening date, and is immediately within the scope of roles over its parent', async (t) => {
   const {deps, named, caller} = await office(t)
   const input = parseFields(newUnitFields, {
     name: 'กลุ่มงานบัญชี',
@@ -101,7 +101,7 @@ test('a unit renamed from a day is called by its old name on the day before', as
   t.like(event?.payload, {before: {name: treasury}, after: {name: 'สำนักงานคลังและพัสดุ', since: '2026-10-01'}})
 })
 
-test('a name put right was never otherwise', async (t) => {
+test('correcting a unit’s name replaces it for all past dates', async (t) => {
   const {deps, named, caller} = await office(t)
   const unit = named(treasury)
   const naming = {...unit, name: 'คลังจังหวัด', manner: 'correction' as const, since: null}
@@ -110,7 +110,7 @@ test('a name put right was never otherwise', async (t) => {
   t.is((await unitsOn(deps.db, '2000-01-01')).find(({id}) => id === unit.id)?.name, 'คลังจังหวัด')
 })
 
-test('a change counts from a day that has come, and not from before the last one', async (t) => {
+test('a unit change cannot be dated in the future or before the previous change', async (t) => {
   const {deps, named, caller, now} = await office(t)
   const unit = named(treasury)
   const rename = async (since: string, name: string) =>
@@ -128,7 +128,7 @@ test('a change counts from a day that has come, and not from before the last one
   )
 })
 
-test('who saw an older version of a unit is told, and nothing is lost', async (t) => {
+test('changing a unit from a stale version gives a conflict that includes the current values', async (t) => {
   const {deps, named, caller} = await office(t)
   const unit = named(treasury)
   const naming = {...unit, manner: 'correction' as const, since: null}
@@ -141,7 +141,7 @@ test('who saw an older version of a unit is told, and nothing is lost', async (t
   t.like(error.detail, {theirs: {name: 'หนึ่ง', version: 2}})
 })
 
-test('nobody moves a unit into its own subtree, in either tree', async (t) => {
+test('a unit cannot be moved into its own subtree, in either the belongs-to or the reports-to tree', async (t) => {
   const {deps, named, caller} = await office(t)
   const group = named('กลุ่มงานควบคุมโรคติดต่อ')
   const place = {parentId: group.id, reportsToId: null, since: today, version: 1}
@@ -153,7 +153,7 @@ test('nobody moves a unit into its own subtree, in either tree', async (t) => {
   t.true(keysOf(error).includes('reportsToId personnel.unit.circle.reports-to'))
 })
 
-test('a head of HR of one agency changes nothing of another, and moves nothing out of his reach', async (t) => {
+test('one agency’s head of HR cannot change another agency or move a unit out of their scope', async (t) => {
   const {deps, named} = await office(t)
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: named(health).id})
   const group = named('กลุ่มงานควบคุมโรคติดต่อ')
@@ -170,7 +170,7 @@ test('a head of HR of one agency changes nothing of another, and moves nothing o
   t.is(closed.kind, 'forbidden')
 })
 
-test('a unit with people or units in it is not closed, and says how many there are', async (t) => {
+test('closing a unit that has staff or subunits is rejected with their counts', async (t) => {
   const {deps, named, caller} = await office(t)
   await officialIn(deps, named(health).id)
   const close = (name: string) => doing(deps, caller, (tx) => closeUnit(tx, named(name).id, {since: today, version: 1}))
@@ -182,14 +182,14 @@ test('a unit with people or units in it is not closed, and says how many there a
   t.is((await unitsOn(deps.db, '2027-01-14')).length, 51)
 })
 
-test('who has left service stands in no way of closing a unit', async (t) => {
+test('officials who have left service do not prevent closing a unit', async (t) => {
   const {deps, named, caller, now} = await office(t)
   await officialIn(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
   await doing(deps, caller, (tx) => closeUnit(tx, named(treasury).id, {since: today, version: 1}))
   t.is((await now(named(treasury))).closedOn, today)
 })
 
-test('a merged unit gives its people and its units to the other from that day, and is closed', async (t) => {
+test('merging a unit moves its staff and subunits to the target unit from the merger date, and closes it', async (t) => {
   const {deps, named, caller, now} = await office(t)
   const early = await officialIn(deps, named(health).id, {positionSince: '2020-01-01'})
   const late = await officialIn(deps, named(health).id, {positionSince: '2027-01-10'})
@@ -233,7 +233,7 @@ test('a unit is not merged into itself, into one below it, or into another provi
     t.true(keysOf(await refusal(t, merge(into.id))).some((key) => key.startsWith('intoId ')))
 })
 
-test('two units are moved under each other at once by nobody', async (t) => {
+test('of two concurrent moves that would put two units under each other, only one succeeds', async (t) => {
   const {deps, named, caller} = await office(t)
   const a = named(treasury)
   const b = named(health)
@@ -243,7 +243,7 @@ test('two units are moved under each other at once by nobody', async (t) => {
   t.deepEqual(both.map(({status}) => status).sort(), ['fulfilled', 'rejected'])
 })
 
-test('whatever is moved where, both trees stay trees', async (t) => {
+test('after any sequence of moves, every unit is still reachable from the province in both unit trees', async (t) => {
   const {deps, units} = await office(t)
   const caller = await consoleCaller(deps)
   const some = units.slice(0, 8)

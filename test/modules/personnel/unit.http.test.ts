@@ -24,7 +24,7 @@ async function office(t: ExecutionContext) {
 
 type Shown = {id: string; name: string; people: number | null; parentId: string | null}
 
-test('the tree shows every unit, and how many people of those units one may see', async (t) => {
+test('the unit tree shows every unit, with staff counts only for units in the reader’s scope', async (t) => {
   const {deps, named, sign} = await office(t)
   await officialIn(deps, named(treasury).id)
   await officialIn(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
@@ -45,7 +45,7 @@ test('the tree shows every unit, and how many people of those units one may see'
   t.true(page.text.includes('หน่วยงาน 51 หน่วย'))
 })
 
-test('units are found by part of their name or abbreviation, with what they belong to', async (t) => {
+test('searching by part of a name or abbreviation returns the matching units with their ancestors', async (t) => {
   const {sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const {items} = (await head.getJson(`/personnel/units?q=${encodeURIComponent('สสจ')}`)).json() as {items: Shown[]}
@@ -54,7 +54,7 @@ test('units are found by part of their name or abbreviation, with what they belo
   t.false(items.some(({name}) => name === treasury))
 })
 
-test('by whom they report to, the audit unit stands under the province', async (t) => {
+test('in the reports-to tree, the audit unit is directly under the province', async (t) => {
   const {named, sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const {roots} = (await head.getJson('/personnel/units?tree=reports-to')).json() as {
@@ -65,7 +65,7 @@ test('by whom they report to, the audit unit stands under the province', async (
   t.truthy(named(auditUnit))
 })
 
-test('on a day that has passed the tree is as it was, and a day that cannot be read is told', async (t) => {
+test('the unit tree can be shown as of a past date, and an invalid date shows an error', async (t) => {
   const {named, sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const naming = {name: 'คลังจังหวัด', ministry: 'กระทรวงการคลัง', manner: 'change', since: '1/1/2570', version: '1'}
@@ -83,7 +83,7 @@ test('on a day that has passed the tree is as it was, and a day that cannot be r
   t.true(wrong.text.includes('on-error'))
 })
 
-test('the page of a unit tells what it is, who belongs to it, and what became of it', async (t) => {
+test('a unit’s page shows its details, staff, subunits and history', async (t) => {
   const {deps, named, sign} = await office(t)
   await officialIn(deps, named(health).id)
   await officialIn(deps, named('กลุ่มงานควบคุมโรคติดต่อ').id)
@@ -99,7 +99,7 @@ test('the page of a unit tells what it is, who belongs to it, and what became of
   t.true(html.text.includes('สสจ.มห'))
 })
 
-test('a form that was sent wrongly comes back with everything typed, and every problem at once', async (t) => {
+test('an invalid unit form is redisplayed with its input and all errors', async (t) => {
   const {named, sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const typed = {name: 'กลุ่มใหม่', ministry: '', kind: 'province', parentId: named(health).id, since: '31/2/2569'}
@@ -112,7 +112,7 @@ test('a form that was sent wrongly comes back with everything typed, and every p
   t.deepEqual(Object.keys(json.json().error.fields).sort(), ['kind', 'ministry', 'since'])
 })
 
-test('the same form sent twice opens one unit', async (t) => {
+test('submitting the new-unit form twice creates only one unit', async (t) => {
   const {deps, named, sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const submission = '01KGABCDEFGHJKMNPQRSTVWXYZ'
@@ -136,7 +136,7 @@ test('the same form sent twice opens one unit', async (t) => {
   t.is(made.json().title, 'กลุ่มอื่น')
 })
 
-test('a unit that is not empty offers to be merged instead of closed', async (t) => {
+test('the closure page of a non-empty unit offers a merger instead', async (t) => {
   const {deps, named, sign} = await office(t)
   await officialIn(deps, named(health).id)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
@@ -155,7 +155,7 @@ test('a unit that is not empty offers to be merged instead of closed', async (t)
   t.deepEqual(closed.menu, [])
 })
 
-test('who keeps no register opens, names, moves, merges and closes nothing', async (t) => {
+test('a user who is not a registrar cannot create, rename, move, merge or close units', async (t) => {
   const {named, sign} = await office(t)
   const official = await sign([])
   const unit = named(treasury).id
@@ -177,7 +177,7 @@ test('who keeps no register opens, names, moves, merges and closes nothing', asy
   t.is((await official.get('/personnel/units/x')).status, 404)
 })
 
-test('the administrator imports a table of units, once or again, and a wrong one is refused with its rows', async (t) => {
+test('the administrator can import a table of units repeatedly, and an invalid table is rejected with its row errors', async (t) => {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
   const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)

@@ -23,7 +23,7 @@ async function approve(governor: Client, paper: string) {
   return governor.post(action, {...asShown(form), outcome: 'approve'})
 }
 
-quick(test)('for a program, a salary is unusual above its ceiling, or when it is doubled or halved', (t) => {
+quick(test)('for an API client, a salary is unusual if it exceeds the ceiling, or is at least doubled or halved', (t) => {
   const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
     ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
   const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
@@ -40,7 +40,7 @@ quick(test)('for a program, a salary is unusual above its ceiling, or when it is
   )
 })
 
-test('an order asks back before it raises 21,180 to 218,100, and the governor sees both with the warning', async (t) => {
+test('raising a salary from 21,180 to 218,100 by order needs confirmation, and the governor sees both amounts with the warning', async (t) => {
   const {deps, hr, as, treasury, page} = await hrDesk(t)
   const {id: officialId} = await officialIn(deps, 2, treasury, {salary: '21,180'})
   const governor = await as({roles: ['governor']})
@@ -65,7 +65,7 @@ test('an order asks back before it raises 21,180 to 218,100, and the governor se
   t.is((await approve(governor, paper)).status, 303)
 })
 
-test('the form of an official replaces nothing that an order wrote, and still records a later change', async (t) => {
+test('the correction form cannot overwrite a value set by an order, but can record a later change', async (t) => {
   const {hr, official, inForce, file} = await hrDesk(t)
   await inForce(raise, {toSalary: '30,000', ...confirmed})
   const refused = async (typed: Record<string, string>) => {
@@ -83,7 +83,7 @@ test('the form of an official replaces nothing that an order wrote, and still re
   t.is((await correct(hr, official.id, {salary: '31,500', salaryManner: 'correction'})).status, 303)
 })
 
-test('a paper from before the warnings, with an unusual salary, says so and must be proposed anew', async (t) => {
+test('a request with an unusual salary that was submitted before warnings existed is flagged and must be resubmitted', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
   const governor = await as({roles: ['governor']})
   const order = (await hr.post('/personnel/orders', raise)).location
@@ -98,7 +98,7 @@ test('a paper from before the warnings, with an unusual salary, says so and must
   t.is((await approve(governor, paper)).status, 409)
 })
 
-test('pay that has no ceiling is compared with the pay before', async (t) => {
+test('a salary that has no ceiling is checked against the previous salary', async (t) => {
   const {deps, hr, treasury} = await hrDesk(t)
   const {id: officialId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', raise)).location
@@ -109,7 +109,7 @@ test('pay that has no ceiling is compared with the pay before', async (t) => {
   }
 })
 
-test('the correction of a recorded order asks back, and compares with the pay before that order', async (t) => {
+test('correcting a recorded order to an unusual salary needs confirmation, compared with the salary before that order', async (t) => {
   const {inForce, send, page, file} = await hrDesk(t)
   const order = await inForce({}, {toSalary: '26,000'})
   const {change} = (await page(order)).lines[0].correction
@@ -119,7 +119,7 @@ test('the correction of a recorded order asks back, and compares with the pay be
   t.is((await send(change, {toSalary: '26,100', reason: 'พิมพ์ผิด'})).status, 303)
 })
 
-test('an annex warns of its unusual rows, and the button that takes it says so', async (t) => {
+test('an annex warns of unusual rows in its preview and beside its apply button', async (t) => {
   const {deps, hr, record, treasury, page} = await hrDesk(t)
   await officialIn(deps, 2, treasury)
   const order = (await record()).location?.split('?')[0]
@@ -135,7 +135,7 @@ test('an annex warns of its unusual rows, and the button that takes it says so',
   t.regex((await page(order ?? '')).enforce.follows.join(), /ควรตรวจสอบ 1 /)
 })
 
-test('no order gives a level of another type than the official has, or a level to an employee', async (t) => {
+test('an order cannot assign a level from another position type, or any level to a government employee', async (t) => {
   const {deps, hr, official, treasury, page} = await hrDesk(t)
   const {id: employeeId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'promote'})).location
@@ -149,7 +149,7 @@ test('no order gives a level of another type than the official has, or a level t
   t.is((await add(official.id, {toPositionType: 'ทั่วไป'})).status, 303)
 })
 
-test('an order warns of a title with another level, and of a number that somebody else keeps', async (t) => {
+test('an order warns of a title that names a different level, and of a position number that someone else holds', async (t) => {
   const {deps, hr, official, treasury, page} = await hrDesk(t)
   const other = await officialIn(deps, 2, treasury)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'relocate'})).location ?? ''
@@ -161,7 +161,7 @@ test('an order warns of a title with another level, and of a number that somebod
   t.like((await page(order)).lines, [{warning: null}, {warning: null}], 'they change places')
 })
 
-test('a renewed contract may end no later than one that is typed into the file', async (t) => {
+test('a renewal order is rejected if its contract ends later than a manually entered contract may', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
   const {id: officialId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
@@ -170,7 +170,7 @@ test('a renewed contract may end no later than one that is typed into the file',
   t.is((await hr.post(`${order}/proposal`, {route: 'governor'})).status, 422)
 })
 
-test('the forms of an official ask back once, together with their other mistakes', async (t) => {
+test('the forms of an official ask once to confirm an unusual salary, together with any other errors', async (t) => {
   const {hr, official, treasury, file} = await hrDesk(t)
   const added = filledForm(2, treasury, {salary: '218,100'})
   const answer = await hr.post('/personnel/officials', {...added, birthDate: ''})
@@ -185,7 +185,7 @@ test('the forms of an official ask back once, together with their other mistakes
   t.is((await file())?.salary, 21_810_000)
 })
 
-test('a salary that is taken over from DPIS is asked back', async (t) => {
+test('accepting an unusual salary from DPIS needs confirmation', async (t) => {
   const {hr, page, file} = await hrDesk(t)
   const dpis = csv('per_cardno,per_name,per_surname,per_salary', `${idOf(1)},สมชาย,ใจดี,218100`)
   const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, dpis)
@@ -196,7 +196,7 @@ test('a salary that is taken over from DPIS is asked back', async (t) => {
   t.is((await file())?.salary, 21_810_000)
 })
 
-test('the import warns of what only the file shows: pay far from the stored one, and a former name', async (t) => {
+test('an import warns of a salary far from the stored salary, and of a reversion to a former name', async (t) => {
   const {deps, hr, official, treasury} = await hrDesk(t)
   await officialIn(deps, 2, treasury, employee)
   const name = {formerTitle: 'นาย', formerFirstName: 'สมชาย', formerSurname: 'ใจดี', nameCause: 'choice'}
@@ -213,7 +213,7 @@ test('the import warns of what only the file shows: pay far from the stored one,
   )
 })
 
-test('the file says when the wage of its latest step is not the pay', async (t) => {
+test('a personnel file warns when the latest wage step differs from the recorded salary', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
   const {id} = await officialIn(deps, 2, treasury, {personnelType: 'ลูกจ้างประจำ', salary: '21,180'})
   const file = `/personnel/officials/${id}`
@@ -224,7 +224,7 @@ test('the file says when the wage of its latest step is not the pay', async (t) 
   t.regex((await page(file)).notices[0].text, /218,100.*21,180/)
 })
 
-test('a step from 21,880 to 26,000 is asked back in an order, its annex and the file', async (t) => {
+test('a salary jump from 21,880 to 26,000 needs confirmation in an order, in its annex and in the personnel file', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
   const {id: officialId} = await officialIn(deps, 2, treasury, {salary: '21,880'})
   const step = /26,000 บาท ต่างจากอัตราเดิม \(21,880 บาท\) ร้อยละ 19/

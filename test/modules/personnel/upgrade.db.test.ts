@@ -5,7 +5,7 @@ import {signedIn} from '../../support/people.ts'
 import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 
 for (const format of earlyFormats)
-  test(`format ${format}: stored degrees and post numbers count`, async (t) => {
+  test(`after an upgrade from database format ${format}, stored degrees set the education and position numbers are linked`, async (t) => {
     const db = await releasedDatabase(t, format)
     const {id, positionId, entryId} = await db
       .selectFrom('official')

@@ -2,7 +2,7 @@ import test from 'ava'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {samples} from '../../support/services/files.ts'
 
-test('a superior reads an entry of education, but its diploma is for those who read the whole file', async (t) => {
+test('a superior can read an education entry, but only readers of the whole file can open its diploma', async (t) => {
   const {hr, as, official, page} = await hrDesk(t)
   const path = `/personnel/officials/${official.id}/entries/education`
   const degree = {educationLevel: 'bachelor', degree: 'บัญชีบัณฑิต', institution: 'มหาวิทยาลัยขอนแก่น'}

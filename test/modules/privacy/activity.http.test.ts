@@ -10,7 +10,7 @@ import {pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
 
-quick(test)('every table that points to an official or an account belongs to an activity', (t) => {
+quick(test)('every table that references an official or an account belongs to a processing activity', (t) => {
   const tables = readText('migrations/tables.txt')
     .trim()
     .split('\n')
@@ -24,7 +24,7 @@ quick(test)('every table that points to an official or an account belongs to an 
   )
 })
 
-test('the officer completes what the program wrote and adds what lies outside; everybody reads it', async (t) => {
+test('the data protection officer completes built-in processing activities and adds external ones, and all staff can read them', async (t) => {
   const {guardian, accused, deps} = await privacyOffice(t)
   const {id: provinceId} = await deps.db
     .selectFrom('unit')
@@ -56,7 +56,7 @@ test('the officer completes what the program wrote and adds what lies outside; e
   t.notRegex(JSON.stringify(await live()), /กล้องวงจรปิด/)
 })
 
-test('whoever only reads an activity cannot open the form that completes it', async (t) => {
+test('a read-only user cannot open the edit form of a processing activity', async (t) => {
   const {guardian, accused} = await privacyOffice(t)
   const form = `${at}/personnel/edit`
   t.deepEqual([(await guardian.get(form)).status, (await accused.get(form)).status], [200, 403])

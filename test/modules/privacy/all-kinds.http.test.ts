@@ -9,7 +9,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 import {disposalsIn} from '../../support/privacy/disposals.ts'
 
-onceOf(test)('records of all kinds go one after the other, and figures that lack them say so', async (t) => {
+onceOf(test)('records of every type can be destroyed in turn, and statistics that lack them show a notice', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps

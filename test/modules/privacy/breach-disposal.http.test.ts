@@ -32,7 +32,7 @@ async function office(t: ExecutionContext) {
   const dpo = await as('privacy-officer')
   const chief = await as('head-of-office')
   const steps = disposalsIn(t, deps, {chief, governor})
-  // whatever the real day is, what is written is written on the day of the test
+  // Sets the date of trail timestamps, so that they do not depend on the real date.
   const writtenOn = (day: string) => Object.assign(deps.clock, {inTrail: () => `${day}T03:00:00.000Z`})
   return {
     ...made,
@@ -49,7 +49,7 @@ async function office(t: ExecutionContext) {
   }
 }
 
-test('a breach goes with its notices, evidence and results; the figures of its year and the next one stay', async (t) => {
+test('destroying a data breach removes its notices, evidence and rule results, but keeps the yearly statistics and other breaches', async (t) => {
   const {deps, id, dpo, hr, clerk, on, record, notify, tell, listed, hold} = await office(t)
   async function whole(word: string) {
     const path = await record(factsWith(word))
@@ -65,7 +65,7 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   const path = await whole(word)
   const other = await whole('ช้างน้ำ')
   await checkAll(deps, {asOf: '2027-01-12'})
-  // evidence is attached on the real day
+  // Evidence is timestamped with the real date, so the clock must move far beyond it.
   on('2100-01-01')
   const reference = other.slice(-8)
   t.true((await dpo.get(other)).text.includes(`>${reference}<`))
@@ -103,7 +103,7 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   for (const page of ['/', '/trail', at]) t.is((await dpo.get(page)).status, 200, page)
 })
 
-test('a breach ends when nothing is owed, on the last day on which it was written to', async (t) => {
+test('a breach’s retention period counts from its last change, and only once no notification is outstanding', async (t) => {
   const {dpo, on, writtenOn, record, notify, tell, offered, hold} = await office(t)
   writtenOn('2027-01-15')
   const address = await record(factsWith('นางบัว ใจดี'))
@@ -121,6 +121,6 @@ test('a breach ends when nothing is owed, on the last day on which it was writte
   t.deepEqual(await offered(), [])
 })
 
-onceOf(test)('no table points to a breach, so its destruction has none to empty', async (t) => {
+onceOf(test)('no table references a data breach, so its disposal has no dependent rows to delete', async (t) => {
   t.deepEqual(await columnsLike(await testDeps(t), /^data_breach_|[._]breach_id$/), [])
 })

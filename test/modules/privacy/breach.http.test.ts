@@ -30,7 +30,7 @@ quick(test)('72 hours end at the same time of day, three days later in Bangkok',
   fc.assert(holds, {seed: 72, numRuns: 50})
 })
 
-test('a breach is notified in time with what is known, supplemented, and told to the persons', async (t) => {
+test('a breach is reported in time with the known facts, then supplemented, and the data subjects are notified', async (t) => {
   const {guardian, head, officer, deps} = await privacyOffice(t)
   const wrong = {...known, knownOn: '16/1/2570', knownTime: 'บ่าย', kinds: [], risk: 'none'}
   t.deepEqual(refusedAt(await guardian.postJson(`${breachesAt}/new`, wrong)).sort(), [
@@ -77,13 +77,13 @@ test('a breach is notified in time with what is known, supplemented, and told to
   t.notRegex((await guardian.get('/')).text, new RegExp(path))
 })
 
-test('where only the number of persons is unknown, the page asks for that', async (t) => {
+test('when only the number of data subjects is missing, the breach page asks for just that number', async (t) => {
   const {guardian} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...whole, persons: ''}))
   t.regex((await guardian.get(path)).text, /หนังสือแจ้งเหตุยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
-test('a notice one minute late needs its reasons, which stand in the paper', async (t) => {
+test('a breach notice that is one minute late requires a reason, which is printed in the notice', async (t) => {
   const {guardian} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
   t.regex((await guardian.get(path)).text, /ต้องไม่เกินวันที่ 19 ม\.ค\. 2570/)
@@ -98,7 +98,7 @@ test('a notice one minute late needs its reasons, which stand in the paper', asy
   t.regex(sheetOf(await guardian.get(`${path}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
 })
 
-test('an extract of the trail holds what its maker may read, and nothing of dockets or of the files themselves', async (t) => {
+test('a trail extract contains only events that its creator may read, and nothing from dockets or personnel file contents', async (t) => {
   const {guardian, head, officer, accused, docket, deps} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${breachesAt}/new`, known))
   const day = (days: number) => formatDay(addDays(bangkokDay(deps.clock.now()), days), 'th', 'numeric')
@@ -119,7 +119,7 @@ test('an extract of the trail holds what its maker may read, and nothing of dock
   t.deepEqual(refusedAt(await head.postJson(`${path}/extract`, {from: '1/1/2560', to: '2/1/2560'})), ['from'])
 })
 
-test('a mistaken notice is recorded anew as a first notice, and the telling stays', async (t) => {
+test('a withdrawn breach notice can be recorded again as a first notice, and the notification of data subjects remains', async (t) => {
   const {guardian, head, deps} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
   t.is(await retype(guardian, `${path}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '10.00'}), 303)

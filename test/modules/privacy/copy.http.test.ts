@@ -7,7 +7,7 @@ import {copyOf} from '#modules/privacy/copy/copy.ts'
 import {actorNamed} from '#services/accounts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 
-test('the copies of the example’s officials are in Thai words, and hold no appraisal or order that they were not told', async (t) => {
+test('personal data copies of the example’s officials use Thai labels, and omit unreleased appraisals and secret orders', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {db} = deps
   const actor = await actorNamed(deps, 'official')

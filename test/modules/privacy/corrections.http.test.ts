@@ -4,7 +4,7 @@ import {retype} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
 import {samples} from '../../support/services/files.ts'
 
-test('an answered letter gets its true day; then its answer, and the letter itself, are withdrawn', async (t) => {
+test('a written data request can have its receipt date corrected, then its answer withdrawn, and then be withdrawn itself', async (t) => {
   const {guardian, deps} = await privacyOffice(t)
   const letter = {
     kind: 'see',
@@ -34,7 +34,7 @@ test('an answered letter gets its true day; then its answer, and the letter itse
   t.is(await retype(guardian, `${path}/withdrawal`), 403)
 })
 
-test('a grant that is taken back closes the copy, and only the applicant withdraws his own request', async (t) => {
+test('withdrawing the approval of a data request blocks the copy, and only the applicant can withdraw their own request', async (t) => {
   const {guardian, officer, grant} = await privacyOffice(t)
   const path = pathOf(await officer.postJson(`${requestsAt}/own`))
   await grant(path)
@@ -45,7 +45,7 @@ test('a grant that is taken back closes the copy, and only the applicant withdra
   t.is(await retype(officer, `${path}/withdrawal`), 303)
 })
 
-test('a wrong file goes with the answer, and the applicant removes none', async (t) => {
+test('a wrong attachment can be removed when the answer is withdrawn, but not by the applicant', async (t) => {
   const {guardian, officer, deps} = await privacyOffice(t)
   const path = pathOf(await officer.postJson(`${requestsAt}/own`))
   await guardian.upload(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'}, [

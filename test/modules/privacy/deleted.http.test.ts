@@ -1,4 +1,4 @@
-// Records about one person, which are deleted whole.
+// Tests the disposal of records that concern one person and are deleted entirely.
 
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
@@ -40,7 +40,10 @@ async function office(t: ExecutionContext) {
     return location ?? ''
   }
 
-  /** That these are offered, unless the first is held by its code or all by the name of their official. */
+  /**
+   * Asserts that `ids` are offered for disposal, that a legal hold on the first record excludes it, and that a hold on
+   * their official excludes all.
+   */
   async function offers(kind: string, ids: string[]) {
     t.deepEqual(await lists.offered(kind), ids)
     const record = await lists.hold(head, 'record', {kind, reference: ids[0]?.slice(-8).toLowerCase() ?? ''})
@@ -51,7 +54,10 @@ async function office(t: ExecutionContext) {
     await person.release()
   }
 
-  /** Destroys what has run out: its words go, those of the other stay, and only HR is told that it was there. */
+  /**
+   * Destroys the expired records of `kind`. Asserts that their text is gone, that other records are unchanged, and that
+   * only HR sees the disposal notice.
+   */
   async function goes(kind: string) {
     const neighbour = async () => (await rowsWith(deps, other)).filter((row) => !row.startsWith('rule_result'))
     const before = await neighbour()
@@ -77,7 +83,7 @@ const gift = (text: string) => ({
   ...{receivedOn: '1/1/2570', receiver: text, relation: text},
 })
 
-test('a closed gift goes with its file and what the rules found; its year still counts it', async (t) => {
+test('a closed gift declaration is destroyed with its attachment and rule results, but still counts in its year’s report', async (t) => {
   const {deps, who, governor, send, on, offered, offers, goes, live} = await office(t)
   const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
   const path = (await who.upload('/integrity/gifts/new', gift(word), file)).location ?? ''
@@ -103,7 +109,7 @@ test('a closed gift goes with its file and what the rules found; its year still 
   t.regex(await live('gift-report'), /ของกำนัล 2 ครั้ง.*ถูกทำลาย.* 1 ฉบับ/)
 })
 
-test('a withdrawn gift is kept from the day of its withdrawal, and counts in no year', async (t) => {
+test('a withdrawn gift declaration’s retention period counts from its withdrawal, and no yearly report counts it', async (t) => {
   const {deps, who, send, on, offered, goes, live} = await office(t)
   const today = bangkokDay(deps.clock.now())
   on(addDays(today, -30))
@@ -130,7 +136,7 @@ async function interestOffice(t: ExecutionContext) {
   return {...made, page, declared}
 }
 
-test('an ended interest goes out of the history that it shares with the others of its official', async (t) => {
+test('destroying an ended interest also erases it from the history shared with the official’s other interests', async (t) => {
   const {head, who, page, declared, on, offered, offers, goes} = await interestOffice(t)
   await declared('ร้านโขง', other, false)
   const ids = [await declared('ร้านโขง', word), await declared(word, word), await declared(word, word)]
@@ -143,7 +149,7 @@ test('an ended interest goes out of the history that it shares with the others o
   t.regex((await who.get(page)).text, /ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
 })
 
-test('the reason for which a held interest ended stays when another one like it goes', async (t) => {
+test('an interest under legal hold keeps its end reason when a similar interest is destroyed', async (t) => {
   const {deps, head, declared, on, hold, destroyed} = await interestOffice(t)
   const held = await declared('ร้านโขง', other)
   await declared('ร้านโขง', word)
@@ -154,7 +160,7 @@ test('the reason for which a held interest ended stays when another one like it 
   t.deepEqual(await rowsWith(deps, other), before)
 })
 
-test('an interest that was affirmed for a listed post stays with that change of post', async (t) => {
+test('an interest affirmed on taking an NACC-designated position is not offered for disposal', async (t) => {
   const {deps, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
   await bySystem(async (tx) => {
     const id = await recordOrder(tx, deps, province, orderHead({kind: 'promote'}))
@@ -175,7 +181,7 @@ test('an interest that was affirmed for a listed post stays with that change of 
   t.deepEqual(await offered('interest'), [later])
 })
 
-test('an answered question goes with its advice; the report of its year still counts it', async (t) => {
+test('an answered ethics question is destroyed with its advice, but still counts in its year’s report', async (t) => {
   const {deps, who, officer, province: unitId, bySystem, send, on, offered, offers, goes, live} = await office(t)
   const year = await bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
@@ -192,7 +198,7 @@ test('an answered question goes with its advice; the report of its year still co
   t.is(await live('ethics-report'), report)
 })
 
-test('a head of HR over one agency has no part in the lists and holds of what she reads only there', async (t) => {
+test('a head of HR scoped to one agency cannot access disposal lists or holds for record types that they read only in that agency', async (t) => {
   const {deps, who, head, nobody, treasury, send, on, listed, hold} = await office(t)
   const narrow = nobody.as((await person(deps, {roles: ['hr-head'], unitId: treasury})).cookie)
   await send(who, '/duties/development/plans')
@@ -206,7 +212,7 @@ test('a head of HR over one agency has no part in the lists and holds of what sh
   t.is((await narrow.get(`${at}/retention/gift/list`)).status, 200)
 })
 
-test('a plan goes ten years after its year, and the figures say that they lack it', async (t) => {
+test('a development plan is destroyed ten years after its fiscal year, and statistics note that it is missing', async (t) => {
   const {who, head, send, on, offered, offers, goes, live} = await office(t)
   const plans = '/duties/development/plans'
   async function planned(text: string, year: number) {
@@ -229,12 +235,12 @@ test('a plan goes ten years after its year, and the figures say that they lack i
     t.regex((await head.get(`${page}?year=2570`)).text, /มี 1 รายการ.*ถูกทำลาย/)
 })
 
-onceOf(test)('no table points to one of them but the activities of a plan', async (t) => {
+onceOf(test)('only `plan_activity` references the tables of gifts, interests, ethics questions and development plans', async (t) => {
   const tables = ['gift', 'interest', 'ethics_question', 'individual_plan', 'plan_activity']
   t.deepEqual(await pointingTo(await testDeps(t), tables), ['plan_activity'])
 })
 
-test('a withdrawn interest is held and goes as others do, with all that it said before its corrections', async (t) => {
+test('a withdrawn interest can be held and destroyed like any other, including its values before corrections', async (t) => {
   const {head, page, declared, on, offers, goes} = await interestOffice(t)
   await declared('ร้านโขง', other, false)
   const ids = [await declared(word, word, false), await declared(`${word} 2`, word)]
@@ -251,7 +257,7 @@ test('a withdrawn interest is held and goes as others do, with all that it said 
   await goes('interest')
 })
 
-test('a withdrawn question is held and goes as others do, and no report counts it', async (t) => {
+test('a withdrawn ethics question can be held and destroyed like any other, and no report counts it', async (t) => {
   const {deps, who, officer, province: unitId, bySystem, send, on, offers, goes, live} = await office(t)
   const year = await bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
@@ -266,7 +272,7 @@ test('a withdrawn question is held and goes as others do, and no report counts i
   t.is(await live('ethics-report'), report)
 })
 
-test('a plan or a year is removed only while unused and not held, and its trail stays', async (t) => {
+test('a development plan or ethics year can be removed only if unused and not under legal hold, and its trail remains', async (t) => {
   const {deps, who, head, province: unitId, bySystem, send, hold} = await office(t)
   const open = (fiscalYear: number) =>
     bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear, copy: true}))

@@ -41,7 +41,7 @@ async function office(t: ExecutionContext, closedMatters = 0) {
   return {...made, ...disposalsIn(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
 }
 
-quick(test)('a record has run out on the day after its last, also around 29 February', (t) => {
+quick(test)('a record expires on the day after its retention period ends, including around 29 February', (t) => {
   const holds = fc.property(
     fc.nat(1500),
     fc.integer({min: 10, max: 13}),
@@ -55,7 +55,7 @@ quick(test)('a record has run out on the day after its last, also around 29 Febr
   fc.assert(holds, {seed: 78, numRuns: 400})
 })
 
-test('a matter goes with its letters, files and those joined to it; the trail verifies and says so', async (t) => {
+test('a matter is destroyed with its letters, files and merged matters, and the trail records this and still verifies', async (t) => {
   const made = await office(t)
   const {deps, head, officer, contact, nobody, sorted, matter, on, offered, listed} = made
   const {take} = await petitionsIn(t, made)
@@ -125,7 +125,7 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
     t.deepEqual(await htmlProblems((await head.get(page)).text), [], page)
 })
 
-test('what is held is not listed; a hold or a reopening after the approval keeps it too', async (t) => {
+test('records under legal hold cannot be listed for disposal, and a hold or reopening after approval prevents destruction', async (t) => {
   const {head, dpo, matters, ids, offered, listed, hold} = await office(t, 4)
   const kind = await hold(dpo, 'kind', {kind: 'matter'})
   t.deepEqual(await offered(head), [])
@@ -146,7 +146,7 @@ test('what is held is not listed; a hold or a reopening after the approval keeps
   t.deepEqual(await offered(head), ids.slice(0, 2))
 })
 
-test('a hold finds a person however his title was typed, and a title is no first name', async (t) => {
+test('a legal hold matches a person whatever title was entered, and a title does not count as a first name', async (t) => {
   const {head, dpo, ids, offered, hold} = await office(t, 2)
   for (const title of [
     'นางสาว ',
@@ -167,7 +167,7 @@ test('a hold finds a person however his title was typed, and a title is no first
     t.is((await dpo.postJson(`${at}/holds/new/person`, {person, reason: 'คดี'})).status, 422, person)
 })
 
-test('nobody sees both a hold on a person and the list that it shortens', async (t) => {
+test('no user can see both a legal hold on a person and the disposal list that the hold affects', async (t) => {
   const {head, officer, dpo, governor, listed, hold} = await office(t, 2)
   const person = await hold(dpo, 'person', {person: 'บัว ที่ก'})
   const list = await listed(head)
@@ -186,7 +186,7 @@ test('nobody sees both a hold on a person and the list that it shortens', async 
   t.deepEqual(await wrong(head, 'kind', {kind: 'traffic-log', reason: 'x'}), ['kind'])
 })
 
-test('a list that is rejected or given up destroys nothing, and its records can be listed again', async (t) => {
+test('a rejected or abandoned disposal list destroys nothing, and its records can be listed again', async (t) => {
   const {deps, head, chief, governor, ids, offered, listed} = await office(t, 1)
   const rejected = await listed(head)
   await rejected.sign(chief, {outcome: 'agree'})
@@ -205,7 +205,7 @@ test('a list that is rejected or given up destroys nothing, and its records can 
   t.deepEqual([await ordered.fates(), await offered(head)], [['stays'], ids])
 })
 
-test('a period is no shorter than the law asks, and a longer one holds for an approved list', async (t) => {
+test('a retention period cannot be below the legal minimum, and extending it also protects records on an approved list', async (t) => {
   const {deps, head, dpo, listed} = await office(t, 1)
   const list = await listed(head)
   await list.approve()
@@ -233,7 +233,7 @@ test('a period is no shorter than the law asks, and a longer one holds for an ap
   )
 })
 
-test('after a fault each record is whole or gone, and the list is carried on', async (t) => {
+test('after a failure during disposal, each record is either intact or destroyed, and a retry completes the list', async (t) => {
   const {deps, head, matters, listed} = await office(t, 2)
   const list = await listed(head)
   await list.approve()
@@ -253,7 +253,7 @@ test('after a fault each record is whole or gone, and the list is carried on', a
   t.deepEqual([await list.fates(), (await list.page()).state], [['destroyed', 'destroyed'], 'destroyed'])
 })
 
-test('a request about personal data is held by its code, and goes with its letter and file', async (t) => {
+test('a data subject request can be held by its reference code, and is destroyed with its letter and attachment', async (t) => {
   const {deps, dpo, on, offered, listed, hold} = await office(t)
   const word = 'ควายเผือก'
   const params = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
@@ -274,7 +274,7 @@ test('a request about personal data is held by its code, and goes with its lette
   t.deepEqual([(await dpo.get(`${path}/letter`)).status, (await dpo.get(`${at}/requests`)).status], [404, 200])
 })
 
-test('uploaded tables outlast their days while their kind is held', async (t) => {
+test('expired uploaded tables are not deleted while their record type is under legal hold', async (t) => {
   const {deps, dpo, bySystem, hold} = await office(t)
   const file = {name: 'a.csv', bytes: Buffer.from('a'), mediaType: 'text/csv', subject: 'SentTable', subjectId: 'a'}
   await bySystem((tx) => storeFile(tx, {...file, unitId: null, expiresAt: '2020-01-01T00:00:00.000Z'}))
@@ -290,7 +290,7 @@ test('uploaded tables outlast their days while their kind is held', async (t) =>
 })
 
 onceOf(test)(
-  'with all that has ended in the example destroyed, its pages open, its figures are the same and its trail verifies',
+  'after the example’s closed records are destroyed, its pages still open, its statistics are unchanged and its trail verifies',
   async (t) => {
     t.timeout(120_000)
     const deps = await seeded(t, exampleProvince)
@@ -321,14 +321,14 @@ onceOf(test)(
   },
 )
 
-test('the action itself places no hold on a record for somebody who may not read its kind', async (t) => {
+test('the hold action rejects a hold on a record whose type the caller may not read', async (t) => {
   const {deps} = await office(t, 1)
   const {caller} = await person(deps, {roles: ['privacy-officer'], unitId: await provinceUnit(deps.db)})
   const hold = {kind: 'matter', reference: '1/2570', reason: 'คดี'}
   t.like(await t.throwsAsync(transact(deps, caller, (tx) => placeHold(tx, deps, 'record', hold))), {kind: 'forbidden'})
 })
 
-test('an approval that was copied wrongly is taken back until the destruction is ordered', async (t) => {
+test('a disposal approval wrongly recorded from paper can be withdrawn until destruction is ordered', async (t) => {
   const {deps, head, chief, province, listed} = await office(t, 1)
   const governor = await person(deps, {roles: ['governor'], unitId: province})
   const list = await listed(head)

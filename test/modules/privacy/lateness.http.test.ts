@@ -3,7 +3,7 @@ import {formAt} from '../../duties/linked-form.ts'
 import {checkedResults, setToday} from '../../duties/scenarios.ts'
 import {dataBreach} from '../../support/privacy/duties.ts'
 
-test('a further supplement does not make a complete notice late, and an older breach asks for the date', async (t) => {
+test('a later supplement does not make a complete breach notice late, and a breach without a completion date asks for it', async (t) => {
   const breach = await dataBreach(t, 'supplement')
   const {deps, owner, take} = breach
   const result = async () => (await checkedResults(breach, 'data-protection/breach-in-72-hours', {full: true}))[0]

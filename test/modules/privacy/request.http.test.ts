@@ -24,7 +24,7 @@ const letter = {
 }
 
 quick(test)(
-  'an official asks for his data and takes the copy, with his files; the officer who grants it cannot',
+  'an official requests their data and downloads the copy with attachments, which the approving officer cannot open',
   async (t) => {
     const {accused: he, guardian, head, officer, grant, deps, bySystem} = await privacyOffice(t)
     const paper = (officialId: string, name: string) => ({
@@ -77,7 +77,7 @@ quick(test)(
   },
 )
 
-test('a proposal for a decoration stands in his copy and in that of its bearer, without HR’s reasons', async (t) => {
+test('a decoration nomination appears without HR’s reasons in the data copy, whether the official or the head of HR opens it', async (t) => {
   const {accused: he, guardian, head, grant, deps} = await privacyOffice(t)
   const {unitId} = await deps.db
     .selectFrom('official')
@@ -105,7 +105,7 @@ test('a proposal for a decoration stands in his copy and in that of its bearer, 
   }
 })
 
-quick(test)('the copy is the same whether or not there is a docket about him', async (t) => {
+quick(test)('an official’s data copy is identical whether or not a docket about them exists', async (t) => {
   const {accused: he, docket, grant, deps} = await privacyOffice(t)
   const path = pathOf(await he.postJson(`${requestsAt}/own`, {}))
   await grant(path)
@@ -119,7 +119,7 @@ quick(test)('the copy is the same whether or not there is a docket about him', a
   t.is(await copy(), before)
 })
 
-test('for an official who wrote a letter the head of HR takes the copy, as far as she may read it', async (t) => {
+test('for an official’s written request, the head of HR obtains the copy, limited to what the head of HR may read', async (t) => {
   const {accused: he, guardian, head, grant, colleague, deps} = await privacyOffice(t)
   const his = {...letter, from: 'official', applicant: he.name}
   t.deepEqual(
@@ -148,7 +148,7 @@ test('for an official who wrote a letter the head of HR takes the copy, as far a
   t.is((await guardian.postJson(`${requestsAt}/new`, {...his, postNumber: '9001'})).status, 201)
 })
 
-test('a refusal needs its reason, nobody answers himself, and the year counts corrections of files too', async (t) => {
+test('rejecting a data request needs a reason, no one answers their own request, and the yearly report includes file correction requests', async (t) => {
   const {accused: he, guardian, chief, head, grant, deps} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
   t.is((await guardian.getJson(path)).json().badge.tone, 'danger')
@@ -189,7 +189,7 @@ test('a refusal needs its reason, nobody answers himself, and the year counts co
   )
 })
 
-test("a letter's mistyped day is put right also when it is answered, and its 30 days follow", async (t) => {
+test('a written request’s receipt date can be corrected even after the answer, and the 30-day deadline moves with it', async (t) => {
   const {guardian, accused: he} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
   const correct = (at: string, receivedOn: string, reason = 'พิมพ์ผิด') =>
@@ -214,7 +214,7 @@ test('an account without a personnel file cannot ask for its own data', async (t
   t.like(await t.throwsAsync(asking), {kind: 'forbidden'})
 })
 
-test('erasure and objection are answered in words, give no copy, and have a rule of their own', async (t) => {
+test('erasure and objection requests need a written answer, produce no data copy, and are checked by their own rule', async (t) => {
   const {accused: he, guardian, grant, deps} = await privacyOffice(t)
   const ask = (kind: string, words = 'รูปถ่ายบนเว็บไซต์') => he.postJson(`${requestsAt}/objection`, {kind, words})
   t.deepEqual(Object.keys((await ask('see', '')).json().error.fields), ['kind', 'words'])

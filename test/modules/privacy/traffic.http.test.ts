@@ -34,7 +34,7 @@ async function office(t: ExecutionContext) {
   return {...made, admin, today, kept, lineAt, ago, night, outcome}
 }
 
-test('the log says who opened which page, and nothing that was typed or that tells of a complaint', async (t) => {
+test('the traffic log records who opened which page, but no user input and nothing that reveals a complaint', async (t) => {
   const {deps, admin, nobody, officer, as, matter, send, kept} = await office(t)
   withoutReplay(deps)
   const {address: path} = await matter()
@@ -59,7 +59,7 @@ test('the log says who opened which page, and nothing that was typed or that tel
   t.notRegex(JSON.stringify(lines), /secret/)
 })
 
-test('lines are kept for 90 whole days and then go, unless they are held', async (t) => {
+test('traffic log entries are deleted after 90 full days, unless they are under legal hold', async (t) => {
   const made = await office(t)
   const {deps, as, lineAt, ago, night, outcome} = made
   const {hold} = disposalsIn(t, deps, made)
@@ -76,7 +76,7 @@ test('lines are kept for 90 whole days and then go, unless they are held', async
   t.deepEqual([await night(), await outcome()], [['kept'], 'met'])
 })
 
-test('a young log meets the rule until lines are missing, and the next night does not hide that', async (t) => {
+test('a traffic log younger than 90 days meets the rule until entries go missing, and the nightly job does not clear that breach', async (t) => {
   const {deps, lineAt, ago, night, outcome} = await office(t)
   await lineAt(ago(30), 'first')
   await lineAt(ago(10), 'second')
@@ -88,7 +88,7 @@ test('a young log meets the rule until lines are missing, and the next night doe
   t.is(await outcome(), 'breached')
 })
 
-test('the administrator takes out a period, with his reason on the trail', async (t) => {
+test('only the administrator can export the traffic log for a period, and the trail records the reason', async (t) => {
   const {admin, governor, today, lineAt, ago} = await office(t)
   await lineAt(ago(3), 'before')
   await lineAt(ago(2), '=1+1')

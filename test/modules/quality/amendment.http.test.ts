@@ -17,7 +17,7 @@ async function report(
   await send(t, governor, `${paper}/signature`, outcome)
 }
 
-onceOf(test)('an amended report keeps the first one and its days, and leaves a later plan alone', async (t) => {
+onceOf(test)('amending a quality report keeps the first version and its dates, and does not change a later improvement plan', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor, deps} = office
   async function assess(year: string) {
@@ -51,7 +51,7 @@ onceOf(test)('an amended report keeps the first one and its days, and leaves a l
   t.deepEqual(found().unread, [])
 })
 
-test('only its assessor changes an external assessment, and the amendment is sent once it is noted', async (t) => {
+test('only the assessor can amend an external assessment, and the amendment can be sent once the governor has noted it', async (t) => {
   const office = await assessed(t)
   const {chief, assessor, assessment: page, deps} = office
   async function sendLetter(sentLetter: string, status: number) {
@@ -75,7 +75,7 @@ test('only its assessor changes an external assessment, and the amendment is sen
   t.regex((await chief.client.get(`${page}/letter?edition=1`)).text, /ข้อความแรก/)
 })
 
-test('an amendment is dropped while the assessment says what the governor noted', async (t) => {
+test('an amendment can be discarded only while the assessment still matches what the governor noted', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor, deps} = office
   const page = await send(t, auditor, '/audit/quality/assessments', {year: '2569'})

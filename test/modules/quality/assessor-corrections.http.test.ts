@@ -3,7 +3,7 @@ import {resend} from '../../support/audit/audit-corrections.ts'
 import {read} from '../../support/audit/audit-plans.ts'
 import {invited} from '../../support/quality/assessors.ts'
 
-test('an assessor who was entered by mistake leaves the team, loses his access, and leaves the register', async (t) => {
+test('an assessor entered by mistake is withdrawn from the team, loses access, and can then be removed from the register', async (t) => {
   const {deps, chief, auditor, outsider, assessment} = await invited(t)
   const [{href, withdraw}] = (await read(chief, `${assessment}/assessors`)).members
   await resend(t, chief, `${href}/removal`, {}, 409)

@@ -17,13 +17,13 @@ import {onceOf} from '../../support/database.ts'
 import {assessor, assessors, draw, invited, selected} from '../../support/quality/assessors.ts'
 import {external, externals} from '../../support/quality/quality.ts'
 
-/** What the assessor may open: the assessment he was chosen for, and the pages of the sampled engagement. */
+/** Matches the routes that an assessor may use on their own assessment. */
 const ofAssessment =
   /^(GET|POST) \/audit\/quality\/assessments\/:id(\/(sample|notes|scores|practices|draft|conclusion|reopening|print).*)?$/
 const ofSampled = /^GET \/audit\/engagements\/:id(\/.*)?$/
 const ofPlanning =
   /^GET \/audit(\/(plans|charter|long-term-plans|annual-reports|risk(\/grid|\/print)?|universe(\/filters|\/export\.xlsx)?))?$/
-/** The lists that lead him there, and the standards. */
+/** The list pages and the standards page, which an assessor may open. */
 const lists = [
   'GET /audit/quality',
   'GET /audit/quality/standards',
@@ -33,7 +33,7 @@ const lists = [
 ]
 
 onceOf(test)(
-  'an assessor opens his assessment and its sampled engagements, and no other address of the house',
+  'an assessor can open their own assessment and its sampled engagements, but no other restricted route',
   async (t) => {
     const {outsider, assessment, sampled, others, chief} = await invited(t)
     const own = idIn(assessment)
@@ -52,7 +52,7 @@ onceOf(test)(
       const [method = '', path = ''] = address.split(' ')
       const of = (id: string) => path.replace(':id', id).replace(/:\w+/g, () => newId())
       await ask(method, of(newId()))
-      // another assessment, and an engagement that was not drawn, do not exist for him
+      // Another assessment, and an engagement outside the sample, must be hidden from the assessor.
       if (path.startsWith('/audit/quality/assessments/:id')) await ask(method, of(elsewhere))
       if (path.startsWith('/audit/engagements/:id')) await ask(method, of(others[0] ?? ''))
       if (path.startsWith('/audit/quality/assessments/:id') && !ofAssessment.test(address)) await ask(method, of(own))
@@ -68,7 +68,7 @@ onceOf(test)(
 const linksIn = (html: string) =>
   new Set([...html.matchAll(/<a[^>]* href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&')))
 
-test('his lists hold what was opened to him, and nothing beside it', async (t) => {
+test('an assessor’s lists contain only the records that the assessor may open', async (t) => {
   const {outsider, assessment, sampled} = await invited(t)
   const hrefs = (page: {items: {href: string}[]}) => page.items.map(({href}) => href).sort()
   t.deepEqual(hrefs(await read(outsider, '/audit/quality/assessments')), [assessment])
@@ -84,7 +84,7 @@ test('his lists hold what was opened to him, and nothing beside it', async (t) =
   t.deepEqual([...new Set(records)].sort(), ['บทบาท', 'หน่วยงาน'])
 })
 
-onceOf(test)('he reads the ledgers on which the papers of his sample rest, and no others', async (t) => {
+onceOf(test)('an assessor can read the ledgers of sampled engagements only', async (t) => {
   const {deps, outsider, sampled, others, unit} = await invited(t)
   const statuses = []
   for (const id of [sampled[0] ?? '', others[0] ?? '']) {
@@ -94,7 +94,7 @@ onceOf(test)('he reads the ledgers on which the papers of his sample rest, and n
   t.deepEqual(statuses, [200, 200, 404, 404])
 })
 
-test('he opens what proves conformance beside each score, until it is withdrawn', async (t) => {
+test('an assessor can open the conformance evidence beside each score, until the evidence is withdrawn', async (t) => {
   const {outsider, chief, assessment} = await invited(t)
   const input = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
   const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
@@ -133,7 +133,7 @@ const actions: Action[] = [
   'draft',
 ]
 
-test('whatever a row holds, he may do nothing with it unless it is of his assessment or its sample', async (t) => {
+test('an assessor has no permission on any row outside their assessment and its sample', async (t) => {
   const {deps, outsider, assessment, sampled, others, unit, agencyId, place} = await invited(t)
   const actor = await actorOfAccount(deps.db, outsider.accountId, deps.clock.today())
   if (!actor) return t.fail()
@@ -169,7 +169,7 @@ test('whatever a row holds, he may do nothing with it unless it is of his assess
   t.is((await outsider.client.get(`/audit/findings/${hidden}`)).status, 404)
 })
 
-test('the day after his time is over the open page answers no more, and says whom to ask', async (t) => {
+test('the day after an assessor’s access ends, pages return 403 with the end date', async (t) => {
   const {deps, outsider, assessment, sampled} = await invited(t)
   const later = depsOn(deps.db, {today: '2027-07-01'})
   const client = await serve(t, later)
@@ -194,7 +194,7 @@ test('the day after his time is over the open page answers no more, and says who
   t.is((await then.post(`${assessment}/notes`, {words: 'พิมพ์ค้างไว้', version: '0'})).status, 403)
 })
 
-onceOf(test)('he reads charter, plans, risks, annual reports and self-assessments, and changes none', async (t) => {
+onceOf(test)('an assessor can read but not change the charter, plans, risks, annual reports and self-assessments', async (t) => {
   const {deps, chief, staff, plan, road, engagement} = await opened(t)
   await deps.db
     .updateTable('engagement')
@@ -228,7 +228,7 @@ onceOf(test)('he reads charter, plans, risks, annual reports and self-assessment
     t.is((await client.post(path, {reason: 'แก้ไข', version: '1'})).status, 403, path)
 })
 
-test('he reads how a sampled report was signed, and is not offered the comparison', async (t) => {
+test('an assessor can read a sampled report’s approval request, and gets no link to the assessment comparison', async (t) => {
   const {deps, chief, governor, staff, address, answers, issued, sendsUp} = await hearing(t)
   await answers(await issued())
   const paper = await sendsUp()

@@ -6,7 +6,7 @@ import {conclude, score} from '../../support/quality/assessments.ts'
 import {assessedUnit, assessor, assessors, invited, selected} from '../../support/quality/assessors.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-test('an assessor is registered once with everything that ties him, and only the head of the unit keeps the register', async (t) => {
+test('an assessor is registered with a declaration of independence, and only the chief auditor maintains the register', async (t) => {
   const {chief, auditor, governor, register, staff} = await assessedUnit(t)
   const empty = problemsOf((await chief.client.post(assessors, assessor({name: '', office: ''}))).text)
   t.is(empty.split('; ').length, 2, empty)
@@ -23,7 +23,7 @@ test('an assessor is registered once with everything that ties him, and only the
   }
 })
 
-test('who works here, bears the name of somebody who does, has kin here, or whose unit we assessed is not independent', async (t) => {
+test('an assessor is not independent if they work in the province, have a namesake or relative there, or belong to a unit that it assessed', async (t) => {
   const {deps, chief, agencyId, register, unit, choose} = await assessedUnit(t)
   const official = await officialIn(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
   const id = await register()
@@ -53,7 +53,7 @@ test('who works here, bears the name of somebody who does, has kin here, or whos
   t.truthy(unit)
 })
 
-test('whoever is chosen is independent, qualified, has an account of his own from outside, and a last day', async (t) => {
+test('an appointed assessor must be independent and qualified, with their own external account and an end date', async (t) => {
   const {deps, chief, auditor, staff, register, choose, accountNameOf, assessment} = await assessedUnit(t)
   const id = await register()
   const outsider = await staff(null, 'ผู้ประเมิน')
@@ -81,7 +81,7 @@ test('whoever is chosen is independent, qualified, has an account of his own fro
   t.like(member, {badge: {tone: 'good'}, reason: 'มีประสบการณ์ประเมินสามจังหวัด'})
 })
 
-test('an assessor who turns out to be related in mid-course is shown to the chief auditor with what to do, and ended at once', async (t) => {
+test('an impairment found during the assessment is shown to the chief auditor, who can end the assessor’s access immediately', async (t) => {
   const {deps, chief, outsider, assessment, agencyId} = await invited(t)
   t.is((await outsider.client.get(assessment)).status, 200)
   await officialIn(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
@@ -98,7 +98,7 @@ test('an assessor who turns out to be related in mid-course is shown to the chie
   t.regex(refused.text, /สิทธิ์ของท่าน.*สิ้นสุด.*ติดต่อหัวหน้าหน่วยตรวจสอบภายใน/)
 })
 
-test('everything an assessor opens stands in the trail of those who may know of it, once a day', async (t) => {
+test('each record that an assessor opens is recorded in the trail once a day, visible to the chief auditor and governor', async (t) => {
   const {chief, governor, outsider, assessment, sampled} = await invited(t)
   const [engagement = ''] = sampled
   for (const _ of [1, 2]) t.is((await outsider.client.get(`/audit/engagements/${engagement}/papers`)).status, 200)
@@ -112,7 +112,7 @@ test('everything an assessor opens stands in the trail of those who may know of 
   t.is((await read(outsider, views)).items.length, 0)
 })
 
-quick(test)('notes are the assessor’s own: the unit finds neither them nor the page', async (t) => {
+quick(test)('an assessor’s notes are hidden from the audit unit and from other assessors', async (t) => {
   const {chief, governor, outsider, assessment, staff, register, choose, accountNameOf} = await invited(t)
   const notes = `${assessment}/notes`
   t.is((await outsider.client.post(notes, {words: ''})).status, 422)
@@ -152,7 +152,7 @@ test('the signer of the report is warned of an assessor who is not independent',
   t.regex(await printedText(chief.client, `${assessment}/print`), warning)
 })
 
-test('the report names who assessed', async (t) => {
+test('the assessment report names its assessors', async (t) => {
   const {chief, auditor, outsider, assessment} = await invited(t)
   const named = async (path: string) =>
     (await read(chief, `${path}/print`)).document.blocks[0].rows.filter(({label}: {label: string}) =>

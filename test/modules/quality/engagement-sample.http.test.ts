@@ -6,7 +6,7 @@ import {assessedUnit, draw, invited} from '../../support/quality/assessors.ts'
 
 const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
 
-test('a sample is drawn by groups out of completed work, never of what was cancelled, and drawn again by its seed', async (t) => {
+test('a stratified sample is drawn from completed engagements, excludes cancelled ones, and is reproducible from its seed', async (t) => {
   const {deps, place, chief, auditor, assessment, engagements} = await assessedUnit(t)
   const cancelled = {state: 'cancelled', cancelledOn: '2026-03-01', cancelReason: 'ซ้ำ'} as const
   const input = await engagementIn(deps, place, {...cancelled, reportDecidedOn: '2026-02-10'})
@@ -37,7 +37,7 @@ test('a sample is drawn by groups out of completed work, never of what was cance
   t.regex(problemsOf(add.text), /งานนี้ถูกยกเลิก/)
 })
 
-test('an engagement that was cancelled since is shown, and another of its group drawn in its place', async (t) => {
+test('a sampled engagement that is later cancelled is flagged, and is replaced by another from its stratum', async (t) => {
   const {deps, chief, outsider, assessment, sampled, others} = await invited(t)
   const sample = `${assessment}/sample`
   const [gone = ''] = sampled
@@ -57,7 +57,7 @@ test('an engagement that was cancelled since is shown, and another of its group 
   t.is((await chief.client.post(page.notice.items[0].href, {reason: 'อีกครั้ง'})).status, 409)
 })
 
-test('an assessor may ask for one more completed engagement, which the chief auditor opens with the reason', async (t) => {
+test('only the chief auditor can add a completed engagement to the sample, with a reason, which opens it to the assessor', async (t) => {
   const {chief, outsider, assessment, others} = await invited(t)
   const [wanted = ''] = others
   const input = {engagementId: wanted, reason: 'มีข้อร้องเรียน'}

@@ -9,7 +9,7 @@ const populations = fc
 const countsOf = (population: readonly Member[]) =>
   new Map([...Map.groupBy(population, ({stratum}) => stratum)].map(([name, members]) => [name, members.length]))
 
-test('each group has its share, never more than there are, and at least one where the sample is large enough', (t) => {
+test('each stratum’s allocation never exceeds its size, and is at least one if the sample is large enough', (t) => {
   fc.assert(
     fc.property(populations, fc.integer({min: 1, max: 70}), (population, size) => {
       const counts = countsOf(population)
@@ -25,7 +25,7 @@ test('each group has its share, never more than there are, and at least one wher
   )
 })
 
-test('the same population, size and seed draw the same engagements, in whatever order they are told', (t) => {
+test('the same population, size and seed always draw the same engagements, without duplicates', (t) => {
   fc.assert(
     fc.property(populations, fc.integer({min: 1, max: 20}), fc.string(), (population, size, seed) => {
       const drawn = drawEngagements(population, size, seed)
@@ -35,7 +35,7 @@ test('the same population, size and seed draw the same engagements, in whatever 
   )
 })
 
-test('a seed draws these engagements for ever', (t) => {
+test('a fixed seed draws a known list of engagements, which must never change', (t) => {
   const population = Array.from({length: 12}, (_, at) => ({
     id: `E${at + 10}`,
     stratum: at % 3 === 0 ? 'it' : 'financial',
@@ -46,7 +46,7 @@ test('a seed draws these engagements for ever', (t) => {
   )
 })
 
-test('what is given up is followed by the next of its group, until there is none', (t) => {
+test('replacements come from the same stratum until it is exhausted', (t) => {
   fc.assert(
     fc.property(populations, fc.string(), (population, seed) => {
       const [first] = drawEngagements(population, 1, seed)

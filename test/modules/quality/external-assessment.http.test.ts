@@ -14,7 +14,7 @@ const codesOf = (page: {groups: {items: {code: string}[]}[]}): string[] =>
   page.groups.flatMap(({items}) => items.map(({code}) => code))
 
 quick(test)(
-  'an assessment from outside is drafted, answered and concluded, and goes to the governor and the Department',
+  'an external assessment is drafted, answered and concluded, then reported to the governor and the Comptroller General’s Department',
   async (t) => {
     const {chief, auditor, governor, assessor, assessment} = await assessed(t)
     t.is((await chief.client.get(`${assessment}/scores`)).status, 403, 'nobody scores his own unit')
@@ -69,7 +69,7 @@ quick(test)(
   },
 )
 
-test('a draft goes out only when every low score has its gap, which the unit can answer', async (t) => {
+test('a draft assessment can be sent only when every low score has a recorded gap for the audit unit to answer', async (t) => {
   const {deps, auditor, assessor, assessment} = await assessed(t)
   await score(t, assessor, assessment, '4', {'1000.2': '1', '2500.1': '2'})
   const edit = (code: string) => `${assessment}/practices/${code}/edit`
@@ -91,7 +91,7 @@ test('a draft goes out only when every low score has its gap, which the unit can
   t.is(remarks.items[0].text, '1000.2 ได้ 1 คะแนน โดยผู้ประเมินไม่ได้ระบุปัญหาที่พบ')
 })
 
-test('an assessor finds the assessment he was asked for and the self-assessments, but no audit', async (t) => {
+test('an assessor sees their own assessment and the self-assessments, but no audit work', async (t) => {
   const {chief, assessor, assessment, governor} = await assessed(t)
   const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
   const list = await read(assessor, '/audit/quality/assessments')
@@ -104,7 +104,7 @@ test('an assessor finds the assessment he was asked for and the self-assessments
     '/audit/quality/assessments/new',
     '/audit/quality/improvements',
     '/audit/findings',
-    // no engagement has been sampled yet
+    // Closed because no engagement has been sampled yet.
     '/audit/engagements',
   ])
     t.true([403, 404].includes((await assessor.client.get(path)).status), path)
@@ -112,7 +112,7 @@ test('an assessor finds the assessment he was asked for and the self-assessments
   t.is((await governor.client.get(`${assessment}/scores`)).status, 403)
 })
 
-test('to everybody else there are no assessments', async (t) => {
+test('quality assessment pages return 404 for roles that have no part in them', async (t) => {
   const {chief, assessor, assessment, staff, id} = await assessed(t)
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
@@ -133,7 +133,7 @@ test('to everybody else there are no assessments', async (t) => {
     t.is((await (path.endsWith('/scores') ? assessor : chief).client.get(path)).status, 200, path)
     for (const {client} of strangers) t.is((await client.get(path)).status, 404, path)
   }
-  // Nobody has its paper before it is concluded.
+  // The print page exists only once the assessment is concluded.
   await score(t, assessor, assessment, '4')
   await send(t, assessor, `${assessment}/draft`, {version: '2'})
   await send(t, chief, `${assessment}/answers`, {})
@@ -142,7 +142,7 @@ test('to everybody else there are no assessments', async (t) => {
   for (const {client} of strangers) t.is((await client.get(`${assessment}/print`)).status, 404)
 })
 
-test('where the assessors work on paper, the head of the unit enters what they found, with its day', async (t) => {
+test('when assessors work on paper, the chief auditor enters their scores and the completion date', async (t) => {
   const {chief, auditor} = await auditOffice(t)
   const assessment = await send(t, chief, externals, external({kind: 'comptroller-general'}))
   t.is((await chief.client.get(`${assessment}/scores`)).status, 409, 'it has not begun')
@@ -155,7 +155,7 @@ test('where the assessors work on paper, the head of the unit enters what they f
   t.like(await read(chief, assessment), {result: {band: null}, actions: []})
 })
 
-test('the last assessment is entered from its papers, with the day the governor saw it there', async (t) => {
+test('a past assessment is entered from paper with the date it was reported to the governor, but a current one cannot be', async (t) => {
   const {chief} = await auditOffice(t)
   const of = {kind: 'comptroller-general', year: '2565', dueOn: '30/6/2565'}
   const assessment = await send(t, chief, externals, external(of))
@@ -179,7 +179,7 @@ test('the last assessment is entered from its papers, with the day the governor 
   t.is(refused.status, 422, 'the governor sees it here')
 })
 
-test('to validate a self-assessment the assessors begin with what the unit wrote, and score anew', async (t) => {
+test('validating a self-assessment starts from the audit unit’s reasons, with empty scores', async (t) => {
   const {chief} = await auditOffice(t)
   const validated = external({kind: 'comptroller-general', form: 'validated-self-assessment'})
   const assessment = await send(t, chief, externals, validated)
@@ -193,7 +193,7 @@ test('to validate a self-assessment the assessors begin with what the unit wrote
   t.like(form.fields, {score: {value: ''}, reason: {value: `เหตุผลของ ${first}`}})
 })
 
-test('the steps are counted back from the day it is due, each with an owner and a day of its own', async (t) => {
+test('preparation steps are scheduled backwards from the assessment’s due date, each with its own owner and due date', async (t) => {
   const {chief, auditor, governor} = await auditOffice(t)
   const assessment = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2571'}))
   const {steps} = await read(chief, assessment)
@@ -223,7 +223,7 @@ test('the steps are counted back from the day it is due, each with an owner and 
   t.is(after.length, steps.length - 1)
 })
 
-test('steps lead to the self-assessment and to readiness, and one that is concluded offers to tick its step', async (t) => {
+test('preparation steps link to the self-assessment and readiness pages, and a concluded self-assessment offers to mark its step done', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const assessment = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2571'}))
   const stepCalled = async (who: typeof chief, name: string) =>
@@ -241,7 +241,7 @@ test('steps lead to the self-assessment and to readiness, and one that is conclu
   t.like(await read(chief, href), {work: {href: own}, form: {fields: {doneOn: {value: '15/1/2570'}}}})
 })
 
-test('a unit never assessed counts from its establishment, and is warned a year before the day', async (t) => {
+test('for a unit never assessed, the five-year deadline counts from its establishment, with a warning one year ahead', async (t) => {
   const {deps, chief, governor, unit} = await auditOffice(t)
   const established = (day: string | null) =>
     past(deps, (db) => db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute())

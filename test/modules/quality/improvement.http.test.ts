@@ -34,7 +34,7 @@ async function plan(t: ExecutionContext, chief: Staff, action: string, owner: st
 
 const followed = {onDay: '15/1/2570', words: 'ทบทวนและเผยแพร่แล้ว'}
 
-test('what is to be improved gets an owner and a day, is followed up, and is closed by somebody else', async (t) => {
+test('an improvement action gets an owner and due date, is followed up, and is closed by someone other than its owner', async (t) => {
   const {chief, auditor, first, action} = await improving(t)
   const owner = auditor.caller.actor.officialId ?? ''
   const day = async () =>
@@ -69,7 +69,7 @@ test('a later finding under the same practice leaves the earlier recommendation,
   t.is((await read(chief, '/audit/quality/improvements')).total, 2)
 })
 
-test('the head states that two recommendations are the same, and can undo it', async (t) => {
+test('the chief auditor can mark a recommendation as a duplicate of another, and can undo that', async (t) => {
   const {chief, auditor, assess, action} = await improving(t)
   const [second] = (await read(chief, await assess('2570', auditor, 'เรื่องเดิม'))).actions
   const countOpen = async () => (await read(chief, '/audit/quality/improvements')).total
@@ -83,7 +83,7 @@ test('the head states that two recommendations are the same, and can undo it', a
   t.is(await countOpen(), 2)
 })
 
-test('progress that is typed late does not undo a later completion', async (t) => {
+test('a backdated progress entry does not undo a completion with a later date', async (t) => {
   const {chief, auditor, action} = await improving(t)
   await resend(t, auditor, `${action}/follow-ups/new`, {...followed, outcome: 'done'})
   await resend(t, auditor, `${action}/follow-ups/new`, {...followed, outcome: 'progress', onDay: '5/1/2570'})
@@ -110,7 +110,7 @@ test('concluding again preserves the unit’s own remedy and the listed recommen
   await resend(t, chief, `${first}/removal`)
 })
 
-test('cycles stand side by side, the change of each standard told', async (t) => {
+test('the comparison shows assessments side by side, with the change for each standard', async (t) => {
   const {chief, auditor, assess} = await improving(t)
   const second = await assess('2570', auditor, 'ยังไม่ได้เผยแพร่')
   const [code = ''] = (await read(chief, second)).groups[0].items.map((each: {code: string}) => each.code)
@@ -128,7 +128,7 @@ test('cycles stand side by side, the change of each standard told', async (t) =>
   t.is((await read(chief, `${assessments}/comparison?which=external`)).columns.length, 0)
 })
 
-test('mistaken follow-ups are withdrawn, and the improvement stands where the others leave it', async (t) => {
+test('withdrawing a follow-up recalculates the improvement action’s status from the remaining follow-ups', async (t) => {
   const {chief, auditor, action, deps, assess} = await improving(t)
   const row = () => deps.db.selectFrom('improvementAction').selectAll().executeTakeFirstOrThrow()
   await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
@@ -148,7 +148,7 @@ test('mistaken follow-ups are withdrawn, and the improvement stands where the ot
   await resend(t, auditor, first)
 })
 
-test('an improvement whose owner has left is to be planned again, and the next plan does not name him', async (t) => {
+test('an improvement action whose owner has left needs a new owner, and the next plan does not name the former owner', async (t) => {
   const {deps, chief, auditor, action, assess} = await improving(t)
   const ownerId = auditor.caller.actor.officialId ?? ''
   await plan(t, chief, action, ownerId)

@@ -6,7 +6,7 @@ import {fill, pageOf} from '../../support/control/control.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {external, externals} from '../../support/quality/quality.ts'
 
-test('an earlier assessment is entered by its overall result, lacks nothing, and is listed as recorded later', async (t) => {
+test('a past assessment can be entered with only its overall result, counts as complete, and is listed as recorded later', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t, {today: '2027-01-25'})
   const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/6/2567'}))
   const overall = 'good'
@@ -26,7 +26,7 @@ test('an earlier assessment is entered by its overall result, lacks nothing, and
   t.like((await pageOf(auditor, '/recorded-later')).items[0], {href: earlier})
 })
 
-test('its papers print neither its due day as its first, nor today as the date of an unsent letter', async (t) => {
+test('a past assessment’s report does not print the due date as its start date, and its unsent letter is undated', async (t) => {
   const {chief} = await auditOffice(t)
   const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/9/2567'}))
   await fill(chief, `${earlier}/conclusion`, {

@@ -9,7 +9,7 @@ import {external, externals} from '../../support/quality/quality.ts'
 const page = '/audit/quality'
 type Step = {name: string; badge: {tone: string}}
 
-test('the page begins with the deadline, and sets readiness against the concluded self-assessment', async (t) => {
+test('the quality page starts with the external assessment deadline, and compares readiness with the concluded self-assessment', async (t) => {
   const {deps, chief, unit} = await auditOffice(t)
   await past(deps, (db) => db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute())
   t.regex(await textOf(chief, page), /^[^%]*ทุก 5 ปี[^%]*ภายใน 30 กันยายน/)
@@ -23,7 +23,7 @@ test('the page begins with the deadline, and sets readiness against the conclude
   t.deepEqual((await read(chief, `${page}?on=14/1/2570`)).againstSelf.gaps, [])
 })
 
-test('a step that the records show done is not overdue, although nobody ticked it', async (t) => {
+test('a preparation step that the records show as done is not overdue, even if no one marked it done', async (t) => {
   const {deps, chief, governor} = await auditOffice(t)
   const path = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2570'}))
   const open = async (): Promise<string[]> =>

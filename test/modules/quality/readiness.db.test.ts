@@ -13,7 +13,7 @@ import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 
 quick(test)(
-  'at least forty of the fifty-two standards are spoken for by records, the others say what a person must add',
+  'at least 40 of the 52 standards get evidence from records automatically, and the others describe the evidence to add',
   (t) => {
     const codes = edition(collectedEdition).standards.map(({code}) => code)
     const spoken = Object.keys(speakFor)
@@ -28,7 +28,7 @@ quick(test)(
   },
 )
 
-quick(test)('a standard whose code the next edition gave to another is as ready as what the new one asks for', (t) => {
+quick(test)('when a new edition reuses a standard’s code, readiness follows the crosswalk rather than the code', (t) => {
   const fileOf = (id: string) => JSON.parse(readFileSync(`rules/standards/${id}.json`, 'utf8'))
   const old = fileOf(collectedEdition)
   const standards = old.standards.map((each: {code: string}) => ({
@@ -46,7 +46,7 @@ quick(test)('a standard whose code the next edition gave to another is as ready 
   t.is(percentOf(readiness, charterOf('global-2030')), 40)
 })
 
-test('a report that never went up counts against the unit from the day after its last', async (t) => {
+test('an audit report that was never submitted counts against readiness from the day after its due date', async (t) => {
   const deps = await testDeps(t)
   const {dueOn} = await deadlines(deps, deps.db, deadlineRules)
   const engagement = {id: 'E', kind: 'compliance', cancelledOn: null, startedOn: '2026-09-01', report: null}

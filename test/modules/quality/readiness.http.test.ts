@@ -11,7 +11,7 @@ import {countQueries} from '../../support/queries.ts'
 const closing: (() => unknown)[] = []
 let house: {deps: Deps; chief: Client; governor: Client}
 
-/** The records of the example province's audit unit, with its quality assessments. */
+/** Seeds the example province once for all tests, and signs in the chief auditor and the governor. */
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
   const deps = await seeded(t, exampleProvince)
@@ -34,45 +34,48 @@ const rowsOf = async (query = '', edition = 'global-2024'): Promise<Map<string, 
   return new Map(groups.flatMap(({standards}: {standards: Row[]}) => standards).map((row: Row) => [row.code, row]))
 }
 
-/** The percentages found by reading the example's records by hand, as of 15 January 2570 and for the year before. */
+/**
+ * The expected readiness percentage of each standard, calculated by hand from the example's records for the year up to
+ * 15 January 2570.
+ */
 const byHand: Record<string, number> = {
-  '1.1': 100, // one finding the agency disagreed with, told the governor; the serious one of yesterday is not late
-  '1.2': 200 / 3, // one of three auditors has not acknowledged the code of ethics
-  '1.3': 0, // asks for a person's evidence, as the other five
+  '1.1': 100, // The one disputed finding was reported to the governor; yesterday's serious finding is not yet late.
+  '1.2': 200 / 3, // One of three auditors has not acknowledged the code of ethics.
+  '1.3': 0, // One of the six standards that need manually added evidence.
   '2.1': 100,
-  '2.2': 200 / 3, // one of three keeps supplies since October
+  '2.2': 200 / 3, // One of three auditors has also had procurement duties since October.
   '2.3': 100,
   '3.1': 0,
-  '3.2': 0, // nobody had forty hours in fiscal year 2569: 24, 30 and 12
-  '4.1': 100, // assessed itself on 20 October 2569
-  '4.2': 100, // six programmes approved before the fieldwork, the papers of four reports reviewed by another
-  '4.3': 100, // three findings closed, each verified
+  '3.2': 0, // No auditor had 40 training hours in fiscal year 2569: they had 24, 30 and 12.
+  '4.1': 100, // The audit unit did a self-assessment on 20 October 2569.
+  '4.2': 100, // Six programmes were approved before fieldwork; four reports had their working papers reviewed.
+  '4.3': 100, // All three closed findings were verified.
   '5.1': 0,
-  '5.2': 100, // three reports decided, all sent
+  '5.2': 100, // All three decided audit reports were sent.
   '6.1': 100,
-  '6.2': 100, // reviewed on 30 December 2568, so the next review has until the end of fiscal year 2570
+  '6.2': 100, // The charter was reviewed on 30 December 2568, and is next due by the end of fiscal year 2570.
   '6.3': 100,
   '7.1': 100,
   '7.2': 0,
-  '8.1': 100, // the report of fiscal year 2569, approved on 16 November 2569
+  '8.1': 100, // The annual report for fiscal year 2569 was approved on 16 November 2569.
   '8.2': 100,
-  '8.3': 100, // the assessment of October went to the governor that day
-  '8.4': 100, // from outside on 30 June 2565: until 30 June 2570
-  '9.1': 100, // twelve of twelve things assessed, for 2569 and 2570
-  '9.2': 100, // 2568 to 2571
+  '8.3': 100, // October's self-assessment was reported to the governor on the same day.
+  '8.4': 100, // The external assessment of 30 June 2565 is valid until 30 June 2570.
+  '9.1': 100, // All twelve auditable areas have a risk assessment for 2569 and 2570.
+  '9.2': 100, // The long-term plan covers 2568 to 2571.
   '9.3': 100,
-  '9.4': 75, // both plans from a risk assessment, one of them approved two days late
+  '9.4': 75, // Both annual plans are based on a risk assessment, but one was approved two days late.
   '9.5': 100,
   '10.1': 100,
   '10.2': 100,
   '10.3': 0,
   '11.1': 100,
   '11.2': 100,
-  '11.3': 100, // four reports within two months; the two fieldworks that ended since have until February and March
+  '11.3': 100, // Four reports met the two-month limit; two more are not due until February and March.
   '11.4': 0,
   '11.5': 100,
   '12.1': 100,
-  '12.2': 100, // the three things that stayed in the plan of 2569, and the year's report
+  '12.2': 100, // Counts the three items that remained in the 2569 plan, and that year's annual report.
   '12.3': 100,
   '13.1': 100,
   '13.2': 100,
@@ -87,14 +90,14 @@ const byHand: Record<string, number> = {
   '14.5': 100,
   '14.6': 100,
   '15.1': 100,
-  '15.2': 50, // whatever was closed was verified, but none of the eight open ones was looked at for sixty days
+  '15.2': 50, // All closed findings were verified, but none of the eight open ones was followed up in 60 days.
 }
 
 const shown = (percent: number): string => `${Math.floor(percent + 1e-9)}%`
 
 type Crosswalk = {standards: {code: string; crosswalk?: string[]}[]}
 
-test.serial('the example is as ready as a list made by hand says, standard by standard', async (t) => {
+test.serial('the example’s readiness matches a manual calculation for every standard', async (t) => {
   const rows = await rowsOf()
   const expected = Object.entries(byHand).map(([code, percent]) => [code, shown(percent)])
   t.deepEqual(
@@ -105,7 +108,7 @@ test.serial('the example is as ready as a list made by hand says, standard by st
   t.regex(rows.get('7.2')?.lacking ?? '', /แนบคำสั่งแต่งตั้ง/)
 })
 
-test.serial('each code of the office is as ready as the standards its crosswalk names', async (t) => {
+test.serial('the readiness of each Comptroller General’s standard is the mean of the global standards in its crosswalk', async (t) => {
   const {standards} = JSON.parse(readFileSync('rules/standards/comptroller-general-2561.json', 'utf8')) as Crosswalk
   const expected = standards.map(({code, crosswalk = []}) => {
     const sum = crosswalk.reduce((total, each) => total + (byHand[each] ?? Number.NaN), 0)
@@ -118,7 +121,7 @@ test.serial('each code of the office is as ready as the standards its crosswalk 
   )
 })
 
-test.serial('readiness of a past day is that of the records as they stood, and the change since is told', async (t) => {
+test.serial('readiness on a past date uses the records as of that date, and the current page shows the change since', async (t) => {
   const then = await rowsOf('&on=15/10/2569')
   t.is(then.get('6.2')?.text, '100%')
   t.is(then.get('7.1')?.text, '50%')
@@ -134,7 +137,7 @@ test.serial('readiness of a past day is that of the records as they stood, and t
   t.truthy((await house.chief.getJson('/audit/quality?on=1/10/2599')).json().day.problem)
 })
 
-test.serial('a value leads to the records it rests on', async (t) => {
+test.serial('a standard’s readiness links to the records that it is based on', async (t) => {
   const page = (await house.chief.getJson('/audit/quality/standards/9.4')).json()
   const [inTime] = page.standards[0].sights.slice(1)
   t.deepEqual(
@@ -148,7 +151,7 @@ test.serial('a value leads to the records it rests on', async (t) => {
   for (const {href} of late.sights[0].against.items) t.is((await house.governor.get(href)).status, 200)
 })
 
-test.serial('a code is as ready as the standards it asks for, and names them', async (t) => {
+test.serial('the page of a Comptroller General’s standard lists the corresponding global standards with their readiness', async (t) => {
   const {groups} = (await house.chief.getJson('/audit/quality')).json()
   const codes: Row[] = groups.flatMap(({standards}: {standards: Row[]}) => standards)
   t.is(codes.find(({code}) => code === '1000')?.text, '100%')
@@ -160,7 +163,7 @@ test.serial('a code is as ready as the standards it asks for, and names them', a
   t.is((await house.chief.get('/audit/quality/standards/9999')).status, 404)
 })
 
-test.serial('what no record can show a person adds, and may withdraw with a reason', async (t) => {
+test.serial('evidence that records cannot provide is added manually, and can be withdrawn with a reason', async (t) => {
   const {chief, governor} = house
   const form = '/audit/quality/standards/7.2/evidence/new'
   t.like((await chief.getJson(form)).json(), {
@@ -184,7 +187,7 @@ test.serial('what no record can show a person adds, and may withdraw with a reas
   t.regex(page.standards[0].evidence[0].withdrawn, /คำสั่งถูกยกเลิก/)
 })
 
-test.serial('each quarter is shown with what was done in it, and leads to its records', async (t) => {
+test.serial('the monitoring page shows each quarter’s figures, with links to the underlying records', async (t) => {
   const {chief, governor} = house
   const {charts, age} = (await chief.getJson('/audit/quality/monitoring')).json()
   const columns = (id: string) => charts.find((chart: {id: string}) => chart.id === id).columns
@@ -203,10 +206,10 @@ test.serial('each quarter is shown with what was done in it, and leads to its re
     t.is((await chief.get(`/audit/quality/monitoring/${quarter}`)).status, 404, quarter)
 })
 
-test.serial('what is lacking is told once, however many standards ask for it', async (t) => {
-  // five things that the records show to be missing, and six for which a person has to add evidence
+test.serial('each missing item appears once in the to-do list, however many standards require it', async (t) => {
+  // Five items that the records show to be missing, and six that need manually added evidence.
   t.is((await house.chief.getJson('/audit/quality')).json().todo.length, 5 + 6)
-  // a whole fiscal year has then passed without a review of the charter
+  // By this date a whole fiscal year has passed without a review of the charter.
   const later = (await serve(t, {...house.deps, clock: clockOn('2027-10-01')})).as(house.chief.cookie)
   const {todo} = (await later.getJson('/audit/quality')).json()
   const review = todo.find(({label}: {label: string}) => label === 'ทบทวนกฎบัตรภายในกำหนด')
@@ -217,7 +220,7 @@ test.serial('what is lacking is told once, however many standards ask for it', a
   t.is(same.href, '/audit/quality/standards/6.2?edition=global-2024')
 })
 
-test.serial('readiness costs the same queries however many engagements and findings there are', async (t) => {
+test.serial('readiness pages run the same number of queries however many engagements and findings there are', async (t) => {
   const {deps, chief} = house
   const queries = countQueries(deps)
   const cost = async (path: string) => {

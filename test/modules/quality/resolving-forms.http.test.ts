@@ -16,7 +16,7 @@ const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof auditOffic
   isPast: false,
 })
 
-test('results link to the next step of an assessment, and to the unfit assessor of a team', async (t) => {
+test('compliance results link to an assessment’s next step, and to the assessor who is not independent', async (t) => {
   const office = await invited(t)
   const {chief, outsider, assessment: page} = office
   const context = createContext(office)
@@ -43,7 +43,7 @@ test('results link to the next step of an assessment, and to the unfit assessor 
   t.is(await externalAssessmentForm(idIn(page), 'assessorsIndependent', context), `${assessors}/${member}/edit`)
 })
 
-test('missing facts of a past assessment link to its report, and to the amendment once it is noted', async (t) => {
+test('missing facts of a past assessment link to its report form, or to the amendment form once the governor has noted the report', async (t) => {
   const office = await auditOffice(t)
   const context = createContext(office)
   const page = await enterPastAssessment(t, office.chief, '2026-06-30')

@@ -29,7 +29,7 @@ async function planRemedy(t: ExecutionContext, chief: Staff, page: string) {
   await resend(t, chief, `${(await read(chief, page)).actions[0].href}/plan`, plan)
 }
 
-test('the letter of an amended report refers to the sent letter, and a corrected number does not', async (t) => {
+test('the letter for an amended report cites the earlier letter, but correcting a letter number adds no citation', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const page = await send(t, chief, newReport, report)
   const sendLetter = (sentLetter: string) => resend(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
@@ -46,7 +46,7 @@ test('the letter of an amended report refers to the sent letter, and a corrected
   }
 })
 
-test('a report names sources and the highest score, and its earlier layout is no difference', async (t) => {
+test('a report prints recommendation sources and the maximum score, and a request in the older layout is not flagged as changed', async (t) => {
   const {chief, governor, assessor, assessment: page, deps} = await assessed(t)
   const previous = await send(t, chief, newReport, report)
   await planRemedy(t, chief, previous)
@@ -95,7 +95,7 @@ test('signers are warned while the printed plan lacks an owner or a date', async
   t.notRegex(await readHtml(governor, await propose(t, chief, page)), warning)
 })
 
-test('a change is the difference of the shown figures, also across a received report', async (t) => {
+test('the comparison shows a change as the difference of the rounded figures, skipping a received report without scores', async (t) => {
   const {chief} = await auditOffice(t)
   await send(t, chief, newReport, report)
   for (const year of ['2568', '2570']) {
@@ -124,7 +124,7 @@ test('a selected assessor counts for a received report only if the report names 
   t.like(await readFacts(), {assessorsIndependent: true})
 })
 
-test('an assessment in preparation follows the standards that the unit adopts', async (t) => {
+test('an assessment still in preparation switches to the edition of standards that the audit unit adopts', async (t) => {
   const {chief} = await auditOffice(t)
   const page = await send(t, chief, externals, external())
   const readEdition = async () => (await read(chief, page)).facts[0]
@@ -136,7 +136,7 @@ test('an assessment in preparation follows the standards that the unit adopts', 
   t.deepEqual(await readEdition(), adopted)
 })
 
-test('each correction of a report takes fifteen more recommendations, as the form says', async (t) => {
+test('each edit of a received report can add fifteen more recommendations, as the form explains', async (t) => {
   const {chief} = await auditOffice(t)
   const rows = Object.fromEntries(Array.from({length: 15}, (_, index) => [`recommendation-${index + 1}`, 'ปรับปรุง']))
   t.regex(await readHtml(chief, newReport), /15 ข้อ.*แก้ไขรายงานที่ได้รับ/)
@@ -145,7 +145,7 @@ test('each correction of a report takes fifteen more recommendations, as the for
   t.is((await read(chief, page)).actions.length, 30)
 })
 
-test('a program that omits declaredOn is refused only for a stale declaration', async (t) => {
+test('an API client may omit `declaredOn`, unless the assessor’s declaration of independence is outdated', async (t) => {
   const {chief, register} = await assessedUnit(t)
   const [recent, stale] = [await register(), await register({name: 'นายวิทยา แสงอรุณ', declaredOn: '5/1/2565'})]
   for (const kind of ['ministry', 'comptroller-general']) {
@@ -155,7 +155,7 @@ test('a program that omits declaredOn is refused only for a stale declaration', 
   }
 })
 
-test('a later assessor opens the received report, but no working file or note of that assessment', async (t) => {
+test('the assessor of a later assessment can open the earlier received report, but not its working files or notes', async (t) => {
   const {chief, outsider, assessment: page, sampled, staff, register, accountNameOf, deps} = await invited(t)
   await send(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
   const [note] = (await read(outsider, `${page}/notes`)).items
@@ -212,7 +212,7 @@ test('an external recommendation counts as external while it is followed up unde
   t.regex(await readStatus(), /ภายนอก 1 ข้อ และจากการประเมินตนเอง 0 ข้อ/)
 })
 
-test('a report prints a single date as the completion date, and the earlier label is no difference', async (t) => {
+test('a report labels a single date as the completion date, and a request with the older label is not flagged as changed', async (t) => {
   const {chief, deps} = await auditOffice(t)
   const page = await send(t, chief, newReport, report)
   const path = await propose(t, chief, page)
@@ -248,7 +248,7 @@ test('the page of an assessment says that it shows a draft amendment until the g
   t.false(await isDraft())
 })
 
-test('a correction warns at a planned recommendation, and the assessment’s history keeps a deleted plan', async (t) => {
+test('the report’s edit form warns if a recommendation has an improvement plan, and the history keeps a deleted plan', async (t) => {
   const {chief} = await auditOffice(t)
   const page = await send(t, chief, newReport, report)
   const warning = /แผนปรับปรุงของข้อนี้จะถูกลบด้วย/

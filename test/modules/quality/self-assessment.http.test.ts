@@ -10,7 +10,7 @@ const assessments = '/audit/quality/assessments'
 type Awaits = {label: string; href: string}
 const isLike = (one: Awaits) => (other: Awaits) => other.label === one.label && other.href === one.href
 
-test('the unit assesses itself, states its verdict, plans what lacks, and reports to the governor', async (t) => {
+test('the audit unit scores itself, states its overall rating, plans improvements, and reports to the governor', async (t) => {
   const {chief, auditor, governor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   const {groups} = await read(auditor, own)
@@ -60,7 +60,7 @@ test('the unit assesses itself, states its verdict, plans what lacks, and report
   t.regex(print.text, /ทบทวนกฎบัตรในเดือนกันยายน/)
 })
 
-test('a self-assessment is made once a year, of a year that has begun', async (t) => {
+test('only one self-assessment is allowed per year, and only for a year that has begun', async (t) => {
   const {auditor, governor} = await auditOffice(t)
   await send(t, auditor, assessments, {year: '2570'})
   t.is((await auditor.client.post(assessments, {year: '2570'})).status, 422)
@@ -68,7 +68,7 @@ test('a self-assessment is made once a year, of a year that has begun', async (t
   t.is((await governor.client.post(assessments, {year: '2569'})).status, 403)
 })
 
-test('beside each practice of the table stand the score before and what the records show', async (t) => {
+test('the scoring table shows each practice’s previous score and its readiness from the records', async (t) => {
   const {chief, auditor} = await auditOffice(t)
   const before = await send(t, auditor, assessments, {year: '2569'})
   await score(t, auditor, before, '4')
@@ -78,7 +78,7 @@ test('beside each practice of the table stand the score before and what the reco
   t.regex(line.hints, /^ความพร้อมตามข้อมูลในระบบ \d+% · คะแนนครั้งก่อน 4$/)
 })
 
-test('of two who fill in the table at once, each keeps his own lines and sees the other’s', async (t) => {
+test('concurrent edits to different rows of the scoring table are both saved, and edits to the same row conflict', async (t) => {
   const {chief, auditor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   const codes: string[] = (await read(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
@@ -96,7 +96,7 @@ test('of two who fill in the table at once, each keeps his own lines and sees th
   t.regex(problemsOf(both.text), /หัวหน้าตรวจสอบ แก้ไขข้อนี้หลังจากที่ท่านเปิดหน้า คะแนนปัจจุบันคือ 3/)
 })
 
-test('what cannot be read in the table of scores is told line by line, and what was typed stays', async (t) => {
+test('invalid scores are reported row by row, and the scoring table keeps the input', async (t) => {
   const {auditor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   const [one = '', two = ''] = (await read(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
@@ -107,7 +107,7 @@ test('what cannot be read in the table of scores is told line by line, and what 
   t.regex(refused.text, new RegExp(`value="เหตุผลของ ${one}"`))
 })
 
-test('a gap is named with its remedy, and a practice is reached by its code alone', async (t) => {
+test('a low score requires a gap and a remedy, and an unknown practice code returns 404', async (t) => {
   const {auditor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   const [one = ''] = (await read(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
@@ -122,7 +122,7 @@ test('a gap is named with its remedy, and a practice is reached by its code alon
     t.is((await auditor.client.get(`${own}/practices/${code}`)).status, 404)
 })
 
-test('an assessment begun by mistake is given up with a reason, one that is concluded is not', async (t) => {
+test('an assessment started by mistake can be removed with a reason, but a concluded one cannot', async (t) => {
   const {chief, auditor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   t.is((await auditor.client.get(`${own}/removal`)).status, 403)
@@ -135,7 +135,7 @@ test('an assessment begun by mistake is given up with a reason, one that is conc
   t.is((await chief.client.post(`${next}/removal`, {reason: 'ไม่ใช้', version: '2'})).status, 409)
 })
 
-test('when other standards come into force meanwhile it may go on, or take them and keep what was written', async (t) => {
+test('an assessment in progress can switch to a newer edition of the standards and keep its text', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   await practice(t, auditor, own, '1000.1', {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})

@@ -25,14 +25,14 @@ function problemsOf(changed: Json, ...others: Json[]): string[] {
   }
 }
 
-test('the office is assessed by the codes of the Comptroller General, each with its practices', (t) => {
+test('the edition in force is the Comptroller General’s, with 50 standards that each have practices', (t) => {
   const inForce = standardsOn('2027-01-15')
   t.is(inForce.edition, ours)
   t.is(inForce.standards.length, 50)
   t.true(inForce.standards.every(({practices}) => practices.length > 0))
 })
 
-test('fifteen principles and fifty-two standards stand beside them, each named by a code', (t) => {
+test('the global edition has 15 principles and 52 standards, each mapped to a Comptroller General’s code', (t) => {
   const {groups, standards, comparedWith} = edition('global-2024')
   t.deepEqual([groups.length, standards.length, comparedWith], [15, 52, ours])
   t.deepEqual(
@@ -42,7 +42,7 @@ test('fifteen principles and fifty-two standards stand beside them, each named b
   t.deepEqual(standards.find(({code}) => code === '6.2')?.crosswalk, ['1000', '1010'])
 })
 
-test('a new edition is a new file, and old assessments keep theirs', (t) => {
+test('a new edition can be added as a file beside the old one, and requesting an unknown edition throws', (t) => {
   const old = {...fileOf(ours), to: '2027-09-30'}
   const next = {...fileOf(ours), edition: 'comptroller-general-2571', from: '2027-10-01'}
   t.deepEqual(problemsOf(old, next), [])
@@ -50,14 +50,14 @@ test('a new edition is a new file, and old assessments keep theirs', (t) => {
   t.throws(() => edition('comptroller-general-2540'), {message: /its file belongs in rules\/standards/})
 })
 
-test('two editions in force on one day are refused with the day that closes the first', (t) => {
+test('editions with overlapping periods are rejected, and the error suggests an end date for the first', (t) => {
   const next = {...fileOf(ours), edition: 'comptroller-general-2571', from: '2027-10-01'}
   t.deepEqual(problemsOf(fileOf(ours), next), [
     'standards/comptroller-general-2571.json: from: The effective dates of this version overlap with comptroller-general-2561. Set "to" in comptroller-general-2561 to 2027-09-30 or earlier.',
   ])
 })
 
-test('everything wrong with a file is told at once, with what was meant', (t) => {
+test('all errors in an edition file are reported at once, with suggestions for unknown references', (t) => {
   const file = fileOf(ours)
   const [first, second, ...rest] = file.standards as Json[]
   const standards = [{...first, crosswalk: ['6.21']}, {...second, group: '1001', code: '1000'}, ...rest]
@@ -72,7 +72,7 @@ test('everything wrong with a file is told at once, with what was meant', (t) =>
   ])
 })
 
-test('scores give a percentage without what is not applicable, and no shipped edition has bands', (t) => {
+test('the overall percentage ignores practices that do not apply, and no shipped edition has rating bands', (t) => {
   const {scale} = edition(ours)
   t.deepEqual(conclusionOf(scale, [5, 4, null]), {percent: 90})
   t.is(conclusionOf(scale, [null]), null)
@@ -82,7 +82,7 @@ test('scores give a percentage without what is not applicable, and no shipped ed
   )
 })
 
-test('an office’s own file may have bands, if one of them starts at zero', (t) => {
+test('an office’s own edition file may define rating bands if one band starts at zero', (t) => {
   const {scale} = edition(ours)
   const withBand = (from: number) => ({
     ...fileOf(ours),

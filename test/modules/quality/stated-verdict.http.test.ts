@@ -62,7 +62,7 @@ onceOf(test)(
   },
 )
 
-test('a wrong report gets all its errors, and a recommendation with progress is not deleted', async (t) => {
+test('an invalid received report shows all its errors, and a recommendation with recorded progress cannot be deleted', async (t) => {
   const {chief} = await auditOffice(t)
   const refused = await chief.client.post(newReport, {
     ...report,
@@ -80,7 +80,7 @@ test('a wrong report gets all its errors, and a recommendation with progress is 
   await resend(t, chief, `${page}/received-report/withdrawal`, {}, 409)
 })
 
-test('a report replaces scores until it is withdrawn, and needs an amendment once it is noted', async (t) => {
+test('a received report overrides the scores until it is withdrawn, and can be changed only by amendment once the governor has noted it', async (t) => {
   const {chief, governor, assessor, assessment: page} = await assessed(t)
   const input = {...report, kind: 'peer', completedOn: '5/1/2570'}
   await score(t, assessor, page, '4')
@@ -101,7 +101,7 @@ test('a report replaces scores until it is withdrawn, and needs an amendment onc
   t.regex(await readHtml(chief, `${page}/print`), /ผ่านบางส่วน/)
 })
 
-test('an assessor signs the verdict, stays its author without access, and can be admitted again', async (t) => {
+test('an assessor who concluded an assessment remains its author after their access ends, and the access can be renewed', async (t) => {
   const {chief, outsider, assessment: page} = await invited(t)
   await resend(t, chief, `${page}/start`, {startsOn: '10/1/2570'})
   await score(t, outsider, page, '4')
@@ -118,7 +118,7 @@ test('an assessor signs the verdict, stays its author without access, and can be
   await send(t, outsider, `${page}/reopening`)
 })
 
-test('a declaration of independence counts for one assessment, and not years later', async (t) => {
+test('a declaration of independence is valid for only one assessment, and only if it is recent', async (t) => {
   const {chief, register} = await assessedUnit(t)
   const id = await register({declaredOn: '5/1/2565'})
   const prepare = async (kind: string) => `${await send(t, chief, externals, external({kind}))}/assessors`
@@ -158,7 +158,7 @@ test('an assessor reads the previous report, its scan and its improvements, but 
   )
 })
 
-test('the office changes its standards and enters bands, which give neither a verdict nor a trend', async (t) => {
+test('an office can switch edition and define bands, but bands do not set the printed rating and no trend is shown across editions', async (t) => {
   const {chief} = await auditOffice(t)
   const {choose} = await read(chief, '/audit/quality/standards?edition=global-2024')
   await resend(t, chief, choose, {bands: '80 ระดับทอง'}, 422)
@@ -174,7 +174,7 @@ test('the office changes its standards and enters bands, which give neither a ve
   t.like((await read(chief, `${assessments}/comparison`)).items[0].cells, [{text: '5.0'}, {text: '3.0', change: null}])
 })
 
-test('the annual report states the cycle at the end of its year, and the handover states it today', async (t) => {
+test('the annual report shows the external assessment status at year end, and the handover shows the current status', async (t) => {
   const {chief} = await auditOffice(t)
   await send(t, chief, newReport, {...report, completedOn: '1/12/2569'})
   await send(t, chief, newReport, {...report, completedOn: '1/7/2564'})
@@ -185,7 +185,7 @@ test('the annual report states the cycle at the end of its year, and the handove
     t.regex(await readHtml(chief, path), /ภายในวันที่ 1 ธันวาคม.*2574.*ภายนอก 6 ข้อ/)
 })
 
-test('a new letter omits the verdict that an earlier version calculated', async (t) => {
+test('a new letter omits the overall rating that an older release calculated automatically', async (t) => {
   const {chief, deps} = await auditOffice(t)
   const page = await send(t, chief, externals, external({year: '2569', dueOn: '30/6/2569'}))
   await score(t, chief, page, '4')

@@ -10,7 +10,7 @@ const departures = [
   {verbs: ['assessor-ended', 'concluded'], hasConcluded: false, staysAuthor: null},
 ]
 
-/** Gives each case an assessment with an assessor who has left, and appends its events to the trail. */
+/** For each of `departures`, creates an assessment whose assessor has left, and appends its events to the trail. */
 async function addDepartures(db: Awaited<ReturnType<typeof releasedDatabase>>) {
   const part = await db.selectFrom('assessmentAssessor').selectAll().executeTakeFirstOrThrow()
   const {id: accountId} = await db.selectFrom('account').select('id').executeTakeFirstOrThrow()
@@ -40,7 +40,7 @@ async function addDepartures(db: Awaited<ReturnType<typeof releasedDatabase>>) {
 }
 
 for (const format of formatsBefore('0181'))
-  test(`format ${format}: overwritten recommendations, authors and declarations are recovered`, async (t) => {
+  test(`upgrading from database format ${format} recovers overwritten recommendations, authors and declarations`, async (t) => {
     const db = await releasedDatabase(t, format)
     const before = await db
       .selectFrom('improvementAction')

@@ -1,4 +1,5 @@
-// The same orders and leave, in any order of arrival around two rounds, end in the same pay.
+// Tests that the same orders and leave give the same pay, in whatever sequence they are recorded around two salary
+// rounds.
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
@@ -23,7 +24,10 @@ const months = [...Map.groupBy(days, (day) => formatMonth(day, 'th', 'short'))]
 const monthly = (rateOn: (day: string) => number) =>
   months.map(([, own]) => own.reduce((sum, day) => sum + rateOn(day), 0) / own.length)
 
-/** Split, lower base, upper base and ceiling of ชำนาญการ and the level above it. */
+/**
+ * For level ชำนาญการ and the next level: the salary at which the upper base begins, the lower base, the upper base and
+ * the ceiling.
+ */
 const table = [
   [29_335, 24_410, 36_470, 58_390],
   [40_275, 37_200, 49_330, 69_040],
@@ -32,7 +36,9 @@ const table = [
 const amountsOf = ({isTop}: Case) =>
   isTop ? {start: 58_250, february: 58_350, july: 58_380} : {start: 28_000, february: 29_400, july: 31_000}
 
-/** Salary and special pay on each day, worked out apart as if every paper had come in time. */
+/**
+ * Independently calculates the salary and special pay due on each day, as if every document had been recorded on time.
+ */
 function inTime(given: Case) {
   const has = (paper: string) => given.arrivals.some((each) => each === paper)
   const {start, february, july} = amountsOf(given)
@@ -60,7 +66,10 @@ async function play(t: ExecutionContext, given: Case) {
   const office = await lateOffice(t, {positionLevel: 'ชำนาญการ', salary: 5_825_000})
   const {deps, hr, ordered, sick, save, ordersOf} = office
   const [{id}, name] = given.isTop ? [office.top, 'นายเพดาน ใจดี'] : [office.people.เอก, 'นายเอก ทดสอบ']
-  /** A payer changes nothing for an appointment that only quotes a salary. */
+  /**
+   * Returns a lookup of the official's recorded salary by date. `asPaid` skips appointments, because the paying office
+   * ignores a salary that they only quote.
+   */
   async function file({asPaid = false} = {}) {
     const appointments = deps.db.selectFrom('personnelOrderLine').select('id').where('action', '<>', 'salary')
     const his = deps.db
@@ -71,7 +80,7 @@ async function play(t: ExecutionContext, given: Case) {
     const rows = await his.where('supersededAt', 'is', null).orderBy('validFrom').orderBy('id').execute()
     return (day: string) => (rows.findLast(({validFrom}) => (validFrom ?? '') <= day)?.salary ?? 0) / 100
   }
-  // an appointment names the salary that its writer finds in the file
+  // An appointment order quotes the salary that the personnel file shows when the order is written.
   const appoint = async (kind: string, day: string, line: object) =>
     ordered(id, kind, day, {...line, toSalary: String((await file())(day))})
   const rounds = new Map<string, Awaited<ReturnType<typeof office.draft>> & {request?: string; isIssued?: true}>()
@@ -101,7 +110,7 @@ async function play(t: ExecutionContext, given: Case) {
     amend: office.amend,
   }
 
-  /** His lines in the printed orders of a round. */
+  /** Returns the official's lines from the annexes of a round's printed orders. */
   async function annexes(round: string) {
     const all = await Promise.all((await ordersOf(round)).map((order) => model(hr, `${order}/print`)))
     const his = (rows?: {name: string; figures: string[]; months: string}[]) => rows?.find((row) => row.name === name)
@@ -125,9 +134,10 @@ async function play(t: ExecutionContext, given: Case) {
     }
   }
 
-  // The payer follows each ordinary order back to its day. For an amendment he pays what its annex says, and no more.
+  // Models a paying office that backdates each ordinary order to its effective date, and pays for an amendment exactly
+  // what its annex states.
   const paid = monthly(await file())
-  // Another payer goes by the amounts in his lists alone.
+  // Models a second paying office, which relies only on the amounts in its payment lists.
   let byLists = sum(paid)
   const pay = (amounts: number[]) => {
     for (const [at, each] of amounts.entries()) paid[at]! += each
@@ -169,8 +179,7 @@ const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVAL
 for (const given of sample)
   test.serial(`pay plus arrears is what was due: ${Object.values(given).join(' ')}`, (t) => play(t, given))
 
-// Moves across the border of the province, in any order of arrival around the round of October.
-
+/** Generates moves into and out of the province, recorded in any sequence around the October salary round. */
 const moveCases = fc.record({
   arrivals: fc.shuffledSubarray(['out', 'in', 'round', 'round', 'amend'] as const, {minLength: 5}),
   movedOn: fc.constantFrom('2027-08-16', '2027-08-16', '2027-09-01', '2027-09-02'),
@@ -182,7 +191,7 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
   const {deps, hr, people, ordered, save} = office
   const [leaver, newcomer] = [people.เอก.id, people.โท.id]
   await ordered(newcomer, 'move-out', '2027-01-01', {otherOffice: 'นครพนม'})
-  // The former office of the newcomer sends his score and his leave.
+  // The score and leave figures that the newcomer's former office supplies.
   const answers = {score: '85', leaveDays: '0', unexcusedAbsenceDays: '0'}
   let drafted: Awaited<ReturnType<typeof office.draft>> | undefined
   async function advance() {
@@ -195,7 +204,7 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
     }
     const {round, row} = drafted
     let order = await office.takeOver(drafted.order)
-    // The round opens again where the new draft has questions about the newcomer.
+    // The round reopens if the new draft needs more data about the newcomer.
     if (order === round) {
       await save(`${(await row('โท')).href}/answers`, answers)
       await save(`${round}/orders`)
@@ -217,7 +226,7 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
   for (const arrival of [...arrivals, 'amend' as const]) await acts[arrival]()
   await doJobs(t, deps)
   t.deepEqual((await model(hr, amendments)).items, [])
-  // The payroll of 1 September decides who is raised here: 2 % of 24,410 or of 36,470, rounded up.
+  // The payroll of 1 September decides who gets the increase in this province: 2 % of 24,410 or of 36,470, rounded up.
   const due = movedOn <= '2027-09-01' ? [2_800_000, 3_007_000] : [2_849_000, 2_934_000]
   t.deepEqual([await office.salaryOf(leaver), await office.salaryOf(newcomer)], due)
 }
@@ -229,4 +238,4 @@ const moveSample = fc.sample(moveCases, {
 })
 
 for (const [at, given] of moveSample.entries())
-  test.serial(`moves end in the same pay (${at}): ${Object.values(given).join(' ')}`, (t) => playMoves(t, given))
+  test.serial(`moves in and out of the province give the same pay in any recording sequence (${at}): ${Object.values(given).join(' ')}`, (t) => playMoves(t, given))

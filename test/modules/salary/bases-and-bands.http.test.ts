@@ -2,7 +2,7 @@ import test from 'ava'
 import {rowField} from '#web'
 import {energy, model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
-test('a base of 2,441 for 24,410 is asked back, and so is a highest wage that lacks a digit', async (t) => {
+test('a salary base or maximum wage with a missing digit needs confirmation', async (t) => {
   const {hr} = await salaryOffice(t)
   const send = (typed: Record<string, string>) =>
     typeOver(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2569', source: 'ตาราง', confirmed: 'none', ...typed})
@@ -15,7 +15,7 @@ test('a base of 2,441 for 24,410 is asked back, and so is a highest wage that la
   t.is((await send({...mistyped, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})).status, 303)
 })
 
-test('government employees have the bands that the office sets, and their lowest level is proposed nothing', async (t) => {
+test('government employees are rated by the office’s own bands, and no increase is proposed for the lowest rating', async (t) => {
   const {hr, as, somebody, save, confirmTable, begin} = await salaryOffice(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
   const scores = Object.entries({เก่ง: '92', อ่อน: '50'})

@@ -60,7 +60,7 @@ test('an HR officer is not offered the amendment of his own increase', async (t)
   t.is((await model(await as({roles: ['hr-officer'], officialId: people.เอก.id}), path)).mend, null)
 })
 
-test('the letter of an amendment has its own deadline, and the date of the first letters stays correctable', async (t) => {
+test('an amendment’s notification letter has its own deadline, and the date of the original letters can still be corrected', async (t) => {
   const office = await orderedRound(t)
   const {deps, hr, round, line, save, issue} = office
   const results = () => checkedResults(office, 'civil-service/pay-rise-results-told')

@@ -28,7 +28,7 @@ const worked = [
 ] as const
 
 for (const [type, level, salary, percent, base, calculated, raised, specialPay] of worked)
-  test(`${level} ${salary} at ${percent} % is raised by ${raised}, with special pay of ${specialPay}`, (t) => {
+  test(`at level ${level}, a salary of ${salary} increased by ${percent} % rises by ${raised}, with special pay of ${specialPay}`, (t) => {
     const pay = baseOf(shippedBases, post(type, level), satang(salary))
     t.is(pay?.base, satang(base))
     t.like(pay && increaseOf({...pay, salary: satang(salary)}, satang(percent), law.step), {
@@ -44,14 +44,14 @@ const lineOf = (more: Partial<LineFigures>): LineFigures => ({
   ...{percent: null, calculated: null, raised: null, specialPay: null, ...more},
 })
 
-test('a government employee is raised on his own wage, up to his group’s maximum, and gets no special pay', (t) => {
+test('a government employee’s increase is based on their own wage, is capped at the pay group’s maximum, and has no special pay', (t) => {
   const at = (ceiling: number) =>
     increaseAt(lineOf({salary: 1_890_000, base: 1_890_000, ceiling}), 450, {...law, hasSpecialPay: false})
   t.like(at(3_000_000), {calculated: 85_050, raised: 86_000, specialPay: 0})
   t.like(at(1_900_000), {raised: 10_000, specialPay: 0})
 })
 
-test('the upper base begins at the split, and a line of work has its own row only below its limit', (t) => {
+test('the upper base applies from the threshold salary, and a row for specific position titles applies only below its limit', (t) => {
   t.is(baseOf(shippedBases, post('วิชาการ', 'ชำนาญการ'), 2_933_500)?.base, 3_647_000)
   const levels = shippedBases.levels.map((row) => (row.below ? {...row, titles: 'นายช่าง, เจ้าพนักงานธุรการ'} : row))
   const of = (title: string, salary: number) =>
@@ -62,7 +62,7 @@ test('the upper base begins at the split, and a line of work has its own row onl
   t.is(baseOf(shippedBases, post('ทั่วไป', 'ชำนาญการ'), 2_000_000), null)
 })
 
-test('months at work are counted by the days of each month', (t) => {
+test('partial months of service are prorated by the number of days in each month', (t) => {
   const months = (from: string, ...statuses: [string | null, string][]) =>
     monthsByStatus(
       statuses.map(([validFrom, status]) => ({validFrom, status})),
@@ -81,7 +81,7 @@ test('months at work are counted by the days of each month', (t) => {
   )
 })
 
-/** Written apart, as a clerk would: in digits, and by counting up in steps of ten baht. */
+/** Reference implementation of an increase: rounds on decimal digits, and counts up in steps of ten baht. */
 function byHand({salary, base, ceiling, retires}: LineFigures, percent: number) {
   const digits = (BigInt(base ?? 0) * BigInt(percent)).toString().padStart(5, '0')
   const raw = Number(digits.slice(0, -4)) + (Number(digits.at(-4)) >= 5 ? 1 : 0)
@@ -109,7 +109,7 @@ const anyLine = fc
     return lineOf({...own, ...pay, salary, payroll: salary, positionType: row.type})
   })
 
-test('every increase agrees to the satang with one worked out by hand, and never passes the ceiling', (t) => {
+test('every increase matches a reference calculation to the satang, and never exceeds the ceiling', (t) => {
   fc.assert(
     fc.property(anyLine, fc.nat(600), (line, percent) => {
       const {raised, specialPay} = increaseAt({...line, verdict: 'eligible'}, percent, law)
@@ -120,7 +120,7 @@ test('every increase agrees to the satang with one worked out by hand, and never
   )
 })
 
-test('proposed percentages fit, leave the reserve, add up, and below the limit none could be a hundredth higher', (t) => {
+test('proposed percentages fit the budget less the reserve, and none below the legal limit could be 0.01 higher', (t) => {
   fc.assert(
     fc.property(fc.array(anyLine, {minLength: 1, maxLength: 30}), fc.nat(50), (lines, reservePercent) => {
       const rates = proposeRates({lines, reservePercent, grades, law})
@@ -148,7 +148,7 @@ test('proposed percentages fit, leave the reserve, add up, and below the limit n
   )
 })
 
-test('the lowest level is proposed nothing, and nobody more than a better result in any type of post', (t) => {
+test('no increase is proposed for the lowest rating, and a lower rating never gets more than a higher one in any position type', (t) => {
   const all = [...grades, {grade: '0', from: 0}]
   const graded = fc.tuple(anyLine, fc.constantFrom(...all)).map(([line, {grade}]) => ({...line, grade}))
   fc.assert(

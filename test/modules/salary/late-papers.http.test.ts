@@ -9,7 +9,7 @@ import {energy, model, salaryOffice, typeOver} from '../../support/salary/salary
 
 const approve = {outcome: 'approve', version: '1'}
 
-test('proposing, signing and issuing each stop with the differences, and one button takes them over', async (t) => {
+test('changed source data blocks submitting, signing and issuing a round’s order, until one button updates the order', async (t) => {
   const {hr, governor, people, draft, ordered, sick, takeOver, ordersOf, save, text, salaryOf, deps} =
     await lateOffice(t)
   const {round, order, ofTreasury} = await draft('04')
@@ -41,7 +41,7 @@ test('proposing, signing and issuing each stop with the differences, and one but
 })
 
 quick(test)(
-  'what was signed on paper is applied as signed, and its amendment is a task with arrears by month',
+  'an order signed on paper is applied as signed, and a task asks for its amendment with arrears by month',
   async (t) => {
     const office = await lateOffice(t)
     const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
@@ -70,7 +70,7 @@ quick(test)(
   },
 )
 
-test('a typed order prints the salary that it was signed with, and asks before it is issued', async (t) => {
+test('a manually drafted order whose source salary changed after signing needs confirmation to issue, and prints the signed salary', async (t) => {
   const {hr, governor, people, ordered, save, text} = await lateOffice(t)
   const head = {kind: 'salary', subject: 'ปรับเงินเดือน', effectiveOn: '1/6/2570'}
   const order = (await send(t, hr, '/personnel/orders', head)).replace(/\?.*/, '')
@@ -86,7 +86,7 @@ test('a typed order prints the salary that it was signed with, and asks before i
   t.true((await hr.get('/')).text.includes(request))
 })
 
-test('a grievance won after October amends both rounds in one folder, and beyond the budget only with a source', async (t) => {
+test('a grievance upheld after October amends both rounds in one request, and needs a funding source if it exceeds the budget', async (t) => {
   const {hr, official, draft, issue, save, text, salaryOf, takeOver, ordered} = await lateOffice(t)
   const april = await draft('04')
   await issue(april.order)
@@ -129,7 +129,7 @@ test('each department has its own order and list with totals, under one short me
   t.regex(await text(`${(await row('เอก')).href}/print`), /20 พฤศจิกายน.*เรียน.*ภายใน 30 วัน.*ได้รับหนังสือนี้แล้ว/)
 })
 
-test('special pay cites the increase, waits for it, ends with its half-year and is amended in its own order', async (t) => {
+test('a special pay order cites the increase order, cannot be issued before it, ends with the half-year and is amended separately', async (t) => {
   const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} = await lateOffice(t)
   const {round, order, special, row} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เพดาน/.test(each.ชื่อและนามสกุล))
@@ -148,7 +148,7 @@ test('special pay cites the increase, waits for it, ends with its half-year and 
   t.like(await paid(), {ค่าตอบแทนพิเศษ: 946.6, คำสั่งค่าตอบแทนพิเศษที่: '4/2570'})
 })
 
-test('a round asks before it is issued ahead of the one before it', async (t) => {
+test('issuing a round’s order before the previous round is issued needs confirmation', async (t) => {
   const {hr, draft, save, signOnPaper, issue, takeOver} = await lateOffice(t)
   const april = await draft('04')
   const {order} = await draft('10')
@@ -160,7 +160,7 @@ test('a round asks before it is issued ahead of the one before it', async (t) =>
   await save(`${order}/issue`, {confirmed: 'none'})
 })
 
-test('a promotion that comes after a later move gives both postings its level, until it is cancelled', async (t) => {
+test('a promotion recorded after a later-dated move sets the level of both postings, until it is cancelled', async (t) => {
   const {deps, hr, id, people, ordered} = await lateOffice(t)
   const {id: officialId} = people.เอก
   const file = () => deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirst()
@@ -176,7 +176,7 @@ test('a promotion that comes after a later move gives both postings its level, u
   t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการ', salary: 2_900_000})
 })
 
-test('a late increase leaves the salary of a promotion that was cancelled and issued again', async (t) => {
+test('an increase issued late does not override the salary of a promotion that was cancelled and reissued', async (t) => {
   const {people, ordered, cancel, draft, issue, salaryOf} = await lateOffice(t)
   const promotion = {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '32000'}
   await cancel(await ordered(people.เอก.id, 'promote', '1/5/2570', promotion))
@@ -185,7 +185,7 @@ test('a late increase leaves the salary of a promotion that was cancelled and is
   t.is(await salaryOf(people.เอก.id), 3_200_000)
 })
 
-test('the file takes a salary from before a later one, but not in place of an order’s', async (t) => {
+test('a backdated salary can be inserted before later salaries, but cannot replace one that an order set', async (t) => {
   const {deps, hr, people, draft, issue, salaryOf} = await lateOffice(t)
   await issue((await draft('04')).order)
   await issue((await draft('10')).order)
@@ -199,7 +199,7 @@ test('the file takes a salary from before a later one, but not in place of an or
   t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 1,000 บาท'}])
 })
 
-test('a draft from before orders were frozen prints what it applies, and is compared like any other', async (t) => {
+test('a draft from an older release without frozen terms prints the amounts that it applies, and is still checked for changes', async (t) => {
   const {deps, hr, people, draft, ordered, text, takeOver, issue, salaryOf} = await lateOffice(t)
   const {order, ofTreasury} = await draft('04')
   await deps.db.updateTable('personnelOrder').set({terms: null}).execute()
@@ -213,7 +213,7 @@ test('a draft from before orders were frozen prints what it applies, and is comp
   t.deepEqual((await model(hr, amendments)).items, [])
 })
 
-test('a late promotion that quotes the salary from before the round is put right without arrears', async (t) => {
+test('a promotion recorded late that quotes the pre-increase salary is amended without arrears', async (t) => {
   const {hr, people, draft, issue, ordered, amend, salaryOf} = await lateOffice(t)
   await issue((await draft('04')).order)
   await ordered(people.เอก.id, 'promote', '1/4/2570', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '28000'})
@@ -223,7 +223,7 @@ test('a late promotion that quotes the salary from before the round is put right
   t.is(await salaryOf(people.เอก.id), 2_849_000)
 })
 
-test('the payer is told each amount once, through the month of its order, and of whoever has left', async (t) => {
+test('the payer list states each amount once, counts arrears through the order’s month, and notes officials who have left', async (t) => {
   const {deps, people, draft, issue, ordered, amend, save, payerList} = await lateOffice(t)
   const {round, order} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เอก/.test(each.ชื่อและนามสกุล))
@@ -242,7 +242,7 @@ test('the payer is told each amount once, through the month of its order, and of
   t.regex((await paid()).หมายเหตุ, /พ้นจากราชการตั้งแต่ 16 ก\.ย\./)
 })
 
-test('whoever has retired since is owed his last day too', async (t) => {
+test('the arrears of an official who has since retired include their last day of service', async (t) => {
   const {deps, hr, people, draft, issue, ordered} = await lateOffice(t)
   await deps.db.updateTable('official').set({retiresOn: '2027-10-01'}).where('id', '=', people.เอก.id).execute()
   await issue((await draft('04')).order)
@@ -251,7 +251,7 @@ test('whoever has retired since is owed his last day too', async (t) => {
   t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 0 บาท'}])
 })
 
-test('somebody who was missing from an ordered round gets the percentage of his equals in an order of his own', async (t) => {
+test('an official omitted from an issued round gets the same percentage as their peers, in a separate order', async (t) => {
   const {hr, answered, settle, issue, somebody, score, save, salaryOf} = await salaryOffice(t)
   const {round} = await answered()
   await issue((await settle(round))[0] ?? '')

@@ -23,7 +23,7 @@ test('a score of zero counts in the mean, and a missing score does not', (t) => 
   t.is(meanScore({}), null)
 })
 
-test('a recorded figure counts before an answer, even if the figure is zero', (t) => {
+test('a recorded figure takes precedence over a manually entered one, even if the recorded figure is zero', (t) => {
   t.like(standing({score: 8000, leaveDays: 0}, {score: 9900, leaveDays: 5, lateTimes: 2}), {
     score: 8000,
     leaveDays: 0,
@@ -32,7 +32,7 @@ test('a recorded figure counts before an answer, even if the figure is zero', (t
   })
 })
 
-test('an answer contradicts the record only if the answer is higher than a recorded figure', (t) => {
+test('a manually entered figure contradicts the record only if it is higher than the recorded figure', (t) => {
   const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as Recorded
   t.deepEqual(answersOverRecord(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), ['leaveDays'])
 })

@@ -10,7 +10,7 @@ import {energy, model, salaryOffice} from '../../support/salary/salary.ts'
 const move = async (hr: Client, {id}: {id: string}, statusSince: string, status = 'รับราชการที่อื่น') =>
   (await correct(hr, id, {status, statusManner: 'change', statusSince})).status
 
-test('whoever moves out on the day of the increase is raised here, and the payer is told of the move', async (t) => {
+test('an official who moves out on the increase date still gets the increase, and the payer list notes the move', async (t) => {
   const {people, ordered, draft, issue, payerList} = await lateOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/4/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
   const {round, order} = await draft('04')
@@ -21,7 +21,7 @@ test('whoever moves out on the day of the increase is raised here, and the payer
   t.regex(row.หมายเหตุ, /ย้ายหรือโอนออกตั้งแต่/)
 })
 
-test('the day of the payroll decides the pool; months elsewhere count, and their leave is not taken for none', async (t) => {
+test('the payroll date decides pool membership, months served elsewhere count, and leave taken elsewhere stays unknown', async (t) => {
   const {hr, deps, people, answered} = await salaryOffice(t)
   await move(hr, people.เอก, '1/3/2570')
   await move(hr, people.โท, '1/10/2568')
@@ -33,7 +33,7 @@ test('the day of the payroll decides the pool; months elsewhere count, and their
   t.like(JSON.parse(recorded), {monthsServed: 6, monthsSuspended: 0, leaveDays: null})
 })
 
-test('forms that are made after a move include whoever was here in the last month of the round', async (t) => {
+test('appraisal forms created after a move include officials who served in the province in the round’s last month', async (t) => {
   const office = await appraisalOffice(t, {today: '2027-04-05'})
   const {hr, deps, official, colleague} = office
   t.deepEqual([await move(hr, official, '1/4/2570'), await move(hr, colleague, '1/3/2570')], [303, 303])
@@ -65,7 +65,7 @@ test('Today opens the form that submits the orders of a round, and then the form
   t.regex((await hr.get('/')).text, /href="\/personnel\/salary-rounds\/\w+\/notification"/)
 })
 
-test('a newcomer who is recorded after the round is on Today until his move is cancelled', async (t) => {
+test('a newcomer recorded after the salary round creates a task on the Today page until the move is cancelled', async (t) => {
   const {hr, id, people, ordered, cancel, draft, issue, text} = await lateOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
   await issue((await draft('10')).order)
@@ -77,7 +77,7 @@ test('a newcomer who is recorded after the round is on Today until his move is c
   t.notRegex((await hr.get('/')).text, new RegExp(amendments))
 })
 
-test('a resignation that is ordered for 1 April counts before that day has come', async (t) => {
+test('a resignation effective on 1 April excludes the official from the increase even before that date', async (t) => {
   const {hr, people, confirmTable, begin, save} = await salaryOffice(t, '2027-03-20')
   async function resign({id}: {id: string}, effectiveOn: string, number: string) {
     const head = {...recordedPaper, kind: 'resign', effectiveOn, number}
@@ -93,7 +93,10 @@ test('a resignation that is ordered for 1 April counts before that day has come'
   t.deepEqual([(await row('เอก')).verdict, (await row('โท')).verdict], ['left', 'unanswered'])
 })
 
-/** After the order of October was sent to the payer, เอก is found to have moved out and โท to have moved in. */
+/**
+ * Sets up an October order that was sent to the paying office, after which the official เอก is recorded as moved out
+ * and โท as moved in.
+ */
 async function lateMoves(t: ExecutionContext) {
   const office = await lateOffice(t)
   const {id, people, ordered, save} = office
@@ -111,7 +114,7 @@ async function lateMoves(t: ExecutionContext) {
   return {...office, round, pool, ofLeaver, ofNewcomer, budgetIn}
 }
 
-test('amendments of one department that are drafted apart print the budget that holds after all of them', async (t) => {
+test('separately drafted amendments of one department each print the budget that results from all of them', async (t) => {
   const {pool, ofLeaver, ofNewcomer, budgetIn, issue, text} = await lateMoves(t)
   const [budget, used] = (await budgetIn(ofNewcomer)) ?? []
   t.deepEqual(await budgetIn(ofLeaver), [budget, used])
@@ -119,14 +122,14 @@ test('amendments of one department that are drafted apart print the budget that 
   t.regex(await text(pool), new RegExp(`วงเงิน${budget}ร้อยละ.*ใช้ไป${used}ร้อยละ`))
 })
 
-test('a draft amendment no longer counts another one that was discarded', async (t) => {
+test('a draft amendment’s budget excludes another amendment once that one is discarded', async (t) => {
   const {ofLeaver, ofNewcomer, budgetIn, save} = await lateMoves(t)
   const before = await budgetIn(ofNewcomer)
   await save(`${ofLeaver}/discard`, {reason: 'รอหนังสือจากกรม'})
   t.notDeepEqual(await budgetIn(ofNewcomer), before)
 })
 
-test('the payer is told to stop an increase of somebody who had moved out, and a first letter replaces none', async (t) => {
+test('the payer list stops the increase of an official who had moved out, and a newcomer’s first letter is not marked as a replacement', async (t) => {
   const {round, ofLeaver, issue, payerList, text} = await lateMoves(t)
   await issue(ofLeaver)
   const row = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล.includes('เอก'))

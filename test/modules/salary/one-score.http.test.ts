@@ -27,7 +27,7 @@ async function entryOf({hr}: Office, officialId: string) {
   return {...entry, path: `${filePath(officialId)}/${entry?.id}`}
 }
 
-/** Everybody has a form, and the indicators of วีระ and มานะ are agreed. */
+/** Sets up a round in which everyone has an appraisal form, and the officials วีระ and มานะ have agreed indicators. */
 async function begunForms(t: ExecutionContext) {
   const office = await salaryOffice(t)
   const {deps, hr, head, official, colleague, path} = office
@@ -40,7 +40,7 @@ async function begunForms(t: ExecutionContext) {
   return office
 }
 
-test('a signed total closes a form whose indicators were agreed, and the form goes on if it is withdrawn', async (t) => {
+test('an imported total score closes an appraisal form in progress, and withdrawing the score reopens the form', async (t) => {
   const {deps, hr, head, official, path, begin} = await begunForms(t)
   const {round} = await begin()
   await hr.upload(`${round}/scores`, {doneOn: '20/4/2570'}, csv(['วีระ ขยันยิ่ง,91']))
@@ -113,7 +113,7 @@ test('a score that is corrected in the personnel file changes the result and ask
   t.like((await model(hr, amendments)).items, {length: 1, 0: {name: 'นายเอก ทดสอบ'}})
 })
 
-test('the file corrects a result that was scored on screen, and removes only an imported one', async (t) => {
+test('a result scored on screen can be corrected in the personnel file, but only an imported result can be removed there', async (t) => {
   const office = await begunForms(t)
   const {deps, hr, clerk, head, governor, official, colleague, path, save} = office
   const {address, share} = await formOf(deps, official.id)
@@ -134,7 +134,7 @@ test('the file corrects a result that was scored on screen, and removes only an 
   t.like((await formOf(deps, colleague.id)).form, {score: null, state: 'under-way'})
 })
 
-test('a round is finished in nine forms', async (t) => {
+test('a salary round can be completed by submitting nine forms', async (t) => {
   const office = await salaryOffice(t)
   const {hr, path, save} = office
   await office.confirmTable()
@@ -145,7 +145,7 @@ test('a round is finished in nine forms', async (t) => {
   await save(`${round}/proposal`)
   t.is((await typeOver(hr, `${round}/orders`, {screening: 'เห็นชอบ'})).status, 422)
   await save(`${round}/orders`, screening)
-  // The folder is proposed, signed and numbered in three forms.
+  // Submitting, signing and numbering the round's orders takes three of the nine forms.
   await office.issue((await model(hr, round)).orders[0].href)
   const notification = `${round}/notification`
   t.deepEqual(await htmlProblems((await hr.get(notification)).text), [])

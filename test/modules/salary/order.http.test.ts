@@ -26,7 +26,7 @@ async function settled(t: ExecutionContext) {
 }
 
 quick(test)(
-  'no file changes before the order; then each has his result, his letter, and the lists agree',
+  'salaries change only when the order is issued, after which each official has a result and a letter that match the lists',
   async (t) => {
     const {deps, hr, people, colleague, round, pool, order, ofTreasury, row, issue, save, salaryOf} = await settled(t)
     const {href} = await row('เอก')
@@ -87,7 +87,7 @@ quick(test)(
 )
 
 quick(test)(
-  'nobody sees another’s result, a head sees no money, and HR does not work on its own increase',
+  'officials cannot see each other’s results, a unit head sees no amounts, and HR staff cannot edit their own increase',
   async (t) => {
     const office = await salaryOffice(t)
     const {hr, id, as, people, governor, clerk, admin, save, settle, issue} = office
@@ -121,7 +121,7 @@ quick(test)(
   },
 )
 
-test('the annex has national ids for HR, whose look is recorded, and none for others, programs or the archive', async (t) => {
+test('the annex shows national IDs only to HR, records each view, and omits them for other users, API clients and the archive', async (t) => {
   const {deps, hr, governor, as, id: unitOf, round, order, issue} = await settled(t)
   const print = `${order}/print`
   const id = String((await rowsAt(hr, `${round}/dpis.xlsx`)).find((cells) => cells[1] === 'นายเอก ทดสอบ')?.[0])
@@ -145,7 +145,7 @@ test('the annex has national ids for HR, whose look is recorded, and none for ot
   t.deepEqual(await shownTo(ofAgency), [false, false, false])
 })
 
-test('the copy that goes up to be signed has no column of national ids', async (t) => {
+test('the copy submitted for signature has no national ID column', async (t) => {
   const {hr, order} = await settled(t)
   const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
   const {text} = await hr.get(`${paper.replace(/\?.*/, '')}/print`)
@@ -153,7 +153,7 @@ test('the copy that goes up to be signed has no column of national ids', async (
   t.notRegex(text, /เลขประจำตัว|ไม่แสดง/)
 })
 
-test('the lines of a round’s order cannot be typed over; the round is reopened instead, until it is submitted', async (t) => {
+test('the lines of a round’s order cannot be edited directly, but the round can be reopened until the order is submitted', async (t) => {
   const {deps, hr, official, otherHead, round, pool, order, save, settle, issue, salaryOf} = await settled(t)
   const [{id: line}] = (await model(hr, order)).lines
   t.is((await hr.post(`${order}/lines`, {officialId: otherHead.id, toSalary: '26000'})).status, 409)
@@ -182,7 +182,7 @@ test('the lines of a round’s order cannot be typed over; the round is reopened
   t.true(((await salaryOf(official.id)) ?? 0) > 2_547_000)
 })
 
-test('a score that is corrected after the order becomes an amending order for him alone, within the budget', async (t) => {
+test('a score corrected after the order leads to an amending order for that official only, within the budget', async (t) => {
   const {hr, people, round, order, row, score, save, issue, salaryOf} = await settled(t)
   const {href} = await row('เอก')
   const amend = (path: string) => hr.post(`${path}/amendment`, {remark: 'คะแนนผิด'})
@@ -244,7 +244,7 @@ test('special pay has an order of its own, and somebody who has left since still
   t.like((await model(hr, orders[2] ?? '')).lines, [{name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'}])
 })
 
-test('whoever retires on 30 September is raised on that day by an order of his own, without special pay', async (t) => {
+test('an official who retires on 30 September gets the increase on that date by a separate order, without special pay', async (t) => {
   const office = await salaryOffice(t)
   const {hr, save, settle, issue, salaryOf} = office
   const file = {firstName: 'อาวุธ', birthDate: '1966-05-01', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}
@@ -282,14 +282,14 @@ test('the screening committee reads a round only once it is named and until the 
   t.deepEqual(await statuses(), [404, 404, 404])
 })
 
-test('somebody who is not raised is called so on the order’s page and in its memorandum', async (t) => {
+test('an official who gets no increase is marked as such on the order’s page and in its memorandum', async (t) => {
   const {hr, ofTreasury: order} = await settled(t)
   const request = await send(t, hr, `${order}/proposal`, {route: 'governor'})
   for (const path of [order, request])
     t.regex((await hr.get(path)).text, /นายมานะ อดทน((?!<\/tr>)[\s\S])*ไม่ได้เลื่อน/, path)
 })
 
-test('a number that changes later does not judge an earlier round, and special pay can be left out of the budget', async (t) => {
+test('rule parameters changed later, including whether special pay counts in the budget, cause no breach in an earlier round', async (t) => {
   const {deps, as} = await settled(t)
   const head = await as({roles: ['hr-head']})
   const set = (path: string, value: string) =>
@@ -308,7 +308,7 @@ test('a number that changes later does not judge an earlier round, and special p
   t.deepEqual(results.map(({outcome}) => outcome).sort(), ['met', 'not-applicable'])
 })
 
-test('a round is back at the screening when amounts change after the opinion', async (t) => {
+test('a round returns to the screening step when amounts change after the committee’s opinion', async (t) => {
   const {hr, save, score, answered} = await salaryOffice(t)
   const {round, pool} = await answered()
   const screen = () => save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})

@@ -29,14 +29,14 @@ const cancelledPromotion = (step: number) => ({...promotion, supersededAt: insta
 const planWith = (...rows: PayRow[]) => payPlan([start, ...rows], 'april', april, 20_600)
 const firstStep = {validFrom: april, filed: 20_000, paid: 20_000, due: 20_600, other: null}
 
-test('a salary holds from its first day, and the last row of a day wins', (t) => {
+test('a salary is in force from its start date, and the last recorded row of a date wins', (t) => {
   const rows = [start, row(2, april, 20_600), row(3, april, 20_700)]
   t.is(holdingOn(rows, '2027-03-31')?.salary, 20_000)
   t.is(holdingOn(rows, april)?.salary, 20_700)
   t.is(holdingOn(rows.slice(1), '2027-03-31'), undefined)
 })
 
-test('an increase without later valid salaries has one step', (t) => {
+test('the pay plan of an increase has one step if no valid later salary exists', (t) => {
   t.deepEqual(planWith(), {steps: [firstStep], nextOn: null})
   t.deepEqual(planWith(row(2, '2027-05-01', 25_000, cancelledPromotion(3))).steps, [firstStep])
 })
@@ -52,7 +52,7 @@ test('an appointment that repeats the old salary changes neither what was paid n
   }
 })
 
-test('an appointment that repeats an increase of its own day, or a cancelled salary, does not decide pay', (t) => {
+test('an appointment that only quotes a same-day increase or a cancelled salary does not set the pay due', (t) => {
   for (const repeated of [
     row(2, '2027-05-01', 25_000, ofRound('april')),
     row(2, '2027-04-08', 25_000, cancelledPromotion(4)),
@@ -63,7 +63,7 @@ test('an appointment that repeats an increase of its own day, or a cancelled sal
     })
 })
 
-test('a later new salary decides pay, but a promotion never lowers it', (t) => {
+test('a later new salary sets the pay due, but a promotion never lowers it', (t) => {
   const stepOf = (salary: number, action: string | null) => planWith(row(2, '2027-05-01', salary, {action})).steps[1]
   t.like(stepOf(25_000, 'promote'), {paid: 25_000, due: 25_000, other: 'decides'})
   t.like(stepOf(20_600, 'promote'), {due: 20_600, other: 'decides'})
@@ -72,7 +72,7 @@ test('a later new salary decides pay, but a promotion never lowers it', (t) => {
   t.like(stepOf(20_000, null), {due: 20_000, other: 'decides'})
 })
 
-test('a promotion that was cancelled and issued again for a later day still decides pay', (t) => {
+test('a promotion that was cancelled and reissued for a later date still sets the pay due', (t) => {
   const {steps} = planWith(row(2, '2027-05-01', 25_000, cancelledPromotion(3)), row(4, '2027-06-01', 25_000, promotion))
   t.deepEqual(steps[1], {validFrom: '2027-06-01', filed: 25_000, paid: 25_000, due: 25_000, other: 'decides'})
 })
@@ -90,14 +90,14 @@ test('the plan ends at the increase of the next round, and not at a salary that 
   )
 })
 
-test('the increase of 30 September for a retiring official is filed and never paid', (t) => {
+test('a retiring official’s increase of 30 September is recorded but never paid', (t) => {
   const rows = [start, row(2, '2027-09-30', 20_400, ofRound('october'))]
   t.like(payPlan(rows, 'october', '2027-09-30', 20_600).steps[0], {filed: 20_400, paid: 20_000})
   t.is(changeBy(rows, '2')('2027-09-30'), 0)
   t.is(nextPay(rows, april, 20_000), undefined)
 })
 
-test('arrears for a part of a month go by the days of that month', (t) => {
+test('arrears for part of a month are prorated by the number of days in that month', (t) => {
   // 600 × 10/31 = 193.5 for January, and 600 × 10/29 = 206.9 for February of a leap year.
   t.deepEqual(
     byMonth('2028-01-22', '2028-02-10', () => 600),
@@ -163,25 +163,25 @@ const owedBefore = (...rows: PayRow[]) =>
     ({month, amount}) => `${month} ${amount}`,
   )
 
-test('a salary owes arrears before the round only if it was recorded after the increase', (t) => {
+test('a backdated salary creates arrears for the months before the round only if it was recorded after the increase', (t) => {
   t.deepEqual(owedBefore(row(6, '2027-02-15', 22_000, promotion)), ['2027-02-01 1000', '2027-03-01 2000'])
   t.deepEqual(owedBefore(row(4, '2027-02-15', 22_000, promotion)), [])
 })
 
-test('an order owes a refund before the round only if it was cancelled after the increase', (t) => {
+test('a cancelled order creates a refund for the months before the round only if it was cancelled after the increase', (t) => {
   t.deepEqual(owedBefore(row(2, '2027-02-15', 22_000, cancelledPromotion(6))), ['2027-02-01 -1000', '2027-03-01 -2000'])
   t.deepEqual(owedBefore(row(2, '2027-02-15', 22_000, cancelledPromotion(4))), [])
   t.deepEqual(owedBefore(row(6, '2027-02-15', 22_000, cancelledPromotion(7))), [])
 })
 
-test('a promotion that is issued again for a later day owes a refund only for the days between', (t) => {
+test('a promotion reissued for a later date creates a refund only for the days between the two dates', (t) => {
   t.deepEqual(
     owedBefore(row(2, '2027-02-15', 22_000, cancelledPromotion(6)), row(7, '2027-03-01', 22_000, promotion)),
     ['2027-02-01 -1000'],
   )
 })
 
-test('correcting or removing a mistyped salary owes nothing', (t) => {
+test('correcting or removing a mistyped salary creates no arrears', (t) => {
   const mistyped = row(2, '2027-02-15', 2200, {supersededAt: instant(6)})
   t.deepEqual(owedBefore(mistyped), [])
   t.deepEqual(owedBefore(mistyped, row(6, '2027-02-15', 22_000)), [])
@@ -202,7 +202,7 @@ test('an order changes pay until the next salary that was known when it was appl
   t.deepEqual(days.map(changeBy(rows, '2', true)), [0, 600, 0])
 })
 
-test('an order that replaces a cancelled increase owes the whole increase, also on the days that it restates', (t) => {
+test('an order that replaces a cancelled increase creates arrears for the full increase, including later salaries that it restates', (t) => {
   const rows = [
     start,
     row(2, april, 20_400, {...ofRound('april'), supersededAt: instant(4)}),

@@ -1,4 +1,5 @@
-// A payer who pays what his lists say, and nothing else, has paid what is due. April to November are eight months.
+// Tests that a paying office that pays exactly what its lists state has paid what is due. The arrears cover eight
+// months, April to November.
 import test, {type ExecutionContext} from 'ava'
 import {lateOffice} from '../../support/late-papers.ts'
 
@@ -9,7 +10,7 @@ async function april(t: ExecutionContext, name = 'เอก') {
   await office.issue(drafted.order)
   const listed = async () =>
     (await office.payerList(`${round}/payer.xlsx`)).find((row) => row.ชื่อและนามสกุล.includes(name))
-  /** Sends the list. @returns what it tells the payer to pay for the past */
+  /** Records the payer list as sent, and returns the official's total arrears on that list. */
   async function sendList() {
     const row = await listed()
     await office.save(`${round}/payer`)
@@ -20,7 +21,7 @@ async function april(t: ExecutionContext, name = 'เอก') {
 }
 
 for (const isToldBetween of [true, false])
-  test(`an order that is cancelled and issued again is paid once, with a list between: ${isToldBetween}`, async (t) => {
+  test(`an order that is cancelled and reissued is paid only once (payer list sent in between: ${isToldBetween})`, async (t) => {
     const {round, order, special, cancel, save, issue, ordersOf, listed, sendList} = await april(t)
     t.is(await sendList(), 3920)
     t.regex((await listed()).หมายเหตุ, /อย่าเบิกซ้ำ/)
@@ -35,7 +36,7 @@ for (const isToldBetween of [true, false])
     t.is(await sendList(), isToldBetween ? 3920 : 0)
   })
 
-test('a cancelled amendment is taken back', async (t) => {
+test('cancelling an amendment reclaims its arrears on the next payer list', async (t) => {
   const {amend, cancel, lateSalary, sendList} = await april(t)
   await sendList()
   await lateSalary()
@@ -53,7 +54,7 @@ test('special pay that is cancelled and ordered again is not paid twice', async 
   t.is(await sendList(), 0)
 })
 
-test('a late order that is cancelled gives back its months before the round too', async (t) => {
+test('cancelling an order that was recorded late also reclaims its arrears for the months before the round', async (t) => {
   const {amend, cancel, lateSalary, listed, sendList} = await april(t)
   const late = await lateSalary()
   await amend()
@@ -63,7 +64,7 @@ test('a late order that is cancelled gives back its months before the round too'
   t.regex(JSON.stringify(await listed()), /ส่วนต่างก่อนรอบนี้.*ก\.พ\. 2570 เรียกคืน 500/)
 })
 
-test('a list carried no order dated after it, and a rate that was replaced has its last day', async (t) => {
+test('an order dated after the payer list was sent counts as unsent, and a superseded rate shows its end date', async (t) => {
   const {deps, people, round, amend, save, lateSalary, listed, ordered} = await april(t)
   await deps.db.updateTable('personnelOrder').set({orderedOn: '2027-11-11'}).execute()
   await lateSalary()

@@ -2,7 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {energy, model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
-/** The five of the worked budget, and further people with these salaries, who have failed or have no score yet. */
+/**
+ * Proposes percentages for a pool of the five example officials plus one per entry of `salaries`. The extra officials
+ * have a failing score if `failed`, and otherwise no score.
+ */
 async function proposedWith(t: ExecutionContext, salaries: number[], failed: boolean) {
   const {deps, id, hr, answered, score, save} = await salaryOffice(t)
   const {round, pool} = await answered(async () => {
@@ -19,20 +22,20 @@ async function proposedWith(t: ExecutionContext, salaries: number[], failed: boo
 
 const budgetOfFive = 430_020
 
-test('a proposal holds back the share of those who are unanswered', async (t) => {
+test('proposed percentages do not spend the budget share of officials whose data is incomplete', async (t) => {
   const {totals} = await proposedWith(t, [4_000_000, 4_000_000], false)
   t.is(totals.budget, budgetOfFive + 240_000)
   t.true(totals.used <= budgetOfFive && totals.used > 420_000)
 })
 
-test('a salary above its ceiling adds nothing to a proposal, and is named before percentages are saved', async (t) => {
+test('a salary above its ceiling adds nothing to the proposed spending, and is flagged before percentages are saved', async (t) => {
   const {totals, notes, send} = await proposedWith(t, [24_410_000], true)
   t.true(totals.used <= budgetOfFive)
   t.regex(notes.join(), /244,100/)
   t.is((await send()).status, 409)
 })
 
-test('levels keep their proportion when the best reaches the legal limit', async (t) => {
+test('the ratings’ percentages stay proportional when the highest reaches the legal limit', async (t) => {
   const {spread} = await proposedWith(t, Array(6).fill(4_000_000), true)
   t.deepEqual(
     spread.map(({percent}: {percent: string}) => percent),
@@ -40,7 +43,7 @@ test('levels keep their proportion when the best reaches the legal limit', async
   )
 })
 
-test('more for a worse result is asked back, once', async (t) => {
+test('a higher percentage for a lower rating needs one confirmation', async (t) => {
   const {send} = await proposedWith(t, [], false)
   t.is((await send({'rate-วิชาการ-พอใช้': '2'})).status, 303)
   const inverted = {'rate-วิชาการ-ดีเด่น': '1'}

@@ -3,7 +3,7 @@ import {wordingPath} from '#services/documents'
 import {lateOffice} from '../../support/late-papers.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
-test('an order that its round drafts again keeps its own wording and that of its memorandum', async (t) => {
+test('a redrafted salary order keeps the edited wording of the order and its memorandum', async (t) => {
   const {hr, people, draft, ordered, takeOver, ordersOf, save} = await lateOffice(t)
   const {round, order, ofTreasury} = await draft('04')
   for (const [name, sentence] of Object.entries({order: 'ข้อความของเรา', 'personnel-order-request': 'ความเห็นของเรา'}))

@@ -10,7 +10,7 @@ import {asShown} from '../../support/personnel/official-form.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
-test('no round begins before HR has confirmed a table that is in force, and none begins twice', async (t) => {
+test('a salary round cannot start until HR has confirmed a salary table in force, and cannot start twice', async (t) => {
   const {hr, confirmTable, begin} = await salaryOffice(t)
   const tables = `${roundsPath}/tables/new`
   t.true((await hr.get(`${roundsPath}/new`)).location?.startsWith(tables))
@@ -31,7 +31,7 @@ test('no round begins before HR has confirmed a table that is in force, and none
   t.is((await hr.get(round)).status, 404)
 })
 
-test('what is not recorded is asked for, a head is settled elsewhere, and nothing is ordered meanwhile', async (t) => {
+test('missing data is requested and blocks the orders, and agency heads are marked as handled elsewhere', async (t) => {
   const {hr, save, confirmTable, begin} = await salaryOffice(t)
   await confirmTable()
   const {round, row} = await begin()
@@ -121,7 +121,7 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
   t.like(items, [{name: 'นายมานะ อดทน', why: 'คะแนนต่ำกว่าเกณฑ์'}])
 })
 
-test('percentages are tried out without being saved, and 9.80 baht over the budget is refused', async (t) => {
+test('percentages can be previewed without saving, and exceeding the budget by 9.80 baht is rejected', async (t) => {
   const {hr, save, answered} = await salaryOffice(t)
   const {pool, row} = await answered()
   const tried = (typed: object) => model(hr, `${pool}?${new URLSearchParams({try: 'yes', ...fitting, ...typed})}`)
@@ -147,7 +147,7 @@ test('percentages are tried out without being saved, and 9.80 baht over the budg
   t.not(proposed.form.fields['rate-วิชาการ-ดีเด่น'].value, '3.50')
 })
 
-test('of two officers on one pool the second is told, also after a trial', async (t) => {
+test('when two officers edit one pool, the second gets a conflict, even after a preview', async (t) => {
   const {hr, as, save, answered} = await salaryOffice(t)
   const {pool} = await answered()
   const second = await as({roles: ['hr-officer']})
@@ -160,7 +160,7 @@ test('of two officers on one pool the second is told, also after a trial', async
   t.is((await model(hr, pool)).totals.used, 429_000)
 })
 
-test('a corrected score and a transfer are shown, stop the orders, and are taken over with percentages kept', async (t) => {
+test('a corrected score and a transfer are listed as changes, block the orders, and can be applied without losing the percentages', async (t) => {
   const {deps, hr, id, people, save, score, answered} = await salaryOffice(t)
   const {round, pool, row} = await answered()
   await save(pool, fitting)
@@ -184,7 +184,7 @@ test('a corrected score and a transfer are shown, stop the orders, and are taken
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('government employees are raised once a year, on both half-years’ scores and their group’s maximum', async (t) => {
+test('government employees get one increase a year, based on both half-year scores and capped at their pay group’s maximum', async (t) => {
   const office = await salaryOffice(t)
   const {hr, deps, save, confirmTable, begin, settle, issue, salaryOf} = office
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
@@ -217,7 +217,7 @@ test('government employees are raised once a year, on both half-years’ scores 
   )
 })
 
-test('of two files of one person that are merged in mid-round, one stays in it and his salary counts once', async (t) => {
+test('when an official’s duplicate files are merged during a round, one line remains and the salary counts once', async (t) => {
   const office = await salaryOffice(t)
   const {hr, people, save, answered} = office
   let twin = ''

@@ -9,7 +9,7 @@ import {previewOf} from '../../support/services/sent-tables.ts'
 const upload = (client: Client, round: string, ...rows: string[]) =>
   client.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from(rows.join('\n'))})
 
-test('scores come from a workbook without an appraisal round, but not the sender’s own', async (t) => {
+test('scores can be imported without an appraisal round, except for the uploader’s own score', async (t) => {
   const {hr, as, deps, id, people, confirmTable, begin} = await salaryOffice(t)
   const officialId = await officialIn(deps, id(energy), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
   await confirmTable()
@@ -39,14 +39,14 @@ test('a workbook with wrong rows records no score and names each row', async (t)
   t.is((await row('เอก')).grade, null)
 })
 
-test('no scores are taken once the orders are drafted', async (t) => {
+test('scores cannot be imported once the orders are drafted', async (t) => {
   const {hr, answered, settle} = await salaryOffice(t)
   const {round} = await answered()
   await settle(round)
   t.is((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,95')).status, 409)
 })
 
-test('a workbook gives both half-years of government employees', async (t) => {
+test('one workbook imports both half-year scores of government employees', async (t) => {
   const {hr, somebody, save, confirmTable, begin} = await salaryOffice(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
   for (const firstName of ['สัญญา', 'ครึ่งปี']) await somebody(energy, {...employee, firstName, surname: 'ทดสอบ'})
@@ -58,7 +58,7 @@ test('a workbook gives both half-years of government employees', async (t) => {
   t.like(await row('ครึ่งปี'), {verdict: 'not-eligible', why: 'มีผลการประเมินไม่ครบสองครึ่งปี'})
 })
 
-test('one list of scores serves the salary round, the appraisal and its top names, but not its sender', async (t) => {
+test('one score import feeds the salary round, the appraisal and the top-ratings announcement, but skips the uploader’s own score', async (t) => {
   const {hr, as, deps, id, path, score, save, confirmTable, begin} = await salaryOffice(t)
   const officialId = await officialIn(deps, id(energy), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
   await score(['โท ทดสอบ,66.666666667', 'ตรี ทดสอบ,75'])
@@ -88,7 +88,7 @@ test('one list of scores serves the salary round, the appraisal and its top name
   t.regex((await hr.get(`${path}/honours/print`)).text, /ตรี ทดสอบ.*เอก ทดสอบ/s)
 })
 
-test('a released score is not overruled in the salary round while the appraisal takes no results', async (t) => {
+test('a salary round import cannot override a released score while the performance module is switched off', async (t) => {
   const {hr, as, answered} = await salaryOffice(t)
   const {round} = await answered()
   await (await as({roles: ['administrator']})).post('/settings/modules.off', {value: 'performance', reason: 'ไม่ใช้'})
@@ -96,7 +96,7 @@ test('a released score is not overruled in the salary round while the appraisal 
   t.is((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'ตรี ทดสอบ,75')).status, 303)
 })
 
-test('without an appraisal round, the top names are published with the percentages', async (t) => {
+test('without an appraisal round, the top-rated officials are announced together with the percentages', async (t) => {
   const {hr, save, stateLeaveComplete, confirmTable, begin, settle, issue} = await salaryOffice(t)
   await stateLeaveComplete('2026-04-01')
   await confirmTable()
@@ -112,7 +112,7 @@ test('without an appraisal round, the top names are published with the percentag
   t.notRegex(text, /ตรี ทดสอบ/)
 })
 
-test('both addresses remark on scores of another scale, and leave out a score that contradicts its level', async (t) => {
+test('both score import pages flag scores that seem to use another scale, and skip a score that contradicts its rating', async (t) => {
   const {hr, path, confirmTable, begin} = await salaryOffice(t)
   await confirmTable()
   const list = ['ชื่อ-สกุล,คะแนน,ระดับผล', 'เอก ทดสอบ,0.92,', 'โท ทดสอบ,4.5,', 'ตรี ทดสอบ,72 คะแนน,ดี', 'เบญจ ทดสอบ,59,ดีเด่น']
@@ -123,7 +123,7 @@ test('both addresses remark on scores of another scale, and leave out a score th
   t.deepEqual({taken, ...rows}, {taken: 3, noted: [2, 3], skipped: [5]})
 })
 
-test('the preview names the total of an unreleased form, or of an earlier list, that a score replaces', async (t) => {
+test('the preview shows the unreleased appraisal total or earlier imported score that each score will replace', async (t) => {
   const {deps, hr, head, official, colleague, path, confirmTable, begin} = await salaryOffice(t)
   await send(t, hr, `${path}/forms`)
   await doJobs(t, deps)

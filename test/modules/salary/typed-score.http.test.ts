@@ -9,7 +9,10 @@ import {previewOf} from '../../support/services/sent-tables.ts'
 
 const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบ'}
 
-/** The assessor has given วีระ and มานะ 80 on screen, and neither result is released. */
+/**
+ * Sets up a salary round after the appraiser has scored the officials วีระ and มานะ 80 on screen. Neither result is
+ * released.
+ */
 async function scoredForms(t: ExecutionContext) {
   const office = await salaryOffice(t)
   const {deps, hr, head, official, colleague, path} = office
@@ -61,7 +64,7 @@ test('a score that is typed into an amendment changes the appraisal too', async 
   t.deepEqual((await model(hr, amendments)).items, [])
 })
 
-test('a list replaces another total of an unreleased form, and leaves a form with the same total alone', async (t) => {
+test('an imported score replaces a different total on an unreleased appraisal, and does not change an appraisal with the same total', async (t) => {
   const {deps, hr, head, official, colleague, round, row} = await scoredForms(t)
   const preview = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
   t.regex(preview.html, /วีระ ขยันยิ่ง: [^<]*80\.00[^<]*91\.00/)
@@ -76,7 +79,7 @@ test('a list replaces another total of an unreleased form, and leaves a form wit
   t.is((await formOf(deps, official.id)).form.score, 10_000)
 })
 
-test('HR is asked before a typed score replaces the total of an assessor', async (t) => {
+test('a manually entered score needs confirmation before it replaces the appraiser’s total', async (t) => {
   const {deps, hr, official, row, save} = await scoredForms(t)
   const answers = `${(await row('วีระ')).href}/answers`
   t.regex((await typeOver(hr, answers, {score: '91', confirmed: 'none'})).text, /80\.00[^<]*91\.00/)
@@ -87,7 +90,7 @@ test('HR is asked before a typed score replaces the total of an assessor', async
 
 const changedAmounts = /จำนวนเงินเปลี่ยนไปหลังจาก/
 
-test('amounts that change after a screening in the appraisal round are warned of', async (t) => {
+test('the salary round warns when amounts change after a screening recorded in the appraisal round', async (t) => {
   const {hr, path, save, answered} = await salaryOffice(t)
   const {round, pool} = await answered()
   await save(`${round}/proposal`)

@@ -6,7 +6,7 @@ import {signedIn} from '../../support/people.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 import {model, roundsPath} from '../../support/salary/salary.ts'
 
-test('a round that was ordered for all departments at once has nothing to amend, and can be amended', async (t) => {
+test('after an upgrade, a round with one order for all departments needs no amendment but can still be amended', async (t) => {
   const deps = await upgraded(await releasedDatabase(t, 3))
   t.deepEqual(
     (await resultsToAmend(deps, deps.db, {officialIds: null})).map(({line}) => line.reasons),

@@ -6,7 +6,7 @@ import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
-test('HR rewords the order, memorandum, announcement and letters of a round until each has gone out', async (t) => {
+test('HR can reword a round’s order, memorandum, announcement and letters until each is issued', async (t) => {
   const {hr, people, answered, save, settle, issue} = await salaryOffice(t)
   const {round, pool} = await answered()
   await save(pool, fitting)

@@ -1,7 +1,10 @@
 import type {Page} from 'playwright-core'
 import type {Pictures} from '../picture.ts'
 
-/** Follows the first link that holds each part in turn: an agency is shown only its own records. Ids begin with 0. */
+/**
+ * Returns a step that follows, for each of `parts` in turn, the first link whose URL contains it. This works because an
+ * agency sees only its own records. A part ending in `/0` matches a record, because ids begin with 0.
+ */
 const follow =
   (...parts: string[]) =>
   async (page: Page) => {

@@ -15,7 +15,8 @@ export const pictures: Pictures = {
   room: {
     as: 'secretary',
     path: record('/meetings/:id/room', called),
-    // The room has its buttons only from the meeting's day, so the meeting is moved for one page load.
+    // The meeting room shows its buttons only from the meeting date, so the meeting is moved to today for one page
+    // load.
     async prepare(page, deps) {
       const {id, heldOn} = await called(deps).select('heldOn').executeTakeFirstOrThrow()
       const meeting = deps.db.updateTable('meeting').where('id', '=', id)

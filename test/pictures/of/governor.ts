@@ -12,7 +12,7 @@ export const pictures: Pictures = {
   confirm: {
     as: 'governor',
     path: '/accounts/confirmations',
-    // No role waits in the example, so one is made to wait until its page has loaded.
+    // The example has no role awaiting confirmation, so one assignment is made pending until its page has loaded.
     async prepare(page, {db}) {
       const {id, ...before} = await db
         .selectFrom('roleGrant')

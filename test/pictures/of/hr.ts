@@ -13,7 +13,10 @@ const salaryRound = (comparison: '=' | '!=') =>
     db.selectFrom('salaryRound').select('id').where('state', comparison, 'open'),
   )
 
-/** Raises what somebody earned before the last round, or takes that back. */
+/**
+ * Raises (`sign` 1) or restores (`sign` -1) one official's salary from before the last round, so that the result needs
+ * an amendment. Returns the path of the amendments page.
+ */
 async function lateRise({db}: Deps, sign: 1 | -1): Promise<string> {
   const ordered = db.selectFrom('salaryLine').selectAll().where('state', '=', 'ordered').where('raised', '>', 0)
   const {id, officialId, salary} = await ordered.orderBy('salary').orderBy('id').executeTakeFirstOrThrow()

@@ -28,7 +28,7 @@ const grantOf = (role: (typeof roles)[number], accountId = 'me') => ({
   grants: [{id: 'g', role, scopeKind: 'everywhere', scopeId: null, from: '2020-01-01', to: null}],
 })
 
-test('an administrator’s ability knows accounts, grants and settings, and nothing of officials', async (t) => {
+test('an administrator has permissions for accounts and settings, but none for officials', async (t) => {
   const deps = await testDeps(t, {modules})
   const {caller} = await person(deps, {roles: ['administrator']})
   const subjects = new Set(caller.ability.rules.filter((rule) => !rule.inverted).map(({subject}) => String(subject)))
@@ -39,7 +39,7 @@ test('an administrator’s ability knows accounts, grants and settings, and noth
   t.true(can(caller.ability, 'change', 'Setting', {}))
 })
 
-quick(test)('nobody, whatever his roles, may grant to himself or confirm what he granted or was granted', (t) => {
+quick(test)('no role allows users to assign a role to themselves, or to confirm an assignment that they made or received', (t) => {
   const mayForOthers = new Set<string>()
   for (const role of roles) {
     const ability = buildAbility([abilities], grantOf(role), new Map())
@@ -54,7 +54,7 @@ quick(test)('nobody, whatever his roles, may grant to himself or confirm what he
   t.is(mayForOthers.size, 2)
 })
 
-quick(test)('a prohibition holds whatever another module allows', (t) => {
+quick(test)('the ban on self-assignment applies even when another module allows assigning the role', (t) => {
   const everything = modules.flatMap((module) => module.abilities ?? [])
   const guest = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: 'e', unitId: 'unit'}
   const givers = roles.filter((role) => {
@@ -65,7 +65,7 @@ quick(test)('a prohibition holds whatever another module allows', (t) => {
   t.true(givers.includes('chief-auditor'))
 })
 
-quick(test)('the overseers and a holder of the same role may confirm, nobody else', (t) => {
+quick(test)('only oversight officers and holders of the same role may confirm a role assignment', (t) => {
   for (const holder of roles)
     for (const role of ['auditor', 'hr-head', 'governor'] as const) {
       const ability = buildAbility([abilities], grantOf(holder), new Map())
@@ -75,7 +75,7 @@ quick(test)('the overseers and a holder of the same role may confirm, nobody els
     }
 })
 
-test('the trail of an account and a grant is readable to whom they are', async (t) => {
+test('the trail of an account or role assignment is readable only by users who may read that record', async (t) => {
   const deps = await testDeps(t, {modules: [accounts]})
   const admin = await person(deps, {roles: ['administrator']})
   const governor = await person(deps, {roles: ['governor']})
@@ -93,7 +93,7 @@ test('the trail of an account and a grant is readable to whom they are', async (
   t.is(await ids('RoleGrant', auditor), 1)
 })
 
-test('the console makes accounts, grants and links by the same rules', async (t) => {
+test('the console creates accounts, role assignments and password links under the same rules as the web pages', async (t) => {
   const deps = await testDeps(t, {modules: [accounts]})
   const actor = atConsole('root')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}

@@ -32,7 +32,7 @@ test('a new account comes with a link shown once, by which its owner sets a pass
   t.notRegex(page.text, new RegExp(path.slice(7)))
 })
 
-test('a link serves once, and one that never was is answered in the same words', async (t) => {
+test('a password link works once, and used, expired and unknown links get the same response', async (t) => {
   const {deps, client, clock} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const {link, id} = (await admin.postJson('/accounts', made)).json()
@@ -49,7 +49,7 @@ test('a link serves once, and one that never was is answered in the same words',
   t.is((await client.postJson(path, both)).status, 404)
 })
 
-test('a new link ends the older one, and a closed account has none', async (t) => {
+test('a new password link invalidates the previous one, and a closed account has no valid link', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const {link: first, id} = (await admin.postJson('/accounts', made)).json()
@@ -72,7 +72,7 @@ test('a reset by link signs the account out everywhere', async (t) => {
   t.is((await client.postJson('/sign-in', {accountName: 'malee', password})).status, 422)
 })
 
-test('a password too short, guessable or typed twice differently is refused, all at once at its field', async (t) => {
+test('a password that is too short, guessable or mismatched is rejected, with all errors shown at their fields', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const {link} = (await admin.postJson('/accounts', made)).json()
@@ -92,7 +92,7 @@ test('a password too short, guessable or typed twice differently is refused, all
   t.deepEqual(await fields(newPassword), {})
 })
 
-test('an account name is taken once, in whatever letters it is written', async (t) => {
+test('a username must be unique, ignoring letter case', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   t.is((await admin.postJson('/accounts', made)).status, 201)
@@ -116,7 +116,7 @@ test('the same form sent twice makes one account', async (t) => {
   t.is((await deps.db.selectFrom('account').select('id').execute()).length, 2)
 })
 
-test('of two who rename an account at once the later one sees both names and loses nothing', async (t) => {
+test('when two users rename an account concurrently, the second sees both names and keeps their input', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const malee = await person(deps, {name: 'มาลี'})
@@ -146,7 +146,7 @@ test('a closed account is signed out at once and cannot sign in; reopened it can
   t.is((await admin.postJson(`${path}/reopening`)).status, 409)
 })
 
-test('an administrator neither closes nor ties her own account nor makes herself a link', async (t) => {
+test('an administrator cannot close their own account, link it to an official or create a password link for it', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const own = client.as(admin.cookie)
@@ -157,7 +157,7 @@ test('an administrator neither closes nor ties her own account nor makes herself
   t.like(page, {own: true, link: null, can: {link: false, close: false, grant: false}})
 })
 
-test('the pages of accounts are the administrator’s alone', async (t) => {
+test('only the administrator can open the account management pages', async (t) => {
   const {deps, client} = await office(t)
   const malee = await account(deps, 'malee')
   const governor = await account(deps, 'governor', ['governor'])
@@ -172,7 +172,7 @@ test('the pages of accounts are the administrator’s alone', async (t) => {
   t.is((await client.as(malee.cookie).postJson(`/accounts/${governor.accountId}/closure`, {reason: 'x'})).status, 404)
 })
 
-test('the list is searched, filtered and walked page by page', async (t) => {
+test('the account list can be searched, filtered and paginated', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   for (let i = 0; i < 60; i++)

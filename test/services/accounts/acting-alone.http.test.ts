@@ -40,7 +40,7 @@ const confirm = async ({client}: {client: Client}, {id}: {id: string}) =>
   (await client.postJson(`/accounts/grants/${id}/confirmation`, {version: 1})).status
 
 for (const overseer of ['hr-head', 'chief-auditor'] as const)
-  test(`once the ${overseer} has signed in, powerful roles and their links wait for her`, async (t) => {
+  test(`once the ${overseer} has signed in, privileged roles and their password links need confirmation`, async (t) => {
     const {admin, staff, grant} = await newOffice(t)
     const second = await staff(overseer)
     for (const role of ['deputy-governor', 'auditor', 'agency-hr-clerk', 'front-office'] as const) {
@@ -53,7 +53,7 @@ for (const overseer of ['hr-head', 'chief-auditor'] as const)
     t.deepEqual(await alertTexts(second.client), [])
   })
 
-test('a test account of the first day comes before HR, and confirms nothing until she has acknowledged it', async (t) => {
+test('a role assigned before HR existed cannot confirm other roles until the head of HR acknowledges its alert', async (t) => {
   const {grant} = await newOffice(t)
   const early = await grant('auditor')
   const hr = await grant('hr-head')
@@ -69,7 +69,7 @@ test('a test account of the first day comes before HR, and confirms nothing unti
   t.regex((await alertTexts(chief.client))[0] ?? '', /บทบาทของผู้ยืนยันเองยังไม่ผ่านการตรวจสอบ/)
 })
 
-test('an overseer is closed or revoked only with the order, and the others are told', async (t) => {
+test('closing an oversight officer’s account or revoking their role needs an order number, and alerts the other officers', async (t) => {
   const {admin, staff, grantOf} = await newOffice(t)
   const auditor = await staff('chief-auditor')
   const forms = async (role: Role) => [
@@ -89,7 +89,7 @@ test('an overseer is closed or revoked only with the order, and the others are t
   )
 })
 
-test('the console frees an office whose second person cannot be reached, and leaves alerts', async (t) => {
+test('the console can bypass an unreachable second person, and doing so raises alerts', async (t) => {
   const {deps, staff, grant, grantOf, unitId} = await newOffice(t)
   const hr = await staff('hr-head')
   const {accountId, client, role, scopeKind, fromDay} = await grant('chief-auditor')
@@ -101,7 +101,7 @@ test('the console frees an office whose second person cannot be reached, and lea
   t.is((await alertTexts(client)).length, 2)
 })
 
-test('HR hears once of every way in which the administrator opens a file or gives a power alone', async (t) => {
+test('HR gets one alert for each way in which the administrator alone gives access to a personnel file or grants authority', async (t) => {
   const {deps, admin, staff, grant, unitId} = await newOffice(t)
   const hr = await staff('hr-head')
   const {path} = await staff()
@@ -123,7 +123,7 @@ test('HR hears once of every way in which the administrator opens a file or give
   )
 })
 
-test('a link for somebody who acts for the governor waits, and ending his mandate is told', async (t) => {
+test('a password link for someone acting for the governor needs confirmation, and ending that mandate raises an alert', async (t) => {
   const {deps, admin, staff, unitId} = await newOffice(t)
   const hr = await staff('hr-head')
   const {accountId, path} = await staff()
@@ -149,7 +149,7 @@ test('a link for somebody who acts for the governor waits, and ending his mandat
   t.regex((await alertTexts(hr.client)).join(), /ลงนามแทนผู้ว่าราชการจังหวัดไม่ได้อีก/)
 })
 
-test('an unchecked role of the first day keeps no case, and HR can refuse it', async (t) => {
+test('an unacknowledged role from initial setup cannot manage complaint cases, and HR can reject it', async (t) => {
   const {deps, grant, grantOf} = await newOffice(t)
   const [known, unknown] = [await grant('deputy-governor'), await grant('deputy-governor')]
   const hr = await grant('hr-head')
@@ -166,7 +166,7 @@ test('an unchecked role of the first day keeps no case, and HR can refuse it', a
   t.not((await grantOf(unknown.accountId)).revokedAt, null)
 })
 
-test('the administrator is reminded until the account of HR is tied to a file', async (t) => {
+test('the administrator is reminded until the head of HR’s account is linked to a personnel file', async (t) => {
   const {deps, unitId, admin, staff} = await newOffice(t)
   const {path} = await staff('hr-head')
   const isReminded = async () => (await admin.get('/')).text.includes(`${path}/person`)

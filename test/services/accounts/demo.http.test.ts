@@ -2,7 +2,7 @@ import test from 'ava'
 import {onceOf} from '../../support/database.ts'
 import {account, cookiesOf, office, unit} from './office.ts'
 
-test('in the demo one signs in as anybody with one click, chosen by role and unit', async (t) => {
+test('in demo mode, a visitor can sign in with one click as any account, listed by role and unit', async (t) => {
   const {deps, client} = await office(t, {demo: true})
   const unitId = await unit(deps)
   await account(deps, 'official')
@@ -23,7 +23,7 @@ test('in the demo one signs in as anybody with one click, chosen by role and uni
   t.is((await client.post('/demo/sign-in', {account: 'admin'}, {origin: 'http://elsewhere.example'})).status, 403)
 })
 
-test('outside the demo neither its people nor its way in exist', async (t) => {
+test('outside demo mode, the demo account list and demo sign-in are unavailable', async (t) => {
   const {deps, client} = await office(t)
   const {cookie} = await account(deps, 'malee')
   t.is((await client.getJson('/demo/people')).status, 401)
@@ -36,7 +36,7 @@ test('outside the demo neither its people nor its way in exist', async (t) => {
 
 const english = {'accept-language': 'en-GB,en;q=0.9,th;q=0.5'}
 
-test('a browser that asks for English gets it in the demo, also as a Thai person', async (t) => {
+test('the demo uses English for a browser that prefers it, even after signing in to a Thai-language account', async (t) => {
   const {deps, client} = await office(t, {demo: true})
   await account(deps, 'official')
   const first = await client.get('/sign-in', english)
@@ -45,8 +45,8 @@ test('a browser that asks for English gets it in the demo, also as a Thai person
   t.regex((await client.as(`${cookiesOf(first)}; ${session}`).get('/account')).text, /<html lang="en"/)
 })
 
-// on a server its two offices would share one database
-onceOf(test)('Thai stays for who asks for it or has chosen it, and outside the demo', async (t) => {
+// Runs only on the embedded database, because on a server the test's two offices would share one database.
+onceOf(test)('pages stay in Thai if the browser prefers it, if the visitor chose it, or outside demo mode', async (t) => {
   const {deps, client} = await office(t, {demo: true})
   const real = await office(t)
   for (const each of [deps, real.deps]) await account(each, 'malee')

@@ -6,7 +6,7 @@ import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/personnel/province.ts'
 
-test('nobody gives himself a role over a record, although he gives it to others', async (t) => {
+test('a user who may assign a record-scoped role to others cannot assign it to themselves', async (t) => {
   const deps = await testDeps(t)
   const {units} = await province(deps)
   const unitId = units[0]?.provinceId ?? ''

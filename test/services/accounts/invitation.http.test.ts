@@ -44,7 +44,7 @@ async function register(t: ExecutionContext, {demo = false} = {}) {
 
 const names = (slips: Slip[]) => slips.map(({name}) => name.replace(/^นาย| ใจดี$/g, ''))
 
-test('one form gives an office and its groups accounts and slips, and its head and contact their roles', async (t) => {
+test('one form creates accounts and invitation slips for an office and its groups, and assigns the head and contact roles', async (t) => {
   const {deps, client, province, office, head, clerk, admin, slips, grants} = await register(t)
   await person(deps, {roles: ['governor'], unitId: province})
   const form = {[`take-${office}`]: 'yes', [`head-${office}`]: head, [`contact-${office}`]: clerk}
@@ -58,7 +58,7 @@ test('one form gives an office and its groups accounts and slips, and its head a
   t.is((await client.post(new URL(made[2]?.link ?? '').pathname, password)).status, 303)
 })
 
-test('the form names only the likely head, and finds a typed name within its office', async (t) => {
+test('the invitation form suggests only the likely unit head, and looks up an entered name within that office', async (t) => {
   const {deps, office, treasury, head, admin, slips, grants} = await register(t)
   await officialIn(deps, office, {positionType: 'อำนวยการ', positionLevel: 'ต้น', positionTitle: 'รองปลัดจังหวัด'})
   await officialIn(deps, treasury, {firstName: 'มาลี', positionNumber: '77'})
@@ -80,7 +80,7 @@ test('the form names only the likely head, and finds a typed name within its off
   t.deepEqual([items.length, act.total], [2, 5])
 })
 
-test('a second round leaves the slips that are on their way, and a lost one is replaced by ticking its owner', async (t) => {
+test('inviting again keeps unused invitation slips valid, and selecting an official replaces their slip', async (t) => {
   const {office, clerk, admin, slips, opens} = await register(t)
   const [first] = await slips(admin, {[`take-${office}`]: 'yes'})
   t.deepEqual(names(await slips(admin, {all: 'yes'})), ['คลัง'])
@@ -90,7 +90,7 @@ test('a second round leaves the slips that are on their way, and a lost one is r
   t.deepEqual([await opens(first), await opens(again), again?.accountName], [false, true, 'malee'])
 })
 
-test('what is missing or foreign in the choice is told at its field', async (t) => {
+test('a missing selection, or an official from another office, is reported at its field', async (t) => {
   const {office, treasury, clerk, admin} = await register(t)
   const fields = async (form: object) => Object.keys((await admin.postJson(path, form)).json().error.fields)
   t.deepEqual(await fields({}), ['all'])
@@ -100,7 +100,7 @@ test('what is missing or foreign in the choice is told at its field', async (t) 
   ])
 })
 
-test('HR invites only the plain officials of its units, and gives no role', async (t) => {
+test('HR can invite only ordinary officials of its own units, and cannot assign roles', async (t) => {
   const {deps, office, treasury, head, clerk, plain, hrOver, slips, grants} = await register(t)
   const hr = await hrOver(office)
   const {accountId} = await person(deps, {officialId: plain, roles: ['auditee-contact'], unitId: office})
@@ -112,13 +112,13 @@ test('HR invites only the plain officials of its units, and gives no role', asyn
   t.is((await grants()).length, 1)
 })
 
-test('nobody gets a slip for an account that is in use', async (t) => {
+test('no invitation slip can be created for an account that is already in use', async (t) => {
   const {deps, office, clerk, admin} = await register(t)
   await person(deps, {officialId: clerk})
   t.is((await admin.postJson(`${path}/${office}`, {ids: [clerk]})).status, 409)
 })
 
-test('a slip that HR printed stops working when its account gets a role', async (t) => {
+test('an invitation slip that HR printed stops working when its account gets a role', async (t) => {
   const {deps, office, clerk, admin, hrOver, slips, opens} = await register(t)
   const [slip] = await slips(await hrOver(office), {ids: [clerk]}, `${path}/${office}`)
   const {id} = await deps.db
@@ -130,7 +130,7 @@ test('a slip that HR printed stops working when its account gets a role', async 
   t.false(await opens(slip))
 })
 
-test('mail goes to plain officials with an address, and the others get slips', async (t) => {
+test('invitations are emailed to ordinary officials who have an email address, and everyone else gets a printed slip', async (t) => {
   const {deps, office, treasury, clerk, admin, slips} = await register(t, {demo: true})
   t.deepEqual(names(await slips(admin, {[`take-${treasury}`]: 'yes', delivery: 'mail'})), [])
   const form = {[`take-${office}`]: 'yes', [`contact-${office}`]: clerk, contactRoles: ['centre-contact']}
@@ -138,7 +138,7 @@ test('mail goes to plain officials with an address, and the others get slips', a
   t.is((await deps.db.selectFrom('mail').select('id').execute()).length, 1)
 })
 
-quick(test)('an account name is never given twice, and an address that makes none gives a number', (t) => {
+quick(test)('a generated username is always unique, and falls back to a numbered name if the email address is unusable', (t) => {
   t.is(freeAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
   t.is(freeAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
 })

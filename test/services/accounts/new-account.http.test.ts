@@ -33,7 +33,7 @@ test('one form makes an account for an official, with an alert, and a role that 
   t.regex((await alertTexts(hr)).join('\n'), /^มีการผูกบัญชี.*$/)
 })
 
-test('somebody without a file gets an account, and a role that does not wait leaves an alert', async (t) => {
+test('an account can be created without a personnel file, and a role that needs no confirmation raises an alert', async (t) => {
   const {admin, hr, form, stored} = await office(t)
   const {link, waits} = (
     await admin.postJson('/accounts', {...form, person: '', name: 'คนนอก', role: 'administrator'})
@@ -43,7 +43,7 @@ test('somebody without a file gets an account, and a role that does not wait lea
   t.regex((await alertTexts(hr)).join('\n'), /ผู้ดูแลระบบ/)
 })
 
-test('a part of a name, or the name of two officials, asks which person is meant', async (t) => {
+test('a partial or ambiguous name makes the form ask which official is meant', async (t) => {
   const {deps, admin, unitId, form, stored} = await office(t)
   const officialId = await officialIn(deps, unitId, {firstName: 'มานะ'})
   await officialIn(deps, unitId, {firstName: 'ปิติ'})
@@ -56,7 +56,7 @@ test('a part of a name, or the name of two officials, asks which person is meant
   t.like(await stored(), {officialId})
 })
 
-test('the errors of person, account and role come at once, and nothing is saved', async (t) => {
+test('errors in the person, account and role fields are reported together, and nothing is saved', async (t) => {
   const {admin, form, stored} = await office(t)
   const wrong = async (more: object) =>
     Object.keys((await admin.postJson('/accounts', {...form, ...more})).json().error.fields).sort()
@@ -67,7 +67,7 @@ test('the errors of person, account and role come at once, and nothing is saved'
   t.deepEqual(await wrong({unitId: '', reason: ''}), ['accountName', 'person', 'reason', 'unitId'])
 })
 
-test('a second holder of an office is asked back before his account is made', async (t) => {
+test('creating an account for a second governor needs confirmation first', async (t) => {
   const {deps, admin, unitId, form, stored} = await office(t)
   await person(deps, {roles: ['governor'], unitId})
   const confirmed = (html: string) => /name="confirmed" value="([^"]*)"/.exec(html)?.[1] ?? ''

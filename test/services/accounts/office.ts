@@ -20,7 +20,7 @@ function movedClock(): MovedClock {
   }
 }
 
-/** A stand-in for the first page, to see whether a session is open. */
+/** A stub home page that returns the account's name, so that tests can check whether a session is signed in. */
 const home: Module = {
   name: 'home',
   pages: {
@@ -35,7 +35,10 @@ const home: Module = {
 
 export type Office = {deps: Deps; clock: MovedClock; client: Client}
 
-/** An installation with nothing but identity, on a clock of its own. */
+/**
+ * Starts a test installation with the accounts module, a stub home page, any extra `modules`, and a manually advanced
+ * clock.
+ */
 export async function office(
   t: ExecutionContext,
   options: {demo?: boolean; demoLang?: 'th' | 'en'; modules?: Module[]} = {},
@@ -53,7 +56,7 @@ export async function office(
 export const password = 'สะพานมิตรภาพ ข้ามโขง'
 let hash: Promise<string> | undefined
 
-/** An account that signs in with `password`, with a role or without. */
+/** Creates an account with the given roles, which can sign in with the shared test `password`. */
 export async function account(deps: Deps, accountName: string, roles: Role[] = [], unitId: string | null = null) {
   hash ??= hashPassword(password)
   const made = await person(deps, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
@@ -75,7 +78,7 @@ export async function unit(deps: Deps, name = 'สำนักงานคลั
   return id
 }
 
-/** The cookies that an answer sets, as a browser would send them back. */
+/** Returns the cookies that a response sets, as the `Cookie` header that a browser would send back. */
 export const cookiesOf = (answer: Answer): string =>
   answer.headers
     .getSetCookie()

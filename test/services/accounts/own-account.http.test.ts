@@ -14,7 +14,7 @@ const signIn = async ({client}: Office, input = password) =>
 const chrome =
   'Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/141.0.0.0 Safari/537.36'
 
-test('one sees one’s own account and chooses the language of the pages', async (t) => {
+test('a user can view their own account and choose the interface language', async (t) => {
   const {deps, client} = await office(t)
   const malee = client.as((await account(deps, 'malee')).cookie)
   t.regex((await malee.get('/account')).text, /ชื่อที่แสดง/)
@@ -25,7 +25,7 @@ test('one sees one’s own account and chooses the language of the pages', async
   t.is((await malee.postJson('/account', {lang: 'de'})).status, 422)
 })
 
-test('people who ask at the same moment each see their own account, and an unknown session nothing', async (t) => {
+test('concurrent requests each return the caller’s own account, and an unknown session gets 401', async (t) => {
   const {deps, client} = await office(t)
   const names = ['malee', 'somchai', 'wichai', 'anong', 'prasit']
   const people = await Promise.all(names.map((name) => account(deps, name)))
@@ -39,7 +39,7 @@ test('people who ask at the same moment each see their own account, and an unkno
   t.is((await stranger).status, 401)
 })
 
-test('the name others see in the history is not one’s own to change', async (t) => {
+test('users cannot change their own display name', async (t) => {
   const {deps, client} = await office(t)
   const {cookie, accountId} = await account(deps, 'malee')
   await client.as(cookie).post('/account', {lang: 'th', name: 'ผู้ว่าราชการจังหวัด'})
@@ -48,7 +48,7 @@ test('the name others see in the history is not one’s own to change', async (t
   t.is(row?.name, 'ผู้ทดสอบ malee')
 })
 
-test('another password needs the old one, ends every other session, and keeps this one', async (t) => {
+test('changing the password requires the old password, and ends every session except the current one', async (t) => {
   const there = await office(t)
   await account(there.deps, 'malee')
   const here = await signIn(there)
@@ -65,7 +65,7 @@ test('another password needs the old one, ends every other session, and keeps th
   t.true((await eventTypes(there.deps)).includes('identity.account.password-changed'))
 })
 
-test('the form sent twice changes the password once and says so, not that the old one is wrong', async (t) => {
+test('resubmitting the password form succeeds again instead of reporting a wrong old password', async (t) => {
   const there = await office(t)
   await account(there.deps, 'malee')
   const here = await signIn(there)
@@ -76,7 +76,7 @@ test('the form sent twice changes the password once and says so, not that the ol
   t.is(again.location, '/account')
 })
 
-test('whoever found a session open cannot guess the old password for long', async (t) => {
+test('guesses at the old password are rate-limited after five failures', async (t) => {
   const there = await office(t)
   await account(there.deps, 'malee')
   const here = await signIn(there)
@@ -85,7 +85,7 @@ test('whoever found a session open cannot guess the old password for long', asyn
   t.is((await guess()).status, 429)
 })
 
-test('one sees where one is signed in, ends one session, or all of them', async (t) => {
+test('a user can list their sessions, and end one or all of them', async (t) => {
   const there = await office(t)
   const other = await account(there.deps, 'somchai')
   const {cookie} = await account(there.deps, 'malee')
@@ -108,7 +108,7 @@ test('one sees where one is signed in, ends one session, or all of them', async 
   t.is((await there.client.as(other.cookie).getJson('/')).status, 200)
 })
 
-test('a program that signs out everywhere is told where to sign in', async (t) => {
+test('an API client that ends all sessions receives the sign-in URL', async (t) => {
   const {deps, client} = await office(t)
   const malee = client.as((await account(deps, 'malee')).cookie)
   const answer = await malee.postJson('/account/sessions/removal')
@@ -116,7 +116,7 @@ test('a program that signs out everywhere is told where to sign in', async (t) =
   t.deepEqual(answer.json(), {location: '/sign-in'})
 })
 
-test('a session ends after two hours without use, and twelve hours after signing in though used all the time', async (t) => {
+test('a session expires after two idle hours, and twelve hours after sign-in even if in constant use', async (t) => {
   const {deps, client, clock} = await office(t)
   const idle = client.as((await account(deps, 'malee')).cookie)
   clock.forward(2 * 3600 - 1)
@@ -132,7 +132,7 @@ test('a session ends after two hours without use, and twelve hours after signing
   t.is((await busy.getJson('/')).status, 401)
 })
 
-test('what has ended is forgotten by night: sessions, forms sent, failures', async (t) => {
+test('the nightly cleanup deletes expired sessions, form submission records and failed sign-in counts', async (t) => {
   const {deps, client, clock} = await office(t)
   const old = await account(deps, 'old')
   await client.as(old.cookie).post('/account', {lang: 'en', submission: newId()})
@@ -147,7 +147,7 @@ test('what has ended is forgotten by night: sessions, forms sent, failures', asy
   t.deepEqual(await forgetOld(deps), {sessions: 0, submissions: 0, failures: 0})
 })
 
-test('the office sets how long a session lasts, and the next request of everybody goes by it', async (t) => {
+test('the office can configure session lifetimes, which apply from every user’s next request', async (t) => {
   const {deps, client, clock} = await office(t, {modules: [settings]})
   const {caller} = await account(deps, 'admin', ['administrator'])
   const say = (key: 'sessions.idleHours' | 'sessions.absoluteHours', value: number, from: string | null = null) =>
@@ -175,7 +175,7 @@ test('the office sets how long a session lasts, and the next request of everybod
   t.is((await somchai.getJson('/')).status, 401, 'an hour without use, from that day on')
 })
 
-test('one sees one’s own grants in full, and nobody else’s', async (t) => {
+test('a user can open their own role assignments, but not anyone else’s', async (t) => {
   const {deps, client} = await office(t)
   const malee = await account(deps, 'malee', ['auditee-contact'])
   const somchai = await account(deps, 'somchai', ['auditee-contact'])

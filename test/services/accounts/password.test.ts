@@ -6,7 +6,7 @@ import {shortest} from '#services/accounts/new-password.ts'
 import {hashPassword, verifyPassword} from '#services/accounts/password.ts'
 import {limitConcurrency} from '#services/accounts/taking-turns.ts'
 
-test('a password is right however the keyboard composed it, and only then', async (t) => {
+test('a password verifies in any Unicode normalisation form, and a different password does not', async (t) => {
   const stored = await hashPassword('น้ำใจ งดงาม café')
   t.true(await verifyPassword(stored, 'น้ำใจ งดงาม cafe\u0301'))
   t.false(await verifyPassword(stored, 'น้ำใจ งดงาม cafe'))
@@ -14,7 +14,7 @@ test('a password is right however the keyboard composed it, and only then', asyn
   t.not(await hashPassword('น้ำใจ งดงาม café'), stored)
 })
 
-test('at most so many at once, in order, and a failure gives its place on', async (t) => {
+test('`limitConcurrency` caps parallel tasks, runs them in order, and frees the slot of a failed task', async (t) => {
   const inTurn = limitConcurrency(2)
   let running = 0
   let most = 0
@@ -33,7 +33,7 @@ test('at most so many at once, in order, and a failure gives its place on', asyn
   t.is(all.filter(({status}) => status === 'rejected').length, 1)
 })
 
-test('a browser is known to the accounts that signed in with it, until their password is another', (t) => {
+test('a browser is a known device for each account that signed in with it, until that account’s password changes', (t) => {
   const keys = {index: Buffer.alloc(32, 1)}
   const malee = {id: 'malee', passwordHash: 'a'}
   const somchai = {id: 'somchai', passwordHash: 'b'}
@@ -49,7 +49,7 @@ test('a browser is known to the accounts that signed in with it, until their pas
     t.is(knownDevice(keys, junk, malee), null)
 })
 
-test('devices are told in words people use', (t) => {
+test('a user agent is described by its browser and operating system names', (t) => {
   const told = (agent: string) => {
     const {key, values} = deviceOf(agent)
     return translator('th')(key, values)
@@ -67,7 +67,7 @@ test('devices are told in words people use', (t) => {
   t.is(told('curl/8.5'), 'โปรแกรมอื่น')
 })
 
-test('the page names the length a password must have', (t) => {
+test('the password help text states the minimum length', (t) => {
   for (const lang of ['th', 'en'] as const)
     t.regex(translator(lang)('identity.password.help'), new RegExp(`\\b${shortest}\\b`))
 })

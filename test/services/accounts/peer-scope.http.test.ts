@@ -85,7 +85,7 @@ async function assertConfirms(t: ExecutionContext, client: Client, decision: Dec
   t.is(await confirm(client, decision), 303)
 }
 
-test('every peer confirms the role for the own agency and its branches, and not for another agency or the province', async (t) => {
+test('a holder of the same role can confirm it for their own agency and its branches, but not for another agency or the province', async (t) => {
   const {province, treasury, lands, branch, staff, grant} = await twoAgencies(t)
   const chief = await staff(treasury, 'head-of-office')
   for (const role of powerfulRoles) {
@@ -115,7 +115,7 @@ test('the units of one role do not widen the scope of another role', async (t) =
   await assertConfirms(t, peer, headship)
 })
 
-test('on the first day, a grant does not wait for a peer of another agency', async (t) => {
+test('during initial setup, a role assignment does not wait for a holder of the same role in another agency', async (t) => {
   const {treasury, lands, branch, staff, grant} = await twoAgencies(t)
   await staff(treasury, clerk)
   const {accountId} = await staff(lands)
@@ -127,7 +127,7 @@ for (const [kind, name] of [
   ['link', 'a password link'],
   ['reset', 'a factor reset'],
 ] as const) {
-  test(`${name} is offered only to the peers whose units include the account's unit`, async (t) => {
+  test(`${name} can be confirmed only by holders of the same role whose scope includes the account's unit`, async (t) => {
     const {treasury, lands, branch, staff, [kind]: recover} = await twoAgencies(t)
     const peer = await staff(treasury, clerk)
     const waiting = await recover((await staff(treasury, clerk)).accountId)
@@ -141,7 +141,7 @@ for (const [kind, name] of [
     await assertConfirms(t, peer, waiting)
   })
 
-  test(`${name} leaves a peer's scope if the account's powers change while it waits`, async (t) => {
+  test(`${name} can no longer be confirmed by a holder of the same role if the account's roles or mandates change while it is pending`, async (t) => {
     const {deps, province, treasury, lands, operator, staff, grant, [kind]: recover} = await twoAgencies(t)
     const governor = await staff(province, 'governor')
     const peer = await staff(treasury, 'unit-head')
@@ -166,7 +166,7 @@ for (const [kind, name] of [
     }
   })
 
-  test(`${name} from the console waits only if one peer holds the role for all of the account's units`, async (t) => {
+  test(`${name} from the console needs confirmation only if one other user holds the role for all of the account's units`, async (t) => {
     const {deps, province, treasury, lands, operator, staff, grant, [kind]: recover} = await twoAgencies(t)
     await endRoles(deps, (await staff(province, 'hr-head')).accountId)
     await staff(treasury, clerk)

@@ -42,7 +42,7 @@ async function official(deps: Deps, firstName: string, surname: string, unitId: 
   return id
 }
 
-test('the administrator ties an account to an official found by name, and no official has two accounts', async (t) => {
+test('the administrator links an account to an official found by name, and an official cannot have two accounts', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const officialId = await official(deps, 'สมชาย', 'ทองดี', await unit(deps))
@@ -62,7 +62,7 @@ test('the administrator ties an account to an official found by name, and no off
   t.regex((await admin.get(`/accounts/${two.accountId}`)).text, /นายสมชาย ทองดี/)
 })
 
-test('an account can be made for an official right away', async (t) => {
+test('an account can be linked to an official when it is created', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const officialId = await official(deps, 'สมชาย', 'ทองดี', await unit(deps))

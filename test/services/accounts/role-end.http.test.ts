@@ -11,7 +11,7 @@ import {penOffice, wrongIn} from '../../support/services/pen-office.ts'
 const name = 'นายเดิม ครองเมือง'
 const order = {reason: 'ย้าย', orderNumber: '9/2570'}
 
-/** On 15 January 2570, with a governor who is known only by his role. */
+/** Sets up an office on 15 January 2570, with a governor who has a role assignment but no personnel file. */
 async function governed(t: ExecutionContext) {
   const office = await penOffice(t)
   const {deps, staff} = office
@@ -33,7 +33,7 @@ async function governed(t: ExecutionContext) {
   return {...office, unitId: office.id('จังหวัดมุกดาหาร'), governor, admin, hr, grantsOf, pathOf, end}
 }
 
-test('a meeting keeps its chair when his role and account end, unless the role was a mistake', async (t) => {
+test('a past meeting keeps its chair after the chair’s role and account end, unless the role is marked as a mistake', async (t) => {
   const {deps, unitId, staff, admin, governor, hr, end} = await governed(t)
   const secretary = await staff('committee-secretary', 'เลขานุการ')
   const committeeId = await committeeIn(deps, unitId)
@@ -60,7 +60,7 @@ test('a meeting keeps its chair when his role and account end, unless the role w
   t.regex((await admin.client.get(`/accounts/${governor.accountId}`)).text, /ไม่นับว่าเคยมีบทบาทนี้/)
 })
 
-test('a former governor is the signer of a late paper up to his last day, and opens nothing', async (t) => {
+test('a former governor can be recorded as the signer for dates up to the role’s end, but cannot open the document', async (t) => {
   const {governor, waiting, record, end} = await governed(t)
   const paper = await waiting()
   t.is((await end({lastDay: '11/1/2570'})).status, 303)
@@ -70,7 +70,7 @@ test('a former governor is the signer of a late paper up to his last day, and op
   t.is((await signed('11/1/2570')).status, 303)
 })
 
-test('a coming last day needs the order, alerts the overseers, and never gives access back', async (t) => {
+test('a future end date for the governor’s role needs an order number, alerts the oversight officers, and cannot extend or restore access', async (t) => {
   const {governor, admin, hr, staff, pathOf, end} = await governed(t)
   t.deepEqual(wrongIn(await end({lastDay: '30/9/2570', orderNumber: ''})), ['orderNumber'])
   t.deepEqual(wrongIn(await end({lastDay: '30/9/2570', isMistake: 'on', reason: ''})), ['lastDay', 'reason'])
@@ -87,7 +87,7 @@ test('a coming last day needs the order, alerts the overseers, and never gives a
   t.is((await end({lastDay: '31/3/2570'}, admin)).status, 409, 'nobody would administer in October')
 })
 
-test('two governors at once are warned of until the first has his last day', async (t) => {
+test('overlapping governors cause a warning until the first governor’s role has an end date', async (t) => {
   const {unitId, staff, admin, hr, pathOf, end} = await governed(t)
   const next = await staff(null, 'นายใหม่ มาถึง')
   const grant = (confirmed: string) =>
@@ -124,7 +124,7 @@ async function handingOver(t: ExecutionContext, day: string) {
   return {...office, roles, pass}
 }
 
-test('a role passes from a day by the administrator, and waits for its second person', async (t) => {
+test('only the administrator can hand over a role from a date, and the successor’s role awaits a second person', async (t) => {
   const {staff, governor, admin, hr, grantsOf, roles, pass} = await handingOver(t, '2027-10-01')
   const next = await staff(null, 'คนใหม่')
   await t.throwsAsync(pass(next, hr))
@@ -136,7 +136,7 @@ test('a role passes from a day by the administrator, and waits for its second pe
   t.deepEqual(await roles(), [])
 })
 
-test('a successor who has the role already gets no second one', async (t) => {
+test('a successor who already has the role gets no duplicate assignment', async (t) => {
   const {staff, governor, grantsOf, pass} = await handingOver(t, '2027-01-10')
   const next = await staff('governor', 'คนใหม่')
   await pass(next)
@@ -144,7 +144,7 @@ test('a successor who has the role already gets no second one', async (t) => {
   t.like(await grantsOf(governor), [{endedOn: '2027-01-10'}])
 })
 
-test('a role that has ended without a successor is offered until it lapses', async (t) => {
+test('a role that ended without a successor stays in the handover list until it is explicitly left to lapse', async (t) => {
   const {end, roles, pass} = await handingOver(t, '2027-01-15')
   await end({})
   t.is((await roles()).length, 1)
@@ -152,7 +152,7 @@ test('a role that has ended without a successor is offered until it lapses', asy
   t.deepEqual(await roles(), [])
 })
 
-test('a role that an earlier version revoked was held until then, or until the leaving that ended it', async (t) => {
+test('the upgrade dates the end of a previously revoked role by its revocation, or by the departure that caused it', async (t) => {
   const db = await releasedDatabase(t, 3)
   const grants = await db
     .selectFrom('roleGrant')

@@ -11,7 +11,7 @@ const asked = <U extends string | null>(role: string, unitId: U, more: object = 
   ...more,
 })
 
-test('a role is granted over a unit for a time, typed in the Buddhist Era', async (t) => {
+test('a role is assigned over a unit for a period entered in Buddhist-era dates', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const malee = await account(deps, 'malee')
@@ -41,7 +41,7 @@ test('a role is granted over a unit for a time, typed in the Buddhist Era', asyn
   t.is(page.grants[0].where, 'สำนักงานคลังจังหวัดมุกดาหาร')
 })
 
-test('everything wrong with a grant is told at its field', async (t) => {
+test('every error in a role assignment is reported at its field', async (t) => {
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const malee = await account(deps, 'malee')
@@ -56,7 +56,7 @@ test('everything wrong with a grant is told at its field', async (t) => {
   t.deepEqual(await fields(asked('auditee-contact', unitId, {fromDay: '1/6/2570'})), ['role'])
 })
 
-test('nobody grants to himself, whatever he is', async (t) => {
+test('users cannot assign a role to themselves, whatever roles they have', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator', 'governor'])
   const path = `/accounts/${admin.accountId}/grants`
@@ -66,7 +66,7 @@ test('nobody grants to himself, whatever he is', async (t) => {
   t.is((await deps.db.selectFrom('roleGrant').select('id').execute()).length, 2)
 })
 
-test('only an administrator grants', async (t) => {
+test('only an administrator can assign roles', async (t) => {
   const {deps, client} = await office(t)
   const malee = await account(deps, 'malee')
   const unitId = await unit(deps)
@@ -79,7 +79,7 @@ test('only an administrator grants', async (t) => {
   }
 })
 
-test('a powerful role takes effect when the governor confirms, and not by who granted it or who gets it', async (t) => {
+test('a privileged role takes effect when the governor confirms it, and neither its assigner nor its recipient can confirm it', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator', 'auditor'])
   const governor = await account(deps, 'governor', ['governor'])
@@ -109,7 +109,7 @@ test('a powerful role takes effect when the governor confirms, and not by who gr
   t.deepEqual(types, ['identity.role-grant.made', 'identity.role-grant.confirmed'])
 })
 
-test('a holder of the same role confirms it, a holder of another does not', async (t) => {
+test('a role assignment can be confirmed by a holder of the same role, but not by a holder of another role', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const auditor = await account(deps, 'auditor', ['auditor'])
@@ -148,7 +148,7 @@ test('the second person may refuse with a reason, and the role never takes effec
   t.is(page.history[0].note, 'หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล · สำนักงานคลังจังหวัดมุกดาหาร · ยังไม่มีคำสั่ง')
 })
 
-test('while nobody could confirm, a powerful role takes effect at once, and says so for ever', async (t) => {
+test('when no one could confirm it, a privileged role takes effect immediately and is permanently marked as unconfirmed', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const unitId = await unit(deps)
@@ -174,7 +174,7 @@ test('while nobody could confirm, a powerful role takes effect at once, and says
   t.regex(JSON.stringify(later.json().history), /มีผลโดยไม่มีผู้ยืนยัน/)
 })
 
-test('the first day does not come back when the overseers are gone', async (t) => {
+test('the initial-setup waiver of confirmation does not apply again after all oversight officers have left', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const old = await account(deps, 'old', ['governor'])
@@ -191,7 +191,7 @@ test('the first day does not come back when the overseers are gone', async (t) =
   t.like(grant, {awaitsSecond: 1, waived: null})
 })
 
-test('a role granted, confirmed or revoked counts at the very next request', async (t) => {
+test('assigning or revoking a role takes effect on the user’s next request', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const malee = await account(deps, 'malee')
@@ -211,7 +211,7 @@ test('a role granted, confirmed or revoked counts at the very next request', asy
   t.is((await own.getJson('/accounts')).status, 403)
 })
 
-test('a role begins and ends with its days', async (t) => {
+test('a role is in force only from its start date through its end date', async (t) => {
   const {deps, client, clock} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const malee = await account(deps, 'malee')
@@ -240,7 +240,7 @@ test('the last administrator cannot be revoked', async (t) => {
   t.is(revoked.status, 303)
 })
 
-test('a grant revoked by two at once is revoked once', async (t) => {
+test('of two concurrent revocations of a role assignment, only one succeeds', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   await account(deps, 'malee', ['auditee-contact'])
@@ -254,7 +254,7 @@ test('a grant revoked by two at once is revoked once', async (t) => {
   t.deepEqual(statuses, [200, 409])
 })
 
-test('a reset of an account with a powerful role serves only after a second person has confirmed', async (t) => {
+test('a password link for an account with a privileged role works only after a second person confirms it', async (t) => {
   const {deps, client, clock} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const head = await account(deps, 'head', ['head-of-office'])
@@ -279,7 +279,7 @@ test('a reset of an account with a powerful role serves only after a second pers
   t.is((await client.postJson(path, fresh)).status, 200)
 })
 
-test('a refused reset never serves', async (t) => {
+test('a password link that the second person rejects never works', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const head = await account(deps, 'head', ['head-of-office'])
@@ -292,7 +292,7 @@ test('a refused reset never serves', async (t) => {
   t.is((await client.getJson(new URL(link).pathname)).status, 404)
 })
 
-test('no link from before an account became powerful sets its password afterwards', async (t) => {
+test('assigning a privileged role invalidates the account’s existing password links', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   await account(deps, 'head', ['head-of-office'])

@@ -23,13 +23,13 @@ async function newOffice(t: ExecutionContext) {
   return {deps, client, clock, admin, governor, grant, unitId}
 }
 
-test('no role waits for a governor who has never signed in', async (t) => {
+test('a role assignment does not wait for confirmation by a governor who has never signed in', async (t) => {
   const {grant} = await newOffice(t)
   t.like(await grant('hr', 'hr-head'), {awaitsSecond: 0, waived: 'nobody-could'})
   t.like(await grant('auditor', 'chief-auditor'), {awaitsSecond: 1, waived: null})
 })
 
-test('a new link for the account of a governor who never came waits for HR', async (t) => {
+test('a password link for a governor who has never signed in needs confirmation once a head of HR exists', async (t) => {
   const {admin, governor, grant} = await newOffice(t)
   const link = async () => (await admin.postJson(`/accounts/${governor.accountId}/links`, {})).json().waits
   t.false(await link())
@@ -42,7 +42,7 @@ test('a new link for the account of a governor who never came waits for HR', asy
 const order = {doneOn: '4/1/2570', paperNumber: '12/2570', signer: 'นายสมชาย ใจดี'}
 const scan = {field: 'scans', name: 'คำสั่ง.pdf', bytes: samples.pdf}
 
-test('once HR is at work, a governor is made only with the signed order, and his office is told', async (t) => {
+test('once a head of HR exists, the governor’s role is confirmed from the signed order, and the front office is notified', async (t) => {
   const {deps, admin, grant} = await newOffice(t)
   const hr = await grant('hr', 'hr-head')
   const tasksOf = async (accountId: string) => {
@@ -68,7 +68,7 @@ test('once HR is at work, a governor is made only with the signed order, and his
   t.is((await front.own.get(model.acts[0].shared[0])).status, 200)
 })
 
-test('HR does not confirm his own role from an order', async (t) => {
+test('the head of HR cannot confirm their own role by recording an order', async (t) => {
   const {deps, admin, grant, unitId} = await newOffice(t)
   const hr = await grant('hr', 'hr-head')
   await grant('auditor', 'auditor')

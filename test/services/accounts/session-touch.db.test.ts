@@ -5,7 +5,7 @@ import {sessionToucher} from '#services/accounts/session.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
-test('steady use of a session is written a moment later, and use after a pause at once', async (t) => {
+test('a session’s last-seen time is written after a delay during steady use, and immediately after a pause', async (t) => {
   const deps = await testDeps(t)
   await person(deps)
   const read = () => deps.db.selectFrom('session').select(['id as sessionId', 'lastSeenAt']).executeTakeFirstOrThrow()

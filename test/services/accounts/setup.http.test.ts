@@ -5,7 +5,7 @@ import {account, cookiesOf, eventTypes, office, password} from './office.ts'
 
 const first = {accountName: 'Somsri.P', name: 'สมศรี ใจดี', password, passwordAgain: password}
 
-test('while nobody has an account every address leads to the first run', async (t) => {
+test('while no account exists, every URL redirects to the initial setup', async (t) => {
   const {client} = await office(t)
   for (const path of ['/', '/sign-in', '/accounts', '/anything?x=1', '/links/abc']) {
     const answer = await client.get(path)
@@ -20,7 +20,7 @@ test('while nobody has an account every address leads to the first run', async (
   t.regex((await client.get('/setup?lang=en')).text, /Create the administrator/)
 })
 
-test('the code of the console makes the first administrator, granted by nobody, and signs her in', async (t) => {
+test('the setup code from the console creates the first administrator, with no assigner, and signs them in', async (t) => {
   const {deps, client} = await office(t)
   const code = (await firstRunCode(deps)) ?? ''
   t.regex(code, /^[0-9A-Z]{5}-[0-9A-Z]{5}$/)
@@ -42,7 +42,7 @@ test('the code of the console makes the first administrator, granted by nobody, 
   t.regex(row.passwordHash ?? '', /^\$argon2id\$v=19\$m=19456,t=2,p=1\$/)
 })
 
-test('after the first run its page is not there, and the console prints no code', async (t) => {
+test('after initial setup, the setup page returns 404 and no setup code exists', async (t) => {
   const {deps, client} = await office(t)
   const code = (await firstRunCode(deps)) ?? ''
   await account(deps, 'somebody')
@@ -52,7 +52,7 @@ test('after the first run its page is not there, and the console prints no code'
   t.is((await client.get('/sign-in')).status, 200)
 })
 
-test('a program sets up by the same address', async (t) => {
+test('an API client can complete the initial setup at the same URL', async (t) => {
   const {deps, client} = await office(t)
   const answer = await client.postJson('/setup', {...first, code: await firstRunCode(deps)})
   t.is(answer.status, 201)
@@ -60,7 +60,7 @@ test('a program sets up by the same address', async (t) => {
   t.is((await client.as(cookiesOf(answer)).getJson('/')).status, 200)
 })
 
-test('the code is the same after a restart and another with other keys', async (t) => {
+test('the setup code survives a restart, and differs with different keys', async (t) => {
   const {deps} = await office(t)
   const code = await firstRunCode(deps)
   t.is(await firstRunCode({...deps}), code)
@@ -69,7 +69,7 @@ test('the code is the same after a restart and another with other keys', async (
   t.false(isSetupCode(deps.keys, `${code}0`))
 })
 
-test('every field that is wrong is told at once, and nothing is made', async (t) => {
+test('the setup form reports all invalid fields at once, and creates nothing', async (t) => {
   const {deps, client} = await office(t)
   const answer = await client.postJson('/setup', {accountName: 'ส', password: 'short', passwordAgain: 'other'})
   t.is(answer.status, 422)
@@ -87,7 +87,7 @@ test('every field that is wrong is told at once, and nothing is made', async (t)
   t.is(await deps.db.selectFrom('account').select('id').executeTakeFirst(), undefined)
 })
 
-test('guessing the code makes one wait, and the wait ends', async (t) => {
+test('five wrong setup codes trigger a temporary delay', async (t) => {
   const {deps, client, clock} = await office(t)
   const wrong = {...first, code: 'AAAAA-AAAAA'}
   for (let i = 0; i < 5; i++) t.is((await client.postJson('/setup', wrong)).status, 422)
@@ -99,7 +99,7 @@ test('guessing the code makes one wait, and the wait ends', async (t) => {
   t.is((await client.postJson('/setup', right)).status, 201)
 })
 
-test('of two first runs at once only one makes an administrator', async (t) => {
+test('of two concurrent setup requests, only one creates an administrator', async (t) => {
   const {deps, client} = await office(t)
   const code = await firstRunCode(deps)
   const both = await Promise.all(
@@ -109,7 +109,7 @@ test('of two first runs at once only one makes an administrator', async (t) => {
   t.is((await deps.db.selectFrom('account').selectAll().execute()).length, 1)
 })
 
-test('a first run sent from another site is refused', async (t) => {
+test('a cross-origin setup request is rejected', async (t) => {
   const {deps, client} = await office(t)
   const code = (await firstRunCode(deps)) ?? ''
   const answer = await client.post('/setup', {...first, code}, {origin: 'http://elsewhere.example'})

@@ -15,7 +15,7 @@ async function haveFailed({deps}: Office, what: keyof typeof limits, text: strin
   for (let i = 0; i < times; i++) await transact(deps, nobodys, (tx) => countAttempt(tx.db, [patient], tx.now))
 }
 
-/** Signs in from an address, as a trusted proxy reports it. */
+/** Builds the header with which a trusted proxy reports the client's IP address. */
 const from = (address: string) => ({'x-forwarded-for': address})
 
 async function behindProxy(t: Parameters<typeof office>[0]): Promise<Office> {
@@ -24,7 +24,7 @@ async function behindProxy(t: Parameters<typeof office>[0]): Promise<Office> {
   return made
 }
 
-test('one signs in with name and password under a new session, and the cookie is closed to scripts and other sites', async (t) => {
+test('signing in with username and password starts a new session with an HttpOnly, SameSite cookie', async (t) => {
   const {deps, client} = await office(t)
   await account(deps, 'somchai')
   const answer = await client.post('/sign-in', {accountName: ' Somchai ', password, to: '/accounts?q=a'})
@@ -38,7 +38,7 @@ test('one signs in with name and password under a new session, and the cookie is
   t.true((await eventTypes(deps)).includes('identity.sign-in.made'))
 })
 
-test('behind https the cookies travel over https alone', async (t) => {
+test('cookies are marked Secure when the public URL uses HTTPS', async (t) => {
   const {deps, client} = await office(t)
   deps.config.publicUrl = 'https://mukda.example'
   await account(deps, 'somchai')
@@ -57,7 +57,7 @@ test('the session a browser had before ends when it signs in', async (t) => {
   t.is((await client.as(somchai.cookie).getJson('/')).status, 401)
 })
 
-test('a wrong password, an unknown, a closed and a never used account are answered alike', async (t) => {
+test('a wrong password and an unknown, closed or never-used account all get the same response', async (t) => {
   const {deps, client} = await office(t)
   await account(deps, 'somchai')
   const closed = await account(deps, 'closed')
@@ -85,7 +85,7 @@ test('a wrong password, an unknown, a closed and a never used account are answer
   t.is((await deps.db.selectFrom('session').select('id').execute()).length, 3)
 })
 
-test('unknown and known names wait equally after as many failures', async (t) => {
+test('unknown and existing usernames get the same delay after the same number of failures', async (t) => {
   const there = await office(t)
   const {deps, client} = there
   await account(deps, 'somchai')
@@ -98,7 +98,7 @@ test('unknown and known names wait equally after as many failures', async (t) =>
   }
 })
 
-test('waits grow, are told, end, and are forgotten with the right password', async (t) => {
+test('the sign-in delay grows with each failure, is shown to the user, expires, and is reset by the correct password', async (t) => {
   const there = await office(t)
   const {deps, client, clock} = there
   await account(deps, 'somchai')
@@ -119,7 +119,7 @@ test('waits grow, are told, end, and are forgotten with the right password', asy
   for (let i = 0; i < 2; i++) t.is((await attempt(wrong)).status, 422)
 })
 
-test('guesses sent all at once are all counted', async (t) => {
+test('concurrent password guesses are all counted towards the limit', async (t) => {
   const {deps, client} = await office(t)
   await account(deps, 'somchai')
   const guesses = Array.from({length: 8}, (_, i) =>
@@ -130,7 +130,7 @@ test('guesses sent all at once are all counted', async (t) => {
   t.is(statuses.filter((status) => status === 429).length, 3)
 })
 
-test('a stranger who keeps guessing elsewhere does not lock the owner out', async (t) => {
+test('repeated guesses from another IP address do not lock out the account’s owner', async (t) => {
   const there = await behindProxy(t)
   const {deps, client} = there
   await account(deps, 'somchai')
@@ -143,7 +143,7 @@ test('a stranger who keeps guessing elsewhere does not lock the owner out', asyn
   t.is((await attempt('192.0.2.1', password)).status, 303)
 })
 
-test('while an account is under attack a new address has one guess before it waits', async (t) => {
+test('while an account is under attack, a new IP address gets one attempt before it is delayed', async (t) => {
   const there = await behindProxy(t)
   await account(there.deps, 'somchai')
   await haveFailed(there, 'account', 'somchai', 20)
@@ -154,7 +154,7 @@ test('while an account is under attack a new address has one guess before it wai
   t.is(second.headers.get('retry-after'), '30')
 })
 
-test('a browser that signed in before is held up neither by its own address nor by what others do', async (t) => {
+test('a browser that signed in before is exempt from the delays on its IP address, unless its cookie is forged', async (t) => {
   const there = await office(t)
   const {deps, client} = there
   await account(deps, 'somchai')
@@ -169,7 +169,7 @@ test('a browser that signed in before is held up neither by its own address nor 
   t.is((await client.as(forged).post('/sign-in', {accountName: 'somchai', password})).status, 429)
 })
 
-test('a known browser that keeps guessing waits too', async (t) => {
+test('a known browser is also delayed after repeated wrong passwords', async (t) => {
   const {deps, client} = await office(t)
   await account(deps, 'somchai')
   const known = client.as(cookiesOf(await client.post('/sign-in', {accountName: 'somchai', password})))
@@ -178,7 +178,7 @@ test('a known browser that keeps guessing waits too', async (t) => {
   t.is((await known.post('/sign-in', {accountName: 'somchai', password})).status, 429)
 })
 
-test('trying one password on many accounts from one address makes that address wait', async (t) => {
+test('failed attempts on many accounts from one IP address delay that address', async (t) => {
   const there = await behindProxy(t)
   const {deps, client} = there
   await account(deps, 'somchai')
@@ -188,7 +188,7 @@ test('trying one password on many accounts from one address makes that address w
   t.is((await client.post('/sign-in', {accountName: 'somchai', password}, from('203.0.113.8'))).status, 303)
 })
 
-test('signing in oneself does not clear what an address has tried on others', async (t) => {
+test('a successful sign-in does not reset an IP address’s failures against other accounts', async (t) => {
   const there = await office(t)
   const {deps, client} = there
   await account(deps, 'somchai')
@@ -198,7 +198,7 @@ test('signing in oneself does not clear what an address has tried on others', as
   t.is((await client.post('/sign-in', {accountName: 'another', password: wrong})).status, 429)
 })
 
-test('what is missing is told at the fields', async (t) => {
+test('a missing username and password are reported at their fields', async (t) => {
   const {deps, client} = await office(t)
   await account(deps, 'somchai')
   const answer = await client.postJson('/sign-in', {})
@@ -224,7 +224,7 @@ test('signing in or out from another site is refused', async (t) => {
   t.is((await client.as(cookie).getJson('/')).status, 200)
 })
 
-test('who is not signed in is led to signing in and back, and who is signed in needs no second time', async (t) => {
+test('an anonymous visitor is redirected to sign in and back, and a signed-in user skips the sign-in page', async (t) => {
   const {deps, client} = await office(t)
   const {cookie} = await account(deps, 'somchai')
   t.is((await client.get('/account/sessions?lang=en')).location, '/sign-in?to=%2Faccount%2Fsessions%3Flang%3Den')

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {networkOf} from '#lib'
 import {limits, localPath, waitAfter} from '#services/accounts/sign-in.ts'
 
-test('one is led only to a path of this installation, however the address is written', (t) => {
+test('the redirect after sign-in rejects external and malformed URLs, and keeps local paths', (t) => {
   for (const to of [
     'https://evil.example/',
     '//evil.example',
@@ -26,7 +26,7 @@ test('one is led only to a path of this installation, however the address is wri
   t.is(localPath('/audit/findings/7#top'), '/audit/findings/7')
 })
 
-test('whatever is asked, the way leads to this host', (t) => {
+test('for any input, the redirect after sign-in stays on the same host', (t) => {
   fc.assert(
     fc.property(
       fc.oneof(fc.string(), fc.string({unit: fc.constantFrom('/', '\\', '.', ':', '@', 'a', '\t', ' ', '%')})),
@@ -40,7 +40,7 @@ test('whatever is asked, the way leads to this host', (t) => {
   )
 })
 
-test('a wait begins after the free failures, doubles, and is never longer than its limit', (t) => {
+test('the sign-in delay starts after the allowed failures, doubles each time, and never exceeds its maximum', (t) => {
   t.deepEqual(
     [1, 4, 5, 6, 7].map((failures) => waitAfter(failures, limits.pair)),
     [0, 0, 5, 10, 20],
@@ -54,11 +54,11 @@ test('a wait begins after the free failures, doubles, and is never longer than i
   )
 })
 
-test('failures only counted against an account never make anybody wait', (t) => {
+test('the per-account failure count alone never causes a delay', (t) => {
   t.is(waitAfter(1_000_000, limits.account), 0)
 })
 
-test('one sender of IPv6 is its network of 64 bits, however it writes it', (t) => {
+test('IPv6 addresses are grouped by their /64 network, in any notation', (t) => {
   t.is(networkOf('203.0.113.7'), '203.0.113.7')
   t.is(networkOf('2001:db8:0:7::1'), networkOf('2001:0DB8::7:ffff:1:2:3'))
   t.not(networkOf('2001:db8:0:7::1'), networkOf('2001:db8:0:8::1'))

@@ -29,7 +29,7 @@ async function office(t: ExecutionContext) {
   return {admin, hr, auditor, chief, raise}
 }
 
-test('an alert stays until an overseer acknowledges it who neither caused it nor is concerned', async (t) => {
+test('an alert stays open until acknowledged by an oversight officer who neither caused it nor is its subject', async (t) => {
   const {hr, auditor, chief, raise} = await office(t)
   await raise('Setting')
   t.deepEqual(await alertTexts(auditor.client), ['ลงนามโดย <ก>, ไม่มีข้อมูล'])

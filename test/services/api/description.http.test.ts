@@ -22,11 +22,11 @@ import {programOf} from '../../support/services/tokens.ts'
 
 const once = onceOf(test)
 
-/** What is wrong with a value by a schema of the document. */
+/** Validates a value against a schema from the OpenAPI document, and returns the issues. */
 const faults = (schema: object, value: unknown) =>
   z.fromJSONSchema(schema as never).safeParse(value).error?.issues ?? []
 
-once('the description is valid OpenAPI 3.1, with every address and its path parameters', async (t) => {
+once('the API description is valid OpenAPI 3.1 and lists every route with its path parameters', async (t) => {
   const deps = await testDeps(t)
   await person(deps)
   const nobody = await serve(t, deps)
@@ -67,7 +67,7 @@ const values: Record<string, string> = {year: '2500', asOf: '2020-01-01', knownO
 
 type Parameter = {name?: string; schema: {enum?: string[]}}
 
-once("the example's lists answer as they are described", async (t) => {
+once('the example’s list endpoints match their OpenAPI schemas and filters', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {paths} = (await nobody.get('/api/openapi.json')).json()
@@ -105,7 +105,7 @@ once("the example's lists answer as they are described", async (t) => {
 type Schema = {$ref?: string; properties?: object; anyOf?: Schema[]; allOf?: Schema[]; items?: Schema; enum?: string[]}
 type Field = {name: string; kind: string; options: {value: string}[]}
 
-/** A page of each route that the example's people come to by links, as JSON. */
+/** Yields one JSON page for each route that the example's users can reach by following links. */
 async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => string) {
   const seen = new Set<string>()
   for (const account of ['hr-head', 'chief-auditor', 'centre-head'] as const) {
@@ -122,7 +122,7 @@ async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => s
   }
 }
 
-once("the example's pages answer, and its forms ask, as they are described", async (t) => {
+once('the example’s JSON pages and form fields match the OpenAPI description', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {stack} = await routesOf(deps)
@@ -159,7 +159,7 @@ once("the example's pages answer, and its forms ask, as they are described", asy
   t.true(pages > 300 && described > 0.8 * named.length)
 })
 
-once('each address that is listed as open to tokens exists, and none is for signing or sealed', async (t) => {
+once('every route listed as open to API tokens exists, and none signs documents or reveals encrypted data', async (t) => {
   const deps = await testDeps(t)
   const lines = readText('src/services/api/open-to-tokens.txt').trimEnd().split('\n')
   t.deepEqual(lines, lines.toSorted())
@@ -173,7 +173,7 @@ once('each address that is listed as open to tokens exists, and none is for sign
   t.deepEqual(wrong, [])
 })
 
-once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
+once('an API client that follows every link never sees a docket, national ID or petitioner’s name', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {db, keys} = deps
   const nobody = await serve(t, deps)
@@ -205,14 +205,14 @@ once('whatever links a program follows, it meets no docket, national id or petit
 
 const manual = readText('docs/developing/api.md')
 
-quick(once)('the manual has the examples of the page', (t) => {
+quick(once)('the API manual contains the same curl and Power Query examples as the API page', (t) => {
   t.true(manual.includes(curlExample('$MUKDA_URL')))
   t.true(manual.includes(powerQueryExample('https://mukda.example.go.th')))
 })
 
-// on Windows jq ends its lines with CRLF
+// Skipped on Windows, where jq ends its lines with CRLF.
 if (!isWindows && ['sh', 'curl', 'jq'].every(installed))
-  once('the example in curl, as the manual has it, reads every page, or fails', async (t) => {
+  once('the manual’s curl example reads every page of a list, and fails without a token', async (t) => {
     const deps = await seeded(t, exampleProvince)
     const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
     const {secret} = await programOf(hr, {areas: ['personnel'], access: 'read'})

@@ -15,7 +15,7 @@ import {programOf, usualToken} from '../../support/services/tokens.ts'
 const works = async ({get}: Awaited<ReturnType<typeof programOf>>) => (await get('/personnel/nothing')).status !== 401
 const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')).json().items[0].state
 
-test('a demand for a second factor ends for good the tokens of those who have none', async (t) => {
+test('requiring a second factor for a role permanently revokes the tokens of its holders who have no factor', async (t) => {
   const {deps, nobody, owner, demand} = await factorOffice(t)
   const {cookie, accountId} = await person(deps, {roles: ['hr-head']})
   const owners = [nobody.as(cookie), (await owner(['hr-head'])).client, nobody.as((await person(deps)).cookie)]
@@ -30,7 +30,7 @@ test('a demand for a second factor ends for good the tokens of those who have no
   t.deepEqual(await Promise.all(programs.map(works)), [false, true, true])
 })
 
-test('a role that demands a second factor ends a token on the day it begins', async (t) => {
+test('a token is revoked on the start date of a role that requires a second factor', async (t) => {
   const {deps, nobody, demand} = await factorOffice(t)
   const scopeId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   await demand(['hr-officer'])
@@ -49,14 +49,14 @@ test('a role that demands a second factor ends a token on the day it begins', as
   t.is(await stateAt(client), 'ended')
 })
 
-test('a factor that was demanded ends the tokens made without it, even unused ones; a voluntary one ends none', async (t) => {
+test('adding a required second factor revokes earlier tokens, even unused ones, but adding a voluntary factor revokes none', async (t) => {
   const {deps, nobody, addApp, demand} = await factorOffice(t)
   await demand(['hr-head'])
   const volunteer = nobody.as((await person(deps)).cookie)
   const {cookie, accountId} = await person(deps, {roles: ['hr-officer']})
   const client = nobody.as(cookie)
   const programs = [await programOf(volunteer), await programOf(client)]
-  // as on the first day of a role that was granted ahead, for which there is no event
+  // Simulates the start date of a role that was assigned in advance, which produces no event.
   await deps.db.updateTable('roleGrant').set({role: 'hr-head'}).where('accountId', '=', accountId).execute()
   for (const each of [volunteer, client]) await addApp(each)
   programs.push(await programOf(client))
@@ -65,7 +65,7 @@ test('a factor that was demanded ends the tokens made without it, even unused on
   t.deepEqual(await Promise.all(programs.map(works)), [true, false, true])
 })
 
-onceOf(test)('a new address is closed to tokens, even where it looks like an open one', async (t) => {
+onceOf(test)('a new route is closed to API tokens by default, even if its path resembles an open route', async (t) => {
   const deps = await testDeps(t)
   const paths = ['/personnel/novelty', '/personnel/officials/novelty'] as const
   const novelty: Module = {

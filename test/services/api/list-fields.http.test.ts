@@ -19,7 +19,7 @@ const accounts = [
   'centre-officer',
 ]
 
-/** Every field at any depth, by a name such as `.items.rule.id`. */
+/** Lists a schema's fields at every depth, each with a path such as `.items.rule.id`. */
 const describedIn = ({properties = {}, items, anyOf = []}: Schema, above = ''): [string, Schema][] => [
   ...[...anyOf, ...(items ? [items] : [])].flatMap((each) => describedIn(each, above)),
   ...Object.entries(properties).flatMap(([name, each]): [string, Schema][] => [
@@ -28,14 +28,17 @@ const describedIn = ({properties = {}, items, anyOf = []}: Schema, above = ''): 
   ]),
 ]
 
-/** The same names in an answer. What only draws the page is not described inside. */
+/**
+ * Lists the field paths in a response. Only `items` is descended into, because the inner fields of layout data are not
+ * documented.
+ */
 function fieldsIn(value: unknown, above = ''): string[] {
   if (value === null || typeof value !== 'object' || !/^$|^\.items/.test(above)) return []
   if (Array.isArray(value)) return value.flatMap((each) => fieldsIn(each, above))
   return Object.entries(value).flatMap(([name, each]) => [`${above}.${name}`, ...fieldsIn(each, `${above}.${name}`)])
 }
 
-onceOf(test)('the main lists give every role the described fields and no other, each with its meaning', async (t) => {
+onceOf(test)('for every role, the main lists return exactly the documented fields, and each field has a description', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {paths} = (await nobody.get('/api/openapi.json')).json()

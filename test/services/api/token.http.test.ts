@@ -37,7 +37,7 @@ async function office(t: ExecutionContext) {
 const listOf = async (who: Client, path = '/account/tokens') => (await who.getJson(path)).json()
 const newUnit = (parentId: string) => ({name: 'กลุ่มงานทดสอบ', kind: 'group', parentId, submission: newId()})
 
-test('a token is shown once, is kept nowhere, and tells when it was last used', async (t) => {
+test('a token’s secret is shown once and never stored, and the list shows when the token was last used', async (t) => {
   const {deps, hr} = await office(t)
   const form = {...usualToken, submission: newId()}
   const [secret = ''] = /mukda_[\w-]{43}/.exec((await hr.post('/account/tokens', form)).text) ?? []
@@ -54,7 +54,7 @@ test('a token is shown once, is kept nowhere, and tells when it was last used', 
   t.false((await kept('eventPayload')).includes(tokenHash))
 })
 
-test('all that is wrong with a new token is told at once, and their number is limited', async (t) => {
+test('the token form reports all errors at once, and the number of tokens per account is limited', async (t) => {
   const {hr} = await office(t)
   const refused = async (fields: object) => refusedAt(await hr.postJson('/account/tokens', fields))
   t.deepEqual(await refused({}), ['name', 'areas', 'access', 'lastDay'])
@@ -65,7 +65,7 @@ test('all that is wrong with a new token is told at once, and their number is li
   t.is((await hr.postJson('/account/tokens', usualToken)).status, 409)
 })
 
-once('whoever finds a session open makes no token without a fresh proof', async (t) => {
+once('creating a token requires recent reauthentication', async (t) => {
   const {deps, owner, wait} = await factorOffice(t)
   const {client, key} = await owner(['hr-head'])
   const proof = '/sign-in/factor?to=%2Faccount%2Ftokens%2Fnew'
@@ -77,7 +77,7 @@ once('whoever finds a session open makes no token without a fresh proof', async 
   t.is((await client.post('/account/tokens', usualToken)).status, 201)
 })
 
-once('its owner is told of a new token by a mail that holds neither it nor its name', async (t) => {
+once('the owner is notified of a new token by an email that contains neither its secret nor its name', async (t) => {
   const {deps, hr} = await office(t)
   const smtp = await withMail(t, deps)
   await giveAddress(deps, hr.accountId, 'somsri@office.example')
@@ -89,7 +89,7 @@ once('its owner is told of a new token by a mail that holds neither it nor its n
   t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${usualToken.name}`))
 })
 
-once('refused tokens stand in the traffic log, but not on the way to a docket or a complaint', async (t) => {
+once('rejected token requests are in the traffic log, except those to docket or complaint pages', async (t) => {
   const {deps, hr} = await office(t)
   const program = await programOf(hr)
   const wrong = programWith(hr, 'mukda_wrong')
@@ -105,11 +105,11 @@ once('refused tokens stand in the traffic log, but not on the way to a docket or
   ])
 })
 
-quick(once)('the longest names of owner and token fit into the trail', (t) => {
+quick(once)('the longest owner and token names together fit the trail’s 255-character actor name', (t) => {
   t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(longestName)}}).length, 255)
 })
 
-test('a token keeps to its areas and its access, and to what its account may do today', async (t) => {
+test('a token is limited to its areas, its access level and its account’s current permissions', async (t) => {
   const {deps, province, hr, as} = await office(t)
   const reader = await programOf(hr, {areas: ['personnel'], access: 'read'})
   t.is((await reader.get(officials)).status, 200)
@@ -123,7 +123,7 @@ test('a token keeps to its areas and its access, and to what its account may do 
   t.is((await reader.get('/personnel/orders')).status, 403)
 })
 
-test('no token reaches accounts, tokens, signatures, dockets or what is sealed, however it is spelt', async (t) => {
+test('no token can access accounts, tokens, signatures, dockets or encrypted data, however the path is spelt', async (t) => {
   const {deps, as} = await office(t)
   const program = await programOf(await as('administrator', 'hr-head', 'governor', 'chief-auditor', 'centre-head'))
   const closed = `GET /, GET /account/tokens, POST /account/tokens, GET /api/tokens, GET /accounts, POST /accounts,
@@ -137,7 +137,7 @@ test('no token reaches accounts, tokens, signatures, dockets or what is sealed, 
   )
   const {message} = (await program.get('/accounts')).json().error
   for (const address of closed.split(/,\s+/)) {
-    // An address that does not exist is refused in the same words.
+    // Checks that the route exists, because a non-existent route would get the same error.
     t.true(routes.includes(decodeURI(address).toLowerCase().replace(/\b\/$/, '')), address)
     const [method, path = ''] = address.replaceAll(':id', newId()).split(' ')
     const {status, json} = await (method === 'GET' ? program.get(path) : program.post(path))
@@ -145,7 +145,7 @@ test('no token reaches accounts, tokens, signatures, dockets or what is sealed, 
   }
 })
 
-test('the trail says which token acted, and a change shows no page beyond the token', async (t) => {
+test('the trail names the token that acted, and a write returns only the location of a page that the token may not read', async (t) => {
   const {deps, officer, matter} = await linkOffice(t)
   const program = await programOf(officer, {name: 'ตู้รับเรื่อง'})
   const {id, address: path} = await matter()
@@ -160,7 +160,7 @@ test('the trail says which token acted, and a change shows no page beyond the to
   t.regex(planned.location ?? '', /^\/jobs\//)
 })
 
-test('a cookie counts for nothing beside a token, and without one still needs our own origin', async (t) => {
+test('a session cookie is ignored when a token is sent, and without a token a POST still needs Mukda’s own origin', async (t) => {
   const {hr, as, province} = await office(t)
   const send = async (authorization: string) =>
     (await hr.post('/personnel/units', newUnit(province), {authorization, origin: ''})).status
@@ -176,7 +176,7 @@ test('a cookie counts for nothing beside a token, and without one still needs ou
   t.regex(headers.get('www-authenticate') ?? '', /^Bearer/)
 })
 
-test('its owner and the administrator revoke a token, nobody else does, and it ends with its last day', async (t) => {
+test('only its owner or the administrator can revoke a token, and it expires after its end date', async (t) => {
   const {deps, hr, admin, as} = await office(t)
   const one = await programOf(hr)
   const other = await programOf(hr)
@@ -196,7 +196,7 @@ test('its owner and the administrator revoke a token, nobody else does, and it e
   t.like((await listOf(hr)).items, [{state: 'expired'}, {state: 'ended'}, {state: 'ended'}])
 })
 
-test('tokens end for good with their account, and when its password is set by a link', async (t) => {
+test('tokens are permanently revoked when their account is closed or its password is set through a link', async (t) => {
   const {admin, as} = await office(t)
   const closed = await as()
   const reset = await as()
@@ -209,7 +209,7 @@ test('tokens end for good with their account, and when its password is set by a 
   t.deepEqual(await Promise.all(programs.map(works)), [401, 401, 200])
 })
 
-test('a token from the command line stands before its owner until he has seen it, even when revoked', async (t) => {
+test('a token created on the command line is shown to its owner until acknowledged, even if it was revoked', async (t) => {
   const {deps, hr, admin} = await office(t)
   const {id} = await transact(deps, await consoleCaller(deps), (tx) =>
     makeToken(tx, deps, hr.accountId, {...usualToken, access: 'read'}),
@@ -224,7 +224,7 @@ test('a token from the command line stands before its owner until he has seen it
   t.false(await isTold())
 })
 
-test("a docket's item in a meeting is closed to the tokens of those who read it", async (t) => {
+test('a docket’s agenda item is hidden from API tokens, even if their owners may read it', async (t) => {
   const {reported, meeting, members, secretary, accused} = await subcommitteeOffice(t)
   const programs = [await programOf(secretary), await programOf(members[1] as Client)]
   const docket = await reported()
@@ -247,7 +247,7 @@ test("a docket's item in a meeting is closed to the tokens of those who read it"
   }
 })
 
-test("an agency's program reads its letter without the informant", async (t) => {
+test('an agency’s API client can read its referral letter, but without the informant’s name', async (t) => {
   const {sorted, contact} = await linkOffice(t)
   const {address: path} = await (await sorted({mayShare: 1})).sent()
   const program = await programOf(contact)

@@ -26,7 +26,10 @@ import {province} from '../../support/personnel/province.ts'
 const matters = ['audit-charter', 'purchase']
 const amount = fc.option(fc.constantFrom(0, 1, 500, 501), {nil: null})
 
-/** Rows of every kind for a few units and people. `me` is the reader. */
+/**
+ * Inserts generated approval requests, steps and mandates for the given units and people. Returns them with the actions
+ * to check.
+ */
 async function filled(deps: Deps, units: string[], people: string[]) {
   const unit = fc.constantFrom(...units)
   const whose = fc.constantFrom(...people)
@@ -89,8 +92,8 @@ async function listed(
 }
 
 /**
- * For every kind of row and every verb, checks that a list shows exactly the rows to which the verb may be applied.
- * @returns how many were allowed
+ * For every row type and action, compares the list query with the row-level permission. Returns the mismatches and the
+ * number of allowed rows.
  */
 async function compare(
   deps: Deps,
@@ -123,7 +126,7 @@ async function house(deps: Deps) {
 const unitFor = (role: Role, some: string[]) =>
   role === 'head-of-office' ? some[1] : role === 'unit-head' || role === 'agency-hr-clerk' ? some[3] : some[0]
 
-test('for every role, lists of papers, steps and orders show what may be done to each row, without amounts too', async (t) => {
+test('for every role, lists of approval requests, steps and mandates match the row-level permissions, including rows without amounts', async (t) => {
   const deps = await testDeps(t)
   const {some} = await house(deps)
   const staff = []
@@ -144,7 +147,7 @@ test('for every role, lists of papers, steps and orders show what may be done to
     t.true((reached.get(role) ?? 0) > 20, `${role} reaches some of the rows`)
 })
 
-test('whatever orders stand beside a role, one row and a list agree; an order gives no more than its matters, limit and agencies', async (t) => {
+test('with any mandates, lists match row-level permissions, and a mandate covers only its document types, amount limit and agencies', async (t) => {
   const deps = await testDeps(t)
   const {some} = await house(deps)
   const me = await person(deps, {roles: [], unitId: null})
@@ -179,7 +182,7 @@ test('whatever orders stand beside a role, one row and a list agree; an order gi
   )
 })
 
-/** The scope of an order, worked out independently of the program. */
+/** Reference implementation of whether a mandate covers an approval step. */
 const covers = (mandate: Mandate, step: DecisionStepTable): boolean =>
   mandate.office === step.office &&
   (mandate.matters === null || mandate.matters.includes(step.matter)) &&

@@ -2,7 +2,7 @@ import test from 'ava'
 import {samples} from '../../support/services/files.ts'
 import {paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
 
-test('two decide at once: one wins, the other hears who was first and finds again what was typed', async (t) => {
+test('when two approvers decide concurrently, one succeeds, and the other sees who signed first and keeps their input', async (t) => {
   const office = await paperOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
@@ -26,7 +26,7 @@ test('two decide at once: one wins, the other hears who was first and finds agai
   t.is(office.bought.ended[0]?.words, won.words)
 })
 
-test('as JSON the one who was later hears the name of who was first', async (t) => {
+test('the JSON conflict response to a late signature names the first signer', async (t) => {
   const office = await paperOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
@@ -38,7 +38,7 @@ test('as JSON the one who was later hears the name of who was first', async (t) 
   t.regex(late.text, /ผู้รักษาราชการแทน/)
 })
 
-test('the page and the pen at once: the front office hears that it was signed, with what it had typed', async (t) => {
+test('recording a paper signature after an on-screen signature gives a conflict that keeps the front office’s input', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
@@ -60,7 +60,7 @@ test('the page and the pen at once: the front office hears that it was signed, w
   t.is(office.bought.ended.length, 1)
 })
 
-test('who was overtaken in one office and may sign in the next finds the words in the form', async (t) => {
+test('an approver whose step was signed by someone else keeps their comment in the form for the next step that they may sign', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const other = await office.staff('deputy-governor', 'รองผู้ว่าอีกคน')
@@ -73,7 +73,7 @@ test('who was overtaken in one office and may sign in the next finds the words i
   t.is((await read(deputy, paper)).steps[1].current, true, 'nothing was signed')
 })
 
-test('a paper whose record is not what was proposed cannot be decided, only sent back', async (t) => {
+test('a request whose source record changed after submission cannot be approved, but can be returned', async (t) => {
   const office = await paperOffice(t)
   const paper = await office.proposed({amount: 50_000_00})
   const [row] = await office.deps.db.selectFrom('decision').select('subjectId').execute()

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
-test('what two sides sign is in force when the second has signed', async (t) => {
+test('a two-party document is approved when the second party signs', async (t) => {
   const office = await paperOffice(t)
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   const paper = await office.proposed({route: 'sides'})
@@ -14,7 +14,7 @@ test('what two sides sign is in force when the second has signed', async (t) => 
   t.like(office.bought.ended, [{state: 'approved', office: 'governor'}])
 })
 
-test('who wrote it down signs for his own side, and never for both', async (t) => {
+test('the submitter may sign for their own party, but no one may sign for both parties', async (t) => {
   const office = await paperOffice(t)
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   await office.mandate(head, {kind: 'acting-for'})
@@ -29,7 +29,7 @@ test('who wrote it down signs for his own side, and never for both', async (t) =
   t.is((await sign(office, office.governor, another, {outcome: 'sign'})).status, 303)
 })
 
-test('a side that does not sign says why, and nothing comes of it', async (t) => {
+test('a party that declines to sign must give a reason, and the request is rejected', async (t) => {
   const office = await paperOffice(t)
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   const paper = await office.proposed({route: 'sides'})
@@ -38,7 +38,7 @@ test('a side that does not sign says why, and nothing comes of it', async (t) =>
   t.like(office.bought.ended, [{state: 'rejected', words: 'เป้าหมายสูงเกินไป'}])
 })
 
-test('a side of which nobody is known is not passed over', async (t) => {
+test('a party with no known signer is not skipped', async (t) => {
   const office = await paperOffice(t)
   const paper = await office.proposed({route: 'sides'})
   t.is((await sign(office, office.governor, paper, {outcome: 'sign'})).status, 403)

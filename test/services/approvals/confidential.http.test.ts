@@ -17,7 +17,7 @@ const strangers: (Role | null)[] = [
   null,
 ]
 
-test('who may not read an audit paper finds nothing: not HR, not the administrator, not the agencies', async (t) => {
+test('an audit approval request looks non-existent to HR, the administrator and the agencies', async (t) => {
   const office = await paperOffice(t)
   const {chief, staff, home} = office
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1 ความลับของผู้ตรวจสอบ'})
@@ -40,7 +40,7 @@ test('who may not read an audit paper finds nothing: not HR, not the administrat
   }
 })
 
-test('the audit unit follows its own paper; the deputy reads it before it is published', async (t) => {
+test('the audit unit can read its own approval request, and the deputy governor can read it but not the unpublished record', async (t) => {
   const office = await paperOffice(t)
   const {chief, auditor, staff} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
@@ -54,7 +54,7 @@ test('the audit unit follows its own paper; the deputy reads it before it is pub
   t.is((await read(deputy, paper)).subjectHref, null, 'the record itself is not open to him: no way that leads nowhere')
 })
 
-test('the front office sees title and route of a paper, and neither its content nor its print', async (t) => {
+test('the front office sees a request’s title and route, but neither its content nor its printout', async (t) => {
   const office = await paperOffice(t)
   const {clerk, staff, governor} = office
   const front = await staff('front-office', 'หน้าห้อง')
@@ -78,7 +78,7 @@ test('the front office sees title and route of a paper, and neither its content 
   t.deepEqual(page.history, [])
 })
 
-test('a scan is given to who may read its paper, and the trail says who took it', async (t) => {
+test('only readers of a request can download its scan, and the trail records who did', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()

@@ -15,7 +15,7 @@ async function proposed(t: ExecutionContext, route = 'governor') {
 
 const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
-test('the governor reads what was proposed and approves it; the charter is approved by him on that day', async (t) => {
+test('the governor reads and approves a submitted charter, which then shows as approved in the governor’s name', async (t) => {
   const {governor, chief, charter, paper} = await proposed(t)
   const inbox = await read(governor, '/decisions')
   t.is(inbox.total, 1)
@@ -39,7 +39,7 @@ test('the governor reads what was proposed and approves it; the charter is appro
   t.regex(print.text, /\(ผู้ว่า\)/)
 })
 
-test('a charter changed in the database behind its paper is not approved; sent back it can be proposed again', async (t) => {
+test('a charter changed in the database after submission cannot be approved, but can be returned and resubmitted', async (t) => {
   const {governor, chief, charter, paper, deps} = await proposed(t)
   await deps.db.updateTable('auditCharter').set({text: 'ข้อ 1 อย่างอื่น'}).execute()
   const sign = (outcome: string) =>
@@ -54,7 +54,7 @@ test('a charter changed in the database behind its paper is not approved; sent b
   t.is((await governor.client.post(`${again.location}/signature`, {outcome: 'approve', version: '1'})).status, 303)
 })
 
-test('what stands frozen is what is decided: a paper changed in the database is not approved either', async (t) => {
+test('a request whose frozen content or title was altered in the database cannot be approved', async (t) => {
   const {governor, paper, deps} = await proposed(t)
   const {content} = await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()
   for (const changes of [{content: content.replace('อำนาจหน้าที่', 'อำนาจทั้งปวง')}, {content, title: 'เรื่องอื่น'}]) {
@@ -64,13 +64,13 @@ test('what stands frozen is what is decided: a paper changed in the database is 
   }
 })
 
-test('a charter on its way is not proposed twice, nor edited', async (t) => {
+test('a charter awaiting approval can be neither submitted again nor edited', async (t) => {
   const {chief, charter} = await proposed(t)
   t.is((await chief.client.post(`${charter}/proposal`, {route: 'governor', note: ''})).status, 409)
   t.is((await chief.client.post(charter, {text: 'ข้อ 1 ใหม่', version: '2'})).status, 409)
 })
 
-test('inbox, paper, its forms and its print are sound pages', async (t) => {
+test('the inbox and a request’s page, forms and printout are valid HTML and also open in English', async (t) => {
   const {governor, chief, staff, paper} = await proposed(t, 'deputy-governor')
   const front = await staff('front-office', 'หน้าห้อง')
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')

@@ -6,7 +6,7 @@ import {lastLines, type PaperOffice, paperOffice, read, recordPen, sign} from '.
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
-test('a delegate approves within his order, and signs with his own post on the governor’s authority', async (t) => {
+test('a delegate approves within the delegation order, and signs with their own position on the governor’s authority', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {matters: ['purchase'], limit: 500_000_00, agencies: [office.id(treasury)]})
@@ -20,7 +20,7 @@ test('a delegate approves within his order, and signs with his own post on the g
   t.regex(print.text, /ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน/)
 })
 
-test('who acts for a head, and who acts in a vacant position, signs so', async (t) => {
+test('the signature block shows when the signer is acting for a head or acting in a vacant position', async (t) => {
   const office = await paperOffice(t)
   const lines = async (kind: NewMandate['kind'], input: Partial<NewMandate>, route: string) => {
     const acting = await office.staff(null, 'นายสมชาย ใจดี')
@@ -42,7 +42,7 @@ test('who acts for a head, and who acts in a vacant position, signs so', async (
   ])
 })
 
-test('who holds the post signs as its holder, whatever orders he has beside', async (t) => {
+test('a post holder signs as the post holder, even if they also have an acting order', async (t) => {
   const office = await paperOffice(t)
   const second = await office.staff('governor', 'ผู้ว่าคนใหม่')
   await office.mandate(second, {kind: 'acting-for'})
@@ -52,7 +52,10 @@ test('who holds the post signs as its holder, whatever orders he has beside', as
   t.deepEqual(await lastLines(office, paper), ['(ผู้ว่าคนใหม่)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
 })
 
-/** Checks that a paper is not in his inbox, and that he can neither read it nor sign it, on the page or on paper. */
+/**
+ * Asserts that the request is not in the delegate's inbox, and that the delegate can neither read it nor sign it, on
+ * screen or on paper.
+ */
 async function cannotSign(t: ExecutionContext, office: PaperOffice, delegate: Staff, paper: string, why: string) {
   const front = await office.staff('front-office', 'หน้าห้อง')
   t.is((await read(delegate, '/decisions')).total, 0, why)
@@ -64,7 +67,7 @@ async function cannotSign(t: ExecutionContext, office: PaperOffice, delegate: St
   t.deepEqual(office.bought.ended, [], why)
 }
 
-test('beyond the limit, for another matter or another agency an order gives no power', async (t) => {
+test('a delegation gives no authority above its amount limit, for another document type or for another agency', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const unit = office.id(treasury)
@@ -80,7 +83,7 @@ test('beyond the limit, for another matter or another agency an order gives no p
     await cannotSign(t, office, delegate, await office.proposed(what), why)
 })
 
-test('an order may name several agencies, and then reaches each of them', async (t) => {
+test('a delegation that names several agencies covers each of them', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {agencies: [office.id(treasury), office.id(agriculture)]})
@@ -89,7 +92,7 @@ test('an order may name several agencies, and then reaches each of them', async 
   t.is((await read(delegate, '/decisions')).total, 2)
 })
 
-test('a paper about no money is within any limit', async (t) => {
+test('a request without an amount is within any delegation’s amount limit', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {limit: 100})
@@ -97,7 +100,7 @@ test('a paper about no money is within any limit', async (t) => {
   t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
 })
 
-test('before its first day and after its last an order gives no power; on both it does', async (t) => {
+test('a delegation gives authority from its start date through its end date, and not outside that period', async (t) => {
   const office = await paperOffice(t)
   const past = await office.staff(null, 'พ้นแล้ว')
   const coming = await office.staff(null, 'ยังไม่ถึง')
@@ -111,7 +114,7 @@ test('before its first day and after its last an order gives no power; on both i
   t.is((await sign(office, edge, paper, {outcome: 'approve'})).status, 303)
 })
 
-test('what a delegate signed he reads for good, also when his order has ended', async (t) => {
+test('a delegate can still open the requests that they signed after the delegation has ended', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const order = await office.mandate(delegate)

@@ -37,7 +37,7 @@ async function changing(t: ExecutionContext) {
   return {...office, change, inInk}
 }
 
-test('a paper that differs stops on screen, and its office sends it up the same route again', async (t) => {
+test('a request that differs from its current record cannot be approved on screen, and its submitter can resubmit it on the same route', async (t) => {
   const office = await changing(t)
   const {clerk, governor, staff, proposed, change} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
@@ -57,14 +57,14 @@ test('a paper that differs stops on screen, and its office sends it up the same 
   t.is((await sign(office, governor, again, approve)).status, 303)
 })
 
-test('a paper that differs can be rejected', async (t) => {
+test('a request that differs from its current record can still be rejected', async (t) => {
   const office = await changing(t)
   const paper = await office.proposed()
   await office.change(paper)
   t.is((await sign(office, office.governor, paper, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
 })
 
-test('a colleague cannot take the differences over for an author who could then sign', async (t) => {
+test('a colleague cannot resubmit an outdated request if its original submitter could then sign it', async (t) => {
   const office = await changing(t)
   const {bought, staff, mandate, proposed, change} = office
   const author = await staff(null, 'ปลัด')
@@ -78,7 +78,7 @@ test('a colleague cannot take the differences over for an author who could then 
   t.is((await sign(office, author, await send(t, author, `${papers[1]}/update`), approve)).status, 403)
 })
 
-test('ink counts, and its amendment is a task for a proposer without a role until a later paper is signed', async (t) => {
+test('a paper signature on an outdated request is valid, and the submitter has an amendment task until a later request is signed', async (t) => {
   const office = await changing(t)
   const {deps, clerk, governor, proposed, change, inInk} = office
   await inInk(await proposed())
@@ -97,7 +97,7 @@ test('ink counts, and its amendment is a task for a proposer without a role unti
 })
 
 for (const isSecret of [false, true])
-  test(`a reason closes the task, ${isSecret ? 'which for a secret paper has no title and no alert' : 'and is alerted'}`, async (t) => {
+  test(`entering a reason closes the amendment task, ${isSecret ? 'which for a secret paper has no title and no alert' : 'and is alerted'}`, async (t) => {
     const {deps, clerk, governor, proposed, change, inInk} = await changing(t)
     Object.assign((await approvalKinds(deps.modules)).get('purchase') ?? {}, {isSecret: async () => isSecret})
     const paper = await proposed()
@@ -113,7 +113,7 @@ for (const isSecret of [false, true])
     t.is(String(await alertTexts(governor.client)).includes('ปิดงานแก้ไขเอกสาร'), !isSecret)
   })
 
-test('batch signing and the folder say that a paper differs', async (t) => {
+test('batch signing and the signing folder report requests that differ from their current records', async (t) => {
   const {clerk, governor, proposed, change} = await changing(t)
   const [paper, other] = [await proposed(), await proposed()]
   for (const each of [paper, other]) await read(governor, each)
@@ -132,7 +132,7 @@ test('batch signing and the folder say that a paper differs', async (t) => {
   t.regex(await flashOf(clerk, folder), /2 เรื่อง.*ไม่ตรงกับข้อมูลปัจจุบัน 1 เรื่อง/)
 })
 
-test('a recorded approval is taken back although the calendar changed, a return not after an edit', async (t) => {
+test('a recorded approval can be withdrawn after the holiday calendar changes, but a recorded return cannot after the plan is edited', async (t) => {
   const office = await planned(t)
   const {auditor, chief, governor, plan} = office
   await send(t, auditor, `${plan}/items`, item(office))

@@ -23,7 +23,7 @@ async function folder(t: ExecutionContext) {
   return {...office, papers, query, send, states}
 }
 
-test('several papers are printed as one file, and recorded at once with one scan', async (t) => {
+test('several approval requests are printed as one file, and their signatures are recorded together with one scan', async (t) => {
   const {clerk, papers, query, send, states} = await folder(t)
   t.truthy((await read(clerk, '/decisions/proposed')).folder)
   const {text} = await clerk.client.get(`/decisions/folder/print?${query}`)
@@ -36,7 +36,7 @@ test('several papers are printed as one file, and recorded at once with one scan
   for (const paper of papers) t.is((await read(clerk, paper)).files.length, 1)
 })
 
-test('a folder is recorded whole or not at all, and names the paper that fails', async (t) => {
+test('a signing folder is recorded all or nothing, and the error names the request that fails', async (t) => {
   const {clerk, papers, send, states, record, chiefId} = await folder(t)
   const refused = await send({'signedOn-head-of-office': '13/1/2570'})
   t.deepEqual(wrongIn(refused), ['papers', 'signedOn-governor'])
@@ -48,7 +48,7 @@ test('a folder is recorded whole or not at all, and names the paper that fails',
   t.deepEqual(await states(), ['open', 'open'])
 })
 
-test('a folder holds no secret paper and none of somebody else, and the front office prints none', async (t) => {
+test('a signing folder excludes secret requests and other users’ requests, and the front office cannot print it', async (t) => {
   const {deps, clerk, auditor, staff, query, send, states} = await folder(t)
   const front = await staff('front-office', 'หน้าห้อง')
   for (const {client} of [auditor, front]) t.is((await client.get(`/decisions/folder/print?${query}`)).status, 303)

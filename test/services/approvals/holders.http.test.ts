@@ -6,7 +6,7 @@ import {penOffice, scan, wrongIn} from '../../support/services/pen-office.ts'
 
 const approved = {outcome: 'approve', signedOn: '12/1/2570'}
 
-test('governor, deputy, Chief and heads are found by their posts, and nobody else is', async (t) => {
+test('only the governor, deputy governors, the Chief of the Provincial Office and unit heads are found as signers by position', async (t) => {
   const {deps, id, home, holder} = await penOffice(t)
   const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
   await holder('รองหนึ่ง', 'รองผู้ว่าราชการจังหวัด', id('จังหวัดมุกดาหาร'), {positionType: 'บริหาร'})
@@ -23,7 +23,7 @@ test('governor, deputy, Chief and heads are found by their posts, and nobody els
   t.deepEqual(await names('unit-head', id('กลุ่มงานอำนวยการ')), ['(นายกลุ่ม ใจดี)'])
 })
 
-test('the opinion of a Chief without an account is waited for, and one trip is recorded in one form', async (t) => {
+test('a request waits for an approver who has no account, and several paper signatures are recorded in one form', async (t) => {
   const office = await penOffice(t)
   const {clerk, chiefId, governorId} = office
   const paper = await office.waiting({route: 'long'})
@@ -47,7 +47,7 @@ test('the opinion of a Chief without an account is waited for, and one trip is r
   t.is((await read(clerk, paper)).files.length, 1)
 })
 
-test('a holder with an account but no role sees what was recorded for him, and never signs his own paper', async (t) => {
+test('a post holder with an account but no role sees signatures recorded in their name, and cannot approve their own request', async (t) => {
   const office = await penOffice(t)
   const own = await office.staff(null, 'บัญชีของผู้ว่า', {officialId: office.governorId})
   await t.throwsAsync(office.proposed({by: own}))
@@ -56,7 +56,7 @@ test('a holder with an account but no role sees what was recorded for him, and n
   t.like((await read(own, '/decisions/signed')).items, [{href: paper, onPaper: true}])
 })
 
-test('a signer whom nobody knows is typed, with a scan, and is neither the proposer nor in the list', async (t) => {
+test('an unregistered signer can be entered by name with a scan, but must not be the submitter, the recorder or a listed signer', async (t) => {
   const office = await penOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
@@ -70,7 +70,7 @@ test('a signer whom nobody knows is typed, with a scan, and is neither the propo
   t.deepEqual((await lastLines(office, paper)).slice(0, 2), ['(นางมาลี มั่นคง)', 'ปลัดจังหวัดมุกดาหาร รักษาราชการแทน'])
 })
 
-test('a typed signer is offered again, only to those who know of a paper that he signed', async (t) => {
+test('a manually entered signer is suggested again only to users who can see a request with that signature', async (t) => {
   const office = await penOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const stranger = await office.staff(null, 'ผู้เสนออื่น')
@@ -91,7 +91,7 @@ test('a typed signer is offered again, only to those who know of a paper that he
   t.deepEqual(await offered(stranger, `${await office.waiting({by: stranger})}/paper`), [])
 })
 
-test('a mistyped signer is no longer offered once the signature is taken back', async (t) => {
+test('a mistyped signer is no longer suggested once the signature is withdrawn', async (t) => {
   const {clerk, waiting, record, versionOf} = await penOffice(t)
   const paper = await waiting({route: 'long'})
   const next = await waiting({route: 'long'})
@@ -102,7 +102,7 @@ test('a mistyped signer is no longer offered once the signature is taken back', 
   t.notRegex((await clerk.client.get(`${next}/paper`)).text, /มั่นคว/)
 })
 
-test('two people without an account sign for the two sides, but one does not sign for both', async (t) => {
+test('two people without accounts can sign for the two parties, but one person cannot sign for both', async (t) => {
   const office = await penOffice(t)
   const paper = await office.waiting({route: 'sides'})
   const sides = {
@@ -118,7 +118,7 @@ test('two people without an account sign for the two sides, but one does not sig
   t.is((await office.record(paper, {...sides, 'signer-2': office.governorId})).status, 303)
 })
 
-test('the front office records without a scan, which it or the proposer adds later', async (t) => {
+test('the front office can record a signature without a scan, and the front office or the submitter can add the scan later', async (t) => {
   const office = await penOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
@@ -136,7 +136,7 @@ test('the front office records without a scan, which it or the proposer adds lat
   t.is((await office.clerk.client.get(`/files/${wrong.wrongScans}`)).status, 404)
 })
 
-test('a signature recorded wrongly is taken back with a reason, but never one behind a signature on screen', async (t) => {
+test('a wrongly recorded signature can be withdrawn with a reason, unless an on-screen signature followed it', async (t) => {
   const office = await penOffice(t)
   const {clerk, chiefId} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
@@ -167,7 +167,7 @@ test('a signature recorded wrongly is taken back with a reason, but never one be
   t.regex((await takeBack(3)).text, /มีผลต่อข้อมูลต้นเรื่องแล้ว/, 'a purchase cannot be opened again')
 })
 
-test('the governor of the register is suggested as the signer of an order that gives a role', async (t) => {
+test('the governor named in the personnel register is suggested as the signer of an order that assigns a role', async (t) => {
   const {deps, staff} = await penOffice(t)
   const hr = await staff('hr-head', 'หัวหน้างานบุคคล')
   const waiting = await staff('chief-auditor', 'ผู้รอยืนยัน')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {paperOffice, read} from '../../support/services/paper-office.ts'
 
-test("a memorandum bears the name of the unit whose it is, a group's with its office and another agency's alone", async (t) => {
+test('a memorandum’s letterhead names its unit, together with the parent office if the unit is a group', async (t) => {
   const office = await paperOffice(t)
   const {id, clerk, proposed} = office
   const heads = {

@@ -12,7 +12,7 @@ import {printedText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/1450'
 
-test('a decided memorandum keeps its emblem, telephone and digits, and an open one takes the new ones', async (t) => {
+test('a decided memorandum keeps its emblem, telephone number and digit style when settings change, but a pending one is updated', async (t) => {
   const office = await paperOffice(t)
   const {deps, clerk, governor, proposed} = office
   const decided = await proposed()
@@ -48,7 +48,7 @@ test('the proposer numbers a decided memorandum, and the number is destroyed wit
   t.deepEqual(await deps.db.selectFrom('signedOriginal').select('id').execute(), [])
 })
 
-test('the number of another memorandum is asked back, but not the memorandum’s own number', async (t) => {
+test('a number already used by another memorandum needs confirmation, but saving a memorandum’s own number again does not', async (t) => {
   const {clerk, proposed} = await paperOffice(t)
   const send = async (request: string) => {
     const {form} = (await clerk.client.getJson(`${request}/number`)).json()
@@ -65,7 +65,7 @@ test('the number of another memorandum is asked back, but not the memorandum’s
   t.true((await send(await proposed())).text.includes(translator('th')('original.question.duplicate', {letter})))
 })
 
-test('a proposer without a personnel file signs with the role, under the name of the Provincial Office', async (t) => {
+test('a submitter without a personnel file signs with their role’s title, under the Provincial Office’s letterhead', async (t) => {
   const {id, staff, governor, proposed} = await paperOffice(t)
   const request = await proposed({by: await staff('hr-head', 'นางมาลี ศรีมุกดา'), unit: id('จังหวัดมุกดาหาร')})
   t.regex(

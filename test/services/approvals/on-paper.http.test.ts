@@ -4,7 +4,7 @@ import {lastLines, paperOffice, read, recordPen, sign} from '../../support/servi
 
 const pdf = {name: 'ใบสั่งการ.pdf', bytes: samples.pdf}
 
-test('the front office records what was signed with a pen: the day of the pen counts, the trail says both', async (t) => {
+test('a paper signature recorded by the front office counts from its signing date, and the trail names both recorder and signer', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
@@ -31,7 +31,7 @@ test('the front office records what was signed with a pen: the day of the pen co
   t.like(JSON.parse(event.body), {after: {signedBy: 'ผู้ว่า', signedOn: '2027-01-12'}})
 })
 
-test('a pen’s day before the paper came there, or to come, is refused', async (t) => {
+test('a signing date in the future, or before the request reached that approver, is rejected', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
@@ -53,7 +53,7 @@ test('a pen’s day before the paper came there, or to come, is refused', async 
   t.is(before.status, 422, 'the governor does not sign before the deputy')
 })
 
-test('who signed must have been entitled on that day: also by an order that is over by now', async (t) => {
+test('a paper signer must have had authority on the signing date, including under a mandate that has since expired', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
@@ -80,7 +80,7 @@ test('who signed must have been entitled on that day: also by an order that is o
   t.deepEqual(step, {mandateId: order, capacity: 'acting-for'})
 })
 
-test('an order ended today still stands for what was signed under it yesterday', async (t) => {
+test('a mandate ended today still covers a paper signature dated yesterday', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
@@ -93,7 +93,7 @@ test('an order ended today still stands for what was signed under it yesterday',
   t.is((await recordPen(office, front, paper, {...pen, signedOn: '14/1/2570'})).status, 303)
 })
 
-test('with a scan too large, or with a program called .pdf nothing is recorded, not even half', async (t) => {
+test('an oversized scan or an executable named .pdf is rejected, and nothing is recorded', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
@@ -118,7 +118,7 @@ test('with a scan too large, or with a program called .pdf nothing is recorded, 
   t.is((await recordPen(office, front, paper, pen, pdf)).status, 303)
 })
 
-test('the same record from paper sent twice is one record with one scan', async (t) => {
+test('submitting the same paper signature twice stores one signature and one scan', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
@@ -129,7 +129,7 @@ test('the same record from paper sent twice is one record with one scan', async 
   t.is(office.bought.ended.length, 1)
 })
 
-test('the front office records and never decides; who decides does not record', async (t) => {
+test('the front office can record signatures but not decide, and an approver cannot record a paper signature', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()

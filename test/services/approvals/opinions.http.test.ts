@@ -2,7 +2,7 @@ import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
-test('a deputy gives his opinion, then the governor decides; each finds it in his inbox in his turn', async (t) => {
+test('a deputy gives an opinion and then the governor decides, each seeing the request in their inbox in turn', async (t) => {
   const office = await paperOffice(t)
   const {governor, staff, bought} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
@@ -23,7 +23,7 @@ test('a deputy gives his opinion, then the governor decides; each finds it in hi
   t.is((await read(office.clerk, paper)).badge.label, 'อนุมัติแล้ว')
 })
 
-test('a deputy who disagrees says why, and the paper goes on all the same', async (t) => {
+test('a deputy who disagrees must give a reason, and the request still goes on to the governor', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
@@ -37,7 +37,7 @@ test('a deputy who disagrees says why, and the paper goes on all the same', asyn
   t.is((await sign(office, office.governor, paper, {outcome: 'approve'})).status, 303)
 })
 
-test('what the governor rejects, with reasons, is over; nobody signs it again', async (t) => {
+test('a rejection requires a reason and closes the request to further signatures', async (t) => {
   const office = await paperOffice(t)
   const paper = await office.proposed()
   t.is((await sign(office, office.governor, paper, {outcome: 'reject'})).status, 422)
@@ -47,7 +47,7 @@ test('what the governor rejects, with reasons, is over; nobody signs it again', 
   t.is(office.bought.ended.length, 1)
 })
 
-test('a form sent twice is one signature', async (t) => {
+test('submitting the signature form twice records one signature', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for', position: 'รองผู้ว่าราชการจังหวัด'})
@@ -68,7 +68,7 @@ test('a form sent twice is one signature', async (t) => {
   t.deepEqual(steps, ['เห็นชอบ', 'รอพิจารณา'])
 })
 
-test('the same as JSON: what is refused says why by its field, what is done answers with the paper', async (t) => {
+test('the JSON signature endpoint returns field errors on failure and the updated request on success', async (t) => {
   const office = await paperOffice(t)
   const {client} = office.governor
   const paper = await office.proposed()
@@ -82,7 +82,7 @@ test('the same as JSON: what is refused says why by its field, what is done answ
   t.is(again.status, 409)
 })
 
-test('the proposer takes his paper back with a reason; nobody else can, and it cannot be signed any more', async (t) => {
+test('only the submitter can recall a request, with a reason, after which it cannot be signed', async (t) => {
   const office = await paperOffice(t)
   const {clerk, governor, chief} = office
   const paper = await office.proposed()
@@ -101,7 +101,7 @@ test('the proposer takes his paper back with a reason; nobody else can, and it c
   t.is((await read(governor, '/decisions')).total, 0)
 })
 
-test('the trail says who did what for whom, and is whole', async (t) => {
+test('the trail records each approval action with its actor and on whose behalf, and passes verification', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for', position: 'รองผู้ว่าราชการจังหวัดมุกดาหาร'})

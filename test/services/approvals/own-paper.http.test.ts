@@ -1,7 +1,7 @@
 import test from 'ava'
 import {paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
 
-test('a deputy does not sign the paper he proposed himself, in his own office or in another’s', async (t) => {
+test('a deputy cannot sign their own request, either as deputy or when acting for the governor', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for'})
@@ -16,14 +16,14 @@ test('a deputy does not sign the paper he proposed himself, in his own office or
   t.is((await sign(office, office.governor, paper, {outcome: 'approve'})).status, 303)
 })
 
-test('whose only decider would be the proposer himself is not proposed', async (t) => {
+test('a request cannot be submitted if its submitter is the only possible approver', async (t) => {
   const office = await paperOffice(t)
   const error = await t.throwsAsync(office.proposed({by: office.governor}))
   t.regex(String(error), /invalid/)
   t.is((await office.deps.db.selectFrom('decision').select('id').execute()).length, 0)
 })
 
-test('the proposer records the result only with the scan, and never that he signed it himself', async (t) => {
+test('a submitter needs a scan to record the decision on their own request, and cannot be recorded as its signer', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const signedOn = '15/1/2570'

@@ -24,7 +24,7 @@ async function passesToSuccessor(t: ExecutionContext, {deps, hr, chief, staff}: 
   await sent(t, successor.client, `${paper}/recall`, {reason: 'แก้ไข', version: '1'})
 }
 
-test('the request for an agreement passes to the next head of HR', async (t) => {
+test('a pending approval request for an agreement passes to the next head of HR', async (t) => {
   const office = await agreementOffice(t)
   const {hr} = office
   const path = await office.drafted()
@@ -33,7 +33,7 @@ test('the request for an agreement passes to the next head of HR', async (t) => 
   await passesToSuccessor(t, office, await sent(t, hr.client, `${path}/proposal`, {version: String(version)}))
 })
 
-test('the request for an exception passes to the next keeper of its records', async (t) => {
+test('a pending request for a rule exception passes to the next person responsible for those records', async (t) => {
   const office = await agreementOffice(t)
   const {deps, hr, id} = office
   const subjectId = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
@@ -45,7 +45,7 @@ test('the request for an exception passes to the next keeper of its records', as
   await passesToSuccessor(t, office, await sent(t, hr.client, `/compliance/results/${result.id}/exception`, grounds))
 })
 
-test('what an official sent up about his own agreement passes to HR only when he has left', async (t) => {
+test('a request that an official submitted for their own agreement passes to HR only after the official leaves service', async (t) => {
   const {deps, hr, head, drafted} = await agreementOffice(t)
   const path = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {nameFreezer} from '#services/approvals'
 
-test('a paper that names one unit in two ways reads the same when it is drawn again for its signature', (t) => {
+test('a document that names one unit in two ways gets the same names when it is regenerated for signing', (t) => {
   const names = ['หน่วยตรวจสอบภายในจังหวัด', 'หน่วยงานตรวจสอบภายใน']
   const proposed = nameFreezer()
   const first = names.map((name) => proposed.say('unit', name))

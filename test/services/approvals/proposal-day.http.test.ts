@@ -10,14 +10,14 @@ const reason = 'เสนอเป็นกระดาษไปก่อน'
 const refusedFields = async ({client}: Staff, path: string, fields: Record<string, string>) =>
   Object.keys((await client.postJson(path, fields)).json().error.fields)
 
-test('a proposal takes its stated date, unless that is in the future or before the previous answer', async (t) => {
+test('a request uses the entered submission date, unless that is in the future or before the previous request’s decision', async (t) => {
   const office = await planned(t)
   const {auditor, chief, governor, plan} = office
   const form = `${plan}/proposal`
   await send(t, auditor, `${plan}/items`, item(office))
   t.deepEqual(await refusedFields(chief, form, {proposedOn: '16/1/2570'}), ['proposedOn'])
   const request = await send(t, chief, form, {proposedOn: '5/1/2570'})
-  // The test clock fixes the day but not the instant.
+  // Sets the timestamp directly, because the test clock fixes only the date.
   await office.deps.db.updateTable('decision').set({proposedAt: '2027-01-15T03:00:00.000Z'}).execute()
   t.regex((await read(chief, request)).lead, /เมื่อ 5 มกราคม พ.ศ. 2570 \(บันทึกเข้าระบบเมื่อ 15 มกราคม พ.ศ. 2570/)
   t.like((await read(auditor, '/recorded-later')).items, [{doneOn: '2027-01-05', recordedOn: '2027-01-15'}])
@@ -46,7 +46,7 @@ test('a signature that predates the proposal is accepted after the proposing off
   t.is((await clerk.client.post(form, {...correction, version: '4'})).status, 409)
 })
 
-test('correcting the date of an audit report moves its submission, but not before the previous step', async (t) => {
+test('correcting the date of an audit report’s request updates the engagement’s submission date, which cannot precede the previous step', async (t) => {
   const office = await answered(t)
   const {deps, chief, governor, report} = office
   setToday(deps, '2027-03-05')
@@ -62,7 +62,7 @@ test('correcting the date of an audit report moves its submission, but not befor
   ])
 })
 
-test('an annual report is counted up to the stated date, and cannot be dated before its figures', async (t) => {
+test('an annual report’s figures are calculated as of the submission date, which cannot then be moved earlier', async (t) => {
   const {chief} = await planned(t)
   const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
   const parts = Object.keys((await read(chief, `${report}/edit`)).form.fields).map((part) => [part, 'ไม่มี'])

@@ -6,7 +6,7 @@ const labels = async (who: Parameters<typeof read>[0], paper: string) =>
     ({post, badge}: {post: string; badge: {label: string}}) => `${post} ${badge.label}`,
   )
 
-test('sent back to the proposer with a reason, the way up is over and the record is a draft again', async (t) => {
+test('returning a request to its submitter with a reason closes it and gives the submitter a task to revise it', async (t) => {
   const office = await paperOffice(t)
   const paper = await office.proposed()
   const bare = await sign(office, office.governor, paper, {outcome: 'return', words: 'แก้วันที่'})
@@ -18,7 +18,7 @@ test('sent back to the proposer with a reason, the way up is over and the record
   t.regex(JSON.stringify(tiles), /แก้ไขเรื่องที่ถูกส่งกลับ/)
 })
 
-test('sent back to the deputy, he is asked again in another round, then the governor again', async (t) => {
+test('a request returned to the deputy starts a new round with the deputy and then the governor', async (t) => {
   const office = await paperOffice(t)
   const {governor, staff} = office
   const head = await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
@@ -52,7 +52,7 @@ test('sent back to the deputy, he is asked again in another round, then the gove
   t.notRegex(print.text, /ขอความเห็นเรื่องราคา/)
 })
 
-test('nothing is sent back to an office that comes later, to itself, or to nobody', async (t) => {
+test('a request cannot be returned to a later step, the current step or an invalid step', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
@@ -60,7 +60,7 @@ test('nothing is sent back to an office that comes later, to itself, or to nobod
     t.is((await sign(office, deputy, paper, {outcome: 'return', returnTo, words: 'แก้ไข'})).status, 422, returnTo)
 })
 
-test('what would be sent back to an office where nobody can sign any more is refused, with where else it can go', async (t) => {
+test('returning a request to a step that no longer has a signer is rejected with an explanation', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})

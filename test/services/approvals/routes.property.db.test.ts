@@ -13,7 +13,7 @@ import {runs} from '../../support/database.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 import {province} from '../../support/personnel/province.ts'
 
-/** A paper that two offices sign, one for each side. */
+/** Every approval route in which two approvers sign, one for each party. */
 const twoSided = offices.flatMap((maker, at) =>
   offices.slice(at + 1).map((receiver): RouteTemplate => {
     const steps = [maker, receiver].map((office) => ({office, kind: 'signature' as const}))
@@ -21,7 +21,7 @@ const twoSided = offices.flatMap((maker, at) =>
   }),
 )
 
-/** Every route that leads through some of the offices that give opinions to one that may decide. */
+/** Every approval route made of any subset of opinion steps followed by a deciding approver. */
 const decided = offices.slice(1).flatMap((last, at): RouteTemplate[] =>
   [0, 1, 2, 3, 4, 5, 6, 7].flatMap((choice) => {
     const before = offices.slice(0, at + 1).filter((_, bit) => choice & (1 << bit))
@@ -36,7 +36,9 @@ const decided = offices.slice(1).flatMap((last, at): RouteTemplate[] =>
 
 const routes = [...decided, ...twoSided]
 
-/** Usually an answer that the office may give, sometimes one that it may not. */
+/**
+ * The outcome to submit for each intent and step type. The `amiss` outcomes are deliberately invalid for their step.
+ */
 const answers = {
   yes: {opinion: 'agree', signature: 'sign', decision: 'approve', information: 'note', orders: 'order'},
   no: {opinion: 'disagree', signature: 'decline', decision: 'reject', information: 'return', orders: 'note'},
@@ -45,7 +47,7 @@ const answers = {
 } as const
 const act = fc.record({
   how: fc.constantFrom('sign', 'sign', 'sign', 'sign', 'sign', 'pen', 'recall', 'leave', 'come'),
-  // the fifth person holds every office
+  // Index 4 is chosen most often, because that person holds every approver role.
   who: fc.constantFrom(0, 1, 2, 3, 4, 4, 4, 5, 5, 6, 7),
   answer: fc.constantFrom('yes', 'yes', 'yes', 'no', 'no', 'back', 'back', 'amiss') as fc.Arbitrary<
     keyof typeof answers
@@ -56,14 +58,14 @@ const act = fc.record({
 
 type Act = typeof act extends fc.Arbitrary<infer A> ? A : never
 
-test('whatever is done in whatever order, a paper is at one office at most, and approved only by who decides', async (t) => {
+test('after any sequence of actions, a request has at most one current step, and is approved only by the deciding approver', async (t) => {
   const bought = purchases(routes as never)
   const deps = await testDeps(t, {modules: [...modules, bought.slice]})
   const {id} = await province(deps)
   const unitId = id('จังหวัดมุกดาหาร')
   const holders: TestPerson[] = []
   for (const office of offices) holders.push(await person(deps, {roles: [office], unitId}))
-  // one person holds every office, another holds two
+  // One person holds every approver role, and another holds two.
   holders.push(
     await person(deps, {roles: [...offices], unitId}),
     await person(deps, {roles: ['deputy-governor', 'governor'], unitId}),
@@ -124,7 +126,7 @@ async function doAct(deps: Deps, id: string, {how, who, answer, returnTo, stale}
       .execute()
 }
 
-/** Null if it was refused, in which case nothing may have changed. */
+/** Runs an action in a transaction. Returns null if the action throws a `Refusal`, which rolls it back. */
 async function attempt<T>(deps: Deps, caller: Caller, doIt: (tx: Tx) => Promise<T>): Promise<T | null> {
   const ability = await deps.abilityOf(caller.actor)
   try {

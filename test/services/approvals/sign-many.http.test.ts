@@ -11,7 +11,7 @@ const signMany = ({client}: Staff, papers: string[], submission = newId()) =>
 
 type Item = {id: string; read: boolean}
 
-test('several are signed at once, only after each was read', async (t) => {
+test('batch signing signs only the requests that the approver has opened', async (t) => {
   const office = await paperOffice(t)
   const {governor} = office
   const papers = [await office.proposed(), await office.proposed(), await office.proposed()]
@@ -28,7 +28,7 @@ test('several are signed at once, only after each was read', async (t) => {
   t.is((await read(governor, '/decisions')).total, 1)
 })
 
-test('one that was changed meanwhile does not hold up the others', async (t) => {
+test('in batch signing, a request whose record has changed does not block the others', async (t) => {
   const office = await paperOffice(t)
   const {governor} = office
   const papers = [await office.proposed(), await office.proposed(), await office.proposed()]
@@ -51,7 +51,7 @@ test('one that was changed meanwhile does not hold up the others', async (t) => 
 const saidBy = (headers: Headers) =>
   (headers.getSetCookie().find((each) => each.startsWith('mukda_said')) ?? '').split(';')[0]
 
-test('sent twice it signs once, also where the same person may sign at the next office', async (t) => {
+test('a batch submitted twice signs only once, even if the same person may sign the next step', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for'})
@@ -67,7 +67,7 @@ test('sent twice it signs once, also where the same person may sign at the next 
   t.deepEqual(office.bought.ended, [], 'what came to the next office is to be read there')
 })
 
-test('a paper that came back with another opinion is to be read again', async (t) => {
+test('a request that comes back with a new opinion must be opened again before batch signing', async (t) => {
   const office = await paperOffice(t)
   const {governor} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
@@ -83,7 +83,7 @@ test('a paper that came back with another opinion is to be read again', async (t
   t.like(office.bought.ended, [{state: 'approved'}])
 })
 
-test('signing several when nothing is chosen, or what is not his, signs nothing', async (t) => {
+test('batch signing does nothing when no request is selected or the user is not the approver', async (t) => {
   const office = await paperOffice(t)
   const paper = await office.proposed()
   await office.governor.client.get(paper)
@@ -96,7 +96,7 @@ test('signing several when nothing is chosen, or what is not his, signs nothing'
   t.deepEqual(office.bought.ended, [])
 })
 
-test('an inbox of many papers is as many queries as one of few', async (t) => {
+test('approval lists run the same number of queries however many requests there are', async (t) => {
   const office = await paperOffice(t)
   const queries = countQueries(office.deps)
   const front = await office.staff('front-office', 'หน้าห้อง')
@@ -118,7 +118,7 @@ test('an inbox of many papers is as many queries as one of few', async (t) => {
   for (const [at, path] of lists.entries()) t.is(await asked(path), few[at] ?? -1, path)
 })
 
-test('what one signed stands in the order of signing, the latest first', async (t) => {
+test('the list of signed requests is sorted by signing time, latest first', async (t) => {
   const office = await paperOffice(t)
   const first = await office.proposed()
   const second = await office.proposed()
@@ -130,7 +130,7 @@ test('what one signed stands in the order of signing, the latest first', async (
   )
 })
 
-test('a long list of what one signed goes on page by page, each once', async (t) => {
+test('paging through the list of signed requests returns each request exactly once', async (t) => {
   const office = await paperOffice(t)
   const papers: string[] = []
   for (let count = 0; count < 53; count++) papers.push(await office.proposed())
@@ -144,7 +144,7 @@ test('a long list of what one signed goes on page by page, each once', async (t)
   t.is(two.next, null)
 })
 
-test("an inbox and the front office's list go on page by page, the oldest first, each once", async (t) => {
+test('paging through the inbox and the front office’s list returns each request once, oldest first', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const papers: string[] = []
@@ -177,7 +177,7 @@ test("an inbox and the front office's list go on page by page, the oldest first,
   )
 })
 
-test('a paper that is signed leads to the one that has waited longest', async (t) => {
+test('a signed request links to the request that has waited longest', async (t) => {
   const office = await paperOffice(t)
   const {governor} = office
   const [first = '', second = ''] = [await office.proposed(), await office.proposed()]

@@ -8,7 +8,7 @@ import {penOffice, wrongIn} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 for (const foundBy of ['post', 'role'])
-  test(`a governor who is found by ${foundBy} is named until the day before retirement`, async (t) => {
+  test(`a governor who is found by ${foundBy} counts as a signer only until the day before retirement`, async (t) => {
     const {deps, home, clerk, staff, governorId, waiting, record} = await penOffice(t)
     const account = foundBy === 'role' ? await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId}) : null
     await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', governorId).execute()
@@ -37,7 +37,7 @@ test('a governor whose role outlasts the retirement day signs on screen only aft
   t.is((await sign(office, governor, request, {outcome: 'approve'})).status, 303)
 })
 
-test('the typed name of an agency’s head is refused from the day of retirement', async (t) => {
+test('an agency head’s name is rejected as a signer from the retirement date', async (t) => {
   const {deps, id, clerk, holder} = await penOffice(t)
   const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const headId = await holder('สิทธิชัย', 'คลังจังหวัด', treasury)
@@ -70,7 +70,7 @@ test('a renamed official signs with the new name, and earlier signatures keep th
   t.deepEqual(names, ['(นายวิชัย ใจดี)', '(นายวิชัย ใจดี)', '(นายวิชัย รักไทย)'])
 })
 
-test('an account takes the name of its file after the upgrade and when it is tied', async (t) => {
+test('an account takes its personnel file’s name after the upgrade job runs, and when it is linked to a file', async (t) => {
   const {deps, staff, clerk, governorId, chiefId} = await penOffice(t)
   const {client: admin} = await staff('administrator', 'ผู้ดูแล', {unitId: null})
   const outdated = await staff(null, 'ชื่อเดิม', {officialId: governorId})

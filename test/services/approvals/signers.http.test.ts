@@ -19,7 +19,7 @@ import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
 import {errorAt, hrPapers} from '../../support/personnel/hr-papers.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
-/** Gives an office in which a request of this kind waits. */
+/** Sets up an office with a pending approval request of the document type `matter`. */
 type Office = (t: ExecutionContext, matter: string) => Promise<Deps>
 
 const latest = ({db}: Deps, matter: string) =>
@@ -33,7 +33,10 @@ async function actorOf({db, clock}: Deps, accountId: string | null) {
 
 const waiting: Office = (t) => seeded(t, exampleProvince)
 
-/** The example has only decided requests of this kind, so its latest record is set back and goes up once more. */
+/**
+ * Returns a setup that resubmits the latest record of a document type, for types whose requests in the example are all
+ * decided. Resets the record's status in `table`, if given.
+ */
 const again =
   (table?: keyof Database): Office =>
   async (t, matter) => {
@@ -115,10 +118,10 @@ const offices: Record<string, Office> = {
   'service-link': waiting,
 }
 
-/** The other kinds concern nobody but the office that types them. */
+/** The document types that concern a specific person. The others concern only the office that submits them. */
 const aboutSomebody = ['discipline', 'performance-agreement', 'personnel-order', 'rule-exception']
 
-quick(test)('every kind of approval has a row in the table of pen signatures', async (t) => {
+quick(test)('every document type has a setup in this file’s table of paper-signature tests', async (t) => {
   const kinds = await approvalKinds((await testDeps(t)).modules)
   t.deepEqual([...kinds.keys()].sort(), Object.keys(offices).sort())
 })
@@ -126,7 +129,7 @@ quick(test)('every kind of approval has a row in the table of pen signatures', a
 const thai = translator('th')
 
 for (const [matter, office] of Object.entries(offices))
-  test(`${matter}: neither the typist, the person concerned nor an official without the power signs by pen`, async (t) => {
+  test(`${matter}: a paper signature cannot name the recorder, the person concerned or an official without authority as its signer`, async (t) => {
     const deps = await office(t, matter)
     const {db, clock} = deps
     const {id, subjectId, proposedBy, unitId} = await latest(deps, matter)

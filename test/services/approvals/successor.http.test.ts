@@ -61,7 +61,7 @@ test('the next chief auditor recalls the charter; an auditor and the former chie
   t.is(await recall(await staff('chief-auditor', 'คนใหม่')), 303)
 })
 
-test('a former signer sees what bears his name, but not its content', async (t) => {
+test('a former approver still sees the requests that they signed, but not their content', async (t) => {
   const office = await proposedOrder(t)
   const governor = await office.as('governor')
   await sign(office, governor, office.paper, {outcome: 'approve'})
@@ -71,7 +71,7 @@ test('a former signer sees what bears his name, but not its content', async (t) 
   t.is((await read(governor, '/decisions/signed')).items.length, 1)
 })
 
-test('the Chief finds no pay in the memorandum or the scans of an order', async (t) => {
+test('the Chief of the Provincial Office sees no salaries in an order’s memorandum, and cannot open its scans', async (t) => {
   const office = await proposedOrder(t, {route: 'head-of-office'})
   const {hr, head, chief, paper, order, hides} = office
   for (const path of [paper, `${paper}/print`, `/decisions/folder/print?papers=${idOf(paper)}`]) {
@@ -97,7 +97,7 @@ test('the Chief finds no pay in the memorandum or the scans of an order', async 
   t.deepEqual([await hides(chief, 'Decision', paper), await hides(chief, 'Order', order)], [true, true])
 })
 
-test('the scan of an order without pay is withheld from nobody', async (t) => {
+test('the scan of an order without salaries is open to every reader of the order', async (t) => {
   const office = await proposedOrder(t, {route: 'head-of-office', showsPay: false})
   const {hr, head, chief, paper, order, hides} = office
   await sign(office, head, paper, {outcome: 'agree'})
@@ -106,7 +106,7 @@ test('the scan of an order without pay is withheld from nobody', async (t) => {
   t.deepEqual([await hides(chief, 'Decision', paper), await hides(chief, 'Order', order)], [false, false])
 })
 
-test('a delegate reads the pay only while he has to decide it', async (t) => {
+test('a delegate sees an order’s salaries only while it awaits their decision', async (t) => {
   const office = await proposedOrder(t)
   const deputy = await office.as('deputy-governor')
   await office.mandate(deputy, {}, await office.as('governor'))
@@ -115,7 +115,7 @@ test('a delegate reads the pay only while he has to decide it', async (t) => {
   t.notRegex((await deputy.client.get(office.paper)).text, pay)
 })
 
-test('the scan of a folder is for those who read all its requests', async (t) => {
+test('a signing folder’s shared scan is open only to users who may read all its requests', async (t) => {
   const {as, clerk, paper, waiting, governorId} = await proposedOrder(t)
   const purchase = await waiting()
   const papers = [paper, purchase].map((each) => `${idOf(each)}.1`)

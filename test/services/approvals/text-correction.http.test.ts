@@ -15,7 +15,7 @@ import {sign} from '../../support/services/paper-office.ts'
 type Typed = Record<string, string | string[]>
 const correctionReason = 'พิมพ์ไม่ตรงกับกระดาษ'
 
-/** The form of the first part that the record's page offers under such an address. */
+/** Returns the URL of the first correction form on the record's page that matches `address`. */
 async function partOf({client}: Staff, record: string, address: RegExp): Promise<string> {
   const parts = (await marksOf(client, record)).flatMap((mark) => mark.parts)
   return parts.find(({href}) => address.test(href))?.href ?? ''
@@ -37,7 +37,7 @@ async function submit(who: Staff, path: string, typed: Typed = {}) {
   })
 }
 
-test('an item of a plan from paper is corrected once a second person has compared it, and its days stay', async (t) => {
+test('a correction to an item of a plan approved on paper applies once a second person verifies it, and leaves the plan’s dates unchanged', async (t) => {
   const {plan, chief, auditor, governor, staff, record, deps} = await unitWithPast(t)
   const days = {riskAssessedOn: '20/8/2569', publishedOn: '28/9/2569', publishedLetter: 'ว 42'}
   await record(`${plan}/from-paper`, {...approvedOnPaper, ...days})
@@ -60,7 +60,7 @@ test('an item of a plan from paper is corrected once a second person has compare
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('every part of a plan is corrected, while it keeps an item and has its scan', async (t) => {
+test('every part of a plan approved on paper can be corrected, as long as the plan keeps one item and has its scan', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, agency, staff, record, mark, deps} = office
   const road = await send(t, chief, '/audit/universe', thing(agency, {year: '2570'}))
@@ -81,7 +81,7 @@ test('every part of a plan is corrected, while it keeps an item and has its scan
   t.regex((await correct(chief, plan, /edit$/, {what: 'อื่น'})).text, /ไม่มีไฟล์สแกน/)
 })
 
-test('an edition that was signed in Mukda is not corrected, although the one before came from paper', async (t) => {
+test('a plan version signed in Mukda cannot be corrected, even if the previous version was approved on paper', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, governor, record} = office
   const add = (path: string) => chief.client.post(`${plan}/${path}`, {...item(office), correctionReason})
@@ -97,7 +97,7 @@ test('an edition that was signed in Mukda is not corrected, although the one bef
   t.is(await partOf(chief, plan, /./), '')
 })
 
-test('a long-term plan from paper is corrected until an annual plan cites it', async (t) => {
+test('a long-term plan approved on paper can be corrected until an annual plan cites it', async (t) => {
   const {chief, agency, staff, record} = await unitWithPast(t)
   const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2569', toYear: '2573', strategy: 'เดิม'})
   const audit = {what: 'การเงิน', agencyId: agency, kind: 'financial', years: '2570'}
@@ -115,7 +115,7 @@ test('a long-term plan from paper is corrected until an annual plan cites it', a
 
 const signature = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'}
 
-/** With a result of 85 for its first indicator, which scores 4. */
+/** Sets up an agreement that was signed on paper. Its first indicator has a result of 85, which scores 4. */
 async function agreementFromPaper(t: ExecutionContext) {
   const office = await agreementOffice(t, {today: '2027-04-25'})
   const {hr} = office
@@ -127,7 +127,7 @@ async function agreementFromPaper(t: ExecutionContext) {
   return {...office, path, record, score: async () => (await pageOf(hr, `${path}/reports/6`)).items[0].score}
 }
 
-test('an agreement from paper is corrected and scored again', async (t) => {
+test('correcting an agreement that was signed on paper recalculates its score', async (t) => {
   const {hr, head, path, score} = await agreementFromPaper(t)
   const before = await pageOf(hr, path)
   const [first, second] = before.indicators
@@ -148,7 +148,7 @@ test('an agreement from paper is corrected and scored again', async (t) => {
 const factsOf = async (who: Staff, {location}: Answer): Promise<string> =>
   (await read(who, location ?? '')).claims[0].facts.map(({label, value}: Typed) => `${label} ${value}`).join('\n')
 
-test('the second person sees changed fields that the document does not print', async (t) => {
+test('the person who verifies a correction also sees changed fields that the document does not print', async (t) => {
   const {head, governor, path} = await agreementFromPaper(t)
   const terms = await correct(head, path, /terms$/, {periods: ['6', '12']})
   t.regex(await factsOf(governor, terms), /6, 9, 12 → 6, 12/)
@@ -157,7 +157,7 @@ test('the second person sees changed fields that the document does not print', a
   t.regex(await factsOf(governor, indicator), /→ GFMIS.*→ ฎีกา/s)
 })
 
-test('the comparison of a removed item names it, and not the items that move up', async (t) => {
+test('the verification page for an item’s removal names that item, and not the renumbered items after it', async (t) => {
   const office = await unitWithPast(t)
   const {plan, chief, governor, record} = office
   await send(t, chief, `${plan}/items`, {...item(office), what: 'ยานพาหนะ'})
@@ -168,7 +168,7 @@ test('the comparison of a removed item names it, and not the items that move up'
   t.notRegex(await factsOf(governor, answer), /ยานพาหนะ/)
 })
 
-test('no second correction is accepted while one waits', async (t) => {
+test('a second correction is rejected while the first awaits verification', async (t) => {
   const {hr, head, governor, path} = await agreementFromPaper(t)
   const form = await partOf(head, path, /indicators/)
   const waiting = await correct(head, path, /indicators/, {target1: '60'})
@@ -187,7 +187,7 @@ test('a correction that changes nothing, or removes a period with results, is re
   t.regex((await correct(hr, path, /terms$/, {periods: ['12']})).text, /ตัดรอบ 6 เดือนออกไม่ได้/)
 })
 
-test('the maker needs a second person to replace the scan that HR attached', async (t) => {
+test('an agreement’s responsible party needs a second person to replace the scan that HR attached', async (t) => {
   const {hr, head, governor, path} = await agreementFromPaper(t)
   const scan = async () => (await marksOf(hr.client, path))[0]?.scans[0]?.id ?? ''
   const [mark] = await marksOf(hr.client, path)
@@ -201,7 +201,7 @@ test('the maker needs a second person to replace the scan that HR attached', asy
   t.not(await scan(), before)
 })
 
-test('the maker removes no scan from the request of his agreement', async (t) => {
+test('an agreement’s responsible party cannot remove a scan from its approval request', async (t) => {
   const {hr, head, drafted, proposed} = await agreementOffice(t)
   const path = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
@@ -215,7 +215,7 @@ test('the maker removes no scan from the request of his agreement', async (t) =>
 
 const yesOrNo = {direction: 'yes-no', target1: '', target2: '', target3: '', target4: '', target5: ''}
 
-test('neither a correction nor a change turns a figure into yes or no', async (t) => {
+test('neither a correction nor an amendment can turn an indicator with a numeric result into a yes/no indicator', async (t) => {
   const {hr, path} = await agreementFromPaper(t)
   const [first, second] = (await pageOf(hr, path)).indicators
   t.regex((await correct(hr, path, /indicators/, yesOrNo)).text, /บันทึกผลไว้แล้ว/)
@@ -226,7 +226,7 @@ test('neither a correction nor a change turns a figure into yes or no', async (t
   t.regex((await submit(hr, `${path}/proposal`)).text, /บันทึกผลไว้แล้ว/)
 })
 
-test('a withdrawn change and a returned report prevent neither correction nor withdrawal', async (t) => {
+test('an agreement signed on paper can still be corrected or withdrawn after an amendment is withdrawn and a report is returned', async (t) => {
   const office = await agreementFromPaper(t)
   const {hr, head, path, record} = office
   const accepted = async (form: string, typed?: Typed) =>
@@ -253,7 +253,7 @@ test('a withdrawn change and a returned report prevent neither correction nor wi
   t.regex((await hr.client.get(`${path}/reports/6`)).text, /เบิกจ่ายตามแผน/)
 })
 
-test('an agreement that is withdrawn and recorded with other targets is scored again too', async (t) => {
+test('withdrawing an agreement and recording it again with other targets recalculates its score', async (t) => {
   const {hr, path, record, score} = await agreementFromPaper(t)
   const [mark] = await marksOf(hr.client, path)
   await fill(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])
@@ -263,7 +263,7 @@ test('an agreement that is withdrawn and recorded with other targets is scored a
   t.is(await score(), '5.00')
 })
 
-test('an agreement that was signed in Mukda is not corrected', async (t) => {
+test('the text of an agreement that was signed in Mukda cannot be corrected', async (t) => {
   const {hr, signed} = await agreementOffice(t)
   const path = await signed()
   const [{id}] = (await pageOf(hr, path)).indicators

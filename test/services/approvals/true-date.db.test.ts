@@ -3,7 +3,7 @@ import {allRoutes} from '#services/api/description.ts'
 import {approvalKinds} from '#services/approvals'
 import {testDeps} from '../../support/app.ts'
 
-/** For each kind of approval, the forms in which a document or its amendment takes a date before the day of typing. */
+/** For each approval type, the forms that accept a past date for a document or its amendment. */
 const datedForms: Record<string, string[]> = {
   'agreement-closing': ['/agreements/closings/:id/proposal', '/agreements/closings/:id/from-paper'],
   'annual-audit-plan': ['/audit/plans/:id/proposal'],
@@ -36,10 +36,13 @@ const datedForms: Record<string, string[]> = {
   'service-link': ['/damrongtham/matters/:id/links/new', '/damrongtham/links/:id/on'],
 }
 
-/** Mukda counts the figures of these documents when they are proposed, so no earlier paper can have their text. */
+/**
+ * Approval types that accept no past date. Mukda calculates their figures at submission, so no earlier document can
+ * have the same text.
+ */
 const countedWhenProposed = ['compliance-statement', 'rule-change']
 
-test('every kind of approval can take its true date, unless its figures are counted when it is proposed', async (t) => {
+test('every approval type has a form that accepts a past date, unless its figures are calculated at submission', async (t) => {
   const deps = await testDeps(t)
   const kinds = [...(await approvalKinds(deps.modules)).keys()]
   t.deepEqual(kinds.sort(), [...Object.keys(datedForms), ...countedWhenProposed].sort())

@@ -9,7 +9,7 @@ import {asShown} from '../../support/personnel/official-form.ts'
 import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 
 for (const format of earlyFormats)
-  test(`format ${format}: every paper that was on its way is signed by whoever it waits for`, async (t) => {
+  test(`format ${format}: after an upgrade, every pending approval request can be signed by its remaining approvers`, async (t) => {
     const db = await releasedDatabase(t, format)
     const waiting = await db.selectFrom('decision').select(['id', 'matter']).where('state', '=', 'open').execute()
     t.true(waiting.some(({matter}) => matter === 'personnel-order'))
@@ -32,7 +32,7 @@ for (const format of earlyFormats)
     }
   })
 
-quick(test)('a paper reads the same with a space less before a word, but not with other words or figures', (t) => {
+quick(test)('a document counts as unchanged if a space before a word is removed, but not if words or figures differ', (t) => {
   const paper = (opening: string) => ({title: 'คำสั่ง', amount: null, document: {opening, blocks: [], closing: ''}})
   const proposed = paper('นิติกร ชำนาญการ เลขที่ 1 57')
   t.true(readsTheSame(proposed, paper('นิติกรชำนาญการ เลขที่ 1 57')))
@@ -41,7 +41,7 @@ quick(test)('a paper reads the same with a space less before a word, but not wit
   t.false(readsTheSame(proposed, {...proposed, amount: 100}))
 })
 
-quick(test)('a paper that was proposed as plain lines reads the same with labels and lists', (t) => {
+quick(test)('a document submitted as plain lines counts as unchanged when it is formatted with labels and lists', (t) => {
   const paper = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
   const proposed = paper(lines('เดิม 1.ขาด 5\n2. เกิน'))
   t.true(readsTheSame(proposed, paper(labelled('เดิม', '1.ขาด 5\n2. เกิน'))))

@@ -6,7 +6,7 @@ import {type PaperOffice, paperOffice, read, sign} from '../../support/services/
 const leaves = ({deps}: PaperOffice, {accountId}: Staff) =>
   deps.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('accountId', '=', accountId).execute()
 
-test('an opinion nobody can give is passed over, and the paper says so', async (t) => {
+test('an opinion step whose position is vacant is skipped, and the request shows it as skipped', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'long'})
@@ -23,7 +23,7 @@ test('an opinion nobody can give is passed over, and the paper says so', async (
   t.is((await sign(office, deputy, paper, {outcome: 'agree'})).status, 303)
 })
 
-test('a paper goes up although nobody is known in the deciding office', async (t) => {
+test('a document can be submitted even if the final approver’s position is vacant', async (t) => {
   const office = await paperOffice(t)
   const made = await office.chief.client.post('/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   await leaves(office, office.governor)
@@ -32,7 +32,7 @@ test('a paper goes up although nobody is known in the deciding office', async (t
   t.regex((await read(office.chief, sent.location ?? '')).steps[0].waits, /ยังไม่พบผู้ดำรงตำแหน่ง.*บนกระดาษ/)
 })
 
-test('where somebody acts for the vacant post, it is proposed to him', async (t) => {
+test('a request for a vacant position goes to the person who acts in that position', async (t) => {
   const office = await paperOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
@@ -41,7 +41,7 @@ test('where somebody acts for the vacant post, it is proposed to him', async (t)
   t.regex((await read(office.clerk, paper)).steps[0].waits, /ผู้รักษาราชการแทน/)
 })
 
-test('a post vacated while the paper is there: its page says what to do, and the proposer can take it back', async (t) => {
+test('if the current approver’s position falls vacant, the request’s page says what to do and the submitter can recall it', async (t) => {
   const office = await paperOffice(t)
   const paper = await office.proposed()
   await leaves(office, office.governor)
@@ -51,7 +51,7 @@ test('a post vacated while the paper is there: its page says what to do, and the
   t.is((await office.clerk.client.post(`${paper}/recall`, {reason: 'รอผู้ว่าคนใหม่', version: '1'})).status, 303)
 })
 
-test('a decision is never passed over: vacated before the paper came there, it waits for whoever comes', async (t) => {
+test('a decision step whose position falls vacant is not skipped, and waits for the next post holder', async (t) => {
   const office = await paperOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
@@ -63,7 +63,7 @@ test('a decision is never passed over: vacated before the paper came there, it w
   t.is((await sign(office, next, paper, {outcome: 'approve'})).status, 303)
 })
 
-test('a way up the kind of paper does not have is refused', async (t) => {
+test('an approval route that the document type does not offer is rejected', async (t) => {
   const office = await paperOffice(t)
   const error = await t.throwsAsync(office.proposed({route: 'straight'}), {instanceOf: Refusal})
   t.is(error.problems[0]?.field, 'route')

@@ -17,7 +17,7 @@ import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 import {idOf} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-/** A promotion that cites no delegation, which breaches section 57. No check has run. */
+/** Submits a promotion order that cites no delegation, which breaches section 57. No compliance check has run yet. */
 async function proposedPromotion(t: ExecutionContext) {
   const desk = await hrDesk(t)
   const {hr, official} = desk
@@ -39,7 +39,7 @@ async function proposedPromotion(t: ExecutionContext) {
 
 const breach = /ใบสั่งการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*สมชาย[^\n]*ไม่ได้อ้างการมอบอำนาจ[^\n]*มาตรา 57/s
 
-test('a breach is on the routing slip in Thai, in print, Word and a folder, before and after the check', async (t) => {
+test('the approval slip shows a breach in Thai in print, in Word and in a printed folder, both before and after the compliance check', async (t) => {
   const {deps, hr, request} = await proposedPromotion(t)
   const unchecked = await printedText(hr, `${request}/print`)
   t.regex(unchecked, breach)
@@ -51,7 +51,7 @@ test('a breach is on the routing slip in Thai, in print, Word and a folder, befo
   t.is(await printedText(hr, `${request}/print`), unchecked)
 })
 
-test('the slip names its subject, quotes the rule and keeps the warnings on the page of the signature', async (t) => {
+test('the approval slip names its subject, quotes the rule and keeps the warnings on the same page as the signature', async (t) => {
   const {hr, request} = await proposedPromotion(t)
   t.regex(
     await printedText(hr, `${request}/print`),
@@ -74,7 +74,7 @@ test('the page warns the signer of a breach, but not the front office, which may
   }
 })
 
-test('the request’s page leads the signer to the order itself, made out in the signer’s name', async (t) => {
+test('the request’s page links to the printable order, which bears the signer’s name', async (t) => {
   const {governor, request} = await proposedPromotion(t)
   t.deepEqual(await htmlProblems((await governor.get(request)).text), [])
   const order = await printedText(governor, (await governor.getJson(request)).json().toSign)
@@ -82,7 +82,7 @@ test('the request’s page leads the signer to the order itself, made out in the
   t.notRegex(order, /บันทึกข้อความ/)
 })
 
-test('the slip of every kind of request has the results, the doubt and the differences that its page shows', async (t) => {
+test('for every document type, the approval slip prints the rule results, warnings and changed data that the request page shows', async (t) => {
   const office = await paperOffice(t)
   const {deps, bought, governor} = office
   const request = await office.proposed()
@@ -93,7 +93,8 @@ test('the slip of every kind of request has the results, the doubt and the diffe
     {text: `ผลการตรวจของ ${subject}`, isSecret: false},
     {text: 'ผลการตรวจเรื่องลับ', isSecret: true},
   ]
-  // The purchase takes on the subject and the secrecy of each kind, which decide what is looked up and printed.
+  // The test's purchase request takes on the subject and secrecy of each document type, which decide what is looked up
+  // and printed.
   const purchase = (await approvalKinds(deps.modules)).get('purchase') ?? {}
   for (const [matter, {subject, secrecy}] of await approvalKinds(modules)) {
     Object.assign(purchase, {secrecy, doubt: async () => 'ยังไม่ได้ตรวจกับต้นฉบับ'})
@@ -114,7 +115,7 @@ test('the slip of every kind of request has the results, the doubt and the diffe
 })
 
 for (const way of ['screen', 'paper'])
-  test(`a request that was signed on ${way} keeps its breach, for readers who may know of it`, async (t) => {
+  test(`a request signed on ${way} still prints its breach warning, but only for readers who may see the breach`, async (t) => {
     const {deps, as, hr, governor, province, request} = await proposedPromotion(t)
     const front = await as({roles: ['front-office']})
     const signer = (await front.getJson(`${request}/paper`)).json().form.fields.signer.options[0].value
@@ -131,7 +132,7 @@ for (const way of ['screen', 'paper'])
     t.notRegex(warnings.join(), /มาตรา 57/)
   })
 
-test('the slip of a docket’s step has the breaches of the docket', async (t) => {
+test('the approval slip for a step of a docket lists the docket’s rule breaches', async (t) => {
   const {head, minor} = await decidingOffice(t)
   const docket = await minor()
   t.true((await docket.send('penalty-ordered', cut)).status < 300)

@@ -53,7 +53,7 @@ onBoth(test)('old backups are deleted except the first of each month, also after
   const {deps, folder} = await office(t, join(tempFolder(t), 'backups'))
   await backUpOn(deps, '2026-12-30', '2026-12-31', ...january(1, 3))
   writeFileSync(join(folder, 'notes.txt'), 'not a backup')
-  // A damaged file must not be taken for the month's backup.
+  // A damaged file must not count as the monthly backup.
   truncateSync(join(folder, fileName('2027-01-01')), 300)
   deps.config.backupDir = `${folder}-moved`
   renameSync(folder, deps.config.backupDir)
@@ -62,7 +62,7 @@ onBoth(test)('old backups are deleted except the first of each month, also after
   t.deepEqual(namesIn(deps.config.backupDir), [...remaining.map(fileName), 'notes.txt'])
 })
 
-onceOf(test)('a restored installation neither replaces nor deletes the backups of later work', async (t) => {
+onceOf(test)('a restored installation neither overwrites nor deletes backups that are newer than the restored backup', async (t) => {
   const {deps, folder} = await office(t)
   await backUpOn(deps, ...january(1, 2))
   const before = contentsIn(folder)
@@ -84,7 +84,7 @@ for (const key of ['the old', 'a new'])
     t.deepEqual(namesIn(folder), [...january(1, 3), ...january(5, 11)].map(fileName))
   })
 
-test('the copy before an upgrade does not replace a copy that was made with another key', async (t) => {
+test('a pre-upgrade backup does not overwrite a backup that was made with another key', async (t) => {
   const {deps, folder} = await office(t)
   const first = await copyBeforeUpgrade(deps)
   t.is(await copyBeforeUpgrade(deps), first)
@@ -95,7 +95,7 @@ test('the copy before an upgrade does not replace a copy that was made with anot
 
 const withRsync = installed('rsync') && !isWindows ? onceOf(test) : test.serial.skip
 
-withRsync('the guide’s command copies new and changed backups, loses no earlier copy, and omits the key', async (t) => {
+withRsync('the backup guide’s rsync command copies new and changed backups, keeps earlier copies and omits the key', async (t) => {
   const {deps, folder} = await office(t)
   const destination = tempFolder(t)
   const [command = ''] = /rsync -.*/.exec(readText('docs/operating/backup.md')) ?? []

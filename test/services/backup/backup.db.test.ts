@@ -55,7 +55,7 @@ const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
   })
 }
 
-onBoth(test)('an office moves to the other kind of database and back, and every row is as it was', async (t) => {
+onBoth(test)('a backup restored into another database engine and back preserves every row', async (t) => {
   t.timeout(120_000)
   const deps = await seeded(t, seedProvince)
   const {db, keys, clock} = deps
@@ -72,7 +72,7 @@ onBoth(test)('an office moves to the other kind of database and back, and every 
   t.like(await restoreBackup(beside, keys, made.file), {records: made.records, attachments: made.attachments})
   t.deepEqual(await contentOf(beside), before)
 
-  // from MySQL it comes back by way of MariaDB
+  // In the MySQL test pass, the data also goes through MariaDB before it returns.
   const last = isMysqlPass && installed('mariadbd') ? await emptyMariadb(t) : beside
   if (last !== beside) await restoreBackup(last, keys, made.file)
 
@@ -83,7 +83,7 @@ onBoth(test)('an office moves to the other kind of database and back, and every 
   await t.throwsAsync(restoreBackup(back, keys, second.file), {instanceOf: NotEmpty})
 })
 
-test('a backup made while people write holds what was there at one moment', async (t) => {
+test('a backup made during concurrent writes is a consistent snapshot', async (t) => {
   const deps = await testDeps(t)
   const caller = await consoleCaller(deps)
   const write = (at: number) =>
@@ -98,7 +98,7 @@ test('a backup made while people write holds what was there at one moment', asyn
         closedAt: null,
       }
       const ids = [`${at}a`, `${at}b`].map((id) => id.padEnd(26, '-'))
-      // two rows of one work: a backup has both or neither
+      // Both rows are written in one transaction, so a backup must contain both or neither.
       for (const id of ids)
         await tx.db
           .insertInto('account')
@@ -112,7 +112,7 @@ test('a backup made while people write holds what was there at one moment', asyn
   const writing = (async () => {
     for (let at = 100; isWriting; at++) {
       await write(at)
-      // as between requests
+      // Yield to the event loop, as the server does between requests.
       await turn()
     }
   })()
@@ -127,7 +127,7 @@ test('a backup made while people write holds what was there at one moment', asyn
   t.true(counts.size >= 30)
 })
 
-test('a backup and a restore report each step, and the progress of a step rises to its end', async (t) => {
+test('backup and restore report each step, with progress that rises from start to finish', async (t) => {
   const deps = await seeded(t, seedProvince)
   const reports: BackupProgress[] = []
   const onProgress = (progress: BackupProgress) => void reports.push(progress)
@@ -141,7 +141,7 @@ test('a backup and a restore report each step, and the progress of a step rises 
         fractions.toSorted((a, b) => a - b),
         step,
       )
-      // A server only estimates how many rows there are to write.
+      // A database server only estimates how many rows there are to write.
       if (step !== 'writing' || !process.env.TEST_DATABASE_SERVER)
         t.true(fractions[0]! < 0.2 && fractions.at(-1)! > 0.9, step)
     }
@@ -153,7 +153,7 @@ test('a backup and a restore report each step, and the progress of a step rises 
   checkSteps(['verifying', 'creatingTables', 'restoring'])
 })
 
-onceOf(test)('a damaged backup, or one of another key, is refused before anything is written', async (t) => {
+onceOf(test)('restoring a damaged backup, or a backup made with another key, fails before anything is written', async (t) => {
   const deps = await testDeps(t)
   const folder = tempFolder(t)
   const {file} = await makeBackup(deps, join(folder, 'whole.backup'))

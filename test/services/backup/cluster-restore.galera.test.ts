@@ -13,7 +13,7 @@ import {asCluster, privateServer} from '../../support/servers/mariadb.ts'
 
 const test = installed('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip as TestFn)
 
-test('a backup that is larger than a cluster takes in one transaction is restored', async (t) => {
+test('a backup larger than a Galera cluster’s transaction size limit can be restored', async (t) => {
   t.timeout(180_000)
   const deps = await testDeps(t)
   const folder = tempFolder(t)

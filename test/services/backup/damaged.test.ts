@@ -17,19 +17,19 @@ async function fileOf(t: ExecutionContext, pieces: string[]): Promise<string> {
   return join(folder, 'backup')
 }
 
-test('a file that decrypts, but has no head or no rows of a table, is a damaged backup', async (t) => {
+test('a backup that decrypts but has an invalid header or malformed table rows is reported as damaged', async (t) => {
   t.like(await checkBackup(await fileOf(t, [head, piece('[[null],[1],[{"bytes":""}]]')]), keys), {records: 3})
   const wrongPieces = ['{', head, ...['1', '[null]', '[[]]', '[[{}]]'].map(piece)]
   for (const pieces of [[], ['null'], ['{"madeAt":""}'], [piece('[]')], ...wrongPieces.map((each) => [head, each])])
     await t.throwsAsync(checkBackup(await fileOf(t, pieces), keys), {instanceOf: DamagedBackup}, pieces.join())
 })
 
-test('one wrong bit in the length of a piece does not make a large backup be read into memory', async (t) => {
+test('a flipped bit in a chunk’s length does not cause a large backup to be read into memory', async (t) => {
   const file = await fileOf(t, [head])
   const bytes = readFileSync(file)
   bytes[bytes.indexOf('\n') + 1] = 0x80
   writeFileSync(file, bytes)
-  // The rest is a hole, which takes no room on the disk.
+  // Extend the file sparsely, so that it uses no disk space.
   truncateSync(file, 3 * 2 ** 30)
   await t.throwsAsync(checkBackup(file, keys), {instanceOf: DamagedBackup})
 })

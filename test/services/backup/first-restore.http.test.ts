@@ -20,7 +20,7 @@ const path = '/setup/restore'
 const officialsIn = async ({db}: Deps): Promise<number> =>
   (await db.selectFrom('official').select('id').execute()).length
 
-/** A new installation beside the backup of an office, with that office's keys. */
+/** Sets up an empty installation and a backup of a seeded office. The installation has that office's keys. */
 async function newBeside(t: ExecutionContext) {
   const office = await seeded(t, seedProvince)
   const {cookie} = await person(office, {roles: ['administrator'], name: 'สมศรี ใจดี'})
@@ -31,7 +31,7 @@ async function newBeside(t: ExecutionContext) {
   return {deps, client: await serve(t, deps, {watchesRestore: true}), folder, file, officials, cookie}
 }
 
-test('a backup takes the place of a new installation, and everybody signs in as before', async (t) => {
+test('restoring a backup during initial setup replaces the empty installation, and the restored accounts work as before', async (t) => {
   t.timeout(120_000)
   const {deps, client, file, officials, cookie} = await newBeside(t)
   t.regex((await client.get('/setup')).text, /href="\/setup\/restore"/)
@@ -41,7 +41,7 @@ test('a backup takes the place of a new installation, and everybody signs in as 
   const restored = client.post(path, {code, file}).finally(() => {
     isRestoring = false
   })
-  // a second tab, or the same form sent twice
+  // Send requests during the restore, as a second tab or a resubmitted form would.
   const meanwhile: number[] = []
   let progress = ''
   while (isRestoring) {
@@ -62,7 +62,7 @@ test('a backup takes the place of a new installation, and everybody signs in as 
   t.is((await client.post(path, {code, file})).status, 404)
 })
 
-test('a wrong code, or a file that cannot be used, leaves the new installation as it was', async (t) => {
+test('a wrong setup code or an unusable backup file leaves the new installation unchanged', async (t) => {
   const {deps, client, folder, file} = await newBeside(t)
   const code = (await firstRunCode(deps)) ?? ''
   const damaged = join(folder, 'damaged.backup')
@@ -83,7 +83,7 @@ test('a wrong code, or a file that cannot be used, leaves the new installation a
   t.is((await client.get('/setup')).status, 200)
 })
 
-test('officials who were imported before the first account are not replaced', async (t) => {
+test('a restore during setup is rejected if officials have already been imported', async (t) => {
   const {deps, client, file} = await newBeside(t)
   await officialIn(deps, (await seededUnits(deps)).units[0]?.id ?? '')
   const answer = await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})
@@ -92,7 +92,7 @@ test('officials who were imported before the first account are not replaced', as
   t.is(await officialsIn(deps), 1)
 })
 
-test('a restore that fails halfway leaves a new installation', async (t) => {
+test('after a restore fails halfway, initial setup is still available', async (t) => {
   t.timeout(120_000)
   const {deps, client, folder} = await newBeside(t)
   const file = join(folder, 'unfit.backup')
@@ -105,7 +105,7 @@ test('a restore that fails halfway leaves a new installation', async (t) => {
   t.is((await client.get('/setup')).status, 200)
 })
 
-onServer(test)('a program that may not drop tables says who can help, and stays new', async (t) => {
+onServer(test)('if the database user may not drop tables, the restore says who can help and initial setup remains available', async (t) => {
   const {deps, file} = await newBeside(t)
   const address = new URL(process.env.TEST_DATABASE_SERVER ?? '')
   const {rows} = await sql<{name: string}>`select database() as name`.execute(deps.db)

@@ -17,12 +17,12 @@ test('fourteen months of nightly pruning leave seven daily and twelve monthly ba
   ])
 })
 
-test('without monthly backups only the newest days remain, and other names never expire', (t) => {
+test('with no monthly retention only the newest daily backups remain, and files with other names never expire', (t) => {
   const names = ['mukda-2027-01-01.backup', 'mukda-2027-01-02.backup', 'mukda-2026-01-01-keep.backup', 'a.backup']
   t.deepEqual(selectExpiredBackups(names, '2027-01-02', {days: 1, months: 0}), ['mukda-2027-01-01.backup'])
 })
 
-test('more backups today, or backups dated ahead, never make a backup expire', (t) => {
+test('additional backups dated today or later never cause another backup to expire', (t) => {
   const today = '2027-01-15'
   const backups = (min: number, max: number) =>
     fc.uniqueArray(

@@ -29,7 +29,7 @@ const newsOf = (part: BriefingNews['part'], texts: string[]): BriefingNews => ({
   })),
 })
 
-onceOf(test)('each thing is shown or counted among the more, and no part is crowded out', (t) => {
+onceOf(test)('every briefing item is either shown or included in the overflow count, and each non-empty section shows at least one item', (t) => {
   const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
   const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
     fitted(
@@ -45,14 +45,14 @@ onceOf(test)('each thing is shown or counted among the more, and no part is crow
 
 const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
 
-quick(onceOf(test))('a part that is shown whole needs no line for the more', (t) => {
+quick(onceOf(test))('a briefing section that is shown in full has no overflow line', (t) => {
   t.deepEqual(
     fitted(full, translator('th')).map(({rest}) => rest),
     [null, null, null, null],
   )
 })
 
-inLibreOffice(test)('the Word file is one page, however much there is', async (t) => {
+inLibreOffice(test)('the briefing’s Word file fits on one page, however many items there are', async (t) => {
   const deps = await testDeps(t)
   const {cookie} = await person(deps, {roles: ['governor']})
   const {url} = await serve(t, deps)
@@ -78,7 +78,7 @@ inLibreOffice(test)('the Word file is one page, however much there is', async (t
 
 type Part = {count: number; items: {label: string; href: string}[]}
 
-test('the governor and his deputy each get what they may open, and no title of a secret order', async (t) => {
+test('the briefings of the governor and the deputy list only records that they may open, and omit the title of a secret order', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const counts: number[][] = []
@@ -101,7 +101,7 @@ test('the governor and his deputy each get what they may open, and no title of a
   }
 })
 
-test('the page has the meetings to which the governor is called this week, an inquiry without its name', async (t) => {
+test('the briefing lists the meetings to which the governor is invited this week, and hides the name of an inquiry committee', async (t) => {
   const {deps, secretary, nobody, unitId} = await committeeOf(t, {members: 0})
   const {accountId, cookie} = await person(deps, {roles: ['governor'], unitId})
   async function committee(kind: string, name: string, sits = true) {
@@ -137,7 +137,7 @@ test('the page has the meetings to which the governor is called this week, an in
   t.notRegex((await governor.get('/monday/print')).text, /จำเลย/)
 })
 
-test('the paper of a docket stands on the page and in print without its title', async (t) => {
+test('the briefing lists a docket’s approval request without its title, on screen and in print', async (t) => {
   const {reported, chief, governor, deps} = await subcommitteeOffice(t)
   const docket = await reported()
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
@@ -151,7 +151,7 @@ test('the paper of a docket stands on the page and in print without its title', 
   }
 })
 
-test('on Monday morning who asked for it gets the numbers and a link, once', async (t) => {
+test('on Monday morning each subscriber gets one email with the briefing’s counts and a link', async (t) => {
   const {deps, sorted, on, officer} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const {unitId} = await (await (await sorted()).sent()).row()

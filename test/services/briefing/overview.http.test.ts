@@ -13,7 +13,7 @@ async function cardsOf(client: Client, path = '/overview'): Promise<Record<strin
   return Object.fromEntries(cards.map((card) => [card.id, card]))
 }
 
-/** How many records a list has, whether it says so or only shows them. */
+/** Returns the number of records in a list, from its total if it has one, or else by counting its rows. */
 async function lengthOf(client: Client, href: string): Promise<string> {
   const {total, items, rows, unopened = [], earlier} = (await client.getJson(href)).json()
   if (href.endsWith('#earlier')) return String(earlier.rows.length + earlier.more.length)
@@ -22,7 +22,7 @@ async function lengthOf(client: Client, href: string): Promise<string> {
 
 const valuesOf = (card: Card | undefined) => card?.chart?.rows.map(({value}) => value)
 
-test('each of the three has the cards that he may open, and nobody else has the page', async (t) => {
+test('the governor, the deputy and the Chief of the Provincial Office each see their permitted overview cards, and other roles get 404', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const idsOf = async (name: string) => Object.keys(await cardsOf(await signedIn(deps, nobody, name)))
@@ -35,7 +35,7 @@ test('each of the three has the cards that he may open, and nobody else has the 
   t.deepEqual(await htmlProblems((await (await signedIn(deps, nobody, 'governor')).get('/overview')).text), [])
 })
 
-test('every figure is that of the list it leads to', async (t) => {
+test('every figure on a card matches the list that it links to', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const pages = [
@@ -62,7 +62,7 @@ test('every figure is that of the list it leads to', async (t) => {
   }
 })
 
-test('a matter that is closed to the governor is in none of his counts', async (t) => {
+test('a matter that is hidden from the governor is excluded from the governor’s counts', async (t) => {
   const {deps, nobody, province, matter, officer} = await centreOffice(t)
   const governor = nobody.as((await person(deps, {roles: ['governor'], unitId: province})).cookie)
   await matter({title: 'ฝายแตก'})
@@ -72,7 +72,7 @@ test('a matter that is closed to the governor is in none of his counts', async (
   t.is((await cardsOf(officer, '/damrongtham')).matters?.figure, '2')
 })
 
-test('before anything is recorded a card says so, and shows no zero', async (t) => {
+test('a card without data shows “not recorded” instead of zero', async (t) => {
   const deps = await testDeps(t)
   const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
   const governor = (await serve(t, deps)).as((await person(deps, {roles: ['governor'], unitId})).cookie)
@@ -81,7 +81,7 @@ test('before anything is recorded a card says so, and shows no zero', async (t) 
     t.like(cards[id], {figure: '–', unit: 'ไม่ได้บันทึก', chart: null}, id)
 })
 
-test('the trend of breaches has only days with stored results, and only what the reader may know', async (t) => {
+test('the breach trend includes only dates with stored results, and only breaches that the reader may see', async (t) => {
   const begun = await testDeps(t, {today: '2026-12-30'})
   const province = await unitIn(begun, 'จังหวัดมุกดาหาร')
   const treasury = await unitIn(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)

@@ -26,7 +26,7 @@ async function somebody(t: ExecutionContext, options: Parameters<typeof testDeps
   return {deps, nobody, accountId, own: nobody.as(cookie)}
 }
 
-test('an address is shown once, tells its last use, and ends when it is renewed or revoked', async (t) => {
+test('a calendar link is shown only once, reports its last use, and stops working when it is renewed or revoked', async (t) => {
   const {own, nobody} = await somebody(t)
   const lastUse = async () => (await own.getJson(page)).json().facts[1].value
   const first = await feedOf(own)
@@ -46,7 +46,7 @@ test('an address is shown once, tells its last use, and ends when it is renewed 
     t.is((await nobody.get(path)).status, 404, path)
 })
 
-test('the feed of a closed account is gone, also when the account is opened again', async (t) => {
+test('closing an account revokes its calendar feed, and reopening the account does not restore the feed', async (t) => {
   const {deps, own, nobody, accountId} = await somebody(t)
   const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const path = await feedOf(own)
@@ -56,7 +56,7 @@ test('the feed of a closed account is gone, also when the account is opened agai
   t.is((await nobody.get(path)).status, 404)
 })
 
-test('a feed ends when its account gets a password by a link', async (t) => {
+test('a calendar feed is revoked when the account’s password is set through a setup link', async (t) => {
   const {deps, own, nobody, accountId} = await somebody(t)
   const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const path = await feedOf(own)
@@ -64,14 +64,14 @@ test('a feed ends when its account gets a password by a link', async (t) => {
   t.is((await nobody.get(path)).status, 404)
 })
 
-test('the token is in no table and no log, even when the feed fails', async (t) => {
+test('the feed token is written to no table or log, even when the feed fails', async (t) => {
   const lines: string[] = []
   const failing: Module = {name: 'failing', calendar: {entries: () => Promise.reject(new Error('away'))}}
   const log = pino({level: 'debug'}, {write: (line) => void lines.push(line)})
   const {deps, own} = await somebody(t, {log, modules: [...modules, failing]})
   const made = await own.postJson(page, {submission: '0'.repeat(26)})
   const token = /([\w-]{43})\.ics$/.exec(made.json().link)?.[1] ?? ''
-  // half a feed would take the other half out of the calendar
+  // The whole request must fail, because a partial feed would remove the missing entries from the user's calendar.
   for (const word of ['calendar', 'Calendar']) t.is((await own.get(`/${word}/${token}.ics`)).status, 500)
   await writeTraffic(deps)
   for (const {name} of await tablesIn(deps.db))
@@ -87,7 +87,7 @@ test('the token is in no table and no log, even when the feed fails', async (t) 
   t.false(lines.join().includes(token))
 })
 
-test('a deadline that moves is the same entry with a higher sequence, and has no words that were typed', async (t) => {
+test('a rescheduled deadline keeps its calendar entry with a higher sequence number, and contains no user-entered text', async (t) => {
   const label = {key: 'myWork.reply', values: {title: 'นายสมชาย'}}
   const task: Task = {label, about: label, href: '/one', dueOn: '2027-02-01'}
   const leftOut = [{secret: true}, {unlisted: true}, {hasCalendarEntry: true}, {dueOn: null}]
@@ -117,7 +117,7 @@ async function planned(t: ExecutionContext, kind = 'ocsc-subcommittee') {
   return {...office, meeting, call, his: () => fetched(t, member, path)}
 }
 
-test('a meeting is one entry in feed and mail, from its notice to its cancellation', async (t) => {
+test('a meeting has the same calendar entry in the feed and in emails, from its notice to its cancellation', async (t) => {
   const {deps, secretary, meeting, call, his} = await planned(t)
   await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องของนายสมปอง'}))
   t.like((await fetched(t, secretary, await feedOf(secretary))).entries, [{status: 'TENTATIVE'}])
@@ -141,7 +141,7 @@ test('a meeting is one entry in feed and mail, from its notice to its cancellati
   await both('CANCEL', {sequence: 4, status: 'CANCELLED'})
 })
 
-test('an inquiry meets without name or place, and a member who has left sees no meeting', async (t) => {
+test('the feed hides the name and location of an inquiry’s meeting, and shows no meetings to a former member', async (t) => {
   const {deps, call, his} = await planned(t, 'fact-finding')
   await call()
   t.like((await his()).entries, [{summary: 'การประชุม', location: ''}])
@@ -149,7 +149,7 @@ test('an inquiry meets without name or place, and a member who has left sees no 
   t.deepEqual((await his()).entries, [])
 })
 
-test('an audit has no agency until it is announced, and the agency gets the days of its requests', async (t) => {
+test('an audit’s calendar entry omits the agency until the audit is announced, and the agency’s feed has the due dates of document requests', async (t) => {
   const office = await engagementOffice(t)
   const {chief, auditor, contact} = office.people
   const id = idIn(office.engagement)

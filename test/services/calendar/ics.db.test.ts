@@ -39,7 +39,7 @@ const typed = fc
   .array(fc.constantFrom(...pieces, '\r\nEND:VEVENT\r\nBEGIN:VEVENT\r\n', '{{place}}'), {maxLength: 30})
   .map((some) => `ก${some.join('')}ฮ`)
 
-quick(test)('whatever was typed comes back from three parsers, at its time in Bangkok, in lines of 75 bytes', (t) => {
+quick(test)('any entry text and Bangkok start time round-trip through three iCalendar parsers, in lines of at most 75 bytes', (t) => {
   const two = (number: number) => String(number).padStart(2, '0')
   fc.assert(
     fc.property(typed, fc.nat(800), fc.nat(1439), (text, days, minutes) => {
@@ -60,7 +60,7 @@ quick(test)('whatever was typed comes back from three parsers, at its time in Ba
   )
 })
 
-quick(test)('whole days end on the morning after the last, and control characters are left out', (t) => {
+quick(test)('an all-day entry ends on the day after its last day, and control characters are replaced', (t) => {
   const [first] = entriesIn(
     t,
     feedText([entry('ก\u0000ข\u2028ค', {day: '2028-02-27', lastDay: '2028-02-29'})], writing),
@@ -68,7 +68,7 @@ quick(test)('whole days end on the morning after the last, and control character
   t.like(first, {start: '2028-02-27', end: '2028-03-01', summary: 'ก ข\nค'})
 })
 
-quick(test)('a feed without entries has the one component that the format demands', (t) => {
+quick(test)('an empty feed contains a time zone, because iCalendar requires at least one component', (t) => {
   const text = feedText([], writing)
   t.deepEqual(entriesIn(t, text), [])
   t.regex(text, /\r\nBEGIN:VTIMEZONE\r\n.+\r\nEND:VTIMEZONE\r\nEND:VCALENDAR\r\n$/s)

@@ -4,7 +4,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 import {feedOf, fetched} from '../../support/services/calendars.ts'
 
-test('every feed of the example leads only to what its owner may read, and names no person and nothing secret', async (t) => {
+test('every calendar feed in the example province links only to records that its owner may read, and contains no personal names or secrets', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {db} = deps
   const nobody = await serve(t, deps)

@@ -25,7 +25,7 @@ const papersOn = async (who: Client, page: string): Promise<Paper[]> =>
   (await who.getJson(page)).json().panels.find(({view}: {view: string}) => view === 'dispatch/_panel')?.model.papers ??
   []
 
-/** The form as it is offered. */
+/** Returns the values that the dispatch form is prefilled with. */
 async function offered(who: Client, href = '') {
   const {text} = await who.get(href)
   const ticked = [...text.matchAll(/<input[^>]*name="accounts"[^>]*>/g)].filter(([tag]) => tag.includes('checked'))
@@ -42,7 +42,7 @@ async function mail(t: ExecutionContext, who: Client, href = '', addresses = '')
 
 const wordFiles = (got?: Received) => got?.attachments.filter(({filename}) => filename?.endsWith('.docx')) ?? []
 
-/** All that a mail says. */
+/** Returns all text of an email: subject, body, calendar entry, and the names and contents of its Word files. */
 async function textOf(got?: Received): Promise<string> {
   const papers = await Promise.all(wordFiles(got).map(({content}) => documentOf(content)))
   const names = wordFiles(got).map(({filename}) => filename)
@@ -71,7 +71,7 @@ async function followed(deps: Deps) {
   return rows.map(({type, subject, body}) => ({type, subject, ...JSON.parse(body)}))
 }
 
-test('the letters of an audit reach the agency, and the distribution list holds only what the server took', async (t) => {
+test('audit letters are emailed to the agency, and the distribution list records only emails that the mail server accepted', async (t) => {
   const office = await engagementOffice(t)
   const {deps, engagement, people} = office
   for (const stage of stages) await stage.come(t, office)
@@ -160,7 +160,7 @@ async function committee(t: ExecutionContext, input: Parameters<typeof heldMeeti
   return {...office, sent}
 }
 
-test('an invitation carries its entry, which a postponement moves and a cancellation strikes out', async (t) => {
+test('an emailed invitation includes a calendar entry, which is updated on postponement and cancelled with the meeting', async (t) => {
   const {secretary, meeting, members, sent} = await committee(t, {items: items.slice(0, 2), there: 0})
   t.deepEqual(await papersOn(members[0]?.client ?? secretary, meeting), [])
   const first = await sent()
@@ -193,7 +193,7 @@ test('an invitation carries its entry, which a postponement moves and a cancella
   t.regex(entryOf((await sent()).chair), /METHOD:REQUEST[\s\S]*SEQUENCE:5/)
 })
 
-test('a secret item is in no invitation, no minutes and no letter that go by mail', async (t) => {
+test('a secret agenda item is omitted from emailed invitations, minutes and letters', async (t) => {
   const {deps, secretary, meeting, sent, items: pages} = await committee(t, {items})
   const invited = await sent()
   t.deepEqual(
@@ -235,7 +235,7 @@ test('a secret item is in no invitation, no minutes and no letter that go by mai
   t.truthy((await papersOn(secretary, meeting))[1]?.behind, 'those who have the earlier minutes')
 })
 
-test('the letter of a matter that is closed to somebody does not go by mail', async (t) => {
+test('a matter’s letter cannot be emailed if someone is excluded from the matter', async (t) => {
   const {deps, officer, sorted} = await linkOffice(t)
   await withMail(t, deps)
   const matter = await sorted()
@@ -246,7 +246,7 @@ test('the letter of a matter that is closed to somebody does not go by mail', as
   t.is((await officer.get(href)).status, 409)
 })
 
-test('a Service Link letter goes without its informant, and not at all once its matter is hidden', async (t) => {
+test('a Service Link letter is emailed without the informant’s details, and cannot be emailed once its matter is hidden', async (t) => {
   const {deps, officer, district, sorted} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const contact = await person(deps, {roles: ['centre-contact'], unitId: district})
@@ -277,7 +277,7 @@ test('a Service Link letter goes without its informant, and not at all once its 
   t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
 })
 
-test('a letter keeps the address and telephone of its day, and goes with the files that its module gives', async (t) => {
+test('an emailed letter has the office address and telephone number from when it was issued, and the attachments that its module supplies', async (t) => {
   const {deps, officer, sorted} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const set = (key: 'office.address' | 'office.phone', value: string) =>
@@ -302,7 +302,7 @@ test('a letter keeps the address and telephone of its day, and goes with the fil
   t.deepEqual(got?.attachments.find(({filename}) => filename === photo.name)?.content, Buffer.from(samples.png))
 })
 
-test('a Service Link letter is mailed without a text that names a petitioner who was joined later', async (t) => {
+test('an emailed Service Link letter omits text that names the petitioner of a matter that was merged later', async (t) => {
   const {deps, officer, sorted, matter: enter} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const lead = await sorted()

@@ -11,7 +11,7 @@ import {archive, letterHead} from '../../support/services/issued.ts'
 
 const letter = `${letterHead('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`
 
-test('the code on a paper tells anybody its number, day and hash, and nothing of its matter', async (t) => {
+test('a document’s public verification page shows its number, date and hash, and none of its content', async (t) => {
   const {deps, client, issue} = await archive(t)
   const {row, print, text, check} = await issue(letter)
   const {hash, ...told} = (await client.getJson(check)).json()
@@ -40,7 +40,7 @@ test('the code on a paper tells anybody its number, day and hash, and nothing of
   t.true(footer.includes('<wp:anchor') && footer.replace(/<[^>]*>/g, '').includes(hash))
 })
 
-test('the number is that of a letter, a memorandum or an order, and none where it is left for a pen', async (t) => {
+test('the verification page reads the number of a letter, a memorandum or an order, and shows none if the number was left blank', async (t) => {
   const {client, issue} = await archive(t)
   const numberOf = async (head: string) => (await client.getJson((await issue(head)).check)).json().number
   t.is(
@@ -51,7 +51,7 @@ test('the number is that of a letter, a memorandum or an order, and none where i
   t.is(await numberOf(`${letterHead('....')}<p>ที่ บ้านเลขที่ 5</p>`), null)
 })
 
-test('an invented code, a destroyed paper and an altered one get the same refusal', async (t) => {
+test('an invented verification code, a destroyed document and an altered document all get the same 404', async (t) => {
   const {deps, client, issue} = await archive(t)
   const {row, check} = await issue(letter)
   const refusal = (await client.getJson('/verify/x')).json().error.message
@@ -73,7 +73,7 @@ test('an invented code, a destroyed paper and an altered one get the same refusa
   t.is((await client.get(check)).status, 200)
 })
 
-test('an edition that was replaced says so, without the reason', async (t) => {
+test('the verification page marks a replaced version as superseded, without giving the reason', async (t) => {
   const {client, issue} = await archive(t)
   const first = await issue(letter)
   const second = await issue(letter, {subjectId: first.row.subjectId, edition: 2, reason: 'สะกดผิด'})
@@ -83,7 +83,7 @@ test('an edition that was replaced says so, without the reason', async (t) => {
   t.false((await client.getJson(second.check)).json().superseded)
 })
 
-test('the page says that the signed original prevails if the signer changed it, without the changes', async (t) => {
+test('if the signer changed the text, the verification page says that the signed original prevails, without showing the changes', async (t) => {
   const {deps, client, issue} = await archive(t)
   const {row, check} = await issue(letter)
   t.notRegex((await client.get(check)).text, /ให้ถือตามต้นฉบับ/)
@@ -94,7 +94,7 @@ test('the page says that the signed original prevails if the signer changed it, 
   t.notRegex(text + (await client.getJson(check)).text, /ตัดข้อสอง/)
 })
 
-test('no code is on a secret paper, on one rebuilt later, or where the office wants none', async (t) => {
+test('no QR code is printed on a secret document, on a document archived after the fact, or when the setting is off', async (t) => {
   const {deps, client, issue} = await archive(t)
   t.notRegex((await issue(`<p class="secrecy">ลับ</p>${letter}`)).text, /imprint/)
   t.notRegex((await issue(letter, {afterwards: 1})).text, /imprint/)
@@ -104,7 +104,7 @@ test('no code is on a secret paper, on one rebuilt later, or where the office wa
   t.is((await client.get(check)).status, 200)
 })
 
-test('a Word file is in the typeface of the office, and names the other as its alternative', async (t) => {
+test('a Word file uses the office’s font, with a different Sarabun font as its fallback', async (t) => {
   const {deps, client, issue} = await archive(t)
   const {print} = await issue(letter)
   async function named() {
@@ -121,7 +121,7 @@ test('a Word file is in the typeface of the office, and names the other as its a
   }
 })
 
-inLibreOffice(test)('the code moves no line of a Word file to another page', async (t) => {
+inLibreOffice(test)('the QR code does not change the page breaks of a Word file', async (t) => {
   const {client, issue} = await archive(t)
   const files = []
   for (const afterwards of [0, 1])

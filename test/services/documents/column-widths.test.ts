@@ -10,7 +10,7 @@ const table = fc.tuple(fc.integer({min: 1, max: 14}), fc.integer({min: 1, max: 6
   }),
 )
 
-test('property: columns fill the width of the paper, each with room of its own', (t) => {
+test('property: column widths add up to the available width, and each column gets a minimum width', (t) => {
   fc.assert(
     fc.property(table, fc.integer({min: 6000, max: 16000}), (measured, width) => {
       const widths = columnWidths(measured, width, 120, 160)
@@ -23,7 +23,7 @@ test('property: columns fill the width of the paper, each with room of its own',
   )
 })
 
-test('a number stays on one line, and what is left goes to who has much to say', (t) => {
+test('numeric columns are wide enough not to wrap, and the column with long text gets the remaining width', (t) => {
   const long = 'ตรวจสอบโครงการก่อสร้างเขื่อนป้องกันตลิ่งริมแม่น้ำโขงของสำนักงานโยธาธิการและผังเมืองจังหวัด'
   const columns = [
     ['ที่', '1'],
@@ -36,14 +36,14 @@ test('a number stays on one line, and what is left goes to who has much to say',
   t.true(subject > number + money)
 })
 
-test('where not every word finds room, the narrow columns keep theirs', (t) => {
+test('when the table is too narrow for every word, the narrow columns keep their required width', (t) => {
   const wide = Array.from({length: 9}, () => ['ผู้ตรวจสอบ', 'รัฐธรรมนูญ'])
   const [number = 0, ...others] = columnWidths({columns: [['ที่', '1'], ...wide], figures: [true]}, 6000, 120, 160)
   t.is(number, 1.5 * 120 + 160)
   t.true(others.every((each) => each > number))
 })
 
-test('a column of one word is no narrower beside a long text', (t) => {
+test('a one-word column stays wide enough for its word beside a column of long text', (t) => {
   const columns = [
     ['คะแนน', '4.0'],
     ['เรื่อง', 'ตรวจสอบ'.repeat(40)],

@@ -8,7 +8,7 @@ import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 
 onceOf(test)(
-  'a paper archived with line ends between its elements gets a new edition only for a new text',
+  'an archived document gets a new version when its text changes, but not when only line breaks between HTML elements differ',
   async (t) => {
     const deps = await testDeps(t, {modules: []})
     const {caller, accountId} = await person(deps)

@@ -30,7 +30,7 @@ async function draftNotice(t: ExecutionContext) {
   return {deps, client, admin: people.administrator.client, issue, mailForm, print: `${engagement}/notice/print`}
 }
 
-test('a draft is marked in print and in Word, and its clean copy and its archived copy are not', async (t) => {
+test('a draft has a draft mark in print and in Word, but its clean copy and its archived copy do not', async (t) => {
   const {client, print, issue} = await draftNotice(t)
   t.regex((await client.get(print)).text, /ฉบับสำหรับลงนาม.*\(ร่าง\)/s)
   t.regex(await documentOf(await bytesAt(client, `${print}?as=word`)), /\(ร่าง\)/)
@@ -39,7 +39,7 @@ test('a draft is marked in print and in Word, and its clean copy and its archive
   t.notRegex((await client.get(print)).text, /ฉบับสำหรับลงนาม|\(ร่าง\)/)
 })
 
-test('the administrator uploads an emblem, which an issued letter keeps when the office returns to the gap', async (t) => {
+test('the administrator can upload an emblem, and an issued letter keeps it after the office switches back to a blank space', async (t) => {
   const {client, admin, print, issue} = await draftNotice(t)
   const hasEmblem = async () => (await client.get(print)).text.includes('src="data:image/png')
   t.is((await client.upload(emblemPath, {}, picture(samples.png))).status, 403)
@@ -93,7 +93,7 @@ for (const [atIssue, later, number] of [
     t.regex(await documentOf(mail?.attachments[0]?.content ?? Buffer.of()), number)
   })
 
-withShell('a letter is mailed as a PDF where it can be converted, and otherwise as a Word file', async (t) => {
+withShell('a letter is emailed as a PDF if the converter works, and otherwise as a Word file', async (t) => {
   const {deps, client, issue, mailForm} = await draftNotice(t)
   await issue()
   const smtp = await withMail(t, deps)

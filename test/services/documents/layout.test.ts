@@ -31,7 +31,7 @@ const laidOut = (view: string, more = {}) =>
   renderSheet({render: renderPartials}, view, {...model, ...more}, stationery)
 const urgent = {document: {...document, urgency: 'most-urgent'}}
 
-test('letters and memoranda get emblem, urgency, telephone and a head date without the era', async (t) => {
+test('letters and memoranda get the emblem, the urgency mark, the telephone number and a header date without the era', async (t) => {
   for (const [view, millimetres] of [
     [letter, 30],
     [memo, 15],
@@ -49,7 +49,7 @@ test('letters and memoranda get emblem, urgency, telephone and a head date witho
   t.regex(write(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
 })
 
-test('a new layout is the same content, and another date, urgency or column is not', (t) => {
+test('a layout change counts as the same content, but a changed date, urgency or table column does not', (t) => {
   for (const view of [letter, memo]) {
     const earlier = renderPartials(view, {...model, ...emptyLayout})
     const archived = readSheet(earlier.replace('</article>', '<p class="paper-text"></p></article>'))
@@ -83,7 +83,7 @@ test('notes for the signer are printed in Thai, and on their own page after a le
   t.regex(await documentOf(await wordFile(archived, 'รายงาน')), /<w:sectPr.*ยังไม่ได้ตรวจสอบ/s)
 })
 
-test('the size of a JPEG is read from its frame', (t) => {
+test('the dimensions of a JPEG are read from its frame header', (t) => {
   const jpeg = Buffer.from('ffd8ffdb00040000ffc2000b080190016801011100', 'hex')
   t.deepEqual(measurePicture(jpeg), {type: 'jpg', width: 360, height: 400})
   t.is(measurePicture(jpeg.subarray(0, 12)), null)
@@ -106,7 +106,7 @@ test('a further letter restarts the page numbers in Word, and an annex continues
   t.is(await starts('<h2 class="slip-name">บัญชีแนบท้าย</h2>'), 1)
 })
 
-test('the last row of a table takes the row before it to a new page', async (t) => {
+test('the last row of a table is kept on the same page as the row before it', async (t) => {
   const xml = await wordXml(`<table><tbody>${'<tr><td>1</td></tr>'.repeat(3)}</tbody></table>`)
   t.deepEqual(
     xml.match(/<w:tr>.*?<\/w:tr>/g)?.map((row) => row.includes('<w:keepNext/>')),

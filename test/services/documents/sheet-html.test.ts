@@ -8,7 +8,7 @@ import {withSheet} from '#services/documents/sheet-html.ts'
 
 const page = (inside: string) => `<body><nav>1</nav><main class="sheet" id="content">${inside}</main><p>2</p></body>`
 
-test('a paper is read as it was written, and written as it was read', (t) => {
+test('a document’s HTML is unchanged after parsing and serialising', (t) => {
   const html = page(
     '<p class="paper-text">ก &amp; “ข” &lt;1&gt;<br><strong>2</strong></p>\n<img class="qr" src="data:x" alt="QR">',
   )
@@ -17,7 +17,7 @@ test('a paper is read as it was written, and written as it was read', (t) => {
   t.is(withSheet(html, main).replace('id="content" class="sheet"', 'class="sheet" id="content"'), html)
 })
 
-test('what is not of the closed set is refused by its name', (t) => {
+test('unsupported or malformed HTML is rejected with an error that names the offending markup', (t) => {
   const refused: [string, RegExp][] = [
     ['<form></form>', /<form>/],
     ['<p class="lead">ก</p>', /<p class="lead">/],
@@ -32,7 +32,7 @@ test('what is not of the closed set is refused by its name', (t) => {
   t.throws(() => readSheet('<p>ก</p>'), {message: /no whole <main>/})
 })
 
-test('property: any words a template escapes come back as they were typed', (t) => {
+test('property: any text that a template escapes is parsed back unchanged', (t) => {
   fc.assert(
     fc.property(fc.string({unit: 'binary', maxLength: 60}), (text) => {
       t.is(textOf(readSheet(page(`<p>${Handlebars.escapeExpression(text)}</p>`))), text)
@@ -40,7 +40,7 @@ test('property: any words a template escapes come back as they were typed', (t) 
   )
 })
 
-test('Thai digits stand in the words, not in an address, a code or what is marked to stand as it is', (t) => {
+test('digits are converted to Thai in text, but not in URLs, email addresses, codes or spans marked as-is', (t) => {
   const main = withThaiDigits(
     readSheet(
       page(

@@ -42,7 +42,7 @@ onBoth(test)('signed copies are listed by their dates, and can be corrected and 
   t.false(await isTaken('มห 902'))
 })
 
-test('a copy needs a number or a scan, a past date, and a document that has no archived text', async (t) => {
+test('recording a signed copy requires a number or a scan, a date that is not in the future, and a document type without archived text', async (t) => {
   const {client, form} = await signedReport(t)
   const valid = {letter: 'มห 900', signedOn: '4/1/2570'}
   t.is((await client.post(form, {...valid, letter: ''})).status, 422)
@@ -59,7 +59,7 @@ test('destroying a record deletes the scans of its signed copies', async (t) => 
   t.deepEqual(await scans(), [])
 })
 
-test('a remark in a follow-up report ends with its signed copy, and the unit’s wording stays', async (t) => {
+test('recording a signed copy of a follow-up report clears its one-off remark and keeps the unit’s default wording', async (t) => {
   const {chief, auditor, engagement} = await engagementOffice(t)
   for (const print of [`${engagement}/follow-up/print`, '/audit/findings/report?from=1/10/2569&to=15/1/2570']) {
     const editor = await editorLinkedFrom(chief, print)
@@ -73,7 +73,7 @@ test('a remark in a follow-up report ends with its signed copy, and the unit’s
   }
 })
 
-test('recording an older copy keeps the remark for the next report', async (t) => {
+test('recording an older signed copy keeps the remark that was drafted for the next report', async (t) => {
   const {chief, client, form, engagement} = await signedReport(t)
   const print = `${engagement}/follow-up/print`
   await reword(client, await editorLinkedFrom(chief, print), (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
@@ -91,7 +91,7 @@ test('a signed copy is listed with the period of the report that was printed', a
   t.regex(next.text, /1 ต\.ค\. 2569 – 31 ธ\.ค\. 2569: ต้นฉบับที่ลงนาม ที่ มห 900/)
 })
 
-test('a signed copy says that the signer changed it, and only authors read the changes', async (t) => {
+test('a signed copy shows that the signer changed the text, and only the document’s authors can read the changes', async (t) => {
   const {client, auditor, form, engagement} = await signedReport(t)
   const page = async (reader = client) => (await reader.get(`${engagement}/follow-up/print`)).text
   const copy = {letter: 'มห 900', signedOn: '4/1/2570'}

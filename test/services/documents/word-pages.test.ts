@@ -7,7 +7,7 @@ import {isBare, longPapers, numberedPaper, numbersIn} from '../../support/long-p
 
 const sheet = (inside: string) => readSheet(`<main class="sheet">${inside}</main>`)
 
-inLibreOffice(test)('no page of a Word file is blank or bears only a signature, and no number is broken', async (t) => {
+inLibreOffice(test)('no page of a Word file is blank or has only a signature, and no number is split across lines', async (t) => {
   t.timeout(240_000)
   const papers = longPapers([18, 20, 21])
   const numbered = [sheet(numberedPaper), withThaiDigits(sheet(numberedPaper))]
@@ -21,7 +21,7 @@ inLibreOffice(test)('no page of a Word file is blank or bears only a signature, 
     t.deepEqual(numbersIn(printed[at]?.join('\n') ?? ''), numbersIn(write(each).replace(/<[^>]*>/g, ' ')))
 })
 
-inLibreOffice(test)('a routing slip keeps its warnings and all its signatures on one page', async (t) => {
+inLibreOffice(test)('an approval slip keeps its warnings and all its signatures on one page', async (t) => {
   t.timeout(240_000)
   const step =
     '<section class="slip-step"><h3>post</h3><p>agreed</p><div class="sign-line"><p>(signer)</p></div></section>'
@@ -33,7 +33,7 @@ inLibreOffice(test)('a routing slip keeps its warnings and all its signatures on
 })
 
 inLibreOffice(test)(
-  'each letter counts its own pages and keeps its mark, and no total begins a page alone',
+  'each letter in a Word file has its own page numbers and keeps its secrecy mark, and no total row starts a page alone',
   async (t) => {
     t.timeout(240_000)
     const pageBreak = '<div class="page-break"></div>'

@@ -13,7 +13,7 @@ const all = (xml: string, pattern: RegExp) => [...xml.matchAll(pattern)].map(([,
 const order =
   '<header class="memo"><p class="memo-name">คำสั่งจังหวัด</p></header><ol><li>ให้ ก</li><li>ให้ ข</li></ol><p class="paper-text">สั่ง</p><ol><li>อีก</li></ol><ul><li>และ</li></ul><div class="page-break"></div><div class="sheet-wide"><h2 class="slip-name">บัญชีแนบท้าย</h2></div>'
 
-test('each list counts from one, in Thai digits where they are asked for', async (t) => {
+test('each numbered list starts at one, and uses Thai digits when they are requested', async (t) => {
   const lists = all(await written(order), /<w:numId w:val="(\d+)"\/>/g)
   t.is(lists.length, 4)
   t.is(lists[0], lists[1])
@@ -22,21 +22,21 @@ test('each list counts from one, in Thai digits where they are asked for', async
   t.regex(thai, /<w:numFmt w:val="thaiNumbers"\/>/)
 })
 
-test('an annex that lies on its side makes pages of its own, and a break begins another page', async (t) => {
+test('a landscape annex gets its own section, and a page break starts a new page', async (t) => {
   const xml = await written(order)
   t.deepEqual(all(xml, /<w:pgSz [^>]*w:orient="(\w+)"/g), ['portrait', 'landscape'])
   t.regex(xml, /<w:pageBreakBefore\/>/)
   t.is((await written(order.replace('<div class="page-break"></div>', ''))).includes('pageBreakBefore'), false)
 })
 
-test('the whole file speaks Thai, in 16 points', async (t) => {
+test('a Word file defaults to the Thai language and a 16-point Thai font', async (t) => {
   const styles = await partOf(await wordFile(sheet(order), 'คำสั่ง'), 'word/styles.xml')
   const defaults = /<w:docDefaults>.*<\/w:docDefaults>/s.exec(styles)?.[0] ?? ''
   for (const found of ['w:cs="TH SarabunPSK"', '<w:sz w:val="32"/>', '<w:szCs w:val="32"/>', 'w:bidi="th-TH"'])
     t.true(defaults.includes(found), found)
 })
 
-test('what cannot stand in its place is refused', async (t) => {
+test('converting invalidly nested elements or an external image to Word throws an error', async (t) => {
   for (const inside of [
     '<p><p>ก</p></p>',
     '<li>ก</li>',
@@ -47,7 +47,7 @@ test('what cannot stand in its place is refused', async (t) => {
     await t.throwsAsync(async () => wordFile(sheet(inside), 'ก'), {message: /paper holds|cannot hold|A fact/}, inside)
 })
 
-test('a character that Word cannot hold is left out', async (t) => {
+test('characters that are invalid in a Word file are removed or replaced', async (t) => {
   const xml = await written('<p>ก\u0000ข\u000b\ufffeค\ud800</p>')
   t.deepEqual(all(xml, /<w:t(?: [^>]*)?>([^<]*)</g), ['กขค\ufffd'])
 })

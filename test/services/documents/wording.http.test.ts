@@ -46,7 +46,7 @@ onBoth(test)('a draft is previewed, reworded and archived in that wording, and i
   t.is((await client.post(editor, {wording, version: '1'})).status, 409)
 })
 
-test('our wording applies to other drafts, refuses facts of its case, and can be reset to the shipped wording', async (t) => {
+test('the office’s default wording applies to other drafts, may not contain case-specific values, and can be reset to the built-in wording', async (t) => {
   const {client, chief, agency, editor, print} = await draftNotice(t)
   const title = 'ตรวจสอบกรณีร้องเรียน'
   const input = {title, agencyId: agency, kind: 'special', personDays: '10', specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'}
@@ -65,7 +65,7 @@ test('our wording applies to other drafts, refuses facts of its case, and can be
   t.true((await wordingAt(client, versions[1].href)).includes(added))
 })
 
-onBoth(test)('the scan is shown as the original with the changes of its signer, and can be corrected', async (t) => {
+onBoth(test)('an uploaded scan is shown as the signed original with the signer’s changes, and can be corrected', async (t) => {
   const {deps, client, people, id, print, issue} = await draftNotice(t)
   await issue('ตัดย่อหน้าสุดท้าย')
   t.regex((await client.get(print)).text, /เปิดต้นฉบับที่ลงนาม.*ผู้ลงนามได้แก้ไขถ้อยคำ[^<]*ตัดย่อหน้าสุดท้าย/s)
@@ -86,7 +86,7 @@ onBoth(test)('the scan is shown as the original with the changes of its signer, 
   t.notRegex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
 })
 
-test('destroying a record deletes its wording and its scan, and keeps our wording', async (t) => {
+test('destroying a record deletes its wording and its scan, and keeps the office’s default wording', async (t) => {
   const {deps, client, chief, id, editor, issue} = await draftNotice(t)
   await reword(client, editor, addSentence, {asDefault: 'on'})
   await issue()

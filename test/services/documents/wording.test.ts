@@ -15,7 +15,7 @@ const wording: Wording = {
   optional: {เหตุผล: ''},
 }
 
-test('a wording becomes paragraphs, headings and blocks, and an empty fact leaves no gap', (t) => {
+test('a wording template is filled into paragraphs, headings and blocks, and an empty placeholder leaves no gap', (t) => {
   t.deepEqual(shippedBody(wording).document, {
     opening: `ให้ นายหนึ่ง ทดสอบ ได้รับ ${withheld('pay', '32,000')} บาท`,
     blocks: [{kind: 'heading', text: 'บัญชี'}, row],
@@ -33,7 +33,7 @@ test('validation reports unknown, missing and misplaced placeholders and a lone 
   t.deepEqual(validateWording('{ชื่อ}{เงิน}\r\n {บัญชี}', wording), [])
 })
 
-test('every valid wording prints all required facts, and braces within a fact stay text', (t) => {
+test('every valid wording prints all required values, and braces within a value are not treated as placeholders', (t) => {
   const name = '$& {เงิน} {{this}}'
   const tricky = {...wording, required: {...wording.required, ชื่อ: name}}
   const noise = fc.array(fc.constantFrom('ก', ' ', '\n', '# ', '{เหตุผล}', '{', '}', '{บัญชี}'), {maxLength: 3})
@@ -51,12 +51,12 @@ test('every valid wording prints all required facts, and braces within a fact st
   t.true(valid > 50)
 })
 
-test('a withheld amount that is typed out is found only for a writer who may read it', (t) => {
+test('a confidential amount typed into a wording is detected only if the writer may read that amount', (t) => {
   const found = (mayRead: boolean) => typedWithheldValues('เป็นเงิน ๓๒๐๐๐ บาท', wording, () => mayRead, {})
   t.deepEqual([found(true), found(false)], [['32,000'], []])
 })
 
-test('a surname or a date of the case is found in a wording, and ordinary words are not', (t) => {
+test('a case-specific surname or date is detected in a wording, and ordinary words are not', (t) => {
   const found = (text: string) => typedCaseValues(text, wording, ['นายหนึ่ง ทดสอบ'], () => true)
   t.deepEqual(found('คุณทดสอบ เมื่อ ๑ ตุลาคม ๒๕๖๙'), ['1 ตุลาคม พ.ศ. 2569', 'ทดสอบ'])
   t.deepEqual(found(`เพื่อประโยชน์ของทางราชการ ${wording.shipped}`), [])
@@ -75,7 +75,7 @@ test('a document keeps the wording that it had when it was proposed or first iss
   t.like(chooseWording(all, {...wording, required: {...wording.required, ใหม่: 'ก'}}, {}), {isOutdated: true})
 })
 
-test('an amount that was typed before it was recorded as pay is withheld like the recorded amount', (t) => {
+test('an amount typed into the text is redacted if it equals a confidential pay amount, in any number format', (t) => {
   const text = withholdTypedAmounts('32,000 ๓๒๐๐๐.๐๐ 132,000 2570', wording)
   t.is(
     readBy(text, () => false),

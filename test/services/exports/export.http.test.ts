@@ -14,7 +14,7 @@ const job = 'personnel.export-officials'
 const list = '/lists'
 type Length = {rows: number; counted?: boolean; breakAt?: number}
 
-/** A list with this many rows, which administrators may export. */
+/** Builds a test module with a list of `length.rows` rows, which administrators may export. */
 function listOf(length: Length): Module {
   const sheetOf: SheetOf = async (_, {actor}, {query}) => {
     if (!hasRole(actor, 'administrator')) throw forbidden()
@@ -74,7 +74,7 @@ const eventsOf = async (deps: Deps) =>
     ({type, accountId}) => `${type} ${accountId}`,
   )
 
-test('a list of twenty thousand rows is sent at once; one row more, and it is offered as background work', async (t) => {
+test('a list of up to 20,000 rows is exported immediately, and a longer list is offered as a background job', async (t) => {
   for (const counted of [true, false]) {
     const length = {rows: mostDirect, counted}
     const {deps, asker, client} = await office(t, length)
@@ -95,7 +95,7 @@ test('a list of twenty thousand rows is sent at once; one row more, and it is of
   }
 })
 
-test('a long list is written in the background, for the one who asked alone, and the trail tells what he took', async (t) => {
+test('a long list is exported in the background, only the requester can download it, and the audit trail records the export', async (t) => {
   const {deps, asker, client, others, bytesOf} = await office(t, {rows: mostDirect + 1})
   const sent = {form: 'xlsx', list: 'q=ก', submission: newId()}
   const {location} = await client.post(`${list}/export`, sent)
@@ -123,7 +123,7 @@ test('a long list is written in the background, for the one who asked alone, and
   )
 })
 
-test('while it is written the page says how far it is', async (t) => {
+test('a background export reports its progress', async (t) => {
   const said: string[] = []
   const {deps, asker, client} = await office(t, {rows: 1000})
   const id = await planJob(deps.db, {
@@ -152,7 +152,7 @@ test('while it is written the page says how far it is', async (t) => {
   t.is((await client.getJson(`/jobs/${id}`)).json().percent, 100)
 })
 
-test('a file broken off half-way is nobody’s; the next attempt writes it anew and leaves nothing of the first', async (t) => {
+test('an interrupted export cannot be downloaded, and the retry writes a new file and deletes the partial file', async (t) => {
   const length: Length = {rows: 3000, breakAt: 2500}
   const {deps, client, bytesOf, asker} = await office(t, length)
   const {location} = await client.post(`${list}/export`, {form: 'csv', submission: newId()})
@@ -172,7 +172,7 @@ test('a file broken off half-way is nobody’s; the next attempt writes it anew 
   )
 })
 
-test('what one may take away is decided when the file is written, and again when it is fetched', async (t) => {
+test('the export permission is checked when the file is written, and again when it is downloaded', async (t) => {
   const {deps, asker, client} = await office(t, {rows: 10})
   const post = async () => (await client.post(`${list}/export`, {form: 'csv', submission: newId()})).location ?? ''
   const first = await post()
@@ -191,7 +191,7 @@ test('what one may take away is decided when the file is written, and again when
   t.is((await client.post(`${list}/export`, {form: 'csv'})).status, 403)
 })
 
-test('a file made in the background goes when its days are over, as many as the office sets', async (t) => {
+test('a background export is deleted after the number of days that the office has set', async (t) => {
   const {deps, asker, client} = await office(t, {rows: 10})
   await transact(deps, asker.caller, (tx) =>
     changeSetting(tx, 'exports.keptDays', {value: 2, from: null, to: null, reason: 'พื้นที่น้อย', version: 0}),
@@ -207,7 +207,7 @@ test('a file made in the background goes when its days are over, as many as the 
   t.deepEqual([await forget(1.9), await forget(2.1)], [200, 404])
 })
 
-test('a file is closed once a role with which it was written has ended, even if he may still export', async (t) => {
+test('an export cannot be downloaded once a role assignment used to create it has ended, even if the user may still export', async (t) => {
   const {deps, asker, client} = await office(t, {rows: 1})
   const job = await client.post(`${list}/export`, {form: 'csv', list: ''})
   await runJobs(deps)

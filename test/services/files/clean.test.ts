@@ -20,14 +20,14 @@ const telling = () => ({
   pdf: made.pdf(),
 })
 
-test('pictures, recordings and papers lose their maker and their name', async (t) => {
+test('cleaning removes the author metadata and the original file name from pictures, recordings and PDFs', async (t) => {
   const uploads = Object.entries(telling()).map(([kind, bytes]) => ({field: 'files', name: `${maker}.${kind}`, bytes}))
   for (const {bytes} of uploads) t.true(bytes.includes(maker))
   for (const {name, bytes, isClean} of await cleanUploads(uploads))
     t.deepEqual([isClean, bytes.includes(maker), /^ไฟล์-\d\.\w+$/.test(name)], [true, false, true], name)
 })
 
-test('what a file shows or plays stays, the right way up and at its place', async (t) => {
+test('cleaning preserves a file’s content, image orientation and byte offsets', async (t) => {
   const files = telling()
   const cleaned = async (kind: keyof typeof files) => (await cleanFile(kind, Buffer.from(files[kind]))).bytes
   t.deepEqual((await cleaned('jpg')).subarray(12), Buffer.concat([made.turned, made.drawn]))
@@ -40,7 +40,7 @@ test('what a file shows or plays stays, the right way up and at its place', asyn
   t.is((await cleaned('pdf')).indexOf('trailer'), files.pdf.indexOf('trailer'))
 })
 
-test('where something may be left, the file is not called clean', async (t) => {
+test('a file that may still contain identifying metadata is not reported as clean', async (t) => {
   const doubtful: [string, Buffer][] = [
     ['heic', Buffer.from('anything')],
     ['mov', made.m4a('meta')],
@@ -55,7 +55,7 @@ test('where something may be left, the file is not called clean', async (t) => {
   t.true((await cleanFile('pdf', made.pdf(made.packedObject('<</Type/Page>>')))).isClean)
 })
 
-test('a Word file loses its authors, also those of comments, changes and pictures', async (t) => {
+test('cleaning a Word file removes its authors, including those of comments, tracked changes and pictures', async (t) => {
   const word = (...children: ParagraphChild[]) =>
     Packer.toBuffer(
       new Document({
@@ -77,7 +77,7 @@ test('a Word file loses its authors, also those of comments, changes and picture
   t.false((await cleanFile('docx', linked)).isClean)
 })
 
-test('a workbook loses its author; one with comments is not clean, as they begin with a name', async (t) => {
+test('cleaning a workbook removes its author, but a workbook with comments is not reported as clean because comments begin with a name', async (t) => {
   const workbook = (cell: object) =>
     write(
       {SheetNames: ['a'], Sheets: {a: {'!ref': 'A1', A1: {t: 'n', v: 5000, ...cell}}}, Props: {Author: maker}},
@@ -89,7 +89,7 @@ test('a workbook loses its author; one with comments is not clean, as they begin
   t.false((await cleanFile('xlsx', workbook({c: [{a: maker, t: `${maker}: ดูช่องนี้`}]}))).isClean)
 })
 
-test('no damage to a file makes a fault', async (t) => {
+test('cleaning a corrupted or truncated file never throws', async (t) => {
   const kinds = Object.keys(telling()) as (keyof ReturnType<typeof telling>)[]
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...kinds), fc.nat(), fc.nat(255), fc.nat(), async (kind, at, byte, end) => {

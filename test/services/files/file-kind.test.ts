@@ -9,7 +9,7 @@ const reason = async (name: string, bytes: Uint8Array) => {
   return known.ok ? null : known.problem.key
 }
 
-test('a file is what it holds, not what it is called', async (t) => {
+test('a file’s type is detected from its content, not from its name', async (t) => {
   t.is(await reason('รายงาน.pdf', samples.exe), 'file.otherKind')
   t.is(await reason('รายงาน.txt', samples.exe), 'file.otherKind')
   t.is(await reason('ภาพ.txt', samples.png), 'file.misnamed')
@@ -21,7 +21,7 @@ test('a file is what it holds, not what it is called', async (t) => {
   t.is(await reason('อะไร.bin', Buffer.from([1, 2, 3, 0, 0, 0])), 'file.unknownKind')
 })
 
-test('the kinds an office works with are kept under the name they came with', async (t) => {
+test('common office file types are accepted and keep their uploaded names', async (t) => {
   const kept = async (name: string, bytes: Uint8Array) => {
     const known = await detectFileKind(name, bytes)
     return known.ok && {name: known.name, mediaType: known.mediaType}
@@ -37,7 +37,7 @@ test('the kinds an office works with are kept under the name they came with', as
   t.is((await kept('บัญชี.xlsx', samples.xlsx)) && 'kept', 'kept')
 })
 
-test('accepted content under another ending gets its own', async (t) => {
+test('an accepted file with the wrong extension gets the extension of its real type', async (t) => {
   const heic = Buffer.concat([Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1'), Buffer.alloc(32)])
   const names: [string, Uint8Array, string][] = [
     ['IMG_0001.JPG', heic, 'IMG_0001.heic'],
@@ -51,7 +51,7 @@ test('accepted content under another ending gets its own', async (t) => {
   for (const [name, bytes, stored] of names) t.like(await detectFileKind(name, bytes), {ok: true, name: stored})
 })
 
-test('where only some kinds fit, another that is kept elsewhere is refused', async (t) => {
+test('a normally accepted file type is rejected where only other types are allowed', async (t) => {
   const known = await detectFileKind('ภาพ.png', samples.png, ['pdf'])
   t.deepEqual(known, {
     ok: false,
@@ -59,7 +59,7 @@ test('where only some kinds fit, another that is kept elsewhere is refused', asy
   })
 })
 
-test('whatever name is sent, the one kept is short, without path, and hides nothing', (t) => {
+test('any uploaded file name is shortened and stripped of paths and invisible characters', (t) => {
   t.is(tidyName('C:\\งาน\\รายงาน.pdf'), 'รายงาน.pdf')
   t.is(tidyName('../../etc/passwd'), 'passwd')
   t.is(tidyName('รายงาน\u202Efdp.exe'), 'รายงานfdp.exe')
@@ -75,7 +75,7 @@ test('whatever name is sent, the one kept is short, without path, and hides noth
   )
 })
 
-test('random bytes are a kind that is kept or refused with a reason', async (t) => {
+test('random bytes are either accepted as a known file type or rejected with a reason', async (t) => {
   await fc.assert(
     fc.asyncProperty(
       fc.uint8Array({maxLength: 400}),
@@ -90,7 +90,7 @@ test('random bytes are a kind that is kept or refused with a reason', async (t) 
   )
 })
 
-test('a picture cut short is a picture still, and this page is text', async (t) => {
+test('a truncated picture is still accepted as a picture, and source code is accepted as text', async (t) => {
   t.is(await reason('ภาพ.png', samples.png.subarray(0, 40)), null)
   t.is(await reason('file-kind.test.txt', readFileSync(import.meta.filename)), null)
 })

@@ -10,7 +10,7 @@ import {person} from '../../support/people.ts'
 const evidence = '/audit/quality/standards/7.2/evidence/new'
 const textOf = (html: string) => /<p [^>]*id="f-files-limit">(.*?)<\/p>/.exec(html)?.[1]?.replace(/<[^>]*>/g, '')
 
-test('a field for attachments says the limit that the office has set, before anything is chosen', async (t) => {
+test('an attachment field shows the office’s size limit before a file is chosen', async (t) => {
   const {deps, chief} = await auditOffice(t)
   const page = (await chief.client.get(evidence)).text
   t.is(textOf(page), 'ไฟล์ละไม่เกิน 25 MB ครั้งละไม่เกิน 20 ไฟล์')
@@ -20,7 +20,7 @@ test('a field for attachments says the limit that the office has set, before any
   t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'Up to 10 MB per file and 20 files at a time')
 })
 
-quick(test)('there is one field for files, so that none is without its limit', (t) => {
+quick(test)('only the shared partial contains a file input, so every file input shows its limit', (t) => {
   const views = [...readViews(viewsFolder)].filter(([, source]) => source.includes('type="file"'))
   t.deepEqual(
     views.map(([name]) => name),
@@ -28,7 +28,7 @@ quick(test)('there is one field for files, so that none is without its limit', (
   )
 })
 
-onceOf(test)('without scripts, what was typed comes back with the refusal of a file of any size', async (t) => {
+onceOf(test)('without JavaScript, a form rejected for too large or too many files keeps the entered text', async (t) => {
   const {deps, chief} = await auditOffice(t)
   const sent = async (files: Blob[]) => {
     const body = new FormData()

@@ -21,7 +21,7 @@ async function whole(deps: Deps, id: string): Promise<Buffer> {
   return Buffer.concat(pieces)
 }
 
-test('a file comes back as it was stored, over many chunks, encrypted or not', async (t) => {
+test('a file of several chunks is read back unchanged, with or without encryption', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const bytes = Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(700_000)])
@@ -44,7 +44,7 @@ test('a file that is sent again is not stored twice, encrypted or not', async (t
   }
 })
 
-test('of an encrypted file neither content nor name stands readable anywhere', async (t) => {
+test('neither the content nor the name of an encrypted file is stored in plain text', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const id = await store(deps, caller, {name: 'ลับมาก.txt', bytes: Buffer.from('ความลับ'), sealWith: deps.keys})
@@ -56,7 +56,7 @@ test('of an encrypted file neither content nor name stands readable anywhere', a
   await t.throwsAsync(whole(others, id), undefined, 'another key does not open it')
 })
 
-test('a file that was changed or cut short in the database never arrives whole', async (t) => {
+test('reading a file fails if a chunk was altered or deleted in the database', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const bytes = Buffer.concat([Buffer.from('%PDF-1.7\n'), Buffer.alloc(300_000)])
@@ -73,7 +73,7 @@ test('a file that was changed or cut short in the database never arrives whole',
   await t.throwsAsync(whole(deps, cut), {message: /lacks chunk 1/})
 })
 
-test('a file larger than the office allows is refused, and what it allows can be settled', async (t) => {
+test('a file above the size limit is rejected, and the office can change the limit', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const problem = async (megabytes: number) =>
@@ -93,7 +93,7 @@ test('a file larger than the office allows is refused, and what it allows can be
   t.like(await problem(2), {message: {values: {megabytes: 1, size: 2}}})
 })
 
-test('a program dressed up as a report is refused, and nothing of it is kept', async (t) => {
+test('an executable named as a PDF is rejected and not stored', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const refusal = (await t.throwsAsync(store(deps, caller, {bytes: samples.exe, field: 'evidence'}))) as Refusal
@@ -101,7 +101,7 @@ test('a program dressed up as a report is refused, and nothing of it is kept', a
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 0)
 })
 
-test('attaching and removing stand in the history of the record', async (t) => {
+test('attaching and removing a file appear in the record’s history', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const id = await store(deps, caller)
@@ -115,7 +115,7 @@ test('attaching and removing stand in the history of the record', async (t) => {
   t.is((await deps.db.selectFrom('fileChunk').select('fileId').execute()).length, 0)
 })
 
-test('files whose time is over are deleted in the night, with a record; the others stay', async (t) => {
+test('the nightly job deletes only expired files, and records each deletion in the audit trail', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const ago = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString()
@@ -135,7 +135,7 @@ test('files whose time is over are deleted in the night, with a record; the othe
   t.not(expired, kept)
 })
 
-test('an owner who knows his files has his own limit and kind for them', async (t) => {
+test('a caller that supplies the media type bypasses the size limit and the file type check', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const bytes = text(26)

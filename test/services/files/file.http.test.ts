@@ -5,7 +5,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 import {samples} from '../../support/services/files.ts'
 
-/** Jobs stand in for records. Each may be read by one account. */
+/** A test module that uses accounts as stand-in records. Each record may be read only by the account with its id. */
 const papers = (confidential: boolean): Module => ({
   name: 'papers',
   abilities: ({actor, allow}) => allow('read', 'Paper', {id: actor.accountId}),
@@ -32,7 +32,7 @@ const store = (deps: Deps, {caller, accountId}: TestPerson, more: Partial<NewFil
     storeFile(tx, {name: 'รายงานผล.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: accountId, ...more}),
   )
 
-test('who may read the record gets the file, as a download nothing in it can act from', async (t) => {
+test('a user who may read the record gets its file as a sandboxed download', async (t) => {
   const {deps, client, owner} = await open(t)
   const id = await store(deps, owner)
   const answer = await client.as(owner.cookie).get(`/files/${id}`)
@@ -47,7 +47,7 @@ test('who may read the record gets the file, as a download nothing in it can act
   t.true(header('content-disposition')?.includes(`filename*=UTF-8''${encodeURIComponent('รายงานผล.pdf')}`))
 })
 
-test('who may not read the record finds no file, as one that never was', async (t) => {
+test('a user who may not read the record gets the same 404 as for a nonexistent file', async (t) => {
   const {deps, client, owner, other} = await open(t)
   const id = await store(deps, owner)
   const orphan = await store(deps, owner, {subject: 'Nothing'})
@@ -58,7 +58,7 @@ test('who may not read the record finds no file, as one that never was', async (
   t.is((await client.getJson(`/files/${id}`)).status, 401)
 })
 
-test('only pictures are shown in the window, and only when asked for', async (t) => {
+test('only pictures are served inline, and only on request', async (t) => {
   const {deps, client, owner} = await open(t)
   const picture = await store(deps, owner, {name: 'ภาพ.png', bytes: samples.png})
   const paper = await store(deps, owner)
@@ -72,13 +72,13 @@ test('only pictures are shown in the window, and only when asked for', async (t)
 const downloads = async (deps: Deps, {accountId}: TestPerson) =>
   (await historyOf(deps.db, 'Paper', accountId)).filter(({type}) => type === 'files.file.downloaded')
 
-test('whoever downloads a file of a confidential record stands in the trail', async (t) => {
+test('downloading a file of a confidential record is recorded in the audit trail', async (t) => {
   const {deps, client, owner} = await open(t, true)
   await client.as(owner.cookie).get(`/files/${await store(deps, owner)}`)
   t.is((await downloads(deps, owner))[0]?.accountId, owner.accountId)
 })
 
-test('of other records only the download of an encrypted file stands in the trail', async (t) => {
+test('for a non-confidential record, only downloads of encrypted files are recorded in the audit trail', async (t) => {
   const {deps, client, owner} = await open(t)
   await client.as(owner.cookie).get(`/files/${await store(deps, owner)}`)
   t.is((await downloads(deps, owner)).length, 0)

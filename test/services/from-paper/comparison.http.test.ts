@@ -12,7 +12,7 @@ import {fourAccounts} from '../../support/services/four-accounts.ts'
 const today = '25/1/2570'
 const confirm = {outcome: 'confirmed'}
 
-/** HR has typed an exception for a breach in its own records. */
+/** Sets up an office where HR has recorded, from paper, a rule exception for a breach in HR's own records. */
 async function withException(t: ExecutionContext) {
   const office = await fourAccounts(t)
   const {deps, hr, clerk, governor} = office
@@ -38,7 +38,7 @@ async function withException(t: ExecutionContext) {
   return {...office, result, record, sent, path: sent.location ?? '', isExcepted}
 }
 
-test('an exception from paper counts only once a second person has compared its scan', async (t) => {
+test('a rule exception recorded from paper takes effect only once a second person has verified its scan', async (t) => {
   const {hr, auditor, admin, secretary, result, sent, path, isExcepted} = await withException(t)
   t.true(awaitsComparison(sent))
   t.false(await isExcepted())
@@ -62,7 +62,7 @@ test('an exception from paper counts only once a second person has compared its 
   t.is((await auditor.client.post(path, confirm)).status, 409)
 })
 
-test('neither the head of the typist’s unit nor the person concerned is a second person', async (t) => {
+test('an entry from paper cannot be verified by the head of the recorder’s unit or by the person concerned', async (t) => {
   const {hr, auditor, clerk, account, official, record, isExcepted} = await withException(t)
   const sent = await record(await account('hr-officer', await official('อุทัย รับเรื่อง')))
   t.is((await hr.client.post(sent.location ?? '', confirm)).status, 403)
@@ -71,7 +71,7 @@ test('neither the head of the typist’s unit nor the person concerned is a seco
   t.true(await isExcepted())
 })
 
-test('a rejected or withdrawn entry never counts, and the rejection stands on the governor’s monthly sheet', async (t) => {
+test('a rejected or withdrawn entry from paper never takes effect, and is listed in the governor’s monthly report', async (t) => {
   const {hr, auditor, account, clerk, path, record, isExcepted} = await withException(t)
   t.is((await auditor.client.post(path, {outcome: 'rejected'})).status, 422)
   t.is((await auditor.client.post(path, {outcome: 'rejected', reason: 'ไฟล์ว่างเปล่า'})).status, 303)
@@ -93,7 +93,7 @@ test('a rejected or withdrawn entry never counts, and the rejection stands on th
   )
 })
 
-test('an entry does not take effect while its typist lacks the role', async (t) => {
+test('an entry from paper cannot be confirmed while the role of the user who recorded it is revoked', async (t) => {
   const {deps, hr, auditor, sent, path, isExcepted} = await withException(t)
   const revoke = (revokedAt: string | null) =>
     deps.db.updateTable('roleGrant').set({revokedAt}).where('accountId', '=', hr.accountId).execute()
@@ -115,7 +115,7 @@ async function withPlan(t: ExecutionContext) {
   return {...office, plan, addItem, approve}
 }
 
-test('the chief auditor records the first approval of a plan alone, but no change of it', async (t) => {
+test('the chief auditor can record a plan’s first approval alone, but a re-approval or amendment needs a second person', async (t) => {
   const {hr, auditor, governor, plan, addItem, approve} = await withPlan(t)
   t.like((await read(auditor, `${plan}/from-paper`)).form.fields.signer, {value: governor.name})
   t.is((await approve({doneOn: '25/9/2569'})).location, plan)
@@ -135,7 +135,7 @@ test('the chief auditor records the first approval of a plan alone, but no chang
   t.is((await marksOf(auditor.client, plan)).length, 2)
 })
 
-test('a name outside the register is marked and told; a signature of today is listed for auditors and signer', async (t) => {
+test('a signer who is not in the personnel register is flagged with an alert, and a same-day signature is listed for the auditors and the signer', async (t) => {
   const {hr, auditor, governor, account, plan, approve} = await withPlan(t)
   t.is((await approve({signer: 'นายอดีต ผู้ว่าเก่า'})).location, plan)
   t.like(await marksOf(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])
@@ -166,7 +166,7 @@ test('a name outside the register is marked and told; a signature of today is li
   t.is((await auditor.client.get('/recorded-later/print?month=2027-13')).status, 404)
 })
 
-test('a plan that replaces a deleted, once approved plan waits too', async (t) => {
+test('the approval of a plan that replaces a deleted, previously approved plan needs a second person', async (t) => {
   const {auditor, governor, treasury, plan, approve} = await withPlan(t)
   await approve()
   for (const path of [(await marksOf(auditor.client, plan))[0]?.withdraw ?? '', `${plan}/removal`])
@@ -176,7 +176,7 @@ test('a plan that replaces a deleted, once approved plan waits too', async (t) =
   t.true(awaitsComparison(await fill(auditor.client, `${again}/from-paper`, {doneOn: today, signer: governor.name})))
 })
 
-test('the memorandum names the late plan whose rule the chief auditor would end, and HR compares it', async (t) => {
+test('when the chief auditor proposes ending a rule that the audit plan breaches, the memorandum names that plan and HR verifies the signature', async (t) => {
   const {deps, hr, auditor, governor, approve} = await withPlan(t)
   await approve()
   await checkAll(deps)
@@ -195,7 +195,7 @@ test('the memorandum names the late plan whose rule the chief auditor would end,
   await compared(hr.client, sent)
 })
 
-test('a governor’s successor ends his power, though his leaving is not entered', async (t) => {
+test('a governor is rejected as signer for dates after a successor took office, even if no departure is recorded', async (t) => {
   const {official, home, approve} = await withPlan(t)
   await official('ใหม่ มาแทน', home, {positionTitle: 'ผู้ว่าราชการจังหวัด', positionSince: '2026-10-01'})
   t.deepEqual([(await approve()).status, (await approve({doneOn: '30/9/2569'})).status], [422, 303])

@@ -9,7 +9,9 @@ const listOf = async (reader: Client, query = ''): Promise<Item[]> =>
   (await reader.getJson(`/recorded-later${query}`)).json().items
 const gapsFor = async (reader: Client, query = '') => (await listOf(reader, query)).map(({cells}) => cells[2]?.text)
 
-/** On 15 January, HR enters papers of the 4th, the 13th and the 15th in a register: an ordinary form with a day. */
+/**
+ * Sets up an office where, on 15 January, HR uses an ordinary form to register documents dated 4, 13 and 15 January.
+ */
 async function backDated(t: ExecutionContext) {
   const office = await newOffice(t)
   const {id} = (await office.addUnits()).named('จังหวัดยโสธร')
@@ -19,7 +21,7 @@ async function backDated(t: ExecutionContext) {
   return {...office, id, hr, register, auditor: await office.as('auditor', id)}
 }
 
-test('a past day in an ordinary form is listed with its gap, and named for those who may read its record', async (t) => {
+test('a backdated entry from an ordinary form is listed with its delay in days, and linked only for users who may read the record', async (t) => {
   const {as, id, auditor, register} = await backDated(t)
   t.deepEqual(await gapsFor(auditor), ['2', '11'])
   t.deepEqual(await gapsFor(auditor, '?over=7'), ['11'])
@@ -27,7 +29,7 @@ test('a past day in an ordinary form is listed with its gap, and named for those
   t.like((await listOf(await as('head-of-office', id)))[0], {href: register, under: 'ออกเลข'})
 })
 
-test('a day that is moved back is listed, and one that a correction leaves alone is not listed again', async (t) => {
+test('a correction is listed as a late entry if it moves the date back, but not if it keeps the date', async (t) => {
   const {hr, auditor, register} = await backDated(t)
   const fields = {label: 'เช่าเรือ', reason: 'พิมพ์ผิด', version: '1'}
   t.is((await hr.post(`${register}/entries/1`, {...fields, takenOn: '4/1/2570'})).status, 303)
@@ -35,7 +37,7 @@ test('a day that is moved back is listed, and one that a correction leaves alone
   t.deepEqual(await gapsFor(auditor), ['5', '2', '11'])
 })
 
-test('the auditor of another province sees none of it', async (t) => {
+test('an auditor of another province sees none of the late entries', async (t) => {
   const {deps, as, id} = await backDated(t)
   const own = await deps.db.selectFrom('unit').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const other = newId()
@@ -46,7 +48,7 @@ test('the auditor of another province sees none of it', async (t) => {
   t.deepEqual(await listOf(await as('auditor', other)), [])
 })
 
-test('secret records leave no row and no short page for a governor who may not read them', async (t) => {
+test('late entries of secret records neither appear nor affect pagination for a governor who may not read them', async (t) => {
   const {deps, as, id} = await backDated(t)
   const governor = await as('governor', id)
   const entry = await deps.db.selectFrom('paperRecord').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
@@ -56,7 +58,7 @@ test('secret records leave no row and no short page for a governor who may not r
   t.deepEqual(await gapsFor(governor, '?from=1'), ['11'])
 })
 
-test('a matter that is kept from the governor does not stand out in his list, and the auditor still sees its gap', async (t) => {
+test('the late entry of a matter hidden from the governor is omitted from the governor’s list, but the auditor still sees its delay', async (t) => {
   const {deps, as, id, auditor} = await backDated(t)
   await deps.db.updateTable('paperRecord').set({subject: 'Matter'}).execute()
   t.deepEqual(await gapsFor(await as('governor', id)), [])

@@ -3,7 +3,7 @@ import {read, send} from '../../support/audit/audit-plans.ts'
 import {fourAccounts} from '../../support/services/four-accounts.ts'
 import {draftPlan, record, seatedCommittee} from '../../support/services/paper-acts.ts'
 
-test('a slip bears the name of a governor without an account, and guesses none among two deputies', async (t) => {
+test('an approval slip prints the name of a governor who has no account, and leaves the deputy’s name blank if there are two deputies', async (t) => {
   const office = await fourAccounts(t)
   const {auditor, governor, deputy, official, home} = office
   const plan = await draftPlan(t, office)
@@ -49,7 +49,7 @@ test('an invitation bears the name of the secretary, and a resolution’s letter
   }
 })
 
-test('a signer is known by the name that he had before', async (t) => {
+test('a signer is matched to the personnel register by a former name', async (t) => {
   const office = await fourAccounts(t)
   const {db} = office.deps
   const committeeId = await seatedCommittee(t, office)

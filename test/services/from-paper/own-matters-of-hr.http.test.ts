@@ -23,7 +23,7 @@ test('an unknown signer raises an alert on the province’s order, and none on a
   t.true((await client.get(own)).text.includes(translator('th')('paperRecord.signer.unverified')))
 })
 
-test('nobody signs the order that pays him: on a department’s paper, by pen or on screen', async (t) => {
+test('an official cannot sign an order about their own pay, whether it is a department’s order, signed on paper or signed on screen', async (t) => {
   const {deps, order, client, clerk, governor, pen, account} = await hrPapers(t)
   const answer = await client.post(`${await order({signedByName: clerk.name})}/enforcement`, {version: '1'})
   t.is(answer.status, 422)
@@ -34,7 +34,7 @@ test('nobody signs the order that pays him: on a department’s paper, by pen or
   t.is((await onScreen.post(`/decisions/${id}/signature`, {outcome: 'approve', version: '1'})).status, 403)
 })
 
-test('the governor signs the order that gives him a further duty', async (t) => {
+test('the governor may sign an order that assigns the governor an additional duty', async (t) => {
   const {post, pen, governor, treasury} = await hrPapers(t)
   const path = await post('/personnel/orders', {kind: 'act-for', subject: 'รักษาราชการแทน', effectiveOn: '1/2/2570'})
   const duty = {toUnitId: treasury, office: 'unit-head', position: 'ผู้ว่าราชการจังหวัด', untilOn: '5/2/2570'}
@@ -42,7 +42,7 @@ test('the governor signs the order that gives him a further duty', async (t) => 
   t.is((await pen(path, 'approve')).status, 303)
 })
 
-test('an order that pays the typist waits for a second person, and cannot be changed behind his back', async (t) => {
+test('an order about the recorder’s own pay needs a second person, and cannot be changed without that person’s verification', async (t) => {
   const {deps, order, nobody, provinceId, clerk, auditor, send} = await hrPapers(t)
   const client = nobody.as((await person(deps, {roles: ['hr-officer'], unitId: provinceId, name: clerk.name})).cookie)
   const path = await order()
@@ -61,7 +61,7 @@ test('an order that pays the typist waits for a second person, and cannot be cha
   t.is((await client.post(correction, typed)).status, 422)
 })
 
-test('the second person sees the unit and the last day of the typist’s own secondment', async (t) => {
+test('the person who verifies the recorder’s own secondment sees its unit and end date', async (t) => {
   const {post, pen, hr, auditor, treasury} = await hrPapers(t, {untied: true})
   const path = await post('/personnel/orders', {kind: 'second', subject: 'ให้ช่วยราชการ', effectiveOn: '1/2/2570'})
   await post(`${path}/lines`, {officialId: hr.officialId, toUnitId: treasury, untilOn: '31/3/2570'})
@@ -70,7 +70,7 @@ test('the second person sees the unit and the last day of the typist’s own sec
   t.regex(JSON.stringify(claims), /สำนักงานคลังจังหวัดมุกดาหาร, ถึง 31 มี\.ค\. 2570/)
 })
 
-test('the typist’s own leave and agreement wait for a second person', async (t) => {
+test('a user’s own leave or agreement recorded from paper needs verification by a second person', async (t) => {
   const {deps, leave, agreement, send, hr, home, auditor} = await hrPapers(t, {untied: true})
   await compared(auditor.client, await leave({}, hr))
   const {id} = await deps.db.selectFrom('officialLeave').select('id').executeTakeFirstOrThrow()
@@ -79,7 +79,10 @@ test('the typist’s own leave and agreement wait for a second person', async (t
   await compared(auditor.client, await send(`${path}/from-paper`, {doneOn: '15/10/2569'}))
 })
 
-/** The chief auditor has compared the scores, and HR's proposal for a round that lists them both is ready. */
+/**
+ * Sets up a salary round that includes the head of HR and the chief auditor. The chief auditor has verified the scores,
+ * and HR's proposal is ready.
+ */
 async function withRound(t: ExecutionContext) {
   const office = await hrPapers(t, {untied: true})
   const {deps, client, scores, send, page, pen, hr, auditor, governor} = office
@@ -125,7 +128,7 @@ async function withRound(t: ExecutionContext) {
   return {...office, round, save, signOrder}
 }
 
-test('a round in which the typist’s increase follows her pool’s table counts at once, with one alert', async (t) => {
+test('a salary round in which the recorder’s own increase follows the pool’s table needs no verification, and raises one alert', async (t) => {
   const {deps, client, auditor, governor, round, save, signOrder} = await withRound(t)
 
   const {href, signed} = await signOrder()
@@ -138,7 +141,7 @@ test('a round in which the typist’s increase follows her pool’s table counts
     t.true((await client.get(paper)).text.includes(`(${governor.name})`), paper)
 })
 
-test('a round that gives the typist a percentage of her own waits, and the chief auditor opens its scan', async (t) => {
+test('a salary round that gives the recorder an individual percentage awaits verification, and the chief auditor can open its scan', async (t) => {
   const {deps, hr, auditor, signOrder} = await withRound(t)
   await deps.db.updateTable('salaryLine').set({ownPercent: 100}).where('officialId', '=', hr.officialId).execute()
 
@@ -151,7 +154,7 @@ test('a round that gives the typist a percentage of her own waits, and the chief
   await compared(auditor.client, signed)
 })
 
-test('a governor is not verified for a day before he took up the post', async (t) => {
+test('a governor’s signature dated before the governor took office raises an unverified-signer alert', async (t) => {
   const {deps, round, announce, governor, auditor, client} = await hrPapers(t)
   await deps.db.updateTable('officialPosting').set({positionSince: '2026-10-01'}).execute()
   const path = await round()
@@ -160,7 +163,7 @@ test('a governor is not verified for a day before he took up the post', async (t
   t.true((await client.get(`${path}/print`)).text.includes(`(${governor.name})`))
 })
 
-test('a head of HR without a colleague enters her own score, which counts once it is compared', async (t) => {
+test('a head of HR without a colleague can enter their own score, which takes effect once a second person verifies it', async (t) => {
   const {deps, send, page, hr, auditor} = await hrPapers(t)
   await send(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
   await send(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
@@ -175,7 +178,7 @@ test('a head of HR without a colleague enters her own score, which counts once i
   t.like(await deps.db.selectFrom('paperRecord').selectAll().execute(), [{recordedOn: '2027-01-25'}])
 })
 
-test('whoever got leave from an unverified signer does not acknowledge that', async (t) => {
+test('an unverified-signer alert about leave cannot be acknowledged by the person who took or recorded the leave', async (t) => {
   const {leave, hr, auditor} = await hrPapers(t)
   await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'}, auditor)
   t.like(await openAlerts(auditor.client), [{id: null}])

@@ -12,7 +12,10 @@ import {alertTexts} from '../../support/services/alerts.ts'
 
 type Who = 'governor' | 'treasurer' | 'clerk'
 
-/** `able` is left out for a signer beyond the province, `concerned` where the paper is about nobody else. */
+/**
+ * A test case for one HR action recorded from paper. `able` is an authorised signer, omitted if the signer is outside
+ * the province. `concerned` is the person whom the document is about, if any.
+ */
 type Row = {
   act: string
   field: string
@@ -184,10 +187,10 @@ const rows: Record<string, Row> = {
   },
 }
 
-/** Their forms take no name: the record says who its superior is. */
+/** Actions whose forms have no signer field, because the record already names the superior. */
 const withoutSigner = ['appraisal-reviewed', 'individual-plan-signed', 'own-increase-answered']
 
-quick(test)('every act of HR from paper is in the table, or takes no signer', async (t) => {
+quick(test)('every HR action recorded from paper has a signer test case, or has no signer field', async (t) => {
   const ofHr = (await testDeps(t)).modules.filter(({name}) =>
     ['personnel', 'performance', 'salary', 'development'].includes(name),
   )
@@ -197,7 +200,7 @@ quick(test)('every act of HR from paper is in the table, or takes no signer', as
 })
 
 for (const [title, {act, field, able, concerned, open}] of Object.entries(rows))
-  test(`${title}: neither the typist, the person concerned nor an official without the power signs`, async (t) => {
+  test(`${title}: the recorder, the person concerned and an official without authority are each rejected as signer`, async (t) => {
     const office = await hrPapers(t)
     const sign = await open(office)
     const refusal = async ({name}: {name: string}) => errorAt(await sign(name), field)

@@ -186,10 +186,13 @@ const withoutSigner = [
   'risks-assessed',
 ]
 
-/** HR's acts have a table of their own, and a signature on a route is tested with the approvals. */
+/**
+ * Modules whose signers are tested elsewhere: HR's actions in signers-of-hr.http.test.ts, and signatures on an approval
+ * route in the approval tests.
+ */
 const elsewhere = ['personnel', 'performance', 'salary', 'development', 'decision']
 
-quick(test)('every act from paper is in the table, or has no signer', async (t) => {
+quick(test)('every action recorded from paper has a signer test case, or has no signer', async (t) => {
   const modules = (await testDeps(t)).modules.filter(({name}) => !elsewhere.includes(name))
   const declared = modules.flatMap(({paperActs = {}}) => Object.keys(paperActs))
   t.deepEqual(declared.sort(), [...new Set(rows.map(({act}) => act)), ...withoutSigner].sort())

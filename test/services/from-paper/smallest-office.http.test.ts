@@ -1,4 +1,5 @@
-// Every kind of act that can demand a comparison is typed and finished in the office with four accounts.
+// Checks that an office with only four accounts can record and complete every action that may need verification by a
+// second person.
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
@@ -22,13 +23,19 @@ import {auditUnderWay, controlYear, earlierFinding, record, today} from '../../s
 
 type Staff = 'admin' | 'hr' | 'auditor' | 'secretary'
 
-/** `kind`: a kind of approval or an act from paper. `second`: the one account that is asked. */
+/**
+ * A test case. `kind` is an approval type or an action recorded from paper. `second` is the only account that is asked
+ * to verify it.
+ */
 type Row = {kind: string; about?: string; second: Staff; type(t: ExecutionContext, office: HrPapers): Promise<Answer>}
 
 const reason = 'พิมพ์ผิด'
 const signedBy = ({governor}: HrPapers) => ({doneOn: today, signer: governor.name})
 
-/** Records the governor's signature on the request that waits, after the Chief's opinion if its route has one. */
+/**
+ * Records the governor's signature on the pending request, after the opinion of the Chief of the Provincial Office if
+ * the route has that step.
+ */
 async function signOpenRequest({deps, governor, chief}: HrPapers, {client}: {client: Client}, outcome = 'approve') {
   const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
   const path = `/decisions/${id}/paper`
@@ -101,7 +108,7 @@ const exceptions = (
   }),
 )
 
-/** Records the signature on an order that raises the pay of HR, and perhaps of another. */
+/** Records the signature on an order that raises the pay of the head of HR, and of `other` if given. */
 async function ownOrder(
   {deps, order, post, pen, hr}: HrPapers,
   columns: {secret: number},
@@ -123,7 +130,7 @@ const rows: Row[] = [
     async type(t, office) {
       const engagement = await reportedAudit(t, office)
       const report = `${engagement}/report`
-      // a report from paper cannot be amended, so this one stands for a report that was written and decided in Mukda
+      // A report recorded from paper cannot be amended, so simulate a report that was written and decided in Mukda.
       const {deps, auditor} = office
       const {id: engagementId, unitId} = await deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
       const recorded = {recordedAt: deps.clock.now(), recordedByName: auditor.name, version: 1}
@@ -162,7 +169,7 @@ const rows: Row[] = [
     kind: 'risk-plan',
     second: 'auditor',
     async type(t, office) {
-      // this office gives the role for internal control to its committee secretary
+      // This office gives the internal control role to its committee secretary.
       const {deps, secretary: typist, provinceId} = office
       await endRoles(deps, typist.accountId, {roles: ['committee-secretary', 'control-secretary'], unitId: provinceId})
       const {plan} = await controlYear(t, office, office.treasury, typist)
@@ -201,7 +208,7 @@ const rows: Row[] = [
       const {deps, client, hr, clerk} = office
       const list = await office.post('/duties/development/documents/new?matter=decoration-list&year=2570', {})
       await send(t, {client}, '/duties/decorations?view=reach', {ids: `${clerk.officialId}-order`})
-      // nobody proposes herself, so this stands for the entry of a colleague who has left
+      // Users cannot nominate themselves, so simulate a nomination by a colleague who has since left.
       await deps.db.updateTable('decorationProposal').set({officialId: hr.officialId}).execute()
       return fill(client, `${list}/from-paper`, signedBy(office))
     },
@@ -273,7 +280,7 @@ const rows: Row[] = [
       await office.post(`${round}/forms`, {})
       await doJobs(t, deps)
       const {address, share} = await formOf(deps, hr.officialId)
-      // nobody types her own scores, so a colleague did that before leaving
+      // Users cannot enter their own scores, so a colleague enters them and then leaves.
       const colleague = await office.account('hr-officer', await office.official('ช่วย งานคน'))
       await sendNow(t, colleague.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
       await sendNow(t, colleague.client, `${share()}/scores`, levels('4'))
@@ -303,7 +310,10 @@ const rows: Row[] = [
   },
 ]
 
-/** An account that is tied to its owner's file cannot type these about her, so they are typed by one that only bears her name. */
+/**
+ * Actions that an account linked to a personnel file cannot record about its owner. Their tests use an unlinked account
+ * with the same name.
+ */
 const byUntiedAccount = [
   'agreement-reported',
   'personnel-order',
@@ -326,7 +336,7 @@ const withoutScan = [
 ]
 
 for (const {kind, about, second, type} of rows)
-  test(`${kind}${about ? ` about ${about}` : ''} is compared by the ${second} account`, async (t) => {
+  test(`${kind}${about ? ` about ${about}` : ''} recorded from paper is verified by the ${second} account`, async (t) => {
     const office = await hrPapers(t, {untied: byUntiedAccount.includes(kind)})
     const sent = await type(t, office)
     t.true(awaitsComparison(sent), `${sent.status} ${problemsOf(sent.text)}`)
@@ -341,10 +351,10 @@ for (const {kind, about, second, type} of rows)
     await compared(client, sent)
   })
 
-quick(test)('every kind of approval that can demand a comparison is in the list', async (t) => {
+quick(test)('every approval type that can require verification has a test case for the four-account office', async (t) => {
   const kinds = [...(await approvalKinds((await testDeps(t)).modules))]
-  // whoever a matter of the centre concerns cannot open it, and so types none of its letters; a risk report
-  // only shares its code with the plan
+  // Two types need no test case. A person whom a Damrongtham matter concerns cannot open it, and so cannot record its
+  // letters. A risk report merely shares its code with the risk plan.
   const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
   t.deepEqual(
     kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),
@@ -352,7 +362,7 @@ quick(test)('every kind of approval that can demand a comparison is in the list'
   )
 })
 
-test('an entry that waits is still confirmed when it would count alone by now, and then raises no alert', async (t) => {
+test('a pending entry that no longer needs a second person can still be confirmed, and then raises no alert', async (t) => {
   const office = await hrPapers(t)
   const {deps, hr, auditor, secretary, clerk} = office
   const {path, record: recordStep} = await smallCase(office, clerk, {what: `ร่วมกับ ${auditor.name}`})

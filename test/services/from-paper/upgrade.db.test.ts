@@ -5,7 +5,7 @@ import {releasedDatabase} from '../../support/released.ts'
 import {releasedFormats} from '../../support/released-formats.ts'
 
 for (const format of releasedFormats)
-  test(`format ${format}: each signature by pen is listed once, in its signer’s name`, async (t) => {
+  test(`format ${format}: the upgrade creates exactly one paper record for each handwritten signature, with the signer’s name`, async (t) => {
     const db = await releasedDatabase(t, format)
     const steps = await db
       .selectFrom('decisionStep')

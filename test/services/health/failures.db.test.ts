@@ -28,7 +28,7 @@ async function office(t: ExecutionContext) {
   return {deps, folder, backups, admin, later, check, failWith}
 }
 
-test('a backup is OK only once it is made, while it is new and still there', async (t) => {
+test('the backup check passes only if a recent backup has been made and its file is still intact', async (t) => {
   const {deps, backups, admin, later, check} = await office(t)
   t.like(await check('backup'), {ok: false, pending: true})
   writeFileSync(backups, 'in the way')
@@ -52,7 +52,7 @@ test('a backup is OK only once it is made, while it is new and still there', asy
   t.regex((await check('backup')).message, /no longer be found at/)
 })
 
-test('each folder that cannot be written to is named with its setting, and trying leaves nothing behind', async (t) => {
+test('each unwritable folder is reported with its setting’s name, and the write test leaves no files behind', async (t) => {
   const {deps, folder, backups} = await office(t)
   t.deepEqual([await folderTroubles(deps.config, 'en'), readdirSync(folder)], [[], []])
   writeFileSync(backups, 'in the way')
@@ -60,14 +60,14 @@ test('each folder that cannot be written to is named with its setting, and tryin
   t.deepEqual(troubles.join().match(/[A-Z]+_[A-Z]+/g), ['DATA_DIR', 'SECRET_FILE', 'BACKUP_DIR'])
 })
 
-test('a failed job stands first on the health page with its cause, however many are planned after it', async (t) => {
+test('a failed job is listed first on the health page with its cause, however many jobs are queued after it', async (t) => {
   const {deps, admin, failWith} = await office(t)
   await failWith(Object.assign(new Error(), {code: 'EROFS', syscall: 'open', path: '/mnt/backup'}))
   for (let count = 0; count < 20; count++) await planJob(deps.db, {kind: 'jobs.forget'})
   t.regex((await admin.getJson('/health')).json().jobs[0].cause, /EROFS \/mnt\/backup.*ReadWritePaths/)
 })
 
-test('a cause quotes no record, and only the administrator sees it', async (t) => {
+test('the cause of a failed job contains no record data, and only the administrator sees it', async (t) => {
   const {deps, admin, failWith} = await office(t)
   const head = await person(deps, {roles: ['hr-head']})
   const refusal = new Refusal('conflict', {key: 'backup.made', values: {file: 'Somchai'}})
@@ -80,7 +80,7 @@ test('a cause quotes no record, and only the administrator sees it', async (t) =
   t.like((await admin.as(head.cookie).getJson(fault)).json(), {cause: null, error: null})
 })
 
-test('a job whose program died and that nobody took over is overdue', async (t) => {
+test('a job whose process died and that no other process took over is reported as overdue', async (t) => {
   const {deps, check} = await office(t)
   await planJob(deps.db, {kind: 'files.forget'})
   await deps.db.updateTable('job').set({state: 'running', leaseUntil: deps.clock.now()}).execute()

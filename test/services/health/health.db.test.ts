@@ -23,14 +23,14 @@ async function open(t: ExecutionContext): Promise<Deps> {
 
 const wrongOf = async (deps: Deps) => (await doctor(deps)).filter(needsAttention).map(({name}) => name)
 
-test('a new installation is well, and says which database it stands on', async (t) => {
+test('a new installation passes all health checks, and reports its database engine and version', async (t) => {
   const deps = await open(t)
   const checks = await doctor(deps)
   t.deepEqual(await wrongOf(deps), [])
   t.regex(checks.find(({name}) => name === 'database')?.message ?? '', /(MariaDB|MySQL|SQLite) \d+\.\d+/)
 })
 
-test('a trail without its guard, keys anybody can read, a missing folder and jobs nobody does are found', async (t) => {
+test('the health checks detect a world-readable key file, a missing data folder and overdue jobs', async (t) => {
   const deps = await open(t)
   writeFileSync(join(deps.config.dataDir, 'open'), 'x', {mode: 0o644})
   const open644 = {...deps, config: {...deps.config, secretFile: join(deps.config.dataDir, 'open')}}
@@ -40,7 +40,7 @@ test('a trail without its guard, keys anybody can read, a missing folder and job
   t.deepEqual(await wrongOf(deps), ['jobs'])
 })
 
-test('a clock that has gone back behind the trail is found', async (t) => {
+test('the health checks detect a clock that is earlier than the latest audit trail event', async (t) => {
   const deps = await open(t)
   const {caller} = await person(deps)
   await transact(deps, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: '1'}))
@@ -48,7 +48,7 @@ test('a clock that has gone back behind the trail is found', async (t) => {
   t.deepEqual(await wrongOf(yesterday), ['clock'])
 })
 
-test('a trail whose triggers are gone is not well', async (t) => {
+test('the health checks detect a missing append-only trigger on the audit trail', async (t) => {
   const deps = await open(t)
   await sql`drop trigger event_no_delete`.execute(deps.db)
   t.teardown(async () => {
@@ -60,7 +60,7 @@ test('a trail whose triggers are gone is not well', async (t) => {
   t.deepEqual(await wrongOf(deps), ['guard'])
 })
 
-test('the administrator sees how the installation is; a machine without a session gets one word; others nothing', async (t) => {
+test('/health shows details to the administrator, only a status to a client without a session, and 403 to other users', async (t) => {
   const deps = await open(t)
   const administrator = await person(deps, {roles: ['administrator']})
   const head = await person(deps, {roles: ['hr-head']})
@@ -75,7 +75,7 @@ test('the administrator sees how the installation is; a machine without a sessio
   for (const lang of ['th', 'en']) t.is((await client.as(administrator.cookie).get(`/health?lang=${lang}`)).status, 200)
 })
 
-test('the date is confirmed only as the machine has it, and without a leap nothing is recorded', async (t) => {
+test('confirming the date accepts only the server’s current date, and records no event if the clock has not jumped', async (t) => {
   const deps = await open(t)
   const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
   t.is((await admin.post('/health/clock', {day: '1/1/2560'})).status, 422)

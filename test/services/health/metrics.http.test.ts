@@ -16,13 +16,13 @@ async function opened(t: ExecutionContext) {
   return {deps, client, admin, scrape: async () => (await client.get('/metrics', asPrometheus)).text}
 }
 
-test('metrics are closed until a token is set', async (t) => {
+test('metrics are unavailable until a token is set', async (t) => {
   const client = await serve(t, await testDeps(t))
   for (const authorization of ['', 'Bearer ', 'Bearer null'])
     t.not((await client.get('/metrics', {authorization})).status, 200)
 })
 
-test('only the token opens the metrics, and it opens nothing else', async (t) => {
+test('metrics require the metrics token, which gives access to no other page', async (t) => {
   const {client, admin} = await opened(t)
   for (const authorization of ['', token, `Bearer ${token}x`])
     t.is((await admin.get('/metrics', {authorization})).status, 401)
@@ -46,7 +46,7 @@ test('metrics count requests and jobs, but name no page and leave out portals an
   t.notRegex(text, /somchai|accounts/)
 })
 
-test('metrics are answered while the database cannot be read', async (t) => {
+test('metrics are still served while the database cannot be read', async (t) => {
   const deps = await testDeps(t)
   const db = deps.db.withPlugin({
     transformQuery: ({node}) => node,

@@ -10,7 +10,7 @@ import {privateServer} from '../../support/servers/mariadb.ts'
 const ok = {status: 200, text: '{"status":"ok"}'}
 const cannotWrite = {status: 503, text: '{"status":"cannot-write"}'}
 
-/** Asks `/health` so many seconds later. */
+/** Starts the app and returns a function that advances the clock by some seconds and then requests `/health`. */
 async function monitor(t: ExecutionContext, db: Deps['db']) {
   const deps = depsOn(db)
   let now = deps.clock.now()
@@ -21,7 +21,7 @@ async function monitor(t: ExecutionContext, db: Deps['db']) {
   }
 }
 
-onceOf(test)('/health is 503 while the database is full or read-only, and asking often writes no more', async (t) => {
+onceOf(test)('/health returns 503 while the database is full or read-only, and frequent requests do not repeat the write probe', async (t) => {
   const db = openDatabase(await freshDatabaseUrl())
   t.teardown(() => db.destroy())
   const after = await monitor(t, db)
@@ -39,7 +39,7 @@ onceOf(test)('/health is 503 while the database is full or read-only, and asking
   t.deepEqual(await db.selectFrom('submission').select('id').execute(), [])
 })
 
-onServer(test)('/health is 503 while a server is read-only or lets writes wait', async (t) => {
+onServer(test)('/health returns 503 while the database server is read-only or blocks writes', async (t) => {
   t.timeout(120_000)
   const server = await privateServer(['--log-bin-trust-function-creators=1'])
   t.teardown(server.stop)
@@ -65,7 +65,7 @@ onServer(test)('/health is 503 while a server is read-only or lets writes wait',
   while ((await after(5)).status !== 200);
 })
 
-onceOf(test)('a sign-in that finds the disk full counts, even if the probe finds room', async (t) => {
+onceOf(test)('/health returns 503 after a sign-in fails on a full disk, even if the write probe succeeds', async (t) => {
   const middleware = health(await testDeps(t))
   async function statusAfter(status: number) {
     const probe = {path: '/health', get: () => '', set() {}, status: 0}

@@ -1,4 +1,5 @@
-// The guides against the program: what they name exists, in both languages. docs/developing/writing-help.md has the conventions.
+// Checks that everything the user guides mention exists in Mukda, in both languages. The conventions are in
+// docs/developing/writing-help.md.
 import {existsSync, globSync, statSync} from 'node:fs'
 import {basename, posix} from 'node:path'
 import test from 'ava'
@@ -28,7 +29,10 @@ const routes = Object.keys(addresses).flatMap((address) =>
   address.startsWith('GET ') ? [address.slice(4).split('/')] : [],
 )
 
-/** A word may stand for a parameter such as `:tab`, but not for an id. */
+/**
+ * Whether a path segment matches a route's segment. A literal word matches a parameter such as `:tab`, but not an id
+ * parameter.
+ */
 const fits = (segment: string, ofRoute = '') =>
   segment === ofRoute || (ofRoute.startsWith(':') && (segment === ':id' || !/id$/i.test(ofRoute)))
 const routesUnder = (path: string) => routes.filter((route) => path.split('/').every((it, at) => fits(it, route[at])))
@@ -64,7 +68,7 @@ function unknownIn(text: string, lang: Lang): string[] {
   ]
 }
 
-test('a button, address, setting, command, role or rule that does not exist is noticed', (t) => {
+test('the guide checker reports a button, URL, setting, command, role or rule that does not exist', (t) => {
   const text = `**Save** **Safe it** \`/meetings/:id\` \`/meetings/none\` \`office.typeface\` \`office.font\` \`PORT\` \`PORTS\`
     npx mukda doctor\nnpx mukda nurse\n<!-- pages: /audit /audition -->\n<!-- roles: auditor king -->\n<!-- rules: a/b -->`
   const unknown = ['Safe it', '/meetings/none', 'office.font', 'PORTS', 'nurse', '/audition', 'king', 'a/b']
@@ -74,7 +78,7 @@ test('a button, address, setting, command, role or rule that does not exist is n
 const notes = {en: ['> *Law:*', '> *Made a mistake?*'], th: ['> *ข้อกฎหมาย:*', '> *หากทำผิด:*']}
 
 for (const name of guideNames) {
-  test(`the guide '${name}' names only what exists`, (t) => {
+  test(`the guide '${name}' mentions only labels, URLs, settings, commands, roles and rules that exist`, (t) => {
     t.deepEqual(
       langs.flatMap((lang) => unknownIn(textOf(manualPage(`help/${name}`, lang)!), lang)),
       [],
@@ -89,7 +93,7 @@ for (const name of guideNames) {
     )
   })
 
-  test(`the guide '${name}' has the same tasks in both languages, each with steps and a picture of the script`, async (t) => {
+  test(`the guide '${name}' has the same tasks in both languages, each with steps and a scripted screenshot`, async (t) => {
     const [thai, english] = langs.map((lang) => {
       const guide = manualPage(`help/${name}`, lang)!
       t.is(guide.lang, lang)
@@ -122,7 +126,7 @@ for (const name of guideNames) {
   })
 }
 
-test('every entry of the menu has a task, every role a guide, and every task its own title', (t) => {
+test('every menu entry has a help task, every role has a guide, and task titles are unique', (t) => {
   for (const guides of langs.map(guidesIn)) {
     const tasks = guides.flatMap(({sections}) => sections)
     const entries = modules.flatMap(({nav = []}) => nav.map(({href}) => href))

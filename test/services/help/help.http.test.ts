@@ -18,13 +18,13 @@ async function reader(t: ExecutionContext, ...roles: Role[]) {
 
 const hrefs = (links: {href: string}[]) => links.map(({href}) => href)
 
-once('the help lists the tasks of the reader’s guides, and names the others', async (t) => {
+once('the help index lists the guides for the reader’s roles separately from the other guides', async (t) => {
   const {own, others} = (await (await reader(t, 'auditor')).getJson('/help')).json()
   t.true(hrefs(own).includes('/help/auditor') && hrefs(own).includes('/help/basics'))
   t.true(hrefs(others).includes('/help/hr'))
 })
 
-once('the question mark opens the tasks nearest to its page, and tells no id', async (t) => {
+once('a page’s help link opens the tasks that best match the page, and contains no record id', async (t) => {
   const deps = await testDeps(t)
   const {cookie, accountId} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
@@ -36,14 +36,14 @@ once('the question mark opens the tasks nearest to its page, and tells no id', a
   t.truthy((await client.getJson('/help?page=/audition')).json().own)
 })
 
-once('a page of several roles opens each one’s own tasks', async (t) => {
+once('help for a page that several roles use shows the tasks of the reader’s own role', async (t) => {
   const guidesAt = async (role: Role) =>
     hrefs((await (await reader(t, role)).getJson('/help?page=/personnel/leave')).json().guides)
   t.true((await guidesAt('hr-head')).includes('/help/hr'))
   t.false((await guidesAt('auditor')).includes('/help/hr'))
 })
 
-once('a member finds his own task before the secretary’s', async (t) => {
+once('help for a meeting shows a member the member’s task before the secretary’s', async (t) => {
   const {sections} = (await (await reader(t)).getJson('/help?page=/meetings/:id&lang=en')).json()
   t.regex(sections[0].title, /reply to an invitation/)
 })
@@ -57,7 +57,7 @@ once('the search finds a task by words of either language', async (t) => {
   }
 })
 
-once('every link and picture of the manual leads somewhere, and no Markdown is left showing', async (t) => {
+once('the manual has no broken links or pictures, and no unrendered Markdown', async (t) => {
   const client = await reader(t)
   const wrong: string[] = []
   for (const lang of langs) {
@@ -69,7 +69,8 @@ once('every link and picture of the manual leads somewhere, and no Markdown is l
       texts.set(path, (await client.get(`${path}?lang=${lang}`)).text.split('<div class="help"')[1] ?? '')
     for (const [path, text] of texts) {
       if (!text || /\*\*|&lt;!--|src=""/.test(text.replace(/<code.*?<\/code>/gs, ''))) wrong.push(`${lang} ${path}`)
-      // an English page's anchors are not those of a Thai twin
+      // Skip pages shown in the other language, because an English page's anchors differ from those of a Thai
+      // translation.
       if (!text.startsWith(` lang="${lang}"`)) continue
       for (const [link, to = '', anchor = ''] of text.matchAll(/href="(\/help[^"#]*)#([^"]*)"/g))
         if (!texts.get(to)?.includes(` id="${decodeURI(anchor)}"`)) wrong.push(`${lang} ${path}: ${decodeURI(link)}`)
@@ -81,7 +82,7 @@ once('every link and picture of the manual leads somewhere, and no Markdown is l
   t.deepEqual(wrong, [])
 })
 
-once('the pages are valid HTML, open in either language, and have no link to themselves', async (t) => {
+once('help pages are valid HTML, open in either language, and do not link to themselves', async (t) => {
   const client = await reader(t)
   for (const name of ['administrator', 'reference/backup', 'reference/search', 'reference/changelog?lang=en']) {
     const {status, text} = await client.get(`/help/${name}`)
@@ -97,12 +98,12 @@ once('no file outside the manual is served', async (t) => {
     t.is((await client.get(`/help/${path}`)).status, 404, path)
 })
 
-quick(test)('raw HTML stays text, and a link to the source keeps only its words', (t) => {
+quick(test)('raw HTML in the manual is escaped, and a link to a source file is rendered as plain text', (t) => {
   const html = htmlOf(manualPage('help/hr', 'th')!, '<b>a</b> [b](../../../LICENSE) [c](../install.md#d)')
   t.is(html, '<p>&lt;b&gt;a&lt;/b&gt; b <a href="/help/reference/install#d">c</a></p>\n')
 })
 
-quick(test)('an anchor keeps Thai marks, and holds nothing that would end an address', (t) => {
+quick(test)('a heading anchor keeps Thai vowel and tone marks, and contains no URL delimiters', (t) => {
   t.is(anchorOf('Call ก.ธ.จ. ที่นี่?'), 'call-กธจ-ที่นี่')
   fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(anchorOf(text))))
 })

@@ -11,7 +11,7 @@ import {province} from '../../support/personnel/province.ts'
 import {paperOffice, recordPen} from '../../support/services/paper-office.ts'
 import {trailOf} from '../../support/services/stored-files.ts'
 
-test('who looked at an official or exported the register is shown to HR and the owner, not to other readers', async (t) => {
+test('views of a personnel file and exports of the register appear in the trail for HR and the Chief of the Provincial Office, views also for the file’s owner, and neither for other readers', async (t) => {
   const deps = await testDeps(t)
   const {id, units} = await province(deps)
   const official = await officialIn(deps, 1, id(office))
@@ -35,7 +35,7 @@ test('who looked at an official or exported the register is shown to HR and the 
     t.deepEqual(await seen(await as(role)), [false, false], role)
 })
 
-test('who read a paper or took its scan is shown to whoever proposed it, not to the others who sign', async (t) => {
+test('views of an approval request and downloads of its scan are shown to the submitter, but not to other approvers', async (t) => {
   const papers = await paperOffice(t)
   const {clerk, governor, staff} = papers
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
@@ -61,11 +61,12 @@ onceOf(test)('some role sees who downloaded the files of each confidential kind 
   const unwatched = [...recordKinds(deps)]
     .filter(([subject, {confidential}]) => confidential && !can(ability, 'read', 'Reading', {subject, unitId}))
     .map(([subject]) => subject)
-  // only one person reads an export or a sent table; a paper has its own rule; the other two have no files
+  // The exceptions: only one person can read an `Export` or a `SentTable`, `Decision` has its own rule, and the other
+  // two have no files.
   t.deepEqual(unwatched.sort(), ['Accused', 'Decision', 'EthicsBreach', 'Export', 'SentTable'])
 })
 
-quick(test)('every event whose words say that somebody looked or took a copy counts as a reading', (t) => {
+quick(test)('every event type whose label mentions viewing, downloading, exporting or revealing is classified as an access event', (t) => {
   const flat = (tree: unknown, path: string): string[][] =>
     typeof tree === 'string'
       ? [[path, tree]]

@@ -8,7 +8,7 @@ import {describeValue, fieldLabel} from '#services/history'
 const typesIn = (text: string) =>
   [...text.matchAll(/\btype: '([a-z-]+\.[a-z-]+\.[a-z-]+)'/g)].map(([, type = '']) => type)
 
-test('every type of event that the program records has words in both languages', (t) => {
+test('every event type that Mukda records has a label in both languages', (t) => {
   const files = readdirSync('src', {recursive: true, encoding: 'utf8'}).filter((name) => name.endsWith('.ts'))
   const types = new Set(files.flatMap((name) => typesIn(readText(join('src', name)))))
   t.true(types.size > 60)
@@ -28,14 +28,14 @@ const textOf = (say: () => string) => {
   }
 }
 
-test('who acted is called by name, the system and the command line by what they are', (t) => {
+test('an event’s actor is shown by name, and the system and the command line by descriptive labels', (t) => {
   const th = translator('th')
   t.is(actorText('นางสาวมุกดา ใจดี', '01ARZ3NDEKTSV4RRFFQ69G5FAV', th), 'นางสาวมุกดา ใจดี')
   t.is(actorText('Mukda', null, th), 'ระบบดำเนินการเอง')
   t.is(actorText('console:somchai', null, th), 'คำสั่งจากเครื่องแม่ข่าย (somchai)')
 })
 
-test('a value is said as people read it, or not at all', (t) => {
+test('a recorded value is formatted for reading, or omitted if it cannot be', (t) => {
   const names = (subject: string, id: string) =>
     subject === 'Unit' && id === '01ARZ3NDEKTSV4RRFFQ69G5FAV' ? 'สำนักงานคลังจังหวัดมุกดาหาร' : null
   const say = (field: string, value: unknown) => describeValue(field, value, 'th', names)

@@ -4,7 +4,7 @@ import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {happen, makePapers, papers} from '../../support/services/papers.ts'
 
-test('a record’s timeline tells its newest events in words, and leads to the rest', async (t) => {
+test('a record’s timeline describes its 20 newest events, and links to the full trail', async (t) => {
   const deps = await testDeps(t, {modules: [papers()]})
   const reader = await person(deps, {name: 'ผู้อ่าน'})
   const [id = ''] = await makePapers(deps, reader)
@@ -16,7 +16,7 @@ test('a record’s timeline tells its newest events in words, and leads to the r
   t.is(all, `/trail?subject=Paper&id=${id}`)
 })
 
-test('a history leaves out checksums, and keeps what was changed with them', async (t) => {
+test('a timeline omits checksums, but shows the other fields of the same change', async (t) => {
   const deps = await testDeps(t, {modules: [papers({messages: 'ledger'})]})
   const reader = await person(deps)
   const [id = ''] = await makePapers(deps, reader)
@@ -25,7 +25,7 @@ test('a history leaves out checksums, and keeps what was changed with them', asy
   t.is(events[0]?.note, 'ค่า: 1')
 })
 
-test('the timeline of a record one may not read is empty', async (t) => {
+test('the timeline is empty for a user who may not read the record', async (t) => {
   const deps = await testDeps(t, {modules: [papers()]})
   const reader = await person(deps)
   const other = await person(deps)
@@ -35,7 +35,7 @@ test('the timeline of a record one may not read is empty', async (t) => {
   t.deepEqual(await timelineFor(deps, reader.caller, 'Nothing', id, 'th'), {events: [], all: null})
 })
 
-test('what happens daily is left to the trail, to which the history leads', async (t) => {
+test('a timeline omits routine events, and links to the full trail', async (t) => {
   const deps = await testDeps(t, {modules: [papers({routine: ['settings.setting.changed']})]})
   const reader = await person(deps)
   const [id = ''] = await makePapers(deps, reader)

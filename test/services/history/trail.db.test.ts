@@ -26,7 +26,7 @@ async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
   }
 }
 
-test('a reader of few records sees their events, newest first, and nobody else’s', async (t) => {
+test('a user who may read a few records sees only the events of those records, newest first', async (t) => {
   const {deps, reader, other} = await open(t)
   const mine = await makePapers(deps, reader, 3)
   const theirs = await makePapers(deps, other, 3)
@@ -38,7 +38,7 @@ test('a reader of few records sees their events, newest first, and nobody else�
   t.deepEqual(ids, [...ids].sort().reverse())
 })
 
-test('a reader of many records of one kind and few of another sees both in one order, page by page, each once', async (t) => {
+test('a user who may read many records of one type and few of another gets all their events in order across pages, without duplicates', async (t) => {
   const {deps, reader, other} = await open(t)
   const many = await makePapers(deps, reader, 305)
   const few = await makePapers(deps, reader, 2, 'Note')
@@ -58,7 +58,7 @@ test('a reader of many records of one kind and few of another sees both in one o
   t.deepEqual(await seen(deps, reader, 2), events, 'also when the few fill a page')
 })
 
-test('a page from the newest events alone is the same page, and none is given if they do not fill it', async (t) => {
+test('the shortcut that scans only the newest events returns the same page as the full query, or null if it cannot fill the page', async (t) => {
   const {deps, reader, other} = await open(t)
   await happen(deps, reader, await makePapers(deps, reader, 8))
   await happen(deps, reader, await makePapers(deps, reader, 2, 'Note'), {subject: 'Note'})
@@ -71,7 +71,7 @@ test('a page from the newest events alone is the same page, and none is given if
   t.is(await pageAt(3), null)
 })
 
-test('a rare type of event is found by its index, not on a way through the whole trail', async (t) => {
+test('filtering by a rare event type uses an index instead of scanning the trail', async (t) => {
   const {deps, reader} = await open(t)
   const many = await makePapers(deps, reader, 305)
   const [note = ''] = await makePapers(deps, reader, 1, 'Note')
@@ -94,7 +94,7 @@ test('a rare type of event is found by its index, not on a way through the whole
   t.notRegex(back, /scan event|temp b-tree|filesort/i)
 })
 
-test('an id of one kind gives no sight of another kind’s events', async (t) => {
+test('permission to read a record does not reveal events of another record type with the same id', async (t) => {
   const {deps, reader} = await open(t)
   const mine = await makePapers(deps, reader, 1)
   await happen(deps, reader, mine, {subject: 'Note'})
@@ -102,13 +102,13 @@ test('an id of one kind gives no sight of another kind’s events', async (t) =>
   t.deepEqual(await seen(deps, reader), [])
 })
 
-test('who may read nothing sees no event', async (t) => {
+test('a user who may read no records sees no events', async (t) => {
   const {deps, reader, other} = await open(t)
   await happen(deps, reader, await makePapers(deps, reader, 2))
   t.deepEqual(await seen(deps, other), [])
 })
 
-test('how many questions a page of the trail asks does not grow with what there is to see', async (t) => {
+test('the number of queries for a trail page does not grow with the number of readable records', async (t) => {
   const {deps, reader} = await open(t)
   const asked = async () => {
     let count = 0
@@ -128,7 +128,7 @@ test('how many questions a page of the trail asks does not grow with what there 
   t.is(await asked(), before)
 })
 
-quick(test)('the first id of an instant stands before every id made after it', (t) => {
+quick(test)('the lowest id for a timestamp sorts before every id generated later', (t) => {
   const before = new Date(Date.now() - 1).toISOString()
   const id = newId()
   t.true(firstIdAt(before) <= id)

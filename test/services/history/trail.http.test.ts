@@ -29,7 +29,7 @@ test('the trail says what was done to which record, by whom and when', async (t)
   for (const lang of ['th', 'en']) t.is((await client.get(`/trail?lang=${lang}`)).status, 200)
 })
 
-test('an event of a record one may not read is not found, as one that never was', async (t) => {
+test('an event of a record that the user may not read gets the same 404 as a nonexistent event', async (t) => {
   const {deps, reader, client, others} = await open(t)
   await happen(deps, reader, await makePapers(deps, reader))
   const [{href}] = (await client.getJson('/trail')).json().items
@@ -40,7 +40,7 @@ test('an event of a record one may not read is not found, as one that never was'
   t.deepEqual((await others.getJson('/trail')).json().items, [])
 })
 
-test('before and after stand in words; a field without words is not shown, an encrypted one only named', async (t) => {
+test('an event shows formatted old and new values, omits fields without a label, and hides encrypted values', async (t) => {
   const {deps, reader, client} = await open(t)
   const [id = ''] = await makePapers(deps, reader)
   await happen(deps, reader, [id], {
@@ -77,7 +77,7 @@ test('a field the reader may not see is missing from the event', async (t) => {
   )
 })
 
-test('the trail can be narrowed to a record, a kind, a person and days, and each filter taken away', async (t) => {
+test('the trail can be filtered by record, type, person and dates, and each filter can be removed', async (t) => {
   const {deps, reader, other, client} = await open(t)
   const [first = '', second = ''] = await makePapers(deps, reader, 2)
   const [note = ''] = await makePapers(deps, reader, 1, 'Note')
@@ -101,7 +101,7 @@ test('the trail can be narrowed to a record, a kind, a person and days, and each
   )
 })
 
-test('a day in the address that cannot be read is told, and the rest still shown', async (t) => {
+test('an invalid date in the query string shows an error, and the trail is still listed', async (t) => {
   const {deps, reader, client} = await open(t)
   await happen(deps, reader, await makePapers(deps, reader))
   const page = await client.get('/trail?from=1/2/69')
@@ -110,7 +110,7 @@ test('a day in the address that cannot be read is told, and the rest still shown
   t.regex(page.text, /เปลี่ยนการตั้งค่า/)
 })
 
-test('the administrator reads what happened to settings and nothing of the departments’ records', async (t) => {
+test('the administrator sees trail events for settings, but none for the departments’ records', async (t) => {
   const {deps, reader} = await open(t)
   const administrator = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(administrator.cookie)
@@ -125,7 +125,7 @@ test('the administrator reads what happened to settings and nothing of the depar
   t.true(event.facts.some((fact: {label: string}) => fact.label === 'ที่อยู่เครือข่าย (IP)'))
 })
 
-test('the filters are fetched apart, but stand in the JSON and beside a wrong value', async (t) => {
+test('the filter form is loaded separately, but is included in JSON responses and when a filter value is invalid', async (t) => {
   const {client} = await open(t)
   const {text} = await client.get('/trail?from=2027-01-05')
   t.regex(text, /href="\/trail\/filters\?from/)

@@ -4,7 +4,10 @@ import {foundInExample} from '../../support/example.ts'
 
 type Reasons = Record<string, string>
 
-/** Columns that no event need tell, and why. `*` stands for all tables, or for all columns of one. */
+/**
+ * Columns that audit trail events need not record, keyed by the reason. `*` stands for all tables, or for all columns
+ * of a table.
+ */
 const untold: Reasons = {
   'counts, orders or finds rows':
     '*.id *.version *.accessVersion *.place *.position position.number indicator.number *.sortKey *.searchText *.shelf ' +
@@ -70,7 +73,10 @@ const untold: Reasons = {
   'is about a file that is deleted after some days': 'import.*',
 }
 
-/** Columns of which a new row's value stands in the row alone. Any change tells what stood there before. */
+/**
+ * Columns whose initial value need not be in an event, keyed by the reason. Any later change records the previous
+ * value.
+ */
 const untoldAtFirst: Reasons = {
   'is made for many at once, from records that have events of their own':
     'appraisal.* appraisalItem.* appraisalShare.* practiceScore.* cycleStep.* decisionStep.* signOff.* ' +
@@ -102,10 +108,10 @@ const covers = (listed: string, column: string) => {
 
 const has = (reasons: Reasons) => (column: string) => columnsOf(reasons).some((listed) => covers(listed, column))
 
-onceOf(test)('the trail tells every column that an action fills or changes', async (t) => {
+onceOf(test)('the audit trail records every column that an action fills or changes', async (t) => {
   const isUntold = has(untold)
   const isUntoldAtFirst = has(untoldAtFirst)
-  // ids of new rows say where they belong; the names stand in the event
+  // Foreign keys of a new row are exempt: they only say where the row belongs, and the event contains the names.
   const isKnown = (column: string) => isUntoldAtFirst(column) || column.endsWith('Id')
   const found = await foundInExample()
   const holes = found.untold.filter(({column, how}) => !isUntold(column) && !(how === 'filled' && isKnown(column)))

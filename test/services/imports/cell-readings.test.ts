@@ -18,7 +18,7 @@ function read(cell: string | number, more: Partial<Column>) {
   return {value: Number(rows[0]?.values.value), remarks: reading.remarks.length}
 }
 
-test('whole and half days are read however they are written, and other units are not', (t) => {
+test('whole and half days are parsed in all common notations, and other units are rejected', (t) => {
   const days = (text: string) => read(text, {unit: 'วัน'}).value
   const ends = fc.constantFrom('', ' วัน', 'วัน', '.0', '½', ' ½ วัน', ' 1/2', '.5 วัน', ' วันครึ่ง')
   for (const [whole, end, write] of fc.sample(fc.tuple(fc.nat(180), ends, digits), seeded))
@@ -28,7 +28,7 @@ test('whole and half days are read however they are written, and other units are
     t.is(days(text), Number.NaN, text)
 })
 
-test('the result of a formula is rounded half up, and the sender is told', (t) => {
+test('a formula result with too many decimals is rounded half up, with a remark for the uploader', (t) => {
   for (const [sum, parts] of fc.sample(fc.tuple(fc.nat(30_000), fc.constantFrom(2, 3, 7)), seeded))
     t.deepEqual(read(sum / 100 / parts, {places: 2}), {
       value: Math.round(sum / parts) / 100,
@@ -36,7 +36,7 @@ test('the result of a formula is rounded half up, and the sender is told', (t) =
     })
 })
 
-test('periods in one cell give their own months and none between them', (t) => {
+test('a cell with several periods yields the months of each period, and not the months between them', (t) => {
   const year = [10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8, 9]
   const period = fc.tuple(fc.nat(11), fc.integer({min: 1, max: 3})).map(([at, length]) => year.slice(at, at + length))
   const style = fc.tuple(
@@ -64,7 +64,7 @@ test('periods in one cell give their own months and none between them', (t) => {
   }
 })
 
-test('parts of the fiscal year are read, and what would be misread is refused', (t) => {
+test('quarters, half-years and date ranges are parsed into fiscal-year months, and invalid or ambiguous periods are rejected', (t) => {
   for (const [text, months] of [
     ['ไตรมาสที่ ๒/๒๕๗๐', '1,2,3'],
     ['ไตรมาส 1-2', '10,11,12,1,2,3'],

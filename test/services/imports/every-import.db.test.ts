@@ -1,5 +1,5 @@
-// Each registered import is sent on its form with a column that it does not know, with a title that names something
-// else, and with the headings that Mukda itself writes.
+// Uploads files to each registered import: with an unknown column, with a title that names another year, period or
+// agency, and with the headings that Mukda itself exports.
 
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
@@ -33,7 +33,10 @@ const once = onceOf(test)
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const stranger = 'นายไม่มี ตัวตน'
 
-/** `unmatched`: its last row names nobody. `replaces`: a second file takes the first one's place, so no row is known. */
+/**
+ * A sample upload for one import. `unmatched` means that its last row matches no person. `replaces` means that a second
+ * upload replaces the first, so no row counts as already imported.
+ */
 type Sample = {
   deps: Deps
   client: Client
@@ -180,7 +183,7 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
   },
 }
 
-/** A cell of the sample, what it is changed to, and its column. */
+/** For each import: a cell value of its sample, the replacement value, and the heading of that column. */
 const changedCells = {
   'plan-items': [',30,', ',40,', 'คนวัน'],
   'earlier-findings': ['31/3/2570', '30/4/2570', 'กำหนดแล้วเสร็จ'],
@@ -192,7 +195,7 @@ const changedCells = {
 } as const
 
 for (const [kind, [before, after, column]] of Object.entries(changedCells))
-  test(`the import ${kind} says in which column a known row differs`, async (t) => {
+  test(`the import ${kind} names the column in which a previously imported row differs`, async (t) => {
     const {client, path, lines} = await samples[kind]!(t)
     await (await previewOf(client, path, lines)).confirm()
     const preview = await previewOf(client, path, lines.with(1, lines[1]!.replace(before, after)))
@@ -200,7 +203,7 @@ for (const [kind, [before, after, column]] of Object.entries(changedCells))
     t.regex(preview.html, new RegExp(`ต่างกันที่ ${column}<`))
   })
 
-test('a further recommendation for a known finding is taken, once', async (t) => {
+test('an additional recommendation for a previously imported finding is imported exactly once', async (t) => {
   const {client, path, lines} = await samples['earlier-findings']!(t)
   await (await previewOf(client, path, lines)).confirm()
   const more = [...lines, lines[1]!.replace('จัดหาให้ครบ', 'อบรมเจ้าหน้าที่')]
@@ -210,14 +213,14 @@ test('a further recommendation for a known finding is taken, once', async (t) =>
   t.deepEqual((await previewOf(client, path, more)).rows, {known: [2, 3, 4]})
 })
 
-quick(once)('every registered import has a sample here', async (t) => {
+quick(once)('every registered import has a sample upload in this test file', async (t) => {
   const kinds = (await testDeps(t)).modules.flatMap(({imports = {}}) => Object.keys(imports))
   t.deepEqual(Object.keys(samples).sort(), kinds.sort())
   t.deepEqual(Object.keys(importFacts).sort(), kinds)
 })
 
 for (const [kind, sampleIn] of Object.entries(samples))
-  once(`the import ${kind} shows a preview of what it leaves out`, async (t) => {
+  once(`the preview of the import ${kind} shows the columns and rows that it will skip`, async (t) => {
     const {deps, client, path, lines, fields, unmatched, replaces} = await sampleIn(t)
     async function preview() {
       const sent = await sendOnForm(
@@ -234,7 +237,7 @@ for (const [kind, sampleIn] of Object.entries(samples))
     t.regex(first.html, /คอลัมน์ที่ไม่ได้อ่าน: สีที่ชอบ/)
     t.deepEqual(await htmlProblems(first.html), [])
     if (unmatched) t.deepEqual(first.rows.unmatched ?? first.rows.outside, [lines.length])
-    // an import with a page of its own is applied there, in its own tests
+    // An import with its own preview page is applied on that page, which its own tests cover.
     if (first.taken === null) return t.false(first.html.includes('ยืนยันและดำเนินการต่อ'))
     t.true(first.taken > 0)
     t.is((await preview()).taken, first.taken, 'a preview saves nothing')
@@ -273,7 +276,7 @@ for (const kind of ['leave-totals', 'appraisal-scores', 'salary-scores'])
     t.like(await readSheets(await file.bytes()), [{name: 'ต.ค. 2569 - มี.ค. 2570'}])
   })
 
-once('a program is not asked about a title, and gets a remark', async (t) => {
+once('an API client gets a remark instead of a question when the table’s title names another period', async (t) => {
   const {client, path, lines} = await samples['leave-totals']!(t)
   const bytes = Buffer.from(['วันลา เมษายน - กันยายน 2570', ...lines.slice(0, 2)].join('\n'))
   t.is((await client.upload(path, {}, {field: 'file', name: 'ก.csv', bytes})).location, leaveTotalsPath('2026-10-01'))
@@ -313,7 +316,7 @@ for (const [kind, {exports}] of Object.entries(importFacts)) {
   })
 }
 
-once('an exported list of posts is read again in both languages, and its posts are known', async (t) => {
+once('an exported list of positions can be re-imported in both languages, and its positions are recognised as existing', async (t) => {
   const {deps, client, path, lines} = await samples.positions!(t)
   const {location} = await sendOnForm(client, path, [`${lines[0]},ระดับต่ำสุด,ระดับสูงสุด`, `${lines[1]},ปฏิบัติการ,ชำนาญการ`])
   await client.post((await client.getJson(location ?? '')).json().apply.action)

@@ -23,7 +23,7 @@ async function readPacked(bytes: Uint8Array, mostRows = 1000) {
   return {rows, reading, packed: sheets.some(({packed}) => packed)}
 }
 
-test('a table whose rows are packed is read as one that is held, in any mixture of layouts', async (t) => {
+test('reading a large table from packed rows gives the same result as reading it fully unpacked, in any mixture of layouts', async (t) => {
   for (const forms of mixtures.slice(0, 20)) {
     const bytes = workbookOf(laidOut({headings, rows: payments(170)}, forms))
     const held = readTable(await parseSheets(bytes), form, options)
@@ -35,7 +35,7 @@ test('a table whose rows are packed is read as one that is held, in any mixture 
   }
 })
 
-test('one day far down proves the month first for all rows above it', async (t) => {
+test('one unambiguous month-first date far down a column makes all earlier dates be read month-first', async (t) => {
   const days = payments(300, (at) => (at === 290 ? '10/25/2026' : '10/5/2026'))
   const {rows} = await readPacked(workbookOf(sheetOf([headings, ...days])))
   t.deepEqual([...new Set(rows.map(({values}) => values.day))], ['2026-10-05', '2026-10-25'])
@@ -52,7 +52,7 @@ test('tables far down a sheet are read under their own headings, and no row betw
   )
 })
 
-test('more rows than the form takes are refused', async (t) => {
+test('a table with more rows than the import allows is rejected', async (t) => {
   const bytes = workbookOf(sheetOf([headings, ...payments(101)]))
   await t.throwsAsync(readPacked(bytes, 100), {message: /tooManyRows/})
 })

@@ -17,7 +17,7 @@ function read(form: TableForm, lines: Cell[][], answers: Answers = {}) {
 const contracts = ledgerForm('contracts') as TableForm
 const payments = ledgerForm('payments') as TableForm
 
-test('of an e-GP export the amount is the contract’s, not that of its whole project', (t) => {
+test('the amount in an e-GP export is read from the contract’s column, not the whole project’s', (t) => {
   const {columns, values} = read(contracts, [
     [
       'รหัสโครงการ',
@@ -34,7 +34,7 @@ test('of an e-GP export the amount is the contract’s, not that of its whole pr
   t.like(values, {amount: '1500', description: 'ซื้อกระดาษ'})
 })
 
-test('two columns that could both be the amount are asked about, and no others; one answer settles it', (t) => {
+test('if two columns could be the amount, the import asks about only those two, and one answer resolves both', (t) => {
   const pairs = [
     [contracts, 'ราคาตกลงซื้อ/จ้าง', 'งบสัญญา(บาท)'],
     [contracts, 'ราคาที่ตกลง', 'มูลค่างานตามสัญญา'],
@@ -56,7 +56,7 @@ test('two columns that could both be the amount are asked about, and no others; 
   }
 })
 
-test('the choice of a column under its declared heading is kept with its file, since the office keeps none', (t) => {
+test('an answer about a column with the field’s standard heading applies to that file only, and is not saved for the office', (t) => {
   const {open} = read(payments, [
     ['วันที่', 'จำนวนเงิน', 'ยอดสุทธิ'],
     ['2/12/2568', 700, 150],
@@ -64,7 +64,7 @@ test('the choice of a column under its declared heading is kept with its file, s
   t.deepEqual(open.map(isLasting), [false, true])
 })
 
-test('two everyday headings of any field are asked about, in any table', (t) => {
+test('the import asks which column to use when two common headings match the same field, in any table', (t) => {
   const days = [
     ['วันที่เอกสาร', 'วันที่จ่าย', 'จำนวนเงิน'],
     ['2/12/2568', '9/12/2568', 700],
@@ -80,7 +80,7 @@ test('two everyday headings of any field are asked about, in any table', (t) => 
   t.is(values?.salary, undefined)
 })
 
-test('an empty column, a tax, and what was lent beside what is owed raise no question', (t) => {
+test('an empty column, a tax column, or a loan amount beside the outstanding balance does not make the amount ambiguous', (t) => {
   const paid = [
     ['วันที่', 'จำนวนเงิน', 'ยอดสุทธิ', 'จำนวนเงินภาษี'],
     ['2/12/2568', 700, null, 7],

@@ -1,4 +1,5 @@
-// Titles and headings that name a year, a period or an agency, compared with what a table was sent for.
+// Tests how the year, period or agency named in a title or heading is compared with the import's target, which is what
+// the table was uploaded for.
 import test from 'ava'
 import fc from 'fast-check'
 import type {Cell, Sheet} from '#lib/sheets'
@@ -82,7 +83,7 @@ const spelling = fc.tuple(fc.nat(10), fc.boolean()).map(
 )
 const targetOf = (months: Months) => ({period: {from: '2026-10-01', to: ends[months][0]}})
 
-test('a title raises a question exactly when its period is another, however the period is written', (t) => {
+test('a title raises a question only if it names a period other than the target, however the period is written', (t) => {
   for (const [written, sentFor, spell] of fc.sample(fc.tuple(lengths, lengths, spelling), seeded))
     t.is(
       isAsked(`รายงานผล ${spell(written)}`, targetOf(sentFor)),
@@ -91,7 +92,7 @@ test('a title raises a question exactly when its period is another, however the 
     )
 })
 
-test('of columns for several periods in any order, the one for the target is read', (t) => {
+test('among columns for several periods in any order, the column for the target period is read', (t) => {
   const orders = fc.shuffledSubarray<Months>([3, 6, 9, 12], {minLength: 1})
   for (const [order, sentFor, spell] of fc.sample(fc.tuple(orders, lengths, spelling), seeded)) {
     const headings = order.map((months) => `ผล ${spell(months)}`)
@@ -101,7 +102,7 @@ test('of columns for several periods in any order, the one for the target is rea
   }
 })
 
-test('any title is either read or asked about', (t) => {
+test('a table with an arbitrary title is either read or raises exactly one question', (t) => {
   const parts = fc.oneof(fc.constantFrom(...spellings(6), 'ปี', 'พ.ศ.', '-', '/', '31/13/2570', 'ครั้งที่'), fc.string())
   for (const words of fc.sample(fc.array(parts, {maxLength: 40}), seeded)) {
     const {values, open} = read([sheetOf([[`รายงาน ${words.join(' ')}`], ...plain])])
@@ -109,7 +110,7 @@ test('any title is either read or asked about', (t) => {
   }
 })
 
-test('the day on which a table was made and the years of laws and orders raise no question', (t) => {
+test('a table’s preparation date and the years of cited laws and orders raise no question about its period', (t) => {
   const harmless = [
     'ข้อมูล ณ วันที่ 12 มกราคม 2569',
     'ตามระเบียบสำนักนายกรัฐมนตรี พ.ศ. 2555',
@@ -140,11 +141,11 @@ test('periods in the lower row of a heading choose the column', (t) => {
   t.like(read([sheetOf(rows)]), {values: ['20'], open: {length: 0}})
 })
 
-test('a heading that is known as it stands wins over one that names a period', (t) => {
+test('an exactly matching heading takes priority over a heading that names a period', (t) => {
   t.deepEqual(read(withColumns('ผล 9 เดือน', 'รวม')).values, ['20'])
 })
 
-test('rounds are compared by their number in the year', (t) => {
+test('among columns for numbered rounds, the column with the target round’s number is read', (t) => {
   t.deepEqual(read(withColumns('ผลรอบที่ 1', 'ผลรอบที่ 2', 'ผลรอบที่ 3')).values, ['20'])
 })
 
@@ -163,7 +164,7 @@ test('the name of a file raises a question unless the table itself names the tar
   t.is(questions(withColumns('ผล 6 เดือน', 'ผล 9 เดือน'), 'ผลรอบ 6 เดือน.xlsx'), 0)
 })
 
-test('a column that gives all rows one year is compared like a title', (t) => {
+test('a column with the same year in every row raises a question if that year is not the target’s', (t) => {
   const questions = (year: number) =>
     read([
       sheetOf([
@@ -181,7 +182,7 @@ test('a monthly table raises a question for a half-year, but not for cumulative 
   t.false(isAsked('ประจำเดือนมิถุนายน 2570'))
 })
 
-test('an audit expects the year that the auditor named, or else its own year and the year before', (t) => {
+test('an import for an audit expects the year that the auditor named, or else the audit’s year or the year before', (t) => {
   const askedYears = (name?: string) =>
     [2568, 2569, 2570].filter((year) => isAsked(`ปีงบประมาณ ${year}`, targetOfAudit(2570, name)))
   t.deepEqual(askedYears(), [2568])
@@ -191,12 +192,12 @@ test('an audit expects the year that the auditor named, or else its own year and
 
 const april = {'column:results:ทำได้6เดือน': 'value', 'column:results:ทำได้9เดือน': 'unread'}
 
-test('a column that was remembered for another period gives way to the column for the target', (t) => {
+test('a saved column choice for another period is overridden by the column for the target period', (t) => {
   for (const answers of [april, {...april, ...unattended}])
     t.deepEqual(read(withColumns('ทำได้ 6 เดือน', 'ทำได้ 9 เดือน'), nineMonths, answers).values, ['20'])
 })
 
-test('a remembered column for another period is asked about, and the answer holds for one file', (t) => {
+test('a saved column choice for another period raises a question, and the answer applies to that file only', (t) => {
   const sheets = withColumns('ทำได้ 6 เดือน')
   const [question] = read(sheets, nineMonths, april).open
   t.like(question, {asks: {key: 'table.ask.otherHeading'}, lasting: undefined})
@@ -205,7 +206,7 @@ test('a remembered column for another period is asked about, and the answer hold
   t.like(ofProgram, {values: ['10'], remarks: [{problem: {key: 'table.remark.otherTarget'}}]})
 })
 
-test('a remembered column is asked about again where only a number tells it from its neighbour', (t) => {
+test('a saved column choice raises a question again if another heading differs from it only by a number', (t) => {
   const answers = {'column:results:ทำได้1': 'value'}
   t.is(read(withColumns('ทำได้ 1', 'ทำได้ 2'), nineMonths, answers).open.length, 2)
   t.deepEqual(read(withColumns('ทำได้ 1', 'เป้า'), nineMonths, answers).values, ['10'])

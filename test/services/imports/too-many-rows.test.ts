@@ -1,4 +1,5 @@
-// A file may have `rowsBeside` more rows than its table, but the refusal names the limit that the form announces.
+// A file may have `rowsBeside` rows in addition to its table, but the error must name the limit that the upload form
+// shows.
 import test from 'ava'
 import {translator} from '#core'
 import {clockOn, type Refusal} from '#lib'
@@ -14,13 +15,13 @@ function messageOf({reason}: Refusal): string {
   return translator('en')(reason.key, reason.values)
 }
 
-test('a file with far too many rows is refused with the limit of its table', async (t) => {
+test('a file with far too many rows is rejected with a message that names the table’s row limit', async (t) => {
   const form = {...ledgerForm('payments'), mostRows: 100}
   const refusal = await t.throwsAsync<Refusal>(tableIn({clock: clockOn(today)}, csvOver(100), form, {}))
   t.regex(messageOf(refusal), /more than 100 rows/)
 })
 
-test('a ledger with far too many rows is refused with the limit of ledgers', async (t) => {
+test('a ledger with far too many rows is rejected with a message that names the ledger row limit', async (t) => {
   const worker = new URL(import.meta.resolve('#modules/audit/analytics/ledger/read-rows.worker.ts'))
   const task = {bytes: csvOver(mostLedgerRows), kind: 'payments', answers: {}, today}
   const refusal = await t.throwsAsync<Refusal>(inWorker(worker, task))

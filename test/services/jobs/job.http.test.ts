@@ -9,7 +9,7 @@ const runner = (run: JobRunner) => [jobs, {name: 'test', jobs: {[kind]: run}}]
 
 const opened: JobRunner = async () => ({location: '/jobs', said: {key: 'job.lead'}, secret: 'ลับ'})
 
-test('who asked for a job sees how it ended and where its result is', async (t) => {
+test('the user who requested a job sees its outcome and a link to its result', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
   const asker = await person(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
@@ -25,7 +25,7 @@ test('who asked for a job sees how it ended and where its result is', async (t) 
   t.like((await client.getJson(`/jobs/${id}`)).json(), {location: '/jobs', result: {secret: 'ลับ'}, percent: 100})
 })
 
-test('the administrator sees the kind and state of anybody’s job, and nothing it holds', async (t) => {
+test('the administrator sees the type and status of any user’s job, but not its payload or result', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
   const asker = await person(deps)
   const administrator = await person(deps, {roles: ['administrator']})
@@ -38,7 +38,7 @@ test('the administrator sees the kind and state of anybody’s job, and nothing 
   t.deepEqual((await client.getJson('/jobs')).json().items, [], 'the list is one’s own')
 })
 
-test('a job of somebody else is not found, as one that never was', async (t) => {
+test('another user’s job gets the same 404 as a nonexistent job', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
   const asker = await person(deps)
   const other = await person(deps)
@@ -50,7 +50,7 @@ test('a job of somebody else is not found, as one that never was', async (t) => 
   t.is(hidden.text, absent.text)
 })
 
-test('the list of jobs shows one’s own, latest first, and keeps its place', async (t) => {
+test('the job list shows only the user’s own jobs, newest first, across pages', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
   const asker = await person(deps)
   const other = await person(deps)
@@ -66,7 +66,7 @@ test('the list of jobs shows one’s own, latest first, and keeps its place', as
   t.is((await client.get('/jobs')).status, 200)
 })
 
-test('how far a job is can be seen while its transaction holds the database', async (t) => {
+test('a job’s progress is visible while its transaction is still open', async (t) => {
   let told = () => {}
   let end = () => {}
   const halfWay = new Promise<void>((resolve) => {

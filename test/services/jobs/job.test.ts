@@ -5,7 +5,7 @@ import {translator} from '#core'
 import {nextNight} from '#services/jobs/job.ts'
 import {bangkokMinute} from '#thai'
 
-test('the next night begins at one in the morning in Bangkok, within a day', (t) => {
+test('the next nightly run is at 01:00 Bangkok time, within 24 hours', (t) => {
   t.is(nextNight('2027-01-15T17:59:59.999Z'), '2027-01-15T18:00:00.000Z')
   t.is(nextNight('2027-01-15T18:00:00.000Z'), '2027-01-16T18:00:00.000Z')
   t.is(nextNight('2027-12-31T23:00:00.000Z'), '2028-01-01T18:00:00.000Z')
@@ -19,7 +19,7 @@ test('the next night begins at one in the morning in Bangkok, within a day', (t)
   )
 })
 
-test('every kind of work has a name, for whoever looks after the installation', (t) => {
+test('every job type has a label in both languages', (t) => {
   const kinds = modules.flatMap(({jobs}) => Object.keys(jobs ?? {}))
   t.true(kinds.length > 0)
   for (const lang of ['th', 'en'] as const) for (const kind of kinds) t.truthy(translator(lang)(`job.kind.${kind}`))

@@ -18,7 +18,7 @@ const later = (deps: Deps, seconds: number): Deps => ({
   clock: {...deps.clock, now: () => new Date(Date.now() + seconds * 1000).toISOString()},
 })
 
-test('a job planned in a work that is not committed never runs', async (t) => {
+test('a job queued in a transaction that is rolled back never runs', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
   const {caller} = await person(deps)
   const work = transact(deps, caller, async ({db}) => {
@@ -29,7 +29,7 @@ test('a job planned in a work that is not committed never runs', async (t) => {
   t.deepEqual(await runJobs(deps), [])
 })
 
-test('what a runner answers is kept, and the job is done', async (t) => {
+test('a runner’s return value is stored, and the job is marked as done', async (t) => {
   const deps = await withRunner(t, async (_, {payload}) => ({doubled: Number(payload.count) * 2}))
   const id = await planJob(deps.db, {kind, payload: {count: 21}})
   t.deepEqual(await runJobs(deps), [{id, kind}])
@@ -37,7 +37,7 @@ test('what a runner answers is kept, and the job is done', async (t) => {
   t.like(job, {state: 'done', result: '{"doubled":42}', progress: 1000, attempts: 1, leasedBy: null})
 })
 
-test('a job is not done before its time, and one nobody knows how to do waits', async (t) => {
+test('a job does not run before its scheduled time, and a job without a runner stays queued', async (t) => {
   const deps = await withRunner(t, async () => ({}))
   await planJob(deps.db, {kind: 'unknown.to-this-program'})
   const id = await planJob(deps.db, {kind, runAt: new Date(Date.now() + 60_000).toISOString()})
@@ -45,7 +45,7 @@ test('a job is not done before its time, and one nobody knows how to do waits', 
   t.deepEqual(await runJobs(later(deps, 61)), [{id, kind}])
 })
 
-test('of jobs with one slot only one waits, at the earlier of their instants; once it runs, the next may wait', async (t) => {
+test('jobs with the same slot are merged into one at the earlier time, and another can be queued once that job runs', async (t) => {
   const seen: string[] = []
   const deps = await withRunner(t, async (p, {id}) => {
     seen.push(id)
@@ -59,7 +59,7 @@ test('of jobs with one slot only one waits, at the earlier of their instants; on
   t.is(seen.length, 2)
 })
 
-test('a refusal fails the job in its own words and is not tried again', async (t) => {
+test('a Refusal fails the job with the refusal’s message, without a retry', async (t) => {
   const deps = await withRunner(t, async () => {
     throw new Refusal('conflict', {key: 'refusal.sentTwice'})
   })
@@ -68,7 +68,7 @@ test('a refusal fails the job in its own words and is not tried again', async (t
   t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"refusal.sentTwice"}', attempts: 1})
 })
 
-test('any other fault is tried three times, each time later, then the job has failed', async (t) => {
+test('a job that throws an unexpected error is attempted three times with growing delays, and then fails', async (t) => {
   let tries = 0
   const deps = await withRunner(t, async () => {
     tries++
@@ -86,7 +86,7 @@ test('any other fault is tried three times, each time later, then the job has fa
   t.is(JSON.parse(job.error ?? '').key, 'job.error.fault')
 })
 
-test('a job acts as the account that asked, with its grants of today', async (t) => {
+test('a job runs as the requesting account, with that account’s current roles', async (t) => {
   const seen: unknown[] = []
   const deps = await withRunner(t, async (_, {caller}) => {
     seen.push(
@@ -106,7 +106,7 @@ test('a job acts as the account that asked, with its grants of today', async (t)
   t.deepEqual(seen.slice(3), [asker.accountId, [], false])
 })
 
-test('the job of an account that was closed meanwhile is not done', async (t) => {
+test('a job fails without running if its account has been closed', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
   const {accountId} = await person(deps)
   const id = await planJob(deps.db, {kind, accountId})
@@ -115,7 +115,7 @@ test('the job of an account that was closed meanwhile is not done', async (t) =>
   t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"job.error.accountClosed"}'})
 })
 
-test('jobs that ended ninety days ago are forgotten, with what they were asked', async (t) => {
+test('jobs that finished more than 90 days ago are deleted with their payloads', async (t) => {
   const deps = await testDeps(t, {modules: [jobs]})
   const old = await planJob(deps.db, {kind: 'gone', payload: {name: 'สมชาย'}})
   const recent = await planJob(deps.db, {kind: 'gone'})
@@ -133,7 +133,7 @@ test('jobs that ended ninety days ago are forgotten, with what they were asked',
   t.deepEqual(left, [{id: recent}])
 })
 
-test('the page of a record can say how far its job is, whoever asked for it', async (t) => {
+test('a job’s status, progress and error can be looked up by id, regardless of who requested it', async (t) => {
   const seen: unknown[] = []
   const deps = await withRunner(t, async (p, {id, progress}) => {
     progress(0.4, {key: 'job.state.running'})

@@ -24,7 +24,10 @@ const inAnHour = (deps: Deps): Deps => ({
   clock: {...deps.clock, now: () => new Date(Date.now() + 3_600_000).toISOString()},
 })
 
-/** Lets three programs on one database look for thirty jobs at once. @returns the jobs planned and those done */
+/**
+ * Simulates three processes that compete for thirty jobs in one database.
+ * @returns The ids of the queued jobs and of the jobs that ran.
+ */
 async function threePrograms(t: ExecutionContext, before: (db: Deps['db']) => Promise<unknown>) {
   const url = await freshDatabaseUrl()
   const done: string[] = []
@@ -44,12 +47,12 @@ async function threePrograms(t: ExecutionContext, before: (db: Deps['db']) => Pr
   return {planned: planned.sort(), done: done.sort()}
 }
 
-test('thirty jobs that three programs look for at once are each done once', async (t) => {
+test('each of thirty jobs runs exactly once when three processes compete for them', async (t) => {
   const {planned, done} = await threePrograms(t, async () => {})
   t.deepEqual(done, planned)
 })
 
-test('thirty jobs of a dead program are each taken over by one of three', async (t) => {
+test('each of thirty jobs of a dead process is taken over by exactly one of three processes', async (t) => {
   const leaseUntil = new Date(Date.now() - 1000).toISOString()
   const {planned, done} = await threePrograms(t, (db) =>
     db.updateTable('job').set({state: 'running', leasedBy: newId(), leaseUntil, attempts: 1}).execute(),
@@ -57,7 +60,7 @@ test('thirty jobs of a dead program are each taken over by one of three', async 
   t.deepEqual(done, planned)
 })
 
-test('a job whose program died is taken over when its lease has run out, not before', async (t) => {
+test('a job whose process died is taken over only after its lease has expired', async (t) => {
   let runs = 0
   const deps = await withRunner(t, async () => ({run: ++runs}))
   const id = await planJob(deps.db, {kind})
@@ -72,7 +75,7 @@ test('a job whose program died is taken over when its lease has run out, not bef
   t.like(await jobRow(deps, id), {state: 'done', attempts: 2})
 })
 
-test('a job that was interrupted three times is not tried again, and says so', async (t) => {
+test('a job that was interrupted three times fails with an interruption error, without another attempt', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
   const id = await planJob(deps.db, {kind})
   const leaseUntil = new Date(Date.now() - 1000).toISOString()
@@ -81,7 +84,7 @@ test('a job that was interrupted three times is not tried again, and says so', a
   t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"job.error.interrupted"}'})
 })
 
-test('who has lost a job cannot end it: what it wrote in that transaction is undone', async (t) => {
+test('a process that has lost a job’s lease cannot complete the job, and its transaction is rolled back', async (t) => {
   const marked = {type: 'test.mark.made', subject: 'Mark', subjectId: 'mark'}
   const deps = await withRunner(t, async (p, run) => {
     await p.db.updateTable('job').set({leasedBy: newId()}).execute()
@@ -97,7 +100,7 @@ test('who has lost a job cannot end it: what it wrote in that transaction is und
   t.is((await jobRow(deps, id)).state, 'running', 'it is the other program to say how it ends')
 })
 
-test('a job may end inside its own transaction, and its answer is what stood there', async (t) => {
+test('a job that completes inside its own transaction keeps that result instead of the runner’s return value', async (t) => {
   const deps = await withRunner(t, async (p, run) => {
     await transact(p, run.caller, (tx) => run.conclude(tx, {written: 1}))
     return {written: 2}
@@ -107,7 +110,7 @@ test('a job may end inside its own transaction, and its answer is what stood the
   t.like(await jobRow(deps, id), {state: 'done', result: '{"written":1}'})
 })
 
-test('a job keeps its lease while it runs longer than that', async (t) => {
+test('a long-running job renews its lease', async (t) => {
   let end = () => {}
   const ended = new Promise<void>((resolve) => {
     end = resolve
@@ -127,7 +130,7 @@ test('a job keeps its lease while it runs longer than that', async (t) => {
   t.is((await jobRow(deps, id)).attempts, 1)
 })
 
-test('a program that closes asks the running job to stop, and hands it back unfinished', async (t) => {
+test('a process that shuts down aborts its running job and returns it to the queue', async (t) => {
   const deps = await withRunner(t, async (_, {signal}) => {
     await until(() => signal.aborted)
     return null
@@ -139,7 +142,7 @@ test('a program that closes asks the running job to stop, and hands it back unfi
   t.like(await jobRow(deps, id), {state: 'waiting', attempts: 0, leasedBy: null})
 })
 
-test('each night the work of the night waits once, however many programs there are', async (t) => {
+test('each nightly job is queued once, however many processes are running', async (t) => {
   const deps = await testDeps(t, {modules: [jobs]})
   const programs = [startJobs(deps, {pollMs: 20}), startJobs(deps, {pollMs: 20})]
   const waiting = () => deps.db.selectFrom('job').select(['kind', 'runAt', 'slot']).execute()
@@ -153,7 +156,7 @@ test('each night the work of the night waits once, however many programs there a
   t.regex(planned[0]?.runAt ?? '', /T18:00:00\.000Z$/)
 })
 
-test('a night that is brought forward runs in its order, without the backup', async (t) => {
+test('nightly jobs that are started early run in their usual order, without the backup', async (t) => {
   const kinds = ['backup.make', 'compliance.check-all', 'personnel.apply-orders']
   const runners = Object.fromEntries(kinds.map((each) => [each, async () => ({})]))
   const deps = await testDeps(t, {modules: [{name: 'test', jobs: runners}]})
@@ -166,7 +169,7 @@ test('a night that is brought forward runs in its order, without the backup', as
   )
 })
 
-test('a program killed in the middle of a job leaves nothing half-written, and another does it again', async (t) => {
+test('a process killed during a job leaves no partial writes, and another process reruns the job', async (t) => {
   const url = await freshDatabaseUrl()
   const db = openDatabase(url)
   t.teardown(() => db.destroy())

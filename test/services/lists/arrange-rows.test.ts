@@ -95,7 +95,7 @@ test('every count selects exactly the rows that it counts, and the counts add up
   )
 })
 
-test('a column that the reader is not offered is ignored in the address', (t) => {
+test('sort, count and filter parameters are ignored for a column that is not offered to the reader', (t) => {
   const query = {sort: '-pay', countBy: 'pay', 'is.pay': '5'}
   t.deepEqual(arrangementParameters(readArrangement(query, [unit])), [])
   t.is(arrangementParameters(readArrangement(query, columns)).length, 3)

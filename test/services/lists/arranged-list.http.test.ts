@@ -48,7 +48,7 @@ test('counts by two columns show the money owed, link to their rows and are expo
   t.deepEqual(lines.slice(1), ['สูง,ปีงบประมาณ 2570,2,40900', 'ต่ำ,ปีงบประมาณ 2571,1,0', 'รวม,,3,40900'])
 })
 
-test('changing or removing a filter keeps the arrangement', async (t) => {
+test('changing or removing a filter keeps the list’s grouping', async (t) => {
   const {auditor} = await threeFindings(t)
   const page = await read(auditor, `${list}?origin=others&countBy=severity`)
   t.deepEqual(

@@ -10,7 +10,7 @@ type Link = {label: string; href: string}
 type Count = Link & {count: number}
 type Item = {id?: string; href: string | null; name?: string}
 
-/** Identifies the rows on all pages of a list, in their order. */
+/** Returns an identifier for each row on all pages of a list, in order. */
 async function readAllRows(client: Client, address: string): Promise<string[]> {
   const rows: string[] = []
   for (let next: string | null = address; next; ) {
@@ -46,7 +46,7 @@ async function checkCounts(t: ExecutionContext, client: Client, href: string, ro
   t.regex(text, new RegExp(`\nรวม,${rowCount}\\b`), href)
 }
 
-test('every arranged list sorts its own rows, and its counts add up and lead to their rows', async (t) => {
+test('every sortable list keeps the same rows when sorted, and its group counts add up and link to their rows', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const {account, path, isMain} of arrangedLists) {

@@ -32,7 +32,7 @@ async function readArrangements(client: Client, path: string) {
   return {totals: [...totals], text}
 }
 
-test('a secret order is sorted and counted for the governor, but not for a deputy', async (t) => {
+test('sorted lists and counts include a secret order for the governor, but not for a deputy', async (t) => {
   const deps = await testDeps(t)
   const {id, units} = await province(deps)
   const unitId = units[0]?.provinceId ?? ''
@@ -56,7 +56,7 @@ test('a secret order is sorted and counted for the governor, but not for a deput
   }
 })
 
-test('the resolution and tasks of a secret item are not sorted or counted for the member whom it concerns', async (t) => {
+test('sorted lists and counts hide a secret item’s resolution and tasks from the member whom the item concerns', async (t) => {
   const title = 'ย้ายปิติไปต่างอำเภอ'
   const {secretary, members, give} = await resolvedMeeting(t, {title, secrecy: 'secret', parties: 'นายปิติ ยินดี'})
   await give()
@@ -69,7 +69,7 @@ test('the resolution and tasks of a secret item are not sorted or counted for th
   }
 })
 
-test('complaints and cases are sorted and counted only for those who work on them', async (t) => {
+test('sorted lists and counts include only the complaints and cases that the reader works on', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const head = await signedIn(deps, nobody, 'hr-head')
@@ -96,7 +96,7 @@ test('complaints and cases are sorted and counted only for those who work on the
   t.true(hiddenCount > 0)
 })
 
-test('a matter that was handed over is neither placed by its title nor counted under its topic', async (t) => {
+test('a matter that was handed over is neither sorted by its hidden title nor counted under its topic', async (t) => {
   const {officer, matter} = await centreOffice(t)
   await matter({title: 'ขอถนน', topic: 'หนี้สิน'})
   await (await matter({title: 'คนเรียกเงิน', topic: 'หนี้สิน'})).put({state: 'handed-over'})

@@ -7,7 +7,7 @@ const good = {
   PUBLIC_URL: 'https://mukda.example.go.th/',
 }
 
-test('TLS is demanded of every server but one on this machine', (t) => {
+test('TLS is required for every SMTP server except a loopback address', (t) => {
   t.deepEqual(readConfig(good).mail, {
     host: 'mail.example.go.th',
     port: 587,
@@ -26,7 +26,7 @@ test('TLS is demanded of every server but one on this machine', (t) => {
   t.is(readConfig({}).mail, null)
 })
 
-test('wrong values stop the start all at once, and never show the password', (t) => {
+test('all invalid mail settings are reported together at startup, without showing the password', (t) => {
   const wrongOf = (env: Record<string, string>, demo = false) =>
     t.throws(() => readConfig(env, {demo}), {instanceOf: ConfigError}).wrong
   const urls = [
@@ -48,7 +48,7 @@ test('wrong values stop the start all at once, and never show the password', (t)
   t.regex(wrongOf({SMTP_URL: good.SMTP_URL}, true).join(), /refused in the demo/)
 })
 
-test('OAuth2 needs https, a whole client and no password, and limits are whole numbers', (t) => {
+test('OAuth2 requires https, complete client credentials and no SMTP password, and sending limits must be in range', (t) => {
   const env = {
     ...good,
     SMTP_URL: 'smtp://smtp.office365.com',

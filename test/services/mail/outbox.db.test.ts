@@ -38,7 +38,7 @@ async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
 
 const many = (count: number) => Array.from({length: count}, (_, at) => ({to: {address: `n${at}@example.go.th`}}))
 
-test('a mail goes once, over TLS, with its Thai subject, text and files, and what it said is then forgotten', async (t) => {
+test('an email is sent once over TLS with its Thai subject, text and attachments, and its stored content is then deleted', async (t) => {
   const {smtp, queue, fates, pieces} = await office(t)
   const bytes = Uint8Array.from({length: 700_000}, (_, at) => at % 251)
   const calendar = {method: 'REQUEST', text: 'BEGIN:VCALENDAR\r\nMETHOD:REQUEST\r\nEND:VCALENDAR\r\n'} as const
@@ -51,7 +51,7 @@ test('a mail goes once, over TLS, with its Thai subject, text and files, and wha
   t.deepEqual([await smtp.deliver(), await fates(), await pieces()], [[], ['sent null'], []])
 })
 
-test('nothing goes for work that was rolled back, twice for one key, too late, or about a forgotten record', async (t) => {
+test('no email is sent if its transaction was rolled back, its deduplication key repeats, it has expired, or its record’s mail was deleted', async (t) => {
   const {deps, smtp, caller, usual, about, queue} = await office(t)
   const failing = transact(deps, caller, (tx) => queueMail(tx, deps, usual).then(() => Promise.reject(new Error())))
   await t.throwsAsync(failing)
@@ -67,7 +67,7 @@ test('nothing goes for work that was rolled back, twice for one key, too late, o
   t.deepEqual(await smtp.deliver(), [])
 })
 
-once('what is typed into a subject or an address adds no header and no addressee', async (t) => {
+once('text in a subject or an address cannot inject a header or a recipient', async (t) => {
   const {smtp, queue, fates} = await office(t)
   await queue({subject: 'ก\r\nBcc: x@example.go.th'}, {to: {address: 'a@example.go.th, b@example.go.th'}})
   const mails = await smtp.deliver()
@@ -78,7 +78,7 @@ once('what is typed into a subject or an address adds no header and no addressee
   t.deepEqual(await fates(), ['sent null', 'failed refused'])
 })
 
-test('two programs on one database send each mail once, over a few connections', async (t) => {
+test('two processes on one database send each email once, over at most three connections', async (t) => {
   const {deps, smtp, queue} = await office(t)
   await queue(...many(40))
   await Promise.all([sendDue(deps), sendDue({...deps})])
@@ -86,7 +86,7 @@ test('two programs on one database send each mail once, over a few connections',
   t.true(smtp.connections <= 3)
 })
 
-test('the mail of a program that died is taken over when its lease ends', async (t) => {
+test('an email claimed by a process that died is sent once its lease expires', async (t) => {
   const {deps, smtp, queue} = await office(t)
   await queue({})
   const soon = new Date(Date.now() + 5 * 60_000).toISOString()
@@ -96,7 +96,7 @@ test('the mail of a program that died is taken over when its lease ends', async 
   t.is((await smtp.deliver()).length, 1)
 })
 
-test('while the server is down for a day the pauses grow, and then everything goes', async (t) => {
+test('retry delays grow while the mail server is down, and all emails are sent once it is back', async (t) => {
   const {deps, smtp, queue, fates} = await office(t)
   smtp.mode = 'down'
   await queue(...many(12))
@@ -111,12 +111,12 @@ test('while the server is down for a day the pauses grow, and then everything go
   t.deepEqual(new Set(await fates()), new Set(['waiting down']))
   await smtp.deliver()
   smtp.mode = 'up'
-  // the first mail that goes ends the pause of the others
+  // The first successful email ends the retry delay of the others.
   await queue({})
   t.is((await smtp.deliver()).length, 13)
 })
 
-test('after five days a mail has failed, two weeks later its content is gone, and at last its row', async (t) => {
+test('an undelivered email fails after five days and loses its content two weeks later, and its row is eventually deleted unless it belongs to a record', async (t) => {
   const {deps, smtp, queue, fates, pieces} = await office(t)
   smtp.mode = 'down'
   await queue({}, {about: undefined as never})
@@ -133,7 +133,7 @@ test('after five days a mail has failed, two weeks later its content is gone, an
   t.deepEqual(await later(90), [['dropped down'], 0, 1])
 })
 
-test('a refused address stops nobody else, and one refused for now is tried again', async (t) => {
+test('a rejected recipient does not block other emails, and a temporarily rejected recipient is retried', async (t) => {
   const {deps, smtp, queue, fates} = await office(t)
   smtp.refuse.set('n0@example.go.th', 550).set('n1@example.go.th', 450)
   await queue(...many(3))
@@ -147,7 +147,7 @@ test('a refused address stops nobody else, and one refused for now is tried agai
   )
 })
 
-test('the address is looked up when the mail is sent: a changed one is followed, a closed account gets nothing', async (t) => {
+test('the address is looked up at sending time, so a changed address is used and a closed account gets nothing', async (t) => {
   const {deps, smtp, accountId, queue, fates} = await office(t)
   const closed = await person(deps)
   const bare = await person(deps)
@@ -162,7 +162,7 @@ test('the address is looked up when the mail is sent: a changed one is followed,
   t.deepEqual(await fates(), ['sent null', 'dropped closed', 'dropped noAddress'])
 })
 
-test('a server that hangs holds up no page and no job, and the mail comes again under the same Message-ID', async (t) => {
+test('a hanging mail server blocks no page or job, and the email is resent with the same Message-ID', async (t) => {
   const {deps, smtp, cookie, queue, fates} = await office(t)
   smtp.mode = 'hang-after-data'
   await queue({})
@@ -184,7 +184,7 @@ test('a server that hangs holds up no page and no job, and the mail comes again 
 })
 
 once(
-  'nothing is handed to a server without TLS or with an unknown certificate, and each fault has its name',
+  'no email is sent if required TLS is missing or the certificate is unknown, and each connection failure has its own reason code',
   async (t) => {
     const cases: [string, SMTPServerOptions, object][] = [
       ['waiting tls', {disabledCommands: ['STARTTLS'], allowInsecureAuth: true}, {}],
@@ -208,7 +208,7 @@ once(
   },
 )
 
-once('the program sends by itself until it is stopped', async (t) => {
+once('the background sender delivers queued emails until it is stopped', async (t) => {
   const {deps, queue, fates} = await office(t)
   const stop = startMailSender(deps, 10)
   await queue({})
@@ -217,7 +217,7 @@ once('the program sends by itself until it is stopped', async (t) => {
   t.deepEqual(await fates(), ['sent null'])
 })
 
-once('nothing is sent during a restore', async (t) => {
+once('no email is sent during a restore', async (t) => {
   const {deps, queue, fates} = await office(t)
   await queue({})
   await markRestoring(deps.db)
@@ -227,7 +227,7 @@ once('nothing is sent during a restore', async (t) => {
   t.deepEqual(await fates(), ['waiting null'])
 })
 
-test('a restored backup does not send what waited in it', async (t) => {
+test('emails that were queued in a backup are dropped when it is restored', async (t) => {
   const {deps, smtp, about, queue} = await office(t)
   const folder = tempFolder(t)
   await queue({})

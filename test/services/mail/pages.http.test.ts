@@ -20,7 +20,7 @@ async function office(t: ExecutionContext, demo = false) {
 const tokenOf = (mail?: Received) => new URL(mail?.links[0] ?? '').searchParams.get('token') ?? ''
 const confirm = (client: Client, mail?: Received) => client.post('/account/mail/confirmation', {token: tokenOf(mail)})
 
-test('an address counts once its owner has confirmed the link, and the old one is told', async (t) => {
+test('a new email address takes effect once its owner confirms the link, and the old address is notified', async (t) => {
   const {deps, id, he, admin} = await office(t)
   t.notRegex((await he.get('/account')).text, /\/account\/mail/)
   const smtp = await withMail(t, deps)
@@ -44,13 +44,13 @@ test('an address counts once its owner has confirmed the link, and the old one i
   t.is(await accountOfConfirmedAddress(deps.db, 'new@example.go.th'), null)
 })
 
-test('an address that two accounts share names neither', async (t) => {
+test('an email address shared by two accounts resolves to neither account', async (t) => {
   const {deps, id} = await office(t)
   for (const each of [id, (await person(deps)).accountId]) await giveAddress(deps, each, 'desk@example.go.th')
   t.is(await accountOfConfirmedAddress(deps.db, 'desk@example.go.th'), null)
 })
 
-test('a wrong address is refused at its field; only the latest link holds, for a day; five are sent a day', async (t) => {
+test('an invalid address gets a field error, only the latest confirmation link works and only for a day, and at most five links are sent a day', async (t) => {
   const {deps, he} = await office(t)
   const smtp = await withMail(t, deps)
   for (const email of [
@@ -78,7 +78,7 @@ test('a wrong address is refused at its field; only the latest link holds, for a
   t.is((await he.post('/account/mail', {email: 'a6@example.go.th'})).status, 303)
 })
 
-test('a person is told that his address is refused, and gets that mail when he has confirmed another', async (t) => {
+test('a user sees that their address was rejected, and receives the failed email after confirming another address', async (t) => {
   const {deps, id, he, queue} = await office(t)
   const smtp = await withMail(t, deps)
   await giveAddress(deps, id, 'old@example.go.th')
@@ -92,7 +92,7 @@ test('a person is told that his address is refused, and gets that mail when he h
   t.notRegex((await he.get('/account')).text, /ปฏิเสธที่อยู่ผู้รับ/)
 })
 
-test('the administrator sees who was not reached and why, nothing of what it says, and has it tried again', async (t) => {
+test('the administrator sees who did not receive email and why, without the content, and can retry delivery', async (t) => {
   const {deps, id, he, admin, queue} = await office(t)
   const smtp = await withMail(t, deps)
   await giveAddress(deps, id, 'somchai@example.go.th')
@@ -132,7 +132,7 @@ test('the administrator sees who was not reached and why, nothing of what it say
   t.false((await seen()).ok, 'mail that nobody tries to send')
 })
 
-test('a test mail tells the administrator what the server said', async (t) => {
+test('a test email shows the administrator the delivery result', async (t) => {
   const {deps, admin} = await office(t)
   const smtp = await withMail(t, deps)
   t.is((await admin.post('/health/mail/test', {email: 'x'})).status, 422)
@@ -153,7 +153,7 @@ test('a test mail tells the administrator what the server said', async (t) => {
   t.is((await admin.get('/account/mail/inbox')).status, 404)
 })
 
-test('in the demo a mail stands on a page, for its addressee alone', async (t) => {
+test('in the demo an email appears on an inbox page that only its recipient can see', async (t) => {
   const {deps, id, he, admin, queue} = await office(t, true)
   await giveAddress(deps, id, 'somchai@mukdahan.example')
   const attachments = [{name: 'หนังสือ.txt', type: 'text/plain', bytes: Buffer.from('แนบ')}]

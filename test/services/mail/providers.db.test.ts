@@ -1,4 +1,4 @@
-// Servers on this machine that answer as Microsoft 365, Google and Postfix do.
+// Tests against local mock servers that respond as Microsoft 365, Google and Postfix do.
 import {createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import {text} from 'node:stream/consumers'
@@ -43,7 +43,7 @@ const refusals = [
 ] as const
 
 for (const [command, code, words, state, why] of refusals)
-  once(`after ${code} ${words} a mail is ${state}`, async (t) => {
+  once(`after the SMTP response ${code} ${words} the email's status is ${state}`, async (t) => {
     const {deps, smtp, queue, unsent} = await office(t, {
       onRcptTo: (_to, _session, done) => done(command === 'RCPT' ? answer(code, words) : null),
       onData: (stream, _session, done) => void stream.resume().on('end', () => done(answer(code, words))),
@@ -54,7 +54,7 @@ for (const [command, code, words, state, why] of refusals)
     t.like(await mailCheck(deps), {ok: false, ...(state === 'waiting' && {message: {values: {why}}})})
   })
 
-once('mail that is not relayed holds up no other, and goes once it is allowed', async (t) => {
+once('emails that the server refuses to relay do not block others, and are sent once relaying is allowed', async (t) => {
   let relays = false
   const {deps, smtp, queue} = await office(t, {
     onRcptTo: ({address}, _session, done) => done(relays || address.startsWith('n5') ? null : answer(554, '5.7.1 No')),
@@ -66,7 +66,7 @@ once('mail that is not relayed holds up no other, and goes once it is allowed', 
   t.is((await smtp.deliver()).length, 5)
 })
 
-test('a server with a limit gets its full number each minute, and is left alone in between', async (t) => {
+test('a rate-limited server gets its full quota of emails each minute, and is not contacted in between', async (t) => {
   let left = 0
   const limit = answer(421, '4.4.2 Message submission rate for this client has exceeded the configured limit')
   const {deps, smtp, queue} = await office(t, {onMailFrom: (_from, _session, done) => done(left-- > 0 ? null : limit)})
@@ -82,7 +82,7 @@ test('a server with a limit gets its full number each minute, and is left alone 
   t.true((await mailCheck(deps)).ok)
 })
 
-test('the set rate holds from one program to the next, and waiting for it does not delay a shutdown', async (t) => {
+test('the configured sending rate applies across processes, and waiting for it does not delay a shutdown', async (t) => {
   const closing = new AbortController()
   const {deps, smtp, queue} = await office(t, {
     onMailFrom(_from, _session, done) {
@@ -98,7 +98,7 @@ test('the set rate holds from one program to the next, and waiting for it does n
   t.is(await sendDue({...deps}), 1)
 })
 
-test('a program takes over from one that froze, which cannot then free the lease', async (t) => {
+test('a process takes over the sending lease from a frozen process, which can then no longer release it', async (t) => {
   const deps = await testDeps(t)
   const frozen = await takeLease(deps)
   t.is(await takeLease(deps), null)
@@ -138,7 +138,7 @@ for (const grant of [
   {grant_type: 'client_credentials', scope: 'https://outlook.office365.com/.default'},
   {grant_type: 'refresh_token', refresh_token: '1//r'},
 ])
-  once(`a token by ${grant.grant_type} serves all connections until it is refused or expires`, async (t) => {
+  once(`an OAuth token obtained by ${grant.grant_type} is reused for all connections until it is rejected or expires`, async (t) => {
     const {deps, smtp, queue, provider} = await officeWithOauth(t, grant.refresh_token)
     await queue(4)
     t.is(await sendDue(deps), 4)
@@ -153,7 +153,7 @@ for (const grant of [
     t.deepEqual([await sendDue(deps), provider.asked.length], [1, 3])
   })
 
-once('without a token mail waits, only the error code is kept, and no redirect is followed', async (t) => {
+once('if the OAuth token request fails, email stays queued, only the error code is stored, and no redirect is followed', async (t) => {
   const {deps, queue, unsent, provider} = await officeWithOauth(t)
   await queue()
   for (const [status, body, code] of [

@@ -25,7 +25,7 @@ const order = ({id}: PaperOffice, whom: Staff, more: Record<string, string | str
   ...more,
 })
 
-test('an order recorded by the front office has no effect until a second person confirmed it', async (t) => {
+test('a delegation order recorded by the front office has no effect until a second person confirms it', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
@@ -46,7 +46,7 @@ test('an order recorded by the front office has no effect until a second person 
   t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
 })
 
-test('an order whose time ran out unconfirmed no longer asks for a second person', async (t) => {
+test('a delegation order that expired unconfirmed creates no confirmation task', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
@@ -57,7 +57,7 @@ test('an order whose time ran out unconfirmed no longer asks for a second person
   t.true(await asks())
 })
 
-test('what the governor records of her own power is in force at once; of another’s power it waits', async (t) => {
+test('a delegation recorded by the governor is in force at once if it delegates the governor’s own authority, and otherwise awaits confirmation', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const own = await office.governor.client.post('/mandates', order(office, delegate))
@@ -67,7 +67,7 @@ test('what the governor records of her own power is in force at once; of another
   t.is((await read(office.governor, theirs.location ?? '')).badge.label, 'รอยืนยัน')
 })
 
-test('the signer is found by his name, and only other holders of an office are suggested', async (t) => {
+test('a delegate can be entered by name, and the form suggests only other office holders', async (t) => {
   const office = await paperOffice(t)
   const clerk = await office.staff(null, 'นายมานะ ใจดี')
   const deputy = await office.staff('deputy-governor', 'นายปิติ ใจดี')
@@ -86,7 +86,7 @@ test('the signer is found by his name, and only other holders of an office are s
   t.deepEqual(rows, [{accountId: clerk.accountId}, {accountId: deputy.accountId}])
 })
 
-test('nobody records an order for himself, or confirms one', async (t) => {
+test('a delegate can neither record nor confirm their own delegation order', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
@@ -103,7 +103,7 @@ test('nobody records an order for himself, or confirms one', async (t) => {
   t.deepEqual(waits, [null])
 })
 
-test('while the governor’s post is empty, the Chief of the Provincial Office confirms who acts for it', async (t) => {
+test('the Chief of the Provincial Office can confirm an order to act for the governor', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
@@ -113,7 +113,7 @@ test('while the governor’s post is empty, the Chief of the Provincial Office c
   t.is((await read(deputy, made.location ?? '')).badge.label, 'มีผล')
 })
 
-test('an order that was ended gives no power any more, and says so', async (t) => {
+test('an ended delegation order grants no authority, and its page shows it as ended', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const path = `/mandates/${await office.mandate(delegate)}`
@@ -128,7 +128,7 @@ test('an order that was ended gives no power any more, and says so', async (t) =
   t.is((await office.governor.client.post(`${path}/end`, {version: '2'})).status, 409)
 })
 
-test('an order for several agencies, within the office only', async (t) => {
+test('a delegation order can cover several agencies, but only those under the delegating position', async (t) => {
   const office = await paperOffice(t)
   const {governor, id} = office
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
@@ -149,7 +149,7 @@ test('an order for several agencies, within the office only', async (t) => {
   t.is((await governor.client.post('/mandates', audit)).status, 422, 'the audit unit reports to the governor')
 })
 
-test('what an order lacks is told at its fields, and what was typed and ticked is still there', async (t) => {
+test('an invalid delegation order shows errors at its fields, and keeps the entered values and selections', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const wrong = order(office, delegate, {
@@ -171,7 +171,7 @@ test('what an order lacks is told at its fields, and what was typed and ticked i
   t.regex(days.text, /วันเริ่มต้นต้องไม่อยู่ก่อนวันที่ของคำสั่ง/)
 })
 
-test('the order’s scan stands with it; an order with something else instead is not recorded', async (t) => {
+test('a delegation order’s scan is attached to it, and an order with an invalid file is not recorded', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const fields = order(office, delegate) as Record<string, string>
@@ -184,7 +184,7 @@ test('the order’s scan stands with it; an order with something else instead is
   t.is((await read(delegate, good.location ?? '')).files[0].name, 'คำสั่ง.pdf')
 })
 
-test('an order is known to whom it concerns and to who keeps orders, and is not found by others', async (t) => {
+test('a delegation order is visible to the people it concerns and to the staff who record orders, and others get 404', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const path = `/mandates/${await office.mandate(delegate)}`
@@ -203,7 +203,7 @@ test('an order is known to whom it concerns and to who keeps orders, and is not 
   }
 })
 
-test('the same order sent twice is one order', async (t) => {
+test('submitting the same delegation form twice creates one order', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const {submission} = (await read(office.governor, '/mandates/new')).form
@@ -214,7 +214,7 @@ test('the same order sent twice is one order', async (t) => {
   t.is((await read(office.governor, '/mandates')).total, 1)
 })
 
-test('an order ends with a coming or a past last day, and is to be handed over until then', async (t) => {
+test('a delegation order can be ended on a future or past date, and is listed for handover only while it is in force', async (t) => {
   const office = await paperOffice(t)
   const {deps, governor} = office
   const officialId = await officialIn(deps, office.home)
@@ -235,7 +235,7 @@ test('an order ends with a coming or a past last day, and is to be handed over u
   t.like(await deps.db.selectFrom('mandate').selectAll().execute(), [{endedOn: '2027-01-11'}])
 })
 
-test('a last day of an order or a role is questioned if it lies before a signature under it', async (t) => {
+test('ending a delegation order or a role before the date of a signature made under it requires confirmation', async (t) => {
   const office = await paperOffice(t)
   const {deps, governor} = office
   const delegate = await office.staff(null, 'ปลัดจังหวัด')

@@ -12,19 +12,19 @@ const order = {
   toDay: '2027-01-20',
 } as MandateTable
 
-test('an order is to come, in force with both its ends, and over', (t) => {
+test('a delegation order is upcoming before its start date, in force on its start and end dates, and expired afterwards', (t) => {
   const states = ['2027-01-09', '2027-01-10', '2027-01-20', '2027-01-21'].map((day) => mandateState(order, day))
   t.deepEqual(states, ['coming', 'in-force', 'in-force', 'over'])
 })
 
-test('an order that waits for its second person is not in force; one that was ended is ended, whatever its days', (t) => {
+test('an unconfirmed delegation order is not in force, and an order that was ended early counts as ended within its period', (t) => {
   t.is(mandateState({...order, awaitsSecond: 1}, '2027-01-15'), 'waiting')
   t.is(mandateState({...order, awaitsSecond: 1, confirmedAt: '2027-01-01T00:00:00.000Z'}, '2027-01-15'), 'in-force')
   t.is(mandateState({...order, endedOn: '2027-01-12'}, '2027-01-15'), 'ended')
   t.is(mandateState({...order, toDay: null}, '2099-01-01'), 'in-force')
 })
 
-test('no matter ticked means all; agencies come one or many; money is read in baht', (t) => {
+test('the delegation form accepts no document types (meaning all), one or several agencies, and an amount limit in baht', (t) => {
   const input = {
     kind: 'delegated',
     office: 'governor',

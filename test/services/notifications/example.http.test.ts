@@ -10,7 +10,7 @@ import {mailOf, withNotices} from '../../support/services/notices.ts'
 
 const translate = translator('th')
 
-onceOf(test)('each notice of the example leads only to what its reader may read, and names nothing', async (t) => {
+onceOf(test)('each notification in the example province links only to pages that its recipient may read, and names no person or record', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const mails = await (await withNotices(t, deps, nobody.url)).morning(deps.clock.today())

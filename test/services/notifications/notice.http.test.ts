@@ -27,7 +27,7 @@ const task = (href: string, more: Partial<Task> = {}): Task => ({
   ...more,
 })
 
-/** Somebody with three roles, and a module that knows nothing of notices. */
+/** Sets up a user with three roles, and a test module that supplies tasks but has no notification code. */
 async function desk(t: ExecutionContext) {
   const work = {tasks: [] as Task[], asked: [] as (string | null)[], fails: false}
   const module: Module = {
@@ -55,7 +55,7 @@ async function desk(t: ExecutionContext) {
   return {deps, me, bystander, work, client, change, changed, ...notices}
 }
 
-test('a backlog is one short mail, for somebody with three roles too, and nothing is told twice', async (t) => {
+test('a backlog of tasks produces one short email, even for a user with three roles, and is not notified again', async (t) => {
   const {work, me, soon, changed, morning} = await desk(t)
   work.tasks = Array.from({length: 40}, (_, at) => task(`/t/${at}`, {dueOn: `2026-1${at % 3}-${10 + (at % 20)}`}))
   work.tasks.push(task('/later'))
@@ -67,7 +67,7 @@ test('a backlog is one short mail, for somebody with three roles too, and nothin
   t.deepEqual([await changed(), await morning('2027-01-16')], [[], []])
 })
 
-test('each kind comes at its pace: at once, the next morning, on Monday, or never', async (t) => {
+test('each notification type is sent on its chosen schedule: immediately, the next morning, on Monday, or never', async (t) => {
   const {work, client, changed, morning} = await desk(t)
   t.is((await client.post('/account/notices', {...usual, returned: 'week', asked: 'never'})).status, 303)
   const of = (notice: Task['notice'], key: string) =>
@@ -79,12 +79,12 @@ test('each kind comes at its pace: at once, the next morning, on Monday, or neve
   t.deepEqual((await changed()).map(paths), [['/decide']])
   t.deepEqual((await morning('2027-01-16')).map(paths), [['/other', '/decide']])
   t.deepEqual(await morning('2027-01-17'), [])
-  // the program was not running on Monday
+  // Mukda was not running on Monday, so the weekly digest goes out on Tuesday.
   t.deepEqual((await morning('2027-01-19')).map(paths), [['/returned', '/decide', '/other']])
   t.deepEqual(await morning('2027-01-25'), [])
 })
 
-test('a deadline is told the weekday before, and once more when it has passed', async (t) => {
+test('a deadline reminder is sent on the previous working day, and once more after the deadline has passed', async (t) => {
   const {work, morning} = await desk(t)
   work.tasks = [task('/t', {dueOn: '2027-01-25'})]
   const said = []
@@ -93,7 +93,7 @@ test('a deadline is told the weekday before, and once more when it has passed', 
   t.deepEqual(said, [plain, undefined, near, undefined, undefined, late, undefined])
 })
 
-test('a deadline after a holiday of the office is told on the last working day', async (t) => {
+test('the reminder for a deadline after an office holiday is sent on the last working day before it', async (t) => {
   const {deps, work, client, morning} = await desk(t)
   const head = client.as((await person(deps, {roles: ['hr-head']})).cookie)
   await head.post('/settings/holidays', {day: '22/1/2570', name: 'งานมุกดาหาร', reason: 'ประกาศจังหวัด'})
@@ -102,7 +102,7 @@ test('a deadline after a holiday of the office is told on the last working day',
   t.regex((await morning('2027-01-21'))[0]?.subject ?? '', /ใกล้ถึงกำหนด 25 ม.ค./)
 })
 
-test('a count is news when it grows or one came as another went, and not when it falls', async (t) => {
+test('a task count triggers a notification when it grows or a new item replaces an old one, but not when it falls', async (t) => {
   const {work, changed} = await desk(t)
   const sent = []
   for (const [count, latest] of [
@@ -119,7 +119,7 @@ test('a count is news when it grows or one came as another went, and not when it
   t.deepEqual(sent, [1, 0, 1, 1, 0, 1])
 })
 
-test('a change that fails tells nobody; one that holds asks only whom it may concern', async (t) => {
+test('a rolled-back change notifies no one, and a committed change rechecks only the tasks of users whom it may concern', async (t) => {
   const {deps, work, me, bystander, change, changed, soon, morning} = await desk(t)
   work.tasks = [task('/t', {notice: 'asked'})]
   await t.throwsAsync(change(() => t.is(JSON.parse('{'), 0)))
@@ -131,7 +131,7 @@ test('a change that fails tells nobody; one that holds asks only whom it may con
   t.true(work.asked.includes(bystander.accountId))
 })
 
-test('a module that fails makes no old thing new, and a server that is down loses nothing', async (t) => {
+test('a failing task source causes no duplicate notification, and a mail server outage loses none', async (t) => {
   const {deps, work, smtp, changed, soon} = await desk(t)
   work.tasks = [task('/t', {notice: 'asked'})]
   smtp.mode = 'down'
@@ -143,7 +143,7 @@ test('a module that fails makes no old thing new, and a server that is down lose
   t.deepEqual([(await changed()).length, await soon()], [1, []])
 })
 
-test('digests plan the next ones for 07:00, and without mail nothing is noted or planned', async (t) => {
+test('the digest job schedules its next run for 07:00, and nothing is queued when email is not configured', async (t) => {
   const {deps, change, morning} = await desk(t)
   const waiting = () => deps.db.selectFrom('job').select(['kind', 'runAt']).where('state', '=', 'waiting').execute()
   await morning('2027-01-16')
@@ -158,7 +158,7 @@ test('digests plan the next ones for 07:00, and without mail nothing is noted or
   t.deepEqual(await waiting(), [])
 })
 
-test('choices are kept, wrong ones are refused at their field, and a second tab is told', async (t) => {
+test('notification preferences are saved, invalid values get field errors, and a stale form gets a conflict', async (t) => {
   const {client} = await desk(t)
   const wrong = await client.postJson('/account/notices', {...usual, meeting: 'soon', other: ''})
   t.deepEqual(Object.keys(wrong.json().error.fields), ['meeting', 'other'])
@@ -168,7 +168,7 @@ test('choices are kept, wrong ones are refused at their field, and a second tab 
   t.regex((await client.get('/account/notices')).text, /name="other" type="radio" value="now" checked/)
 })
 
-test('an agency is told of a request with its day and address, and no other agency is', async (t) => {
+test('only the audited agency is notified of a document request, with its due date and link', async (t) => {
   const {deps, auditor, contact, stranger, address: path} = await auditedAgency(t)
   const {soon} = await withNotices(t, deps)
   await send(t, auditor, `${path}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
@@ -181,7 +181,7 @@ test('an agency is told of a request with its day and address, and no other agen
   t.true((await contact.client.get('/')).text.includes(href))
 })
 
-test('members are told of a meeting when it is called, and again when it is postponed', async (t) => {
+test('members are notified of a meeting when its notice is sent, and again when it is postponed', async (t) => {
   const {deps, secretary, committeeId, members} = await committeeOf(t, {members: 3})
   const {soon} = await withNotices(t, deps)
   const told = async () => {
@@ -206,7 +206,7 @@ test('members are told of a meeting when it is called, and again when it is post
   )
 })
 
-test('of a docket its officer learns only that something waits, and accused and administrator nothing', async (t) => {
+test('a docket’s case officer is notified without any details, and the accused and the administrator are not notified', async (t) => {
   const {deps, docket, officer, accused, colleague} = await docketOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const {soon, morning} = await withNotices(t, deps)
@@ -220,7 +220,7 @@ test('of a docket its officer learns only that something waits, and accused and 
   t.deepEqual([to(mails, accused), to(mails, admin), await shown()], [[], [], before])
 })
 
-test('lines for LINE need no mail, and lead only to this program', async (t) => {
+test('messages to share on LINE work without email, and can link only to Mukda’s own pages', async (t) => {
   const {deps, work, client} = await desk(t)
   deps.config.mail = null
   work.tasks = [task('/t/1', {dueOn: '2027-02-01'}), task('/t/2', {secret: true})]

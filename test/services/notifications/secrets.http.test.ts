@@ -1,4 +1,5 @@
-// That a mail could not be sent tells the administrator that something happened: of secrets he is told nothing.
+// A failed email reveals to the administrator that something happened, so failed emails about secret records must stay
+// hidden.
 
 import test from 'ava'
 import {toNotify, usual} from '#services/notifications/notice.ts'
@@ -10,7 +11,7 @@ import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {mailOf, withNotices} from '../../support/services/notices.ts'
 
-test('the administrator sees no failed mail of a docket on its way to be signed and to the committee', async (t) => {
+test('the administrator does not see failed emails about a docket that is sent for signature and to the committee', async (t) => {
   const {deps, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const docket = await reported()
@@ -29,7 +30,7 @@ test('the administrator sees no failed mail of a docket on its way to be signed 
   t.true(mails.some(({rcpt}) => rcpt === mailOf(secretary.accountId)))
 })
 
-quick(onceOf(test))('a first mail that a secret sets off is secret, though it sums up everything', (t) => {
+quick(onceOf(test))('a user’s first notification email is marked secret if a secret task triggered it, although it summarises all tasks', (t) => {
   const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
   const paper = {...one, key: 'a', kind: 'decide', unlisted: true} as const
   const chore = {...one, key: 'b', kind: 'other', unlisted: false} as const
@@ -41,7 +42,7 @@ for (const [kind, shown] of [
   ['fact-finding', 0],
   ['ethics', 2],
 ] as const)
-  test(`of the mails that call a committee (${kind}) the administrator sees ${shown} fail`, async (t) => {
+  test(`the administrator sees ${shown} failed invitation emails for a committee of type ${kind}`, async (t) => {
     const {deps, secretary, meeting, members} = await heldMeeting(t, {kind, there: 0, members: 3, items: []})
     const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
     const {smtp, morning} = await withNotices(t, deps)

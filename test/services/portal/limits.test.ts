@@ -4,7 +4,7 @@ import {allowance} from '#services/portal/allowance.ts'
 import {dayOfReceipt} from '#services/portal/office-hours.ts'
 import {shippedCalendar} from '#thai'
 
-test('what comes after closing time, at a weekend or on a holiday is received when the office next opens', (t) => {
+test('a submission after closing time, at a weekend or on a holiday counts as received on the next working day', (t) => {
   const received = (day: string, time: string) => dayOfReceipt(day, time, '16:30', shippedCalendar())
   t.is(received('2027-01-14', '03:00'), '2027-01-14')
   t.is(received('2027-01-14', '16:29'), '2027-01-14')
@@ -15,7 +15,7 @@ test('what comes after closing time, at a weekend or on a holiday is received wh
   t.is(received('2044-01-01', '17:00'), '2044-01-04', 'a year without a table')
 })
 
-test('an allowance lets through exactly what a bucket that drips full would', (t) => {
+test('the rate limiter allows exactly the requests that a token bucket would', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(25), {maxLength: 60}), (pauses) => {
       const own = allowance({most: 3, seconds: 10})

@@ -8,7 +8,7 @@ import {visitor} from '../../support/services/provider.ts'
 
 const once = onceOf(test)
 
-once('a code typed on the other public page leads to its own, while that is open', async (t) => {
+once('a receipt code entered on the wrong portal redirects to its own portal, if that portal is open', async (t) => {
   const {nobody, send, bySystem} = await openCentre(t)
   const matter = await send()
   const complaint = (await nobody.postJson('/report', letter)).json()
@@ -26,11 +26,11 @@ once('a code typed on the other public page leads to its own, while that is open
   t.is((await nobody.postJson('/tell/follow', {code: complaint.code})).status, 422)
 })
 
-once('a code is recognised when it was typed with the Thai keyboard on', async (t) => {
+once('a receipt code is recognised when it is typed with the Thai keyboard layout', async (t) => {
   const {deps, nobody, send, follow} = await openCentre(t)
   const {reference} = await send()
   const typings = {
-    // plain, with Shift for the letters, with Caps Lock, with the number pad, and in Latin letters with Thai digits
+    // The variants: no modifier, Shift for the letters, Caps Lock, the number pad, and Latin letters with Thai digits.
     '2345-6789-ABCD-EFGH-JKMN': [
       '/-ภถขุึคตขฟิแกขำดเ้ข่าทื',
       '/-ภถ ุึคต ฤฺฉฏ ฎโฌ็ ๋ษ?์',
@@ -38,7 +38,7 @@ once('a code is recognised when it was typed with the Thai keyboard on', async (
       '2345-6789-ฟิแก-ำดเ้-่าทื',
       '๒๓๔๕-๖๗๘๙-abcd-efgh-jkmn',
     ],
-    // doubled vowels and marks in the wrong order, which would be put right in a text
+    // These variants have doubled vowels and misordered marks, which normalisation would change in ordinary text.
     'PQRS-TVWX-YZGG-JJ6B-DEHY': ['ยๆพหะอไปัผเเ่\u0e48\u0e38ิกำ\u0e49\u0e31', 'ญ๐ฑฆธฮ")ํ(ฌฌ๋\u0e4b\u0e38\u0e3aฏฎ็ํ'],
   }
   for (const [code, typed] of Object.entries(typings)) {

@@ -13,7 +13,7 @@ async function withEntry(t: ExecutionContext) {
 
 const right = {label: 'เช่ารถ', takenOn: '5/1/2570', reason: 'พิมพ์ผิด', version: '1'}
 
-test('a typed entry is corrected, and withdrawing it frees its number', async (t) => {
+test('a manual register entry can be corrected, and withdrawing it frees its number', async (t) => {
   const {hr, chief, path, page} = await withEntry(t)
   const {correct} = (await page()).items[0]
   t.is((await chief.post(correct, right)).status, 403)
@@ -26,13 +26,13 @@ test('a typed entry is corrected, and withdrawing it frees its number', async (t
   t.is((await hr.post(`${path}/late-entries`, {...right, number: '1'})).status, 303)
 })
 
-test('a number that a record holds is not corrected in the register', async (t) => {
+test('a number that belongs to a record cannot be corrected in the register', async (t) => {
   const {deps, hr, path} = await withEntry(t)
   await deps.db.updateTable('registerNumber').set({subject: 'Order'}).execute()
   for (const number of ['1', '2', 'x']) t.is((await hr.post(`${path}/entries/${number}`, right)).status, 404)
 })
 
-test('a register is renamed, but not after another', async (t) => {
+test('a register can be renamed, but not to the name of another register', async (t) => {
   const {hr, path, page} = await withEntry(t)
   const rename = async (nameTh: string) =>
     (await hr.post(`${path}/name`, {nameTh, nameEn: 'Contracts', version: '2'})).status

@@ -34,7 +34,7 @@ test('numbers follow one another within a calendar year, and begin at 1 in Janua
   t.deepEqual(await take('2027-01-01'), {number: 1, year: 2570})
 })
 
-test('of twenty who ask at once each gets a number of his own, and none is passed over', async (t) => {
+test('twenty concurrent requests get distinct consecutive numbers', async (t) => {
   const {take} = await house(t)
   await take('2027-01-04')
   const given = await Promise.all(Array.from({length: 20}, () => take('2027-01-05')))
@@ -44,7 +44,7 @@ test('of twenty who ask at once each gets a number of his own, and none is passe
   )
 })
 
-test('a reserved number is passed by, given to what it was kept for, or released and given later', async (t) => {
+test('a reserved number is skipped, and can be used for its purpose or released and issued later', async (t) => {
   const {client, take} = await house(t)
   await take('2027-01-04')
   const [register] = (await client.getJson('/registers')).json().items
@@ -69,7 +69,7 @@ test('a reserved number is passed by, given to what it was kept for, or released
   )
 })
 
-test('what has a used number is told only to who may see that paper', async (t) => {
+test('the error for a used number does not name its document if the user may not read that document', async (t) => {
   const {deps, provinceId, hr, take} = await house(t)
   const on = '2027-01-04'
   const holder = {subject: 'Mandate', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV', label: 'ลับ', on}
@@ -78,7 +78,7 @@ test('what has a used number is told only to who may see that paper', async (t) 
   t.deepEqual(again, {key: 'register.problem.used', values: {number: '1/2570'}})
 })
 
-test("another's number is kept as it stands on his paper, once", async (t) => {
+test('another issuer’s document number is recorded as written, and only once per issuer and year', async (t) => {
   const {deps, provinceId, hr} = await house(t)
   const from = {provinceId, issuer: 'กรมการปกครอง', year: 2570, number: '12/1'}
   const holder = {subject: null, subjectId: null, label: 'ย้ายข้าราชการ', on: '2027-01-04'}
@@ -93,7 +93,7 @@ test("another's number is kept as it stands on his paper, once", async (t) => {
   t.is((await refusalOf(t, keep))?.key, 'register.problem.usedBy')
 })
 
-test('a register in use before begins after the last number given by hand', async (t) => {
+test('a register that was previously kept on paper continues after its last manually issued number', async (t) => {
   const {client, take} = await house(t)
   t.is((await client.post('/registers')).status, 303)
   const {items} = (await client.getJson('/registers')).json()
@@ -107,7 +107,7 @@ test('a register in use before begins after the last number given by hand', asyn
   t.is((await client.post(`${order.href}/standing`, {lastNumber: '5', version: '3'})).status, 422)
 })
 
-test('the Chief of the Provincial Office reads the registers and gives no number; HR adds kinds', async (t) => {
+test('the Chief of the Provincial Office can read registers but not issue numbers, and HR can add register types', async (t) => {
   const {chief, client} = await house(t)
   await client.post('/registers')
   t.is((await client.post('/registers/kinds', {nameTh: 'หนังสือเวียน', nameEn: 'Circulars'})).status, 303)
@@ -124,7 +124,7 @@ test('the Chief of the Provincial Office reads the registers and gives no number
   t.is((await client.post(`${items[0].href}/entries`, {label: 'ก', takenOn: '5/1/2570'})).status, 303)
 })
 
-test('a start that was too low or too high is corrected with a reason, and no number is given twice', async (t) => {
+test('a register’s starting number can be corrected up or down with a reason, and no number is issued twice', async (t) => {
   const {client, take} = await house(t)
   const next = async () => (await take('2027-01-05')).number
   await next()

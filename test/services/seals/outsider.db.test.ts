@@ -1,4 +1,4 @@
-// `bin/verify-trail.mjs` shares no code with the program, so these tests keep the two readers of seals equal.
+// `bin/verify-trail.mjs` shares no code with Mukda, so these tests check that both parse seals identically.
 import {spawnSync} from 'node:child_process'
 import {hash} from 'node:crypto'
 import {writeFileSync} from 'node:fs'
@@ -40,7 +40,7 @@ const changes: ((text: string) => string)[] = [
   (text) => `\ufeff${text}`,
 ]
 
-once('the page and the script for outsiders read the same seal, however it was mailed, typed or saved', (t) => {
+once('the verification page and the standalone verifier parse the same seal, however it was emailed, typed or saved', (t) => {
   const property = fc.property(
     fc.integer({min: 1, max: 99_999}).map(sealNumber),
     fc.constantFrom<typeof sealText>(sealText, sealLine, (seal) => sealLine(seal).toUpperCase()),
@@ -70,11 +70,11 @@ function outsider(t: ExecutionContext, ...contents: (string | Buffer)[]): string
   return `${status} ${stdout}${stderr}`
 }
 
-once('an outsider checks exports and quoted seals that Windows saved as UTF-16', (t) => {
+once('the standalone verifier accepts exports and quoted seals that Windows saved as UTF-16', (t) => {
   t.regex(outsider(t, ...[trail, quoted(seal), trail].map((text) => utf16(`\ufeff${text}`))), /^0 .*It contains/s)
 })
 
-once('an outsider is not told that all is well while a part of his evidence went unread', (t) => {
+once('the standalone verifier does not report success if any supplied seal or file is unreadable or unmatched', (t) => {
   const other = sealText(sealNumber(2))
   t.regex(outsider(t, trail, other + seal), /^1 .*seal 2: the one you hold/s)
   t.regex(outsider(t, trail, seal + other.slice(0, -9)), /^2 .*1\.txt: a seal in it is not whole/)

@@ -27,7 +27,7 @@ const keysOf = (bytes: Buffer) => ({field: bytes, index: bytes, file: bytes})
 const earlyId = '01AAAAAAAAAAAAAAAAAAAAAAAA'
 const early = {id: earlyId, at: '2016-01-01T00:00:00.000Z', payloadHash: null}
 
-onBoth(test)('programs that seal at the same time make one chain, which the database refuses to change', async (t) => {
+onBoth(test)('concurrent sealing produces one valid chain, and the database refuses to delete seals', async (t) => {
   const deps = await testDeps(t, {modules: []})
   t.like(await sealTrail(deps), {number: 1, events: 0})
   await record(deps, 2100)
@@ -37,7 +37,7 @@ onBoth(test)('programs that seal at the same time make one chain, which the data
   await t.throwsAsync(deps.db.deleteFrom('trailSeal').execute(), {message: /append-only/})
 })
 
-once('a change of any column of any event is named', async (t) => {
+once('verification reports a change to any column of any sealed event', async (t) => {
   const {deps, events, alter, problems} = await sealedTrail(t)
   await dropTriggers(deps)
   for (const [at, event] of events.entries())
@@ -50,7 +50,7 @@ once('a change of any column of any event is named', async (t) => {
 })
 
 once(
-  'removed, inserted and reordered events are named, and so is a payload whose hash was worked out anew',
+  'verification reports removed, inserted and reordered events, and an altered payload with a recomputed hash',
   async (t) => {
     const {deps, events, ids, alter, remove, problems} = await sealedTrail(t)
     await dropTriggers(deps)
@@ -76,7 +76,7 @@ once(
   },
 )
 
-once('events are named also when roots, chain and signatures were made anew with another key', async (t) => {
+once('verification identifies tampered events even if the seals’ roots, chain and signatures were recreated with another key', async (t) => {
   const {deps, alter, remove, problems} = await sealedTrail(t)
   const {db} = deps
   await dropTriggers(deps)
@@ -100,7 +100,7 @@ once('events are named also when roots, chain and signatures were made anew with
   ])
 })
 
-once('when the seals are thrown away and the program seals again, only a seal kept outside shows it', async (t) => {
+once('if all seals are deleted and the trail is sealed again, only an externally kept seal reveals the deletion', async (t) => {
   const {deps, alter, remove, problems} = await sealedTrail(t)
   await dropTriggers(deps)
   await alter(0, {actor: 'คนอื่น'})
@@ -111,7 +111,7 @@ once('when the seals are thrown away and the program seals again, only a seal ke
   t.deepEqual(await problems(), ['seal-unknown 3', 'forged 0', 'forged 6'])
 })
 
-once('a seal that is altered, missing or robbed of its leaves is reported', async (t) => {
+once('verification reports a seal that is altered, missing or has corrupted Merkle leaves', async (t) => {
   const {deps, remove, problems} = await sealedTrail(t)
   await dropTriggers(deps)
   const change = (number: number, values: object) =>
@@ -125,7 +125,7 @@ once('a seal that is altered, missing or robbed of its leaves is reported', asyn
 })
 
 onBoth(test)(
-  'an event that commits after its place was sealed is no forgery, and gets a seal of its own',
+  'an event that commits after its id range was sealed is not reported as forged, and gets its own seal',
   async (t) => {
     const {deps, events, against} = await sealedTrail(t)
     const event = {...events[0]!, ...early}
@@ -143,7 +143,7 @@ onBoth(test)(
   },
 )
 
-once('the columns of a seal that are not signed hide nothing and stop nothing', async (t) => {
+once('tampering with a seal’s unsigned columns neither hides a forgery nor aborts verification', async (t) => {
   const {deps, events, alter, problems} = await sealedTrail(t)
   await dropTriggers(deps)
   await deps.db
@@ -159,7 +159,7 @@ once('the columns of a seal that are not signed hide nothing and stop nothing', 
   t.deepEqual(await problems(), ['seal-differs 1', 'altered 6', 'seal-differs 3', `forged ${earlyId}`])
 })
 
-onBoth(test)('an event is found whose id sorts before all others', async (t) => {
+onBoth(test)('verification reports an inserted event whose id sorts before all others', async (t) => {
   const {deps, events, problems} = await sealedTrail(t)
   const id = `\t${earlyId.slice(1)}`
   await deps.db
@@ -169,7 +169,7 @@ onBoth(test)('an event is found whose id sorts before all others', async (t) => 
   t.true((await problems()).includes(`inserted ${id}`))
 })
 
-test('a lawful disposal keeps the seals whole, and a forged one is found before and after it is sealed', async (t) => {
+test('a legitimate payload disposal passes verification, and a forged disposal is reported both before and after sealing', async (t) => {
   const {deps, events, ids, problems} = await sealedTrail(t)
   await transact(deps, await consoleCaller(deps), (tx) => wipePayloads(tx, ids.slice(0, 2)))
   t.deepEqual(await problems(), [])
@@ -184,7 +184,7 @@ test('a lawful disposal keeps the seals whole, and a forged one is found before 
   t.deepEqual(await problems(), [`forged ${disposal.id}`])
 })
 
-onBoth(test)('seals hold after a backup of either database is restored into an embedded one', async (t) => {
+onBoth(test)('seals still verify after a backup of either database engine is restored into SQLite', async (t) => {
   const {deps, against} = await sealedTrail(t)
   const folder = tempFolder(t)
   const db = openDatabase(`sqlite:${join(folder, 'moved.db')}`)
@@ -193,7 +193,7 @@ onBoth(test)('seals hold after a backup of either database is restored into an e
   t.like(await verifyTrail({...deps, db}, {against}), {ok: true, sealedEvents: 15})
 })
 
-test('after the keys were lost, earlier seals count once the new keys have retired theirs', async (t) => {
+test('after the keys are lost, earlier seals verify once an event made with the new keys retires the old signing keys', async (t) => {
   const {deps, problems} = await sealedTrail(t)
   const renewed = {...deps, keys: keysOf(randomBytes(32))}
   const caller = await consoleCaller(deps)
@@ -204,7 +204,7 @@ test('after the keys were lost, earlier seals count once the new keys have retir
   t.deepEqual(await problems(renewed), [])
 })
 
-test('nothing is sealed in a database that is half restored', async (t) => {
+test('no seal is created while a restore is in progress', async (t) => {
   const deps = await testDeps(t, {modules: []})
   await record(deps, 1)
   await markRestoring(deps.db)
@@ -213,7 +213,7 @@ test('nothing is sealed in a database that is half restored', async (t) => {
   t.is(await newestSeal(deps.db), undefined)
 })
 
-test('a paper keeps the first seal that covers it', async (t) => {
+test('a document always cites the first seal that covers it, even after later seals', async (t) => {
   const {deps} = await sealedTrail(t)
   const paperId = newId()
   await record(deps, 1)
@@ -231,7 +231,7 @@ test('a paper keeps the first seal that covers it', async (t) => {
   t.is(await sealLineAfter(deps, last.id), line, 'so does the last event of that seal')
 })
 
-once('a running program seals by itself', async (t) => {
+once('a running server seals the trail periodically', async (t) => {
   const deps = await testDeps(t, {modules: []})
   await deps.db
     .insertInto('event')
@@ -246,7 +246,7 @@ once('a running program seals by itself', async (t) => {
   t.like(await newestSeal(deps.db), {events: 1}, 'the newest event waits for the next time')
 })
 
-quick(once)('the tree is that of RFC 6962, as the verifier for outsiders builds it from the top', async (t) => {
+quick(once)('the Merkle root matches the RFC 6962 test vectors and the standalone verifier’s top-down calculation', async (t) => {
   const {treeHash} = await import(new URL('../../../bin/verify-trail.mjs', import.meta.url).href)
   t.is(merkleRoot(['']), '6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d')
   t.is(merkleRoot(['', '\x00', '\x10']), 'aeb6bcfe274b70a14fb067a5e5578264db0fa9b51af5e0ba159158f329e06e77')
@@ -279,11 +279,11 @@ const fixed = signSeal(fixedKeys, {
   previous: noPrevious,
 })
 
-quick(once)('the format of seals that were handed out never changes', (t) => {
+quick(once)('the seal format is stable: a fixed seal always has the same hash', (t) => {
   t.is(sealHash(fixed), 'f3820b8908dd7da1876c9cc269d9a8727e7c52895604967be3755f1253733296')
 })
 
-quick(once)('a seal is read however a mail program wraps or quotes it, but never when a letter differs', (t) => {
+quick(once)('a seal is parsed however an email client wraps or quotes it, but does not match if a character differs', (t) => {
   const reference = {number: 12, hash: sealHash(fixed)}
   const text = sealText(fixed)
   for (const form of [sealLine(fixed).toUpperCase(), `\uFEFF${text}`, Buffer.from(text, 'utf16le').toString()])

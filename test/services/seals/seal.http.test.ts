@@ -24,7 +24,7 @@ async function office(t: ExecutionContext) {
   return {deps, smtp, as, night, governor: await as({roles: ['governor']})}
 }
 
-test('the Chief records whom the governor named, who gets one seal a day and is told when they stop', async (t) => {
+test('the Chief of the Provincial Office records a seal recipient named by the governor, who gets one seal a day and is notified on removal', async (t) => {
   const {smtp, as, night, governor} = await office(t)
   const chief = await as({roles: ['head-of-office']})
   const admin = await as({roles: ['administrator']})
@@ -48,7 +48,7 @@ test('the Chief records whom the governor named, who gets one seal a day and is 
   t.is((await admin.getJson('/trail?subject=SealRecipient')).json().items.length, 2)
 })
 
-onceOf(test)('an altered trail shows on the page, in the night’s mail and as a failed job', async (t) => {
+onceOf(test)('an altered trail is reported on the seals page, in the nightly email and as a failed job', async (t) => {
   const {deps, night, governor} = await office(t)
   await governor.post(add, named)
   const seal = (await governor.get('/seals/newest.txt')).text

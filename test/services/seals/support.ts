@@ -12,13 +12,19 @@ export async function record(deps: Deps, count: number): Promise<void> {
   })
 }
 
-/** What the owner of the database can do. Only on the embedded one, whose file no later test gets. */
+/**
+ * Drops the append-only triggers, as the owner of the database could. Use this only on SQLite, whose file is not reused
+ * by later tests.
+ */
 export async function dropTriggers({db}: Pick<Deps, 'db'>): Promise<void> {
   for (const name of ['event', 'event_payload', 'trail_seal'])
     for (const verb of ['update', 'delete']) await sql.raw(`drop trigger if exists ${name}_no_${verb}`).execute(db)
 }
 
-/** Three seals of five events each, and the last one in somebody's hands. */
+/**
+ * Creates a trail with three seals of five events each. `against` is the last seal, as an external recipient would hold
+ * it.
+ */
 export async function sealedTrail(t: ExecutionContext) {
   const deps = await testDeps(t, {modules: []})
   for (let batch = 0; batch < 3; batch++) {
@@ -33,7 +39,7 @@ export async function sealedTrail(t: ExecutionContext) {
     against,
     events,
     ids,
-    /** Each as its name and the event's place, or the seal's number. */
+    /** Verifies the trail. Returns each problem as its name followed by the event's index or the seal's number. */
     problems: async (using = deps) =>
       (await verifyTrail(using, {against})).problems.map(
         ({problem, event}) => `${problem} ${ids.includes(event) ? ids.indexOf(event) : event}`,

@@ -21,13 +21,13 @@ const forged = (more: {at?: string; payloadHash?: string | null} = {}) => ({
   ...more,
 })
 
-test('a trail that is as it was written holds', async (t) => {
+test('an unaltered trail passes verification', async (t) => {
   const deps = await testDeps(t, {modules: []})
   await recorded(deps, 30)
   t.like(await verifyTrail(deps), {events: 31, ok: true, problems: [], disposed: 0})
 })
 
-test('a payload that is not what its event says is reported', async (t) => {
+test('a payload that does not match its event’s hash is reported', async (t) => {
   const deps = await testDeps(t, {modules: []})
   await recorded(deps)
   const changed = forged({payloadHash: 'a'.repeat(64)})
@@ -43,7 +43,7 @@ test('a payload that is not what its event says is reported', async (t) => {
   ])
 })
 
-test('a payload that is gone is reported, unless its disposal stands on record', async (t) => {
+test('a missing payload is reported, unless an event records its disposal', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const caller = await recorded(deps)
   const events = await deps.db
@@ -62,7 +62,7 @@ test('a payload that is gone is reported, unless its disposal stands on record',
   t.is(found.disposed, 1)
 })
 
-test('an event that claims an instant after it was written is reported', async (t) => {
+test('an event whose timestamp is unreadable or later than its creation is reported', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const late = forged({at: new Date(Date.now() + 60_000).toISOString()})
   const unreadable = forged({at: 'some day'})
@@ -74,7 +74,7 @@ test('an event that claims an instant after it was written is reported', async (
   ])
 })
 
-test('work on a day of the example that is still to come is dated when it is written, and earlier work on its day', async (t) => {
+test('an event under a simulated future date gets the real time, and an event under a past date keeps that date', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   for (const day of ['2020-01-15', '2999-01-15'])
@@ -86,7 +86,7 @@ test('work on a day of the example that is still to come is dated when it is wri
   t.deepEqual(await first.execute(), [{at: '2020-01-15T03:00:00.000Z'}])
 })
 
-test('a record that no event tells of is reported', async (t) => {
+test('a record without any event in the trail is reported', async (t) => {
   const deps = await testDeps(t)
   const {accountId} = await person(deps)
   const {problems, ok} = await verifyTrail(deps, {modules: deps.modules})

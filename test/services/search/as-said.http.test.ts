@@ -6,7 +6,10 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 import {found, searchFor} from '../../support/services/search.ts'
 
-/** Who asks, what he says, and the stored words that find the same records of the kind. */
+/**
+ * Each case has an account, a record type, a query as people phrase it, and the stored text that must find the same
+ * records.
+ */
 const cases = [
   ['centre-head', 'matters', 'เรื่องที่ 44/2570', '44/2570'],
   ['centre-head', 'matters', '75/69', '75/2569'],
@@ -22,7 +25,7 @@ const cases = [
   ['secretary', 'resolutions', '“โครงการ 5 โครงการ”', 'สอดส่องโครงการ'],
 ] as const
 
-test('records are found as they are shown or said, and only by who may read them', async (t) => {
+test('records are found by their displayed or colloquial names, and only by users who may read them', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const admin = await signedIn(deps, nobody, 'admin')
@@ -40,7 +43,7 @@ test('records are found as they are shown or said, and only by who may read them
   t.like(first, {kind: 'matters', items: {length: 1, 0: {under: '4/2570'}}})
 })
 
-test('an engagement that was indexed without its number is found by it after the upgrade', async (t) => {
+test('an engagement that was indexed without its number can be found by its number after the upgrade', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
   const count = async () => (await found(chief, 'งานที่ 7/2570', {kind: 'engagements'})).length

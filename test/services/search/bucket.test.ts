@@ -13,10 +13,10 @@ const entry = fc.record({
   lists: fc.array(fc.integer({min: 0, max: 3}), {minLength: 3, maxLength: 3}),
 })
 
-test('the batches hold just the shelves of these days that all trigrams name, whole days and the latest first', (t) => {
+test('search batches contain exactly the buckets in the date range that all trigrams share, newest first and without splitting a day', (t) => {
   fc.assert(
     fc.property(fc.array(entry, {maxLength: 600, size: 'max'}), fc.option(day), day, (entries, from, to) => {
-      // each trigram has three rows; the fourth number stands for an entry without it
+      // Each trigram has three index rows, numbered 0 to 2. The number 3 marks an entry without that trigram.
       const bucketsOf = (some: typeof entries) => inOrder(Uint32Array.from(some, (it) => bucketOf(it.day, it.id)))
       const rowsOf = (trigram: number) =>
         [0, 1, 2].map((row) => packBuckets(bucketsOf(entries.filter(({lists}) => lists[trigram] === row))))

@@ -11,7 +11,7 @@ import {found, searchFor, shelve} from '../../support/services/search.ts'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
-test('a unit is found by its name and its abbreviation, and an abbreviation finds what has its full form', async (t) => {
+test('a unit is found by its name and its abbreviation, and an abbreviation also finds records that contain its full form', async (t) => {
   const {deps, id, auditor} = await auditOffice(t)
   const firstUnit = async (q: string) => (await found(auditor.client, q, {kind: 'units'}))[0]
   for (const q of ['สสจ', 'สสจ.', 'ส.ส.จ.', 'สสจ.มห', 'สนง. สาธารณสุข'])

@@ -1,4 +1,4 @@
-// The pages and forms that the search offers, compared with what opens for each person of the example.
+// Checks that the pages and forms that search offers to each user of the example province open for that user.
 import test from 'ava'
 import {langs, translator} from '#core'
 import {actorNamed} from '#services/accounts/account-actor.ts'
@@ -49,7 +49,7 @@ test('every page that is offered to a person opens for that person, and every pa
   )
 })
 
-/** Who asks, what is typed, the page that is meant, and somebody who is not offered that page. */
+/** Each case has an account, a query, the expected page, and an account that must not be offered that page. */
 const cases = [
   ['official', 'ยื่นใบลา', '/personnel/leave/new', 'admin'],
   ['official', 'ลาป่วย', '/personnel/leave/new', 'admin'],
@@ -63,7 +63,7 @@ const cases = [
   ['admin', 'แบ็กอัป', '/health', 'auditor'],
 ] as const
 
-test('everyday words and the keywords of the help lead to their page first, but only for those who may open it', async (t) => {
+test('everyday words and help keywords rank their page first, but only for users who may open it', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const [account, q, href, other] of cases) {

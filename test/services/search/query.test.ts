@@ -32,7 +32,7 @@ for (const [typed, ...readings] of cases)
     t.deepEqual(readingsOf(typed), readings)
   })
 
-test('a number is read the same with any label, spacing, digits and length of year', (t) => {
+test('a document number is parsed identically with any label, spacing, digit script and year length', (t) => {
   const label = fc.constantFrom('เรื่องที่', 'เรื่อง', 'เรื่อง เลขที่', 'Matter no.')
   const space = fc.constantFrom('', ' ', '  ')
   const number = fc.integer({min: 1, max: 99_999})
@@ -47,7 +47,7 @@ test('a number is read the same with any label, spacing, digits and length of ye
   fc.assert(property)
 })
 
-test('any text gives at most eight readings of keys, and the first has only what was typed', (t) => {
+test('any query yields at most eight normalised interpretations, and the first contains only characters that were typed', (t) => {
   const piece = fc.constantFrom(...'ที่ เรื่อง อกพ กธจ ก.พ. มห ว 1 70 2/69 / . " “ ” \' \0 A'.split(' '), ' ', ' ', ' ')
   const text = fc.oneof(
     fc.array(piece, {maxLength: 40, size: 'max'}).map((all) => all.join('')),

@@ -1,4 +1,4 @@
-// Every answer of the search is compared with the records' own tables and with the pages that open for the reader.
+// Compares every search result with the records' own tables and with the pages that the user can open.
 
 import test from 'ava'
 import type {Reader} from '#core'
@@ -11,7 +11,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 import {found, shelve} from '../../support/services/search.ts'
 
-/** `pages`: the first that opens is the reader's. */
+/** A searchable record. The expected result for a user is the first of `pages` that the user can open. */
 type Known = {kind: string; sort: string; pages: string[]; keys: string[]}
 
 async function recordsIn(db: Reader): Promise<Known[]> {
@@ -92,7 +92,10 @@ async function recordsIn(db: Reader): Promise<Known[]> {
 const having = (records: Known[], kind: string, word: string) =>
   records.filter((it) => it.kind === kind && it.keys.some((key) => key.includes(word)))
 
-/** For the first, a middle and the last record of each sort, the piece of its text that fewest others have. */
+/**
+ * Builds a query for the first, middle and last record of each sort, from the substring that the fewest other records
+ * contain.
+ */
 const questionsOf = (records: Known[]) =>
   [...Map.groupBy(records, ({sort}) => sort).values()].flatMap((some) =>
     [...new Set([some[0], some[some.length >> 1], some.at(-1)])].map((record) => {
@@ -105,7 +108,7 @@ const questionsOf = (records: Known[]) =>
     }),
   )
 
-test('each person of the example finds exactly those records whose pages open for him', async (t) => {
+test('each user of the example province finds exactly the records whose pages that user can open', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps

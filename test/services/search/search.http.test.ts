@@ -12,7 +12,7 @@ import {officialIn} from '../../support/personnel/officials.ts'
 import {found, searchFor, shelve} from '../../support/services/search.ts'
 
 onBoth(test)(
-  'a finding is found by parts of its words however they are typed, at once and after the night',
+  'a finding is found by substrings in any typing variant, both before and after the nightly indexing',
   async (t) => {
     const {deps, auditor, add} = await audited(t)
     const address = await add({title: 'น้ำมันเชื้อเพลิงของแขวงขาดบัญชี 120 ลิตร', cause: 'ไม่บันทึกใน GFMIS ครบ 100%'})
@@ -40,7 +40,7 @@ onBoth(test)(
   },
 )
 
-test('the search follows a record in its transaction: changed, issued, taken back, removed', async (t) => {
+test('the search index is updated in the record’s transaction: on change, issue, rollback and removal', async (t) => {
   const {deps, auditor, add, rowOf, staff, agency} = await audited(t)
   const address = await add({title: 'ครุภัณฑ์สูญหาย'})
   const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
@@ -63,7 +63,7 @@ test('the search follows a record in its transaction: changed, issued, taken bac
   t.deepEqual(await deps.db.selectFrom('searchEntry').selectAll().where('id', '=', row.id).execute(), [])
 })
 
-test('people are found surname first, with a title, page by page; by a former name only by who may know it', async (t) => {
+test('people can be found surname first or with a title, across pages, and by a former name only by users who may see it', async (t) => {
   const {deps, id, staff, auditor} = await auditOffice(t)
   const unit = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
@@ -85,7 +85,7 @@ test('people are found surname first, with a title, page by page; by a former na
   t.deepEqual([all.length, new Set(all).size, all.at(-1)], [34, 34, his[0]])
 })
 
-test('records come latest first, page by page and between two days, whether they are shelved or not', async (t) => {
+test('results are ordered newest first across pages and can be limited to a date range, before and after trigram indexing', async (t) => {
   const {deps, officer, matter} = await centreOffice(t)
   const made: {address: string; day: string}[] = []
   for (let nth = 0; nth < 50; nth++) {
@@ -105,7 +105,7 @@ test('records come latest first, page by page and between two days, whether they
   )
 })
 
-test('a matter is found by its number, never by its petitioner; what is hidden leaves the index', async (t) => {
+test('a matter is found by its number but never by its petitioner, and redacted text is removed from the index', async (t) => {
   const {deps, head, officer, contact, matter} = await centreOffice(t)
   const {address: path, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
   await shelve(deps)
@@ -123,7 +123,7 @@ test('a matter is found by its number, never by its petitioner; what is hidden l
     t.deepEqual(await deps.db.selectFrom(table).select('id').execute(), [])
 })
 
-test('a wrong question is told all its faults at their fields, and keeps what was typed', async (t) => {
+test('an invalid search shows all errors at their fields, and keeps the entered values', async (t) => {
   const {auditor} = await auditOffice(t)
   const wrong = searchFor('ก'.repeat(201), {kind: 'dockets', from: '31/2/2570', to: '<b>'})
   const page = await auditor.client.get(wrong)
@@ -140,7 +140,7 @@ test('a wrong question is told all its faults at their fields, and keeps what wa
   t.like((await auditor.client.getJson(searchFor('ก'))).json(), {groups: [], empty: null})
 })
 
-onceOf(test)('a reader is offered only the kinds of which he may read some', async (t) => {
+onceOf(test)('the search form offers only record types that the user may read', async (t) => {
   const {deps, staff} = await auditOffice(t)
   const {options} = (await (await staff('administrator', 'ผู้ดูแล')).client.getJson('/search')).json().form.fields.kind
   t.deepEqual(

@@ -7,7 +7,7 @@ import {up} from '../../../migrations/0111-former-defaults.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {earlyFormats, releasedDatabase} from '../../support/released.ts'
 
-test('a new installation has nothing of Mukdahan, and numbers no letter without a prefix of its own', async (t) => {
+test('a new installation has no Mukdahan-specific defaults, and cannot number a letter until its prefix is set', async (t) => {
   const {db} = await testDeps(t)
   t.notRegex(JSON.stringify(knownSettings), /มุกดาหาร|มห \d/)
   t.deepEqual(await readSetting(db, 'centre.places', testDay), [])
@@ -15,7 +15,7 @@ test('a new installation has nothing of Mukdahan, and numbers no letter without 
 })
 
 for (const format of earlyFormats)
-  test.serial(`an office of format ${format} keeps the former defaults, except where it has set its own`, async (t) => {
+  test.serial(`an installation upgraded from format ${format} keeps the former defaults, except where it set its own values`, async (t) => {
     const db = await releasedDatabase(t, format)
     const own = {settingKey: 'centre.letterPrefix', value: '"ยส 0017.1"', fromDay: '2027-02-01', toDay: null}
     const by = {setBy: null, setByName: 'ผู้ดูแลระบบ', setAt: '2027-01-15T03:00:00.000Z', reason: null}
@@ -24,7 +24,7 @@ for (const format of earlyFormats)
       .values({id: newId(), version: 1, ...own, ...by})
       .execute()
     await migrate(db)
-    // as after an interruption
+    // Run the migration again, as would happen after an interruption.
     await up(db)
     t.is(await letterPrefix(db, '2027-01-31'), 'มห 0017.1')
     t.is(await letterPrefix(db, '2027-02-01'), 'ยส 0017.1')

@@ -14,7 +14,7 @@ import {person} from '../../support/people.ts'
 const songkran = '2027-04-13'
 const reason = 'มติคณะรัฐมนตรี'
 
-test('with nothing said by the office its calendar is the shipped one', async (t) => {
+test('the holiday calendar equals the built-in calendar if the office has changed nothing', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const calendar = await holidayCalendar(deps.db)
   for (const {day} of shippedHolidays()) t.is(calendar.holiday(day), shippedCalendar().holiday(day))
@@ -22,7 +22,7 @@ test('with nothing said by the office its calendar is the shipped one', async (t
   t.false(calendar.covers('2035-01-01'))
 })
 
-test('a day the office adds is no working day, one it takes out is, and one it puts back is none again', async (t) => {
+test('adding or restoring a holiday makes the date a non-working day, and removing it makes the date a working day', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['hr-head']})
   const open = async (day: string) => isWorkingDay(day, await holidayCalendar(deps.db))
@@ -40,7 +40,7 @@ test('a day the office adds is no working day, one it takes out is, and one it p
   t.is((await holidayCalendar(deps.db)).holiday(songkran), shippedCalendar().holiday(songkran))
 })
 
-test('a program sees at once what another one’s office said of holidays', async (t) => {
+test('a holiday change made by one process is immediately visible to another', async (t) => {
   const url = await freshDatabaseUrl()
   const first = openDatabase(url)
   const second = openDatabase(url)
@@ -50,12 +50,12 @@ test('a program sees at once what another one’s office said of holidays', asyn
   const before = await holidayCalendar(second)
   t.is(await holidayCalendar(second), before, 'kept while nothing is said')
   await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
-  // another program would learn of it no sooner
+  // Yield to the event loop, because another process could not learn of the change any sooner.
   await turn()
   t.is((await holidayCalendar(second)).holiday('2027-03-05'), 'งานมุกดาหาร')
 })
 
-test('what a work says of holidays counts inside it, and nowhere when it is not committed', async (t) => {
+test('a holiday change is visible inside its transaction, and is discarded on rollback', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const undone = transact(deps, caller, async (tx) => {
@@ -67,7 +67,7 @@ test('what a work says of holidays counts inside it, and nowhere when it is not 
   t.is((await holidayCalendar(deps.db)).holiday('2027-03-05'), null)
 })
 
-test('a whole year said by the office stands alone: what it does not list is no holiday', async (t) => {
+test('a whole year of holidays entered by the office replaces the built-in holidays of that year', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const days = '1 ม.ค. 2570 วันขึ้นปีใหม่\n\n๑๓ เมษายน ๒๕๗๐ - วันสงกรานต์\n'
@@ -82,7 +82,7 @@ test('a whole year said by the office stands alone: what it does not list is no 
   t.true((await holidayCalendar(deps.db)).covers('2037-06-01'))
 })
 
-quick(test)('every line of a year that cannot be read is told by its number', (t) => {
+quick(test)('each invalid line in a year’s holiday list is reported with its line number', (t) => {
   const {days, problems} = readYear('1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี', 2571)
   t.deepEqual(days, [
     {day: '2028-01-01', name: 'วันขึ้นปีใหม่'},
@@ -98,7 +98,7 @@ quick(test)('every line of a year that cannot be read is told by its number', (t
   )
 })
 
-quick(test)('a name that is too long is refused, not cut', (t) => {
+quick(test)('a holiday name that is too long is rejected, not truncated', (t) => {
   const {days, problems} = readYear(`1/1/2571 ${'ก'.repeat(201)}`, 2571)
   t.deepEqual([days, problems.map(({message}) => message.key)], [[], ['setting.holiday.line.tooLong']])
 })
@@ -111,7 +111,7 @@ test('a day that is a holiday already is not added again', async (t) => {
   t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')
 })
 
-quick(test)('the shipped table of a year in doubt says so until the office has set that year', (t) => {
+quick(test)('a year’s unconfirmed built-in holidays are marked as doubtful until the office enters that year', (t) => {
   const doubtful = (years: number[]) =>
     holidayEntries(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
       (line) => line.certainty === 'doubtful',

@@ -3,7 +3,7 @@ import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
-test('everybody signed in sees the holidays; the head of HR and the administrator keep them', async (t) => {
+test('any signed-in user can view the holidays, but adding one requires a role such as head of HR', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const official = await person(deps)
   const head = await person(deps, {roles: ['hr-head']})
@@ -23,7 +23,7 @@ test('everybody signed in sees the holidays; the head of HR and the administrato
   )
 })
 
-test('a holiday is taken out with a reason and put back', async (t) => {
+test('a holiday can be removed with a reason and then restored', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
@@ -40,7 +40,7 @@ test('a holiday is taken out with a reason and put back', async (t) => {
   )
 })
 
-test('the form of a whole year begins with the table as it stands, and sent unchanged it changes no holiday', async (t) => {
+test('the form for a whole year is prefilled with the current holidays, and submitting it unchanged changes no holiday', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['hr-head']})
   const client = (await serve(t, deps)).as(cookie)
@@ -55,7 +55,7 @@ test('the form of a whole year begins with the table as it stands, and sent unch
   t.is(after.warning, null)
 })
 
-test('each page of the holidays stands in both languages', async (t) => {
+test('every holiday page renders in both languages', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)

@@ -3,7 +3,7 @@ import {readSetting} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
-test('the words of a list are said one a line, kept in their order, and hold from the day they were said for', async (t) => {
+test('a list setting takes one item per line, keeps their order, and applies from its start date', async (t) => {
   const deps = await testDeps(t)
   const admin = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(admin.cookie)

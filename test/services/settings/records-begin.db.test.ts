@@ -10,7 +10,7 @@ import {releasedDatabase, upgraded} from '../../support/released.ts'
 import {linesOf, recordsBegin} from '../../support/services/live.ts'
 
 quick(test)(
-  'records begin in the month of the first, unless that stands alone more than a year before the next',
+  'record-keeping begins in the month of the first record, unless that record is more than a year older than the next',
   (t) => {
     t.is(beginningOf([]), null)
     t.is(beginningOf(['2026-11-20']), '2026-11-01')
@@ -21,7 +21,7 @@ quick(test)(
 )
 
 test.serial(
-  "a year before the records is not known, and is 'none' once the office says that they reach back",
+  'a report for a year before record-keeping began says “unknown”, and says “none” once the start date is moved back',
   async (t) => {
     const deps = await testDeps(t)
     const province = (await seededUnits(deps)).units.find(({kind}) => kind === 'province')?.id ?? ''
@@ -41,7 +41,7 @@ test.serial(
   },
 )
 
-test.serial('what was published of a time before the records no longer says that there was nothing', async (t) => {
+test.serial('after an upgrade, published figures for a period before record-keeping began show as unknown instead of zero', async (t) => {
   const deps = await upgraded(await releasedDatabase(t, 2))
   const nobody = await serve(t, deps)
   const published: Record<string, string> = {}

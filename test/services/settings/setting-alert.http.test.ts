@@ -15,7 +15,7 @@ async function staffedOffice(t: ExecutionContext) {
   return {deps, admin, auditor, start, set}
 }
 
-test('the first set-up, a telephone number, an unchanged value and an opened channel raise no alert', async (t) => {
+test('initial setup, changing the telephone number, saving an unchanged value and opening the complaint portal raise no alert', async (t) => {
   const {deps, auditor, start, set} = await staffedOffice(t)
   t.is((await start()).status, 200)
   await set('office.phone', '0 4500 0001')
@@ -25,7 +25,7 @@ test('the first set-up, a telephone number, an unchanged value and an opened cha
   t.deepEqual(await alertTexts(auditor), [])
 })
 
-test('a changed setting is alerted with its values and days, and a second save erases nothing', async (t) => {
+test('changing a setting raises an alert with its values and dates, and a later change does not remove that alert', async (t) => {
   const {auditor, set} = await staffedOffice(t)
   await set('report.open', 'on', {to: '20/1/2570'})
   await set('report.open', 'off')
@@ -37,7 +37,7 @@ test('a changed setting is alerted with its values and days, and a second save e
   t.regex(String(ending), /ถึง 20 ม.ค. 2570 หลังจากนั้นเป็น “ปิด”/)
 })
 
-test('holidays are alerted when they are changed for the past, singly or with their year', async (t) => {
+test('changing past holidays raises an alert, whether one date or the whole year is changed', async (t) => {
   const {admin, auditor} = await staffedOffice(t)
   for (const day of ['20/1/2570', '12/1/2570'])
     t.is((await admin.post('/settings/holidays', {day, name: 'วันหยุดพิเศษ', reason: 'มติ'})).status, 303)

@@ -17,12 +17,12 @@ const change = (more: Partial<SettingChange>): SettingChange => ({
   ...more,
 })
 
-test('a setting nobody touched has the value it shipped with', async (t) => {
+test('a setting that was never changed has its default value', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   t.is(await readSetting(deps.db, key, '2027-01-15'), 25)
 })
 
-test('a setting changes from its day on, for as long as was said; the days before keep what they had', async (t) => {
+test('a setting’s new value applies only from its start date to its end date, and other dates keep their values', async (t) => {
   const deps = await testDeps(t, {modules: [settings], today: '2027-01-15'})
   const {caller} = await person(deps, {roles: ['administrator']})
   const say = (more: Partial<SettingChange>) => transact(deps, caller, (tx) => changeSetting(tx, key, change(more)))
@@ -42,7 +42,7 @@ test('a setting changes from its day on, for as long as was said; the days befor
   })
 })
 
-test('what a setting was is never overwritten, not even by hand', async (t) => {
+test('the database rejects updates and deletions of a setting’s history', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   await transact(deps, caller, (tx) => changeSetting(tx, key, change({})))
@@ -50,13 +50,13 @@ test('what a setting was is never overwritten, not even by hand', async (t) => {
   await t.throwsAsync(deps.db.deleteFrom('setting').execute(), {message: /append-only/})
 })
 
-test('the example province is called by its own name', async (t) => {
+test('the example province’s settings include its office name', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   await exampleSettings(deps)
   t.is(await readSetting(deps.db, 'office.name', deps.clock.today()), 'สำนักงานจังหวัดมุกดาหาร')
 })
 
-test('nobody settles the past, or a time that ends before it begins', async (t) => {
+test('a setting change is rejected if it starts in the past or ends before it starts', async (t) => {
   const deps = await testDeps(t, {modules: [settings], today: '2027-01-15'})
   const {caller} = await person(deps, {roles: ['administrator']})
   const problem = async (more: Partial<SettingChange>) => {
@@ -67,7 +67,7 @@ test('nobody settles the past, or a time that ends before it begins', async (t) 
   t.is(await problem({from: '2027-02-02', to: '2027-02-01'}), 'setting.problem.endsBeforeBegin')
 })
 
-test('of two who change the same setting at once, the second is told of the first', async (t) => {
+test('of two concurrent changes to one setting, the second gets a conflict', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const both = await Promise.allSettled(

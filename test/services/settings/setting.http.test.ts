@@ -25,7 +25,7 @@ test('the administrator changes a setting with a reason, and the page says since
     t.is((await client.get(path)).status, 200, path)
 })
 
-test('settings stand in groups, and are found by name in either language, by key and by value', async (t) => {
+test('settings are grouped, and can be searched by name in either language, by key and by value', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const nobody = await serve(t, deps)
   const client = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
@@ -50,7 +50,7 @@ test('settings stand in groups, and are found by name in either language, by key
   t.is((await official.get('/settings?q=files')).status, 403)
 })
 
-test('a wrong value comes back with what was typed, and every problem at once', async (t) => {
+test('an invalid setting form keeps the entered values and reports all errors together', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
@@ -61,7 +61,7 @@ test('a wrong value comes back with what was typed, and every problem at once', 
   t.deepEqual(Object.keys(fields).sort(), ['from', 'reason', 'value'])
 })
 
-test('a setting changed by another meanwhile is shown again, with what was typed', async (t) => {
+test('saving a setting that someone else has changed returns a conflict and keeps the entered value', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
@@ -72,7 +72,7 @@ test('a setting changed by another meanwhile is shown again, with what was typed
   t.regex(second.text, /name="version" value="1"/)
 })
 
-test('settings are the administrator’s alone; a setting that does not exist is not found', async (t) => {
+test('only the administrator can open or change settings, and an unknown setting returns 404', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const head = await person(deps, {roles: ['hr-head']})
   const administrator = await person(deps, {roles: ['administrator']})

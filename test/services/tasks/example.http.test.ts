@@ -34,7 +34,7 @@ const navigationCounts = (html: string) =>
     count: Number(count),
   }))
 
-onceOf(test)('a source has nothing for those whom it says it cannot concern', async (t) => {
+onceOf(test)('a task source returns no tasks for users whom its `concerns` check excludes', async (t) => {
   const {deps, people} = await exampleAccounts(t)
   const sources = deps.modules.flatMap(({tasks = []}) => tasks)
   const lost: string[] = []
@@ -46,7 +46,7 @@ onceOf(test)('a source has nothing for those whom it says it cannot concern', as
   t.deepEqual(lost, [])
 })
 
-onceOf(test)('everybody has the same tasks in a transaction, which uses neither the cache nor `whoHas`', async (t) => {
+onceOf(test)('every user’s cached tasks equal the tasks read in a transaction, which bypasses the cache and the shared lookups', async (t) => {
   const {deps, people} = await exampleAccounts(t)
   for (const {name, caller} of people) {
     const fresh = await deps.db.transaction().execute((db) => collectTasks({...deps, db}, caller))
@@ -54,7 +54,7 @@ onceOf(test)('everybody has the same tasks in a transaction, which uses neither 
   }
 })
 
-onceOf(test)('Today, navigation, briefing, calendar and notifications show everybody the same work', async (t) => {
+onceOf(test)('for every user, the Today page, navigation, briefing, calendar and notifications show the same tasks', async (t) => {
   const {deps, today, people} = await exampleAccounts(t)
   const nobody = await serve(t, deps, {countsTasks: true})
   const isLate = ({dueOn}: Task) => Boolean(dueOn && dueOn < today)
@@ -100,7 +100,7 @@ onceOf(test)('Today, navigation, briefing, calendar and notifications show every
   t.true(briefed > 0)
 })
 
-onceOf(test)('counts, single tasks and deadlines keep the keys under which they were notified', async (t) => {
+onceOf(test)('the notification keys of counts, single tasks and deadlines are unchanged from released versions', async (t) => {
   const {deps, people} = await exampleAccounts(t)
   const chief = people.find(({name}) => name === 'chief-auditor')
   const keys = (chief ? await waitingFor(deps, chief.caller) : []).map(({key}) => key)

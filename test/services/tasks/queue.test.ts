@@ -3,7 +3,7 @@ import {buildQueue, countTask} from '#services/tasks'
 
 const item = (id: number) => ({about: {key: 'about', values: {id}}, form: `/links/${id}`})
 
-test('a record that two counts include gets one row, from the more urgent count', (t) => {
+test('a record included in two task counts gets one queue row, under the more urgent count', (t) => {
   const queue = buildQueue(
     [
       ...countTask('reminded', 2, '/links', {items: [item(1), item(2)]}),

@@ -8,7 +8,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {meant} from '../../support/html.ts'
 import {clientOf} from '../../support/people.ts'
 
-/** Every list shows at least so many rows on its first page. */
+/** The smallest page size of any list. */
 const firstPage = 20
 
 /** Why the page at a task's link does not show that task, or null. */
@@ -28,17 +28,17 @@ function faultOf({label, href, count, about}: Task, html: string): string | null
     return `does not name ${named}`
   const yearShown = /class="year-shown">\D*(\d{4})/.exec(main)?.[1]
   if (yearShown && fiscalYear && yearShown !== String(fiscalYear)) return `shows ${yearShown}, not ${fiscalYear}`
-  // readiness is a percentage
+  // The readiness count is a percentage, not a number of rows.
   if (count === undefined || label.key === 'quality.tile.ready') return null
   const part = anchor ? main.slice(main.indexOf(`id="${anchor}"`)) : main
-  // the page of a year has links to records even when its list is empty
+  // A page for a fiscal year links to records even when its list is empty, so count only its list rows.
   const row = yearShown ? /class="(row-link|awaits-note)"/g : /(href|action|value)="[^"]*[0-9A-Z]{26}/g
   const rows = part.match(href === '/new-year' ? /class="row-mark">\d/g : row)?.length ?? 0
   return rows < Math.min(count, firstPage) ? `${rows} rows for ${count}` : null
 }
 
 for (const today of ['2027-10-01', '2027-10-05', '2028-10-05'])
-  onceOf(test)(`the link of everybody's every task shows that task on ${today}`, async (t) => {
+  onceOf(test)(`on ${today}, every task of every user links to a page that shows that task`, async (t) => {
     const deps = await seeded(t, exampleProvince, {today})
     await checkAll(deps, {full: true})
     const nobody = await serve(t, deps)

@@ -1,4 +1,4 @@
-// Salaries, leave, money owed and deadlines equal the model's.
+// Checks that salaries, leave, money owed and deadlines in Mukda equal those of the simulation's model.
 import {pageText} from '../../support/audit/audit-figures.ts'
 import {addDays, dayIn, fiscalYearOf, typed} from '../model/days.ts'
 import {leaveInYear, salaryOn, vacationCarried, vacationLeft} from '../model/law.ts'
@@ -23,7 +23,7 @@ async function leave(office: Office, compare: Compare<'leave figures'>) {
   )
   for (const [post, person] of office.model.holders) {
     const figures = rows.find(({id}) => id === person.officialId)?.figures ?? {}
-    // without a form of its kind, a running year says 'not recorded'
+    // The current year shows 'not recorded' for a leave type without any leave form, which is compared as zero.
     for (const kind of ['vacation', 'sick', 'personal'] as const)
       compare('leave figures', `${kind} of the ${post}`, figures[kind] ?? 0, leaveInYear(person, kind, year))
     compare('leave figures', `days carried by the ${post}`, figures.carried, vacationCarried(person, year))

@@ -1,6 +1,6 @@
 import {defineCheck} from './check.ts'
 
-/** What the cache has kept through the day's changes is what the database says now. */
+/** Checks that cached query results still match the database after the day's changes. */
 export const cachedAnswers = defineCheck({
   name: 'cache',
   compares: ['kept answers'],

@@ -1,7 +1,10 @@
 import type {Duty, Post} from '../model/records.ts'
 import type {Office} from '../office.ts'
 
-/** Counts a comparison under `what`, and reports a difference with `where`. */
+/**
+ * Compares `found` with `expected` and counts the comparison in the category `what`. A mismatch is reported with the
+ * location `where`.
+ */
 export type Compare<What extends string = string> = (
   what: What,
   where: string,
@@ -11,9 +14,9 @@ export type Compare<What extends string = string> = (
 
 export type Check<What extends string = string> = {
   name: string
-  /** A run in which one of these was never compared fails. */
+  /** The check's categories of comparison. A run fails if it makes no comparison in one of them. */
   compares: What[]
-  /** @returns what runs each month, and may remember the months before */
+  /** Returns the function that runs the check each month. That function may keep state from earlier months. */
   begin(office: Office, compare: Compare<NoInfer<What>>): () => Promise<void>
 }
 
@@ -29,13 +32,16 @@ export type Result = {
   record: {id: string; label: string}
 }
 
-/** No one reader sees all results. Unless a duty names its reader, audits are the chief auditor's and the rest is HR's. */
+/**
+ * Returns the post whose holder can see a duty's rule results, because no single user sees them all. Unless the duty
+ * names a reader, this is the chief auditor for audit rules and HR for the rest.
+ */
 export const readerFor = ({rule, reader}: Duty): Post =>
   reader ?? (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')
 
 /**
- * Returns a function that is asked once a month whether an item is to be checked again: after 1, 2, 4, 8, 16 … months.
- * Checking everything every month would make the time of a run grow with the square of its years.
+ * Returns a predicate, to be called once a month per item, that says whether the item is due for a recheck: after 1, 2,
+ * 4, 8, 16 … months. Checking everything every month would make the run time quadratic in the number of years.
  */
 export function recheckSchedule(): (item: object) => boolean {
   const ages = new Map<object, number>()

@@ -1,4 +1,5 @@
-// Neglected duties were forecast and are breaches, the others are not; the trail verifies; nothing failed.
+// Checks that exactly the neglected duties are breaches and were forecast, that the audit trail verifies, and that no
+// request or job failed.
 import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
 import {isBreached, withFurtherRounds} from '../model/law.ts'
@@ -8,7 +9,10 @@ import {type Compare, defineCheck, type Result, readerFor} from './check.ts'
 
 const readersOfDuties = ({model}: Office) => new Set(model.duties.map(readerFor))
 
-/** One rule can judge the records of two readers, such as HR's complaints and the centre's matters. */
+/**
+ * Groups the model's duties by rule, optionally for one reader. One rule can apply to the records of two readers, such
+ * as HR's complaints and the centre's matters.
+ */
 const dutiesByRule = ({model, today}: Office, reader?: Post) =>
   Map.groupBy(
     model.duties
@@ -49,7 +53,10 @@ async function breaches(office: Office, compare: Compare<'rules'>) {
   }
 }
 
-/** A breach of a rule that the model does not know is a fault. The table is read because no reader sees all results. */
+/**
+ * Reports every breach of a rule for which the model has no duty. Reads the table directly, because no user sees all
+ * results.
+ */
 async function otherBreaches(office: Office, compare: Compare<'other breaches'>) {
   const byRule = dutiesByRule(office)
   const rows = await office.db

@@ -1,4 +1,5 @@
-// Nobody reads, signs or is named in a new paper by a post that he has left.
+// Checks that a person who has left a post can no longer read its pages or sign for it, and is not named in new
+// documents.
 import {plainText} from '../office.ts'
 import {defineCheck, recheckSchedule} from './check.ts'
 

@@ -1,4 +1,4 @@
-// The figures that stories have registered equal the model's.
+// Checks that each figure registered by a story is the same in Mukda as in the simulation's model.
 import {defineCheck, recheckSchedule} from './check.ts'
 
 export const modelFigures = defineCheck({

@@ -1,10 +1,10 @@
-// Every open matter is on the Today or the list of somebody in office, and its link opens it.
+// Checks that all unfinished work appears on the Today page or a list of a current post holder, with a working link.
 import {meant} from '../../support/html.ts'
 import type {Post} from '../model/records.ts'
 import {type Office, plainText} from '../office.ts'
 import {defineCheck} from './check.ts'
 
-/** From the page as people see it: its JSON may hold what no template shows. */
+/** Returns the links in a page's HTML. The JSON is not used, because it may contain data that no template shows. */
 async function linksOn(office: Office, post: Post, path: string): Promise<string[]> {
   const {text} = await (await office.client(post)).get(path)
   const main = text.slice(text.indexOf('<main'), text.indexOf('</main>'))
@@ -18,7 +18,7 @@ export const openMatters = defineCheck({
     const followed = new Set<string>()
     return async () => {
       const {holders, matters} = office.model
-      // a link is followed when it is new to its reader, and again in each new year
+      // A link is followed when it is new to its reader, and again in each new fiscal year.
       if (office.today.endsWith('10-01')) followed.clear()
       const pages = new Map<string, Promise<string[]>>()
       const links = (post: Post, path: string) =>

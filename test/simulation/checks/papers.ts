@@ -1,9 +1,9 @@
-// Issued papers never change, and say what the records got.
+// Checks that issued documents contain the recorded values and never change.
 import {hash} from 'node:crypto'
 import {plainText} from '../office.ts'
 import {defineCheck, recheckSchedule} from './check.ts'
 
-/** Both texts from shortly before their first difference. */
+/** Returns an excerpt of each text, starting shortly before their first difference. */
 function difference(one: string, other: string): [string, string] {
   let at = 0
   while (at < one.length && one[at] === other[at]) at++

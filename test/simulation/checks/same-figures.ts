@@ -1,4 +1,5 @@
-// A figure is the same wherever it is shown, and a past day 'as known then' never changes.
+// Checks that a figure is the same on every page that shows it, and that the 'as known then' view of a past date never
+// changes.
 import {auditFigures} from '../../support/audit/audit-figures.ts'
 import {complianceFigures} from '../../support/compliance/compliance-figures.ts'
 import {addDays, type Day, fiscalYearOf} from '../model/days.ts'
@@ -21,7 +22,7 @@ export const sameFigures = defineCheck({
       const {today, model} = office
       const chiefAuditor = await office.client('chiefAuditor')
       const ofAudit = await auditFigures(chiefAuditor, await office.client('governor'), today)
-      // reading those begins the year's report
+      // Reading the audit figures creates the draft annual report, so run the jobs that this has queued.
       await office.program.jobs()
       for (const [name, places] of Object.entries({...ofAudit, ...(await complianceFigures(chiefAuditor, today))})) {
         const values = Object.values(places)

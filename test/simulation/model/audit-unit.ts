@@ -4,13 +4,19 @@ import type {Duty, Model} from './records.ts'
 
 export const yearEndDuty = (rule: string, year: number): Duty => ({rule, dueOn: dayIn(year, '09-30')})
 
-/** A duty is due twelve months after the last act within the previous year. Making up for a year moves no deadline. */
+/**
+ * Builds a yearly duty that is due twelve months after it was last performed in the previous fiscal year, or else at
+ * the end of `year`. Performing it after its year has ended does not move the deadline.
+ */
 export function anniversaryDuty(rule: string, year: number, previousActs: Day[]): Duty {
   const lastOn = previousActs.findLast((day) => fiscalYearOf(day) === year - 1)
   return lastOn ? {rule, dueOn: addMonths(lastOn, 12)} : yearEndDuty(rule, year)
 }
 
-/** Returns a function that records an act for a year. The act fulfils that year's duty and sets the next deadline. */
+/**
+ * Returns a function that records that a yearly duty was performed for a year. This fulfils that year's duty and sets
+ * the next year's deadline.
+ */
 export function trackYearlyDuty(model: Model, rule: string): (year: number, day: Day) => void {
   const duties = new Map<number, Duty>()
   const acts = new Map<number, Day[]>()
@@ -24,12 +30,18 @@ export function trackYearlyDuty(model: Model, rule: string): (year: number, day:
   }
 }
 
-/** A plan is carried out once each item's fieldwork has ended, or an approved later plan has dropped the item. */
+/**
+ * Tracks the completion of annual audit plans. A plan is complete once each item's fieldwork has ended, or a later
+ * approved plan has dropped the item.
+ */
 export class PlanProgress {
   #itemsByDuty = new Map<Duty, Set<string>>()
   #finishedItems = new Set<string>()
 
-  /** Returns the duty of an approved plan. An item keeps its key when it is carried into another year. */
+  /**
+   * Registers an approved plan and returns the duty to carry it out. An item keeps its key when it is carried into
+   * another year.
+   */
   approve(year: number, day: Day, items: string[], droppedItems: string[]): Duty {
     const duty = yearEndDuty('comptroller-general/annual-plan-carried-out', year)
     this.#itemsByDuty.set(duty, new Set(items))

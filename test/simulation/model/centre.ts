@@ -9,7 +9,10 @@ export type MatterEvents = {day: Day; status: Status}[]
 
 const isOpen = (status: Status | undefined) => status === 'working' || status === 'reported'
 
-/** Counts a report's totals. A matter that is joined or handed to HR in the period of its receipt is not in the table. */
+/**
+ * Calculates the totals of the centre's report for a period. A matter that is merged or handed to HR in the period of
+ * its receipt is not counted.
+ */
 export function countPeriod(register: MatterEvents[], from: Day, until: Day) {
   const total = {carried: 0, received: 0, returned: 0, working: 0, reported: 0, closed: 0, left: 0}
   for (const events of register) {
@@ -27,7 +30,10 @@ export function countPeriod(register: MatterEvents[], from: Day, until: Day) {
 const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn, reader: 'centreHead'})
 const shortDuty = (rule: string, dueOn: Day): Duty => ({...duty(rule, dueOn), isTooShortToForecast: true})
 
-/** The numbers are the shipped settings. A letter whose receipt nobody confirms counts as received after seven days. */
+/**
+ * Builds the centre's duties, with the periods of Mukda's default settings. A letter whose receipt is not confirmed
+ * counts as received after seven days.
+ */
 export const centreDuties = {
   notify: (receivedOn: Day) => shortDuty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
   refer: (receivedOn: Day) =>

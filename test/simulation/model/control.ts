@@ -4,7 +4,10 @@ import type {Agency, Duty} from './records.ts'
 
 const planRule = 'comptroller-general/risk-plan-yearly'
 
-/** The 90 days of the report are law. The two deadlines of the risk plan are the settings as they are shipped. */
+/**
+ * Builds the duties of internal control and risk management. The report's 90 days are set by law. The risk plan's two
+ * deadlines are Mukda's default settings.
+ */
 export const controlDuties = {
   report: (year: number): Duty => ({
     rule: 'comptroller-general/internal-control-report-in-90-days',
@@ -15,7 +18,10 @@ export const controlDuties = {
   results: (year: number): Duty => ({rule: planRule, dueOn: dayIn(year, '09-30'), reader: 'secretary'}),
 }
 
-/** A weakness is followed up in each later assessment of its agency, or of the successor, until it is resolved. */
+/**
+ * An internal control weakness. It is followed up in each later assessment of its agency, or of the successor agency,
+ * until it is resolved.
+ */
 export type Weakness = {risk: string; agency: Agency; foundIn: number; resolvedIn?: number}
 
 /** Counts the rows of the province's ปค.5, from all weaknesses of the agencies that sent their forms. */

@@ -4,18 +4,21 @@ import {isEmployedOn} from './employees.ts'
 import {salaryOn} from './law.ts'
 import {isHereOn, type Model, type Person, posts} from './records.ts'
 
-/** The office aims at ten days of six hours for each person. */
+/** The yearly training target for each person: ten days of six hours. */
 const targetHours = 60
 
 export type DevelopmentYear = {
   year: number
   /** The courses that were held. */
   courses: {hours: number; cost: number; passed: Person[]}[]
-  /** `hours` is known once the plan's only activity is done. */
+  /** The individual development plans. `hours` is set once the plan's only activity is done. */
   plans: {person: Person; isAgreed: boolean; hours?: number}[]
 }
 
-/** A year's report counts the staff of 30 September, which includes those who are gone from 1 October. */
+/**
+ * Calculates the figures of a year's development report. It counts the staff on 30 September, including those who leave
+ * on 1 October.
+ */
 export function calculateReport({people, employees}: Model, {year, courses, plans}: DevelopmentYear) {
   const staff = people.filter((person) => isHereOn(person, dayIn(year, '09-30')))
   const totals = staff.map((person) =>
@@ -35,7 +38,10 @@ export function calculateReport({people, employees}: Model, {year, courses, plan
   }
 }
 
-/** A plan rests on last year's appraisals of those who still served when its year began, or else on its own year's. */
+/**
+ * Counts the appraised people on whom a year's development plan is based: those appraised last year who still served on
+ * 1 October. If last year has no appraisals, counts those of the plan's own year.
+ */
 export function countPlanBasis({appraised}: Model, year: number): number {
   const lastYear = appraised.get(year - 1)
   if (!lastYear) return appraised.get(year)?.size ?? 0
@@ -43,15 +49,16 @@ export function countPlanBasis({appraised}: Model, year: number): number {
   return [...lastYear].filter((person) => ('post' in person ? isHereOn(person, day) : isEmployedOn(person, day))).length
 }
 
-/** From the lowest class to the highest. */
+/** The classes of royal decorations, from lowest to highest. */
 export const classes = ['จ.ม.', 'จ.ช.', 'ต.ม.', 'ต.ช.', 'ท.ม.', 'ท.ช.', 'ป.ม.']
 
-/** The calendar year in which a person received each class. */
+/** The calendar year in which a person received each decoration class. */
 export type Grants = Map<string, number>
 
 /**
- * Returns the class that a person reaches in a calendar year, or null. Years must be full 60 days before 28 July.
- * The person has held one level since `recordsBegin`, the first day for which the file shows a salary.
+ * Returns the decoration class for which a person qualifies in a calendar year, or null. Qualifying years must be
+ * complete 60 days before 28 July. Assumes that the person has held one level since `recordsBegin`, the first date for
+ * which the file shows a salary.
  */
 export function calculateClass(person: Person, grants: Grants, year: number, recordsBegin: Day): string | null {
   const countedOn = addDays(dayIn(year, '07-28'), -60)

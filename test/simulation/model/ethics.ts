@@ -7,7 +7,7 @@ export const ethicsReportDuty = (year: number): Duty => ({
   dueOn: dayIn(year + 1, '10-31'),
 })
 
-/** `staff` is the attendance of an activity that took place. */
+/** An ethics activity. `staff` is the number of attendees, set only if the activity took place. */
 export type Activity = {title: string; isPlanned: boolean; staff?: number}
 
 export function expectedReport(activities: Activity[]) {

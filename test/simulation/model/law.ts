@@ -1,8 +1,9 @@
-// The law's arithmetic, written a second time.
+// An independent implementation of the legal calculations for leave, salaries and deadlines, against which Mukda is
+// checked.
 import {addDays, addMonths, type Day, dayIn, workingDays} from './days.ts'
 import {type Duty, type Leave, type Person, posts} from './records.ts'
 
-/** Working days, of which a morning is half. */
+/** Counts the working days of leave in a period. A last day that ends at noon counts as half. */
 function leaveDays({leaves}: Pick<Person, 'leaves'>, kinds: Leave['kind'][], from: Day, to: Day): number {
   let sum = 0
   for (const leave of leaves.filter(({kind}) => kinds.includes(kind)))
@@ -14,7 +15,10 @@ function leaveDays({leaves}: Pick<Person, 'leaves'>, kinds: Leave['kind'][], fro
 export const leaveInYear = (person: Pick<Person, 'leaves'>, kind: Leave['kind'], year: number): number =>
   leaveDays(person, [kind], dayIn(year, '10-01'), dayIn(year, '09-30'))
 
-/** With the ten new days at most 20, or 30 after ten unbroken years. */
+/**
+ * Calculates the vacation days carried into a year. Together with the year's ten new days they may total 20, or 30
+ * after ten years of continuous service.
+ */
 export function vacationCarried(person: Person, year: number): number {
   const maxDays = addMonths(person.enteredOn, 120) <= dayIn(year, '10-01') ? 30 : 20
   return Math.min(maxDays - 10, person.vacationBrought.get(year) ?? vacationLeft(person, year - 1))
@@ -23,14 +27,20 @@ export function vacationCarried(person: Person, year: number): number {
 export const vacationLeft = (person: Person, year: number): number =>
   10 + vacationCarried(person, year) - leaveInYear(person, 'vacation', year)
 
-/** The Civil Service Commission's table of 2560, with the extended ceilings. */
+/**
+ * The calculation bases for salary increases by level: the Civil Service Commission's table of 2560, with the extended
+ * ceilings.
+ */
 const bases: Record<string, {split: number; lower: number; upper: number; ceiling: number}> = {
   ปฏิบัติการ: {split: 20_955, lower: 17_980, upper: 23_930, ceiling: 43_600},
   ชำนาญการ: {split: 29_335, lower: 24_410, upper: 36_470, ceiling: 58_390},
   ชำนาญการพิเศษ: {split: 40_275, lower: 37_200, upper: 49_330, ceiling: 69_040},
 }
 
-/** The governor and the heads are raised by their departments. */
+/**
+ * Whether the province decides this person's salary increase. The increases of the governor and the heads are decided
+ * by their departments.
+ */
 export const isRaisedHere = ({post}: Person): boolean => posts[post].level in bases
 
 function raise(person: Person, salary: number, {from, rate}: {from: Day; rate: number}): number {
@@ -40,7 +50,10 @@ function raise(person: Person, salary: number, {from, rate}: {from: Day; rate: n
   return Math.min(row.ceiling, salary + Math.ceil(satang / 1000) * 10)
 }
 
-/** Worked out from the beginning each time, so a late paper changes all that follows it. */
+/**
+ * Calculates a person's salary on a date. All pay steps are replayed each time, so an order that is recorded late
+ * changes every later salary.
+ */
 export const salaryOn = (person: Person, day: Day): number =>
   person.pay
     .filter(({from}) => from <= day)
@@ -51,7 +64,10 @@ const followUpRule = 'comptroller-general/finding-followed-up'
 
 const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn})
 
-/** An office's last day holds on a holiday too. The 30, 60 and 90 days are no law, but the settings as they are shipped. */
+/**
+ * Builds duties with their due dates. An office's deadline is not extended if it falls on a holiday. The periods of 30,
+ * 60 and 90 days are Mukda's default settings, not law.
+ */
 export const duties = {
   plan: (year: number) => duty('comptroller-general/annual-plan-approved-in-september', dayIn(year - 1, '09-30')),
   report: (fieldworkEnd: Day) => duty('comptroller-general/audit-report-within-two-months', addMonths(fieldworkEnd, 2)),
@@ -72,7 +88,10 @@ export const duties = {
 export const isBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today: Day): boolean =>
   hasMissedOtherLimit || (doneOn ?? today) > dueOn
 
-/** Each missed follow-up starts another round. The late follow-up ends the round that is running on its date. */
+/**
+ * Returns the duty plus one further follow-up duty for each missed follow-up of a finding. A late follow-up fulfils the
+ * round that is running on its date.
+ */
 export function withFurtherRounds(first: Duty, today: Day): Duty[] {
   if (first.rule !== followUpRule || !isBreached(first, today)) return [first]
   const next = {...first, ...duties.followUp(first.dueOn)}

@@ -12,14 +12,19 @@ export const giftPolicyDuty = (year: number): Duty => ({
   dueOn: dayIn(year, '09-30'),
 })
 
-/** Section 107 of the NACC Act allows 30 days. */
+/**
+ * Builds the duty to notify the NACC of a change in a designated position. Section 107 of the NACC Act allows 30 days.
+ */
 export const postChangeDuty = ({orderedOn}: Order): Duty => ({
   rule: 'anti-corruption/post-change-notified',
   dueOn: addDays(orderedOn, 30),
   isTooShortToForecast: true,
 })
 
-/** With the shipped setting, executives and directors declare their assets. */
+/**
+ * Whether an order fills or vacates a position whose holder must declare assets. By default these are executive and
+ * managerial positions.
+ */
 export const changesListedPost = ({kind, person}: Order): boolean =>
   ['move-in', 'move-out', 'retire'].includes(kind) && ['บริหาร', 'อำนวยการ'].includes(posts[person.post].type)
 
@@ -34,7 +39,10 @@ export function countPublicComplaints(complaints: Complaint[], year: number): st
   return [counted.length, ...(parts.includes(1) ? ['*', '*'] : parts)].map((count) => String(count || 'ไม่มี'))
 }
 
-/** A person who leaves counts in the year of the last day in service, and a newcomer in the year of the first day. */
+/**
+ * Counts the people who transferred in or out in a fiscal year. A leaver counts in the year of the last day in service,
+ * and a newcomer in the year of the first day.
+ */
 export function countMoves(orders: Order[], kind: 'move-in' | 'move-out', year: number): number {
   const inYear = orders.filter(
     (order) => order.kind === kind && fiscalYearOf(addDays(order.effectiveOn, kind === 'move-out' ? -1 : 0)) === year,
@@ -42,5 +50,8 @@ export function countMoves(orders: Order[], kind: 'move-in' | 'move-out', year: 
   return new Set(inYear.map(({person}) => person)).size
 }
 
-/** Of the simulated people, only the first Chief reaches sixty. That happens in 2570, with or without an order. */
+/**
+ * Counts the retirements in a fiscal year. Only the first Chief of the Provincial Office reaches sixty. That happens in
+ * 2570, with or without an order.
+ */
 export const countRetirements = (year: number): number => (year === 2570 ? 1 : 0)

@@ -7,7 +7,7 @@ export const submissionDuty = (year: number): Duty => ({
   dueOn: dayIn(year + 1, '10-31'),
 })
 
-/** An item of the office's list, which has one basic, two advanced and one significant check point. */
+/** The answer to one PMQA item. `met` has the item's four check points: one basic, two advanced and one significant. */
 export type Answer = {code: string; met: [boolean, boolean, boolean, boolean]}
 
 export type Assessment = {isListConfirmed: boolean; answers: Answer[]; typedScore?: number; assessorScore?: number}

@@ -11,7 +11,10 @@ export type DataRequest = {
   answeredOn?: Day
 }
 
-/** `hoursToNotice` counts from the moment at which the office knew of the breach. */
+/**
+ * A personal data breach. `hoursToNotice` is the time from when the office learned of the breach until it sent the
+ * notification.
+ */
 export type Breach = {knownOn: Day; risk: 'none' | 'some' | 'high'; hoursToNotice: number; hasLateReason: boolean}
 
 export const answerDuty = ({kind, receivedOn}: DataRequest): Duty => ({
@@ -21,7 +24,10 @@ export const answerDuty = ({kind, receivedOn}: DataRequest): Duty => ({
   isTooShortToForecast: true,
 })
 
-/** Returns the duty of a breach whose notice has gone out. A late notice is excused by its reasons within 15 days. */
+/**
+ * Builds the notification duty for a data breach that has been notified. A notification later than 72 hours is excused
+ * if it gives reasons and is sent within 15 days.
+ */
 export function noticeDuty({knownOn, hoursToNotice, hasLateReason}: Breach): Duty {
   const dueOn = addDays(knownOn, 3)
   return {

@@ -9,7 +9,7 @@ export type Recommendation = {
   isExternal: boolean
   madeOn: Day
   closedOn?: Day
-  /** The date on which the head stated that the recommendation is the same as another. */
+  /** The date on which the chief auditor linked the recommendation to another as its duplicate. */
   linkedOn?: Day
 }
 
@@ -18,7 +18,7 @@ export const cycleDuty = (lastOn: Day): Duty => ({
   dueOn: addMonths(lastOn, 60),
 })
 
-/** The 60 days are the shipped setting. */
+/** Builds the duty to make an improvement plan after an assessment. The 60 days are Mukda's default setting. */
 export const improvementPlanDuty = (completedOn: Day): Duty => ({
   rule: 'internal-auditors/improvement-plan-after-assessment',
   dueOn: addDays(completedOn, 60),
@@ -45,7 +45,7 @@ export class QualityRecords {
     )
   }
 
-  /** Returns the phrases with which a document must state the cycle on a date. */
+  /** Returns the phrases that a document must contain to describe the external assessment cycle on a date. */
   describeCycle(day: Day): string[] {
     const lastOn = this.externalDates.findLast((each) => each <= day)
     if (!lastOn) return ['ไม่มีบันทึกการประเมินจากภายนอก']

@@ -1,4 +1,5 @@
-// What the office knows without the program. Stories write it, and checks compare the pages with it.
+// The model: the simulated office's own record of events, independent of Mukda. Stories update it, and checks compare
+// Mukda's pages with it.
 import {PlanProgress} from './audit-unit.ts'
 import type {Day} from './days.ts'
 import {QualityRecords} from './quality.ts'
@@ -38,29 +39,29 @@ export const posts = {
 }
 export type Post = keyof typeof posts
 
-/** In a small office, one person has several roles. */
+/** Additional roles by post, because one person has several roles in a small office. */
 export const furtherRoles: Partial<Record<Post, string[]>> = {secretary: ['control-secretary', 'privacy-officer']}
 
 export type Leave = {kind: 'vacation' | 'sick' | 'personal'; from: Day; to: Day; endsAtNoon?: boolean}
 
-/** An amount in baht from an order, or a round's percentage in hundredths. */
+/** A salary change: either an amount in baht from an order, or a salary round's increase in hundredths of a percent. */
 type PayStep = {from: Day} & ({baht: number} | {rate: number})
 
 export type Person = {
   post: Post
-  /** Without his title. */
+  /** The full name without a title. */
   name: string
   officialId: string
   accountId: string
   enteredOn: Day
-  /** `leftOn` is the first day on which he is gone. */
+  /** The periods of service in the province. `leftOn` is the first day after a period. */
   stays: {from: Day; leftOn?: Day}[]
   isRetired?: true
   pay: PayStep[]
   leaves: Leave[]
-  /** A request that waits. It is not taken yet, but its days are no longer left. */
+  /** A pending leave request. Its days do not count as taken, but are deducted from the remaining balance. */
   leaveAsked?: Leave | null
-  /** Days of vacation that he brought from elsewhere, by the fiscal year into which he brought them. */
+  /** Vacation days carried over from outside the simulation, keyed by the fiscal year into which they were carried. */
   vacationBrought: Map<number, number>
 }
 
@@ -92,13 +93,13 @@ export type Paper = {
   href: string
   reader: Post
   says: string[]
-  /** Who had gone when it was issued, apart from those of whose past it tells. */
+  /** People who had left when the document was issued, except those whose earlier work it describes. */
   mustNotName: Person[]
-  /** As first read. */
+  /** The document's text when it was first read. */
   text: string
 }
 
-/** Work that is not finished. Without a `list` it must be on Today. */
+/** Unfinished work. It must appear on its owners' Today page, or on the page `list` if that is given. */
 export type Matter = {title: string; list?: string; owners(): Post[]}
 
 export type Duty = {
@@ -109,7 +110,7 @@ export type Duty = {
   doneOn?: Day
   /** The rule has a limit besides `dueOn`, such as an hour or an earlier step, and that limit was missed. */
   hasMissedOtherLimit?: boolean
-  /** Who sees the rule's results. */
+  /** The post whose holder can see the rule's results. */
   reader?: Post
   wasForecast?: true
   /** The duty may arise and fall due between two monthly forecasts. */
@@ -121,7 +122,7 @@ export class Model {
   employees: Employee[] = []
   holders = new Map<Post, Person>()
   isMerged = false
-  /** Those who were told the result of an appraisal, by its fiscal year. */
+  /** The people who were notified of an appraisal result, by the appraisal's fiscal year. */
   appraised = new Map<number, Set<Person | Employee>>()
   auditsBegun = new Set<string>()
   plans = new PlanProgress()
@@ -129,14 +130,14 @@ export class Model {
   papers: Paper[] = []
   orders: Order[] = []
   complaints: Complaint[] = []
-  /** By address. */
+  /** Unfinished work, keyed by its URL. */
   matters = new Map<string, Matter>()
   duties: Duty[] = []
-  /** Baht still to be returned, by the finding's address. */
+  /** The baht still to be repaid, keyed by the finding's URL. */
   debts = new Map<string, number>()
-  /** By the address of an agreement's report. */
+  /** The year-end scores of performance agreements, keyed by the agreement's URL. */
   scores = new Map<string, {year: number; score: number}>()
-  /** Addresses that only a post opens. */
+  /** Pages that a person may open only while holding the given post. */
   pagesOfPost: {post: Post; href: string}[] = []
 
   holder(post: Post): Person {
@@ -149,12 +150,12 @@ export class Model {
     return this.people.filter((person) => person.stays.length > 0 && this.holders.get(person.post) !== person)
   }
 
-  /** The agency that has its work now. */
+  /** Returns the agency that now does the work of `agency`: itself, or the treasury after the merger. */
   successorOf = (agency: Agency): Agency => (this.isMerged ? 'treasury' : agency)
 
   headOf = (agency: Agency): Post => `${this.successorOf(agency)}Head`
 
-  /** For a duty that leaves no result behind. */
+  /** Removes a duty from the model. Use this when Mukda keeps no rule result for the duty. */
   release(duty: Duty | undefined): void {
     this.duties = this.duties.filter((each) => each !== duty)
   }

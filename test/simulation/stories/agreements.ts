@@ -31,7 +31,10 @@ async function sign(office: Office, agency: Agency, path: string) {
   office.note('agreement')
 }
 
-/** @returns the score: the levels reached, by their weights of 40, 35.5 and 24.5 */
+/**
+ * Enters and submits an agency's results.
+ * @returns The expected score: the levels reached, weighted 40, 35.5 and 24.5.
+ */
 async function report(office: Office, dice: Dice, agency: Agency, path: string): Promise<number> {
   const sender = office.model.successorOf(agency) === agency ? office.model.headOf(agency) : 'hr'
   const [percent, days] = [dice.between(70, 90), dice.between(1, 5)]

@@ -28,11 +28,14 @@ type Entry = {
   story: Story
   /** The story starts once and goes on through all years. Other stories start anew for each fiscal year. */
   spansYears?: true
-  /** The reason why the story's events cannot be typed weeks later. The check of the typing date leaves the story out. */
+  /**
+   * The reason why the story's events cannot be entered weeks later. If this is set, the `--typed-late` comparison
+   * skips the story.
+   */
   onlyOnTheDay?: string
 }
 
-/** In the order of their turns within a day: who holds which post is settled first. */
+/** All stories, in the order in which they run within a day. Stories that change post holders run first. */
 export const stories: Record<string, Entry> = {
   transfers: {story: transfers, onlyOnTheDay: 'An official who has left cannot sign in to type earlier work.'},
   merger: {story: merger},

@@ -10,7 +10,10 @@ import {clerkFor} from './staff.ts'
 
 export type Scores = Map<Person, number>
 
-/** For those who were here on 1 March or 1 September. */
+/**
+ * Draws random appraisal scores for the officials in the province's salary round who were serving on 1 March or 1
+ * September.
+ */
 export function drawScores({model}: Office, dice: Dice, increaseFrom: Day): Scores {
   const people = model.people.filter((person) => isRaisedHere(person) && isHereOn(person, addMonths(increaseFrom, -1)))
   return new Map(people.map((person) => [person, dice.pick([59, 60, 69, 70, 79, 80, 85, 89, 90, 97])]))
@@ -32,7 +35,10 @@ async function announce(office: Office, startsOn: Day): Promise<string> {
   return announceRound(office, round, fiscalYear)
 }
 
-/** Has the criteria signed and published, and gives everybody a form. @returns the round */
+/**
+ * Has the round's criteria signed and published, and creates everyone's appraisal form.
+ * @returns The round's path.
+ */
 export async function announceRound(office: Office, round: string, fiscalYear: string): Promise<string> {
   await office.sign('governor', await office.propose('hr', round))
   await office.fill('hr', `${round}/announcement`, {
@@ -76,7 +82,7 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
 
   yield workDayAfter(increaseFrom, dice.chance(0.15) ? 7 : 2)
   const level = dice.between(3, 5)
-  // a change of head during the round has split the form
+  // The form has several segments if the unit's head changed during the round.
   for (const {href, isAgreed} of (await formOf(office, round, accountant)).shares) {
     if (!isAgreed) await agree(href)
     await office.fill('treasuryHead', `${href}/scores`, levels(String(level)))

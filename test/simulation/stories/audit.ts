@@ -1,4 +1,4 @@
-// An audit from its notice to the last baht returned, by whoever holds the posts at each step.
+// Simulates an audit from its notice until all money is repaid. Each step is taken by the current post holder.
 import assert from 'node:assert/strict'
 import {sentFile} from '../../support/answers.ts'
 import {idIn} from '../../support/audit/audit-plans.ts'
@@ -13,7 +13,7 @@ import {type Agency, isHereSince, type Person} from '../model/records.ts'
 import {type Fields, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
 import {idleAudits, topics} from './plan.ts'
 
-/** `people`: who has had a part in it, and may therefore be named in its report. */
+/** A running audit. `people` lists everyone who has taken part, and may therefore be named in its report. */
 type Audit = {path: string; title: string; agency: Agency; people: Set<Person>}
 type Finding = {id: string; baht: number; dueOn: Day}
 
@@ -24,7 +24,9 @@ async function advance(office: Office, {path}: Audit, fields: Fields = {}) {
   await office.fill('chiefAuditor', gate.go.href, {onDay: office.typedToday, ...fields})
 }
 
-/** Adds today's auditors, unless a handover has. Nobody takes out those who left. */
+/**
+ * Adds the current auditors to the team, unless a handover has already done so. Auditors who have left are not removed.
+ */
 async function staff(office: Office, {path, people}: Audit) {
   for (const post of ['chiefAuditor', 'auditor'] as const) {
     const person = office.model.holder(post)
@@ -136,7 +138,7 @@ async function distribute(office: Office, {path, title, people}: Audit, {baht}: 
   await office.file('chiefAuditor', `${path}/report/letter`, [title, letter])
 }
 
-/** @param returned in all, so far */
+/** Records and verifies a repayment. `returned` is the total repaid so far. */
 async function repay(office: Office, {agency}: Audit, {id, baht}: Finding, returned: number) {
   const head = office.model.headOf(agency)
   const progress = {words: 'นำเงินส่งคลังแล้ว', percent: '100'}
@@ -148,7 +150,7 @@ async function repay(office: Office, {agency}: Audit, {id, baht}: Finding, retur
   office.model.debts.set(`/audit/findings/${id}`, baht - returned)
 }
 
-/** @param dates on one of which the next audit of the plan is taken up */
+/** Creates a story that carries out the plan's next audit, starting on a date picked at random from `dates`. */
 export const audit = (...dates: string[]): Story =>
   async function* (office, dice, year) {
     const {model} = office

@@ -1,4 +1,4 @@
-// The courses that matters of the Damrongtham centre take.
+// Scenarios for matters of the Damrongtham centre, from receipt to closing.
 import assert from 'node:assert/strict'
 import type {Dice} from '../dice.ts'
 import {centreDuties, type MatterEvents, type Status} from '../model/centre.ts'
@@ -15,7 +15,7 @@ async function findNewestId({db}: Office, table: 'decision' | 'docket' | 'linkEn
   return (await db.selectFrom(table).select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()).id
 }
 
-/** Registers and triages a matter, and returns the acts that all courses share. */
+/** Registers and triages a matter, and returns the actions that all scenarios share. */
 async function receiveMatter({office, register}: Centre, title: string, topic: string, nature = 'complaint') {
   const {model, typedToday} = office
   const petitioner = {name: 'นางบัวลา ผาสุข', phone: '081-000-0012', petitionerKind: 'person'}
@@ -52,7 +52,10 @@ async function receiveMatter({office, register}: Centre, title: string, topic: s
   return {id, href, fill, enterStatus, triage, notify, close}
 }
 
-/** An agency gets the matter, and answers in time or after a reminder. The answer's date may be mistyped. */
+/**
+ * Simulates a referral to an agency, which answers in time or after a reminder. The answer's date may be mistyped and
+ * corrected.
+ */
 export async function* referToAgency(centre: Centre): Steps {
   const {office, dice} = centre
   const {model} = office
@@ -90,7 +93,9 @@ export async function* referToAgency(centre: Centre): Steps {
   await matter.close()
 }
 
-/** A matter is joined to another and may be separated again. The leading matter's closing is typed a month late. */
+/**
+ * Simulates merging two matters, which may be separated again. The leading matter's closing is entered a month late.
+ */
 export async function* joinTwoMatters(centre: Centre): Steps {
   const {office, dice} = centre
   const leading = await receiveMatter(centre, 'ฟาร์มหมูส่งกลิ่น', 'เหตุเดือดร้อนรำคาญ')
@@ -119,7 +124,7 @@ export async function* joinTwoMatters(centre: Centre): Steps {
   await leading.close()
 }
 
-/** HR gets the matter, finds that it is about a service, and sends it back. */
+/** Simulates handing a matter to HR, which finds that it is about a service and returns it to the centre. */
 export async function* handOverToHr(centre: Centre): Steps {
   const {office, dice} = centre
   const complaint: Complaint = {category: 'duty', receivedOn: office.today}
@@ -141,7 +146,7 @@ export async function* handOverToHr(centre: Centre): Steps {
   await matter.close()
 }
 
-/** A consumer's dispute ends by an agreement or before the sub-committee. */
+/** Simulates a consumer dispute that ends in an agreement or in a decision of the sub-committee. */
 export async function* mediateDispute(centre: Centre): Steps {
   const {office, dice} = centre
   const {model} = office

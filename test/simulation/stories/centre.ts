@@ -6,7 +6,7 @@ import {type Centre, handOverToHr, joinTwoMatters, mediateDispute, referToAgency
 
 const reportsPath = '/damrongtham/reports'
 
-/** The courses that begin on these dates of every year. */
+/** The scenario that starts on each of these dates every year. */
 const arrivals: Record<string, (centre: Centre) => Steps> = {
   '09-10': referToAgency,
   '09-20': joinTwoMatters,
@@ -44,12 +44,12 @@ async function sendReport({office, register}: Centre, query: string, from: Day, 
 async function* sendReports(centre: Centre): Steps {
   const {office, dice} = centre
   const oweReport = (from: Day) => office.model.owe(centreDuties.monthlyReport(findMonthEnd(from)))
-  // The report of the month before the founding falls due after it.
+  // The report for the month before the simulation starts is due after the start, so record it from paper.
   const paper = {sentOn: office.typedToday, letterNumber: office.nextLetter(), closingBalance: '0'}
   const monthBefore = addMonths(firstDay, -1)
   await office.fill('centreHead', `${reportsPath}/from-paper?month=${monthBefore.slice(0, 7)}`, paper)
   oweReport(monthBefore).doneOn = office.today
-  // The forecast looks 90 days ahead, so the model owes the coming reports too.
+  // The forecast looks 90 days ahead, so the model also needs the duties for the coming reports.
   const duties = [0, 1, 2, 3].map((months) => oweReport(addMonths(firstDay, months)))
   let monthBalance = 0
   let yearBalance = 0

@@ -1,4 +1,5 @@
-// A complaint against an official comes in summer, and is still open when its keepers may change.
+// Simulates a complaint against an official that arrives in summer, and is still open when its case managers may be
+// transferred.
 
 import {scan} from '../../support/audit/audit-paper.ts'
 import {ours} from '../../support/audit/triage.ts'
@@ -8,7 +9,7 @@ import {duties} from '../model/law.ts'
 import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 
-/** Takes a step, and has it signed if it needs that. */
+/** Records a step in a docket, and has it signed if it requires a signature. */
 export async function take(office: Office, docket: string, kind: string, fields: Fields) {
   const path = `${docket}/steps/new/${kind}`
   const paperForm = office.worksOnPaper && (await office.read('hr', path)).otherForm
@@ -51,7 +52,7 @@ export const complaint: Story = async function* (office, dice, year) {
   yield workDayAfter(office.today)
   await take(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
   await take(office, docket, 'screened', ours)
-  // he reads a case only once it has been submitted
+  // The governor can read a case only after it has been submitted for decision.
   model.pagesOfPost.push({post: 'governor', href: docket})
   const factFinding = model.owe(duties.factFinding(office.today))
   yield workDayAfter(office.today, dice.pick([4, 8]))

@@ -11,7 +11,7 @@ import {type Link, type Office, type Steps, type Story, workDayAfter} from '../o
 type Assessment = {agency: Agency; href: string; year: number}
 type Entry = Link & {facts: {value: string}[]; ways: Link[]}
 
-/** Returns the entries of one section of a page of the module. */
+/** Returns the entries in one section of an internal control page. */
 export async function readEntries(office: Office, path: string, sectionId: string): Promise<Entry[]> {
   const {sections} = await office.read('secretary', path)
   return sections.find(({id}: {id: string}) => id === sectionId).entries
@@ -132,7 +132,10 @@ async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesse
   office.note('control report')
 }
 
-/** The first report is on the year in whose last month the office began to use the program. */
+/**
+ * Simulates the yearly internal control reports. The first covers the fiscal year in whose last month the office began
+ * to use Mukda.
+ */
 export const control: Story = async function* (office, dice, firstYear) {
   const weaknesses: Weakness[] = []
   for (let year = firstYear - 1; ; year++) yield* reportOnYear(office, dice, year, weaknesses)

@@ -26,7 +26,10 @@ async function planCourse(office: Office, dice: Dice, startsOn: Day): Promise<Co
   return {href: await office.fill('officer', `${root}/courses/new`, fields), hours}
 }
 
-/** Names the participants now, and records the results on `resultsOn`. The Chief may have retired by then. */
+/**
+ * Holds a course and records its results on `resultsOn`. Participants are nominated either now or on that date, by
+ * which the Chief of the Provincial Office may have retired.
+ */
 async function* holdCourse(
   office: Office,
   dice: Dice,

@@ -1,4 +1,5 @@
-// Each agency has one government employee, who takes leave, is appraised and raised, and whose contract is renewed or ends.
+// Simulates one government employee per agency: leave, appraisal, a wage increase, and the renewal or end of the
+// contract.
 import assert from 'node:assert/strict'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {filledForm} from '../../support/personnel/official-form.ts'
@@ -51,7 +52,7 @@ async function setUp(office: Office) {
   })
 }
 
-/** The energy agency's employee starts near the highest wage of the group. */
+/** Hires a government employee. The energy agency's employee starts near the maximum wage of the pay group. */
 async function hire(office: Office, dice: Dice, agency: Agency, year: number): Promise<Employee> {
   const {model} = office
   const firstName = firstNames[model.employees.length] ?? ''
@@ -92,7 +93,10 @@ async function hire(office: Office, dice: Dice, agency: Agency, year: number): P
   return employee
 }
 
-/** The officials' appraisal makes the rounds of all kinds of staff, unless that story is left out. */
+/**
+ * Returns the path of the government employees' appraisal round. The officials' appraisal normally creates the rounds
+ * of all staff categories; if that story is not running, this creates them.
+ */
 async function findAppraisalRound(office: Office, year: number): Promise<string> {
   const list = `/appraisal?year=${year}`
   if ((await office.read('hr', list)).items.length === 0)
@@ -119,7 +123,9 @@ async function takeLeave(office: Office, dice: Dice, employee: Employee, year: n
   })
 }
 
-/** The treasury always renews, so that every round has somebody to raise. */
+/**
+ * Renews or ends an expiring contract. The treasury always renews, so that every wage round has at least one employee.
+ */
 async function renewOrEnd(office: Office, dice: Dice, employee: Employee, year: number) {
   const from = dayIn(year + 1, '10-01')
   if (contractEnd(employee, from) !== addDays(from, -1)) return

@@ -4,7 +4,9 @@ import {dayIn, printed, typed} from '../model/days.ts'
 import {type Activity, ethicsReportDuty, expectedReport} from '../model/ethics.ts'
 import {firstYear, type Office, type Steps, type Story, workDayAfter} from '../office.ts'
 
-/** `page` is the year's page, and `forms` is the address under which its forms and documents are. */
+/**
+ * A year of the ethics programme. `page` is the year's page, and `forms` is the base path of its forms and documents.
+ */
 type Year = {year: number; page: string; forms: string; activities: Activity[]}
 type Block = {heading: string; text: string | null; table: {rows: string[][]} | null}
 
@@ -58,7 +60,10 @@ async function readReport(office: Office, forms: string) {
   return {attendance: Object.fromEntries(rows.map(([, title, , staff]) => [title, Number(staff)])), planned, done}
 }
 
-/** Plays the year whose report is due in `dueYear`. The year of the founding is nearly over, so it gets no plan. */
+/**
+ * Simulates the ethics year whose report is due in `dueYear`. The year in which the simulation starts is nearly over,
+ * so it gets no plan.
+ */
 export const ethics: Story = async function* (office, dice, dueYear) {
   const year = dueYear - 1
   const duty = office.model.owe(ethicsReportDuty(year))

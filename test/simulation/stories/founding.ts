@@ -39,7 +39,7 @@ export async function found(office: Office, dice: Dice): Promise<void> {
     model.holders.set(post, person)
     await addAccount(office, person)
     await grantRole(office, person, firstDay)
-    // from her first sign-in on, roles wait for a second person
+    // Once the head of HR has signed in, new privileged roles need confirmation by a second person.
     if (post === 'chiefAuditor') await office.client('hr')
   }
   const observer = {...model.holder('auditor'), name: 'สังเกต ห่างไกล'}
@@ -48,7 +48,7 @@ export async function found(office: Office, dice: Dice): Promise<void> {
   office.accountIds.observer = observer.accountId
   await confirmRoles(office, 'hr')
   for (const person of model.people) {
-    // the Chief turns sixty in the first year
+    // The Chief of the Provincial Office turns sixty in the first year.
     await addFile(office, person, person.post === 'chief' ? {birthDate: '5/3/2510'} : {})
     await office.post('admin', `/accounts/${person.accountId}/person`, {officialId: person.officialId})
   }

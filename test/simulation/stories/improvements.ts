@@ -1,4 +1,5 @@
-// Recommendations of quality assessments are planned, followed up, stated to be the same, and closed. None may be lost.
+// Simulates how the recommendations of quality assessments are planned, followed up, marked as duplicates and closed.
+// None may be lost.
 import assert from 'node:assert/strict'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import type {Dice} from '../dice.ts'
@@ -14,7 +15,7 @@ const recommendationTexts = ({today}: Office, isExternal: boolean) =>
     (text) => `${text} ตามผลประเมิน${isExternal ? 'ภายนอก' : 'ตนเอง'} ${typed(today)}`,
   )
 
-/** Every assessment makes two recommendations, and all of them name the same practice. */
+/** Builds the form fields for an assessment's two recommendations. All recommendations refer to the same practice. */
 export const recommendationFields = (office: Office, isExternal: boolean): Fields =>
   Object.fromEntries(
     recommendationTexts(office, isExternal).flatMap((text, index) => [

@@ -1,4 +1,4 @@
-// Leave is asked for on screen, or comes on paper: late, and now and then mistyped.
+// Simulates leave that is requested on screen, or recorded late from paper and sometimes mistyped.
 import type {Dice} from '../dice.ts'
 import {addDays, addMonths, type Day, dayIn, fiscalYearOf, printed, typed, workingDays} from '../model/days.ts'
 import {leaveInYear, vacationLeft} from '../model/law.ts'
@@ -14,7 +14,7 @@ const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({
   ...(endsAtNoon && {endsAtNoon: 'yes'}),
 })
 
-/** So many working days from a day on. */
+/** Returns the period that covers `count` working days, starting on or after `first`. */
 export function span(first: Day, count: number) {
   const days = workingDays(first, addDays(first, 60))
   return {from: days[0] ?? first, to: days[count - 1] ?? first}
@@ -74,7 +74,7 @@ async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' 
 export const leave: Story = async function* (office, dice, year) {
   for (const date of ['11-20', '01-20', '03-20', '06-20', '09-20']) {
     yield dayIn(year, date)
-    // the auditor may be gone by February or October
+    // The auditor may be transferred in February or October, and so requests no leave just before then.
     const isSettled = date !== '01-20' && date !== '09-20'
     const post = isSettled && dice.chance(0.4) ? 'auditor' : dice.pick(['accountant', 'engineer'])
     yield* ask(office, dice, post, addDays(workDayAfter(office.today, 2), dice.between(1, 9)))
@@ -82,7 +82,7 @@ export const leave: Story = async function* (office, dice, year) {
   }
 }
 
-/** An illness around the end of each half-year, which is split between the two. */
+/** Simulates sick leave across the end of each half-year, so that its days are split between two half-years. */
 export const sickLeave: Story = async function* (office, dice, year) {
   const senior = office.model.holder('senior')
   for (const end of [dayIn(year, '04-01'), dayIn(year + 1, '10-01')]) {
@@ -99,7 +99,10 @@ export const sickLeave: Story = async function* (office, dice, year) {
   }
 }
 
-/** HR states each half-year complete. A statement covers its maker only when a colleague repeats it. */
+/**
+ * Simulates HR confirming that each half-year's leave records are complete. Two people confirm, because a confirmation
+ * does not cover its author's own leave.
+ */
 export const leaveStatements: Story = async function* (office, dice, year) {
   for (const day of [dayIn(year, '10-01'), dayIn(year, '04-01')]) {
     yield day

@@ -8,7 +8,7 @@ import {addMonths, dayIn, typed} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
 import {firstYear, type Link, type Office, type Steps, workDayAfter} from '../office.ts'
 
-/** The governor and the Chief sit by their posts, these by name. */
+/** The seats that are filled by name. The governor and the Chief of the Provincial Office are members ex officio. */
 const namedSeats = [
   ['treasuryHead', 'member'],
   ['hr', 'member'],
@@ -33,7 +33,10 @@ async function establish(office: Office): Promise<Committee> {
 
 const seatsOf = ({db}: Office) => db.selectFrom('committeeMember').selectAll().orderBy('id').execute()
 
-/** Seats the successors, unless a handover has. Nobody ends the seats of those who left. */
+/**
+ * Appoints the current post holders to their seats, unless a handover has already done so. The seats of people who have
+ * left are not ended.
+ */
 async function fillSeats(office: Office, {path}: Committee) {
   const seats = await seatsOf(office)
   for (const [post, capacity] of namedSeats) {
@@ -128,7 +131,10 @@ async function* followUp(office: Office, dice: Dice, item: string): Steps {
   model.matters.delete(task)
 }
 
-/** One story for all years, since each meeting confirms the one before. */
+/**
+ * Simulates the committee's meetings. One story spans all years, because each meeting confirms the previous meeting's
+ * minutes.
+ */
 export async function* meetings(office: Office, dice: Dice): Steps {
   const committee = await establish(office)
   await fillSeats(office, committee)

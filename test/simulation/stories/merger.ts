@@ -1,4 +1,4 @@
-// An agency is renamed, and may then go into another with its people and its open work.
+// Simulates renaming an agency and possibly merging it, with its staff and unfinished work, into another agency.
 import {dayIn} from '../model/days.ts'
 import type {Story} from '../office.ts'
 import {moveOut, vacate} from './transfers.ts'

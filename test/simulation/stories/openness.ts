@@ -9,7 +9,10 @@ import {countMoves, countPublicComplaints, countRetirements, disclosureDuty, gif
 import {firstDay, firstYear, type Link, type Office, optionsOf, type Story, tableFile, workDayAfter} from '../office.ts'
 import {take as takeDocketStep} from './complaint.ts'
 
-/** The wordings between which the manuals vary. Mukda generates every item except `contact`. */
+/**
+ * Alternative titles of each disclosure item, which vary between the yearly ITA manuals. Mukda generates every item
+ * except `contact`.
+ */
 const wordings = {
   contact: ['ข้อมูลการติดต่อ', 'ข้อมูลการติดต่อหน่วยงาน'],
   plan: ['แผนการบริหารและพัฒนาทรัพยากรบุคคล', 'หลักเกณฑ์และแผนบริหารทรัพยากรบุคคล'],
@@ -60,7 +63,10 @@ async function publishLink(office: Office, {href, code}: Item, publishedOn: Day 
   )
 }
 
-/** Mukda's page is public only from the day of typing, so an office on paper first records the date of its own website. */
+/**
+ * Publishes items that Mukda generates. Mukda's page is public only from the day of data entry, so an office that works
+ * on paper first records when it published the item on its own website.
+ */
 async function publishGenerated(office: Office, yearPath: string, items: Item[]) {
   if (office.worksOnPaper)
     for (const item of items) {
@@ -158,7 +164,7 @@ export const disclosure: Story = async function* (office, dice, year) {
 
 const dismissal = {end: 'closed', words: 'ไม่ระบุผู้ถูกกล่าวหาและพยานหลักฐาน'}
 
-/** The case concerns no overseer, so its dismissal counts without a second person. */
+/** Records a complaint's dismissal from paper. The case concerns no oversight officer, so it needs no second person. */
 async function dismissOnPaper(office: Office, docket: string) {
   const {model, typedToday} = office
   const paper = {...dismissal, onDay: typedToday, proposedOn: typedToday, signer: `นาย${model.holder('governor').name}`}

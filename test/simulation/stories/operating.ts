@@ -16,7 +16,7 @@ export const operating: Story = async function* (office, dice, year) {
   await program.start()
   office.note('restart')
   if (!dice.chance(0.35)) return
-  // on 20 September orders and handovers wait for their day
+  // On 20 September the backup contains orders and handovers that have not taken effect yet.
   yield dice.pick([workDayAfter(office.today), dayIn(year, '09-20')])
   await program.restore()
   office.note('restore')

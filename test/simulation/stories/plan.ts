@@ -1,4 +1,5 @@
-// The audit unit's year. The first plan is typed; later ones are drafted, with what was left carried over or dropped.
+// Simulates the annual audit plan and report. The first plan is entered by hand. Later plans are drafted by Mukda, with
+// unfinished audits carried over or dropped.
 
 import assert from 'node:assert/strict'
 import {idIn, item} from '../../support/audit/audit-plans.ts'
@@ -36,7 +37,7 @@ async function typePlan(office: Office, year: string): Promise<Draft> {
   return {path: plan, droppedItems: []}
 }
 
-/** Opened by the schedule, and taken up by no story yet. */
+/** Lists the engagements that the schedule has opened and that no story has started yet. */
 export async function idleAudits({db, model}: Office) {
   const rows = await db
     .selectFrom('engagement')
@@ -69,7 +70,7 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<Draf
     omissionReason: 'ผู้ตรวจสอบไม่พอ',
   })
   await conclude(office, year)
-  // a plan cannot go up with an agency that no longer exists
+  // A plan cannot be submitted while it names an agency that no longer exists.
   const items = office.db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'editionId')
@@ -83,7 +84,10 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<Draf
   return {path: plan, droppedItems}
 }
 
-/** A carried audit that was reported in its own year after all is taken out, and the plan goes up again. */
+/**
+ * If a carried-over audit was reported in its original year after all, removes it from the plan and resubmits the plan.
+ * Returns the current request's path.
+ */
 async function renewIfOvertaken(office: Office, path: string, request: string, year: number): Promise<string> {
   const reported = await office.db
     .selectFrom('planItem')
@@ -151,7 +155,7 @@ export const plan: Story = async function* (office, dice, year) {
     })
 }
 
-/** On the year before. */
+/** Simulates the annual audit report on the previous fiscal year. */
 export const annualReport: Story = async function* (office, dice, year) {
   const {model} = office
   const duty = model.owe(duties.annualReport(year - 1))
@@ -169,7 +173,7 @@ export const annualReport: Story = async function* (office, dice, year) {
   const request = await office.propose('chiefAuditor', report)
   await office.sign('governor', request, 'note')
   duty.doneOn = office.today
-  // it lists the training of that year's auditors
+  // The report lists the training of that year's auditors, so it may name auditors who have left.
   const auditors = model.people.filter(
     (person) => posts[person.post].unit === 'audit' && isHereOn(person, dayIn(year - 1, '09-30')),
   )

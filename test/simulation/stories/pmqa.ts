@@ -4,7 +4,7 @@ import {dayIn} from '../model/days.ts'
 import {type Answer, type Assessment, expectedOutcomes, expectedScore, submissionDuty} from '../model/pmqa.ts'
 import {firstYear, type Link, type Office, optionsOf, type Story, tableFile, workDayAfter} from '../office.ts'
 
-/** The office's own list is short, because each item costs four requests. */
+/** The PMQA items that the office imports, as CSV rows. The list is short, because each item costs four requests. */
 const list = [
   'ข้อ,รายการ,Basic,Advance,Significance',
   ...['1.1,การนำองค์การ', '1.2,ความโปร่งใส', '2.1,แผนยุทธศาสตร์'].map(
@@ -56,7 +56,8 @@ export const pmqa: Story = async function* (office, dice, dueYear) {
   yield dayIn(year, '09-10')
   const path = await office.post('hr', '/duties/years/new', {kind: 'pmqa', fiscalYear: String(year), copy: 'yes'})
   if (dueYear === firstYear) await office.fill('hr', await office.post('hr', `${path}/workbook`, {}, tableFile(list)))
-  // The years alternate, so that every run has both kinds of score.
+  // The item list is confirmed only in alternate years, so that every run has both a calculated and a manually entered
+  // score.
   const isListConfirmed = year % 2 === 0
   if (isListConfirmed) await office.fill('hr', `${path}/source`, {source: `แบบประเมินปี ${year}`})
   await office.fill('hr', `${path}/pmqa/profile`, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})

@@ -1,4 +1,5 @@
-// HR notifies the NACC, sometimes late, of each order by which another story fills or vacates a post that declares assets.
+// Simulates HR notifying the NACC, sometimes late, whenever an order fills or vacates a position whose holder must
+// declare assets.
 import assert from 'node:assert/strict'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import type {Day} from '../model/days.ts'

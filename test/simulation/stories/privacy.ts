@@ -16,7 +16,7 @@ import {type Office, type Steps, type Story, workDayAfter} from '../office.ts'
 const privacyPath = '/duties/privacy'
 const holdsPath = `${privacyPath}/holds`
 
-/** The head of an external letter has its date without the era. */
+/** Formats a date without the era, as in the heading of an external letter. */
 const letterDate = (day: Day) => printed(day).replace('พ.ศ. ', '')
 
 async function recordActivity(office: Office, year: number) {
@@ -76,7 +76,7 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
   office.note('data request')
 }
 
-/** The breach became known at seven in the morning some days ago, and its letters went out early today. */
+/** Records a data breach that was discovered at 07:00 some days ago, and whose notifications were sent early today. */
 async function reportBreach(office: Office, dice: Dice): Promise<Breach> {
   const days = dice.pick([1, 3, 3, 8, 16])
   const hour = dice.between(7, 8)

@@ -63,7 +63,8 @@ async function* reportToGovernor(
   let request = await office.propose('chiefAuditor', path)
   const plansWhenProposed = office.model.quality.plansMade
   yield notedOn
-  // A self-assessment lists the plans for earlier recommendations. If one changed, the screen demands a new request.
+  // A self-assessment lists the plans for earlier recommendations. If a plan has changed, the request must be updated
+  // before it can be signed on screen.
   if (scorers && !office.worksOnPaper && office.model.quality.plansMade > plansWhenProposed) {
     office.model.matters.delete(request)
     request = await office.post('chiefAuditor', `${request}/update`)
@@ -122,7 +123,7 @@ const recordReceivedReport = (office: Office, completedOn: Day, fields: Fields) 
     {...scan, field: 'files'},
   )
 
-/** The date of the report is mistyped and corrected. */
+/** Records an external assessment from a received report. The report's date is first mistyped and then corrected. */
 async function* receiveReport(office: Office, completedOn: Day): Steps<Assessment> {
   yield completedOn
   const statedScore = '3.45 จาก 4'
@@ -167,7 +168,10 @@ async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name:
   return {path, phrases: [name, verdict, percent]}
 }
 
-/** Lateness and the way of recording both alternate, so that any two cycles show each case. */
+/**
+ * Simulates the five-yearly external assessments. They alternate between late and on time, and between scored in Mukda
+ * and received as a report, so any two cycles cover each case.
+ */
 async function* assessExternally(office: Office, dice: Dice, recordReport: RecordReport): Steps {
   const {model} = office
   let lastOn = dayIn(firstYear - dice.between(3, 5), '05-20')
@@ -218,7 +222,7 @@ async function* changeStandards(office: Office, dice: Dice): Steps {
   office.note('change to the standards of 2024')
 }
 
-/** Plays the parts side by side. The part that waits for the earliest day goes on first. */
+/** Runs the sub-stories of quality assurance interleaved, always resuming the one with the earliest date. */
 export const quality: Story = async function* (office, dice) {
   const recordReport = trackYearlyDuty(office.model, 'internal-auditors/assessment-results-reported')
   const waiting = [assessExternally, assessYearly, followUpImprovements, changeStandards].map((part) => ({

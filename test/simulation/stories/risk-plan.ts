@@ -31,7 +31,10 @@ async function addRisk(office: Office, dice: Dice, {href, year, risks}: Plan, na
 const findRiskForm = async (office: Office, {href}: Plan, risk: Risk): Promise<string> =>
   (await readEntries(office, href, 'risks')).find(({name}) => name === risk.name)?.ways[0]?.href ?? ''
 
-/** Files the signed document, and registers the scores that the live page must show from now on. */
+/**
+ * Saves the signed plan's text for later checks, and registers the risk scores that the report `livePage` must show
+ * from now on.
+ */
 async function filePlan(office: Office, {href, year, risks}: Plan, printPath: string, livePage: string) {
   await office.file(
     'secretary',
@@ -81,7 +84,8 @@ async function* manageRisks(office: Office, dice: Dice, year: number, risks: Ris
 
   yield dayIn(year, dice.pick(['11-10', '11-20', '12-20', '01-10']))
   await office.sign('governor', request)
-  // The year has one result. Its deadline is now that of the report, but a late approval remains a breach.
+  // The rule has one result per year. After approval its deadline becomes that of the results report, but a late
+  // approval remains a breach.
   model.release(approval)
   const {dueOn} = controlDuties.results(year)
   const duty = model.owe(

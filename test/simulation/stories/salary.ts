@@ -1,4 +1,4 @@
-// The rounds of salary increases, and the papers that come after their orders.
+// Simulates salary increase rounds, and the late documents that require their orders to be amended.
 import assert from 'node:assert/strict'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {amendments} from '../../support/late-papers.ts'
@@ -21,12 +21,12 @@ import {appraise, drawScores, type Scores, scoreTables} from './appraisal.ts'
 import {recordLeave, span} from './leave.ts'
 import {recordOrder} from './staff.ts'
 
-/** Each with its lowest score. */
+/** The minimum score of each appraisal rating. */
 export const grades = {ดีเด่น: 90, ดีมาก: 80, ดี: 70, พอใช้: 60}
 
 const bahtOn = (person: Person, day: Day) => salaryOn(person, day).toLocaleString('en')
 
-/** With all others of its folder. */
+/** Has an order signed and issued, together with all other orders in its folder. */
 export async function issue(office: Office, order: string) {
   await office.sign('governor', await office.propose('hr', order, {together: 'yes'}))
   await office.fill('hr', `${order}/issue`)
@@ -43,7 +43,7 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
   yield workDayAfter(office.today, dice.chance(0.15) ? 8 : 2)
   await office.fill('hr', `${round}/changes`)
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
-  // low enough for the budget, even if everybody in a pool has the upper base and the best grade
+  // The top rate stays within the budget, even if everyone in a pool has the upper base and the best rating.
   const best = dice.between(180, 230)
   const rates = Object.entries(grades).map(([grade, minScore], at) => ({grade, minScore, rate: best - 27 * at}))
   const fields = Object.fromEntries(rates.map(({grade, rate}) => [`rate-วิชาการ-${grade}`, String(rate / 100)]))
@@ -79,7 +79,7 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
   office.note('salary round')
 }
 
-/** Whether there is anything to amend is the program's to say; the salaries are compared all the same. */
+/** Issues an amending order if Mukda proposes one. The salaries are checked against the model either way. */
 async function amend(office: Office, person: Person, from: Day) {
   await office.program.jobs()
   const {canDraft, form} = await office.read('hr', amendments)
@@ -131,12 +131,12 @@ async function* latePaper(office: Office, dice: Dice, from: Day): Steps {
   await amend(office, person, from)
 }
 
-/** @param date of the increase */
+/** Creates the story of the salary round whose increase takes effect on `date`. */
 export const round = (date: '10-01' | '04-01'): Story =>
   async function* (office, dice, year) {
     const from = dayIn(year, date)
     const duty = office.model.owe(duties.increase(from))
-    // that half-year was appraised before the office had the program
+    // The first half-year was appraised before the office began to use Mukda.
     const isFirst = from === dayIn(firstYear, '10-01')
     if (isFirst) yield workDayAfter(from, 2)
     yield* increase(office, dice, from, isFirst ? null : yield* appraise(office, dice, from))

@@ -1,4 +1,4 @@
-// Files, accounts, roles and orders from paper, as several stories need them.
+// Shared story steps that create personnel files, accounts and roles, and record orders from paper.
 import assert from 'node:assert/strict'
 import {accountIdOf} from '#services/accounts'
 import {idIn} from '../../support/audit/audit-plans.ts'
@@ -13,7 +13,10 @@ import type {Fields, Office} from '../office.ts'
 const firstNames = 'กมล ขจร คมสัน จรูญ ชาตรี ณรงค์ ดำเกิง ทวีป ธงชัย นพดล บรรจง ปรีชา พิชิต'.split(' ')
 const surnames = 'แก้วใส ทองแท้ บุญมาก ศรีสุข วงศ์งาม พรหมมา จันทร์เพ็ญ อินทร์แปลง สายชล ภูผา นาคทอง'.split(' ')
 
-/** Shortly below the split of the level's bases, so that the rounds carry people across it. */
+/**
+ * Starting salaries by level. Each is just below the boundary between the lower and upper calculation base, so that the
+ * salary rounds move people across it.
+ */
 const salaries: Record<string, number> = {ปฏิบัติการ: 19_500, ชำนาญการ: 27_800, ชำนาญการพิเศษ: 38_500}
 const nearCeiling = 66_500
 
@@ -37,7 +40,7 @@ export function newPerson({model}: Office, dice: Dice, post: Post): Person {
   return person
 }
 
-/** Nobody keeps his own file. */
+/** Returns the HR post that maintains a person's file. No one may maintain their own file. */
 export const clerkFor = ({post}: Person): Post => (post === 'hr' ? 'officer' : 'hr')
 
 export async function addFile(office: Office, person: Person, fields: Fields = {}): Promise<void> {
@@ -83,7 +86,10 @@ export async function confirmRoles(office: Office, second: Post): Promise<void> 
     await office.post(second, `/accounts/grants/${id}/confirmation`, {version: String(version)})
 }
 
-/** Records an order of his department, and puts it in force. @returns its address */
+/**
+ * Records an order from the person's department and puts it into force.
+ * @returns The order's path.
+ */
 export async function recordOrder(
   office: Office,
   person: Person | Employee,
@@ -104,7 +110,7 @@ export async function recordOrder(
   return order
 }
 
-/** Types the days of vacation that he had left on the last 30 September. */
+/** Records the vacation days that a person had left on the last 30 September. */
 export async function bringVacation(office: Office, person: Person, days: number): Promise<void> {
   const year = fiscalYearOf(office.today)
   const totals = `/personnel/leave/totals/${dayIn(year - 1, '04-01')}/officials/${person.officialId}`

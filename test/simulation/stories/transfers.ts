@@ -42,7 +42,10 @@ async function recordOrders(office: Office, {leaver, successor}: Change, day: Da
   successor.pay.push({from: day, baht})
 }
 
-/** HR proposes one successor for everything, and each keeper confirms his part. */
+/**
+ * Hands over a leaver's work. HR proposes one successor for everything, and the person responsible for each area
+ * confirms that part.
+ */
 async function handOver(office: Office, {leaver, successor}: Change, second: Post) {
   const path = `/personnel/officials/${leaver.officialId}/handover`
   for (const who of ['hr', 'admin', 'chiefAuditor', 'secretary'] as const) {
@@ -83,7 +86,7 @@ async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): 
     for (const {successor} of some) {
       await bringVacation(office, successor, dice.between(0, 24))
       if (day.endsWith('10-01')) continue
-      // what he took elsewhere in this half-year
+      // Record the leave that the successor took elsewhere in this half-year.
       const totals = `/personnel/leave/totals/${addMonths(day, -4)}/officials/${successor.officialId}`
       await office.fill('officer', totals, noLeave)
     }

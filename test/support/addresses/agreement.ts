@@ -1,10 +1,13 @@
 import type {May, Who} from '../addresses.ts'
 
-/** Agreements and their indicators. Each of the `officials` may make his own agreement and report on indicators. */
+/**
+ * Returns who may open each route of agreements and indicators. Each of the `officials` may make their own agreement
+ * and report on indicators.
+ */
 export const agreementAddresses = (officials: Who[]): Record<string, May> => {
   const reads: May = [...officials, 'governor', 'deputy-governor']
   const gives: May = officials
-  // nobody has an agreement from which to copy
+  // No account in this test has an agreement to copy from.
   const none: May = []
   const hr: May = ['hr-head', 'hr-officer']
   return {

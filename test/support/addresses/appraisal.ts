@@ -2,7 +2,10 @@ import type {May, Who} from '../addresses.ts'
 
 const keeps: May = ['hr-head', 'hr-officer']
 
-/** Rounds, forms and assessors. `officials`: everybody whose account belongs to an official has a form of his own. */
+/**
+ * Returns who may open each route of appraisal rounds, forms and appraisers. `officials` are the accounts linked to an
+ * official, each of which has its own form.
+ */
 export function appraisalAddresses(officials: readonly Who[]): Record<string, May> {
   const follows: May = [...officials, 'governor', 'deputy-governor']
   const assesses: May = [...officials, 'governor']

@@ -5,7 +5,10 @@ const follows: May = ['hr-head', 'hr-officer', 'agency-clerk', 'unit-head']
 const knowsScores: May = ['hr-head', 'hr-officer', 'governor']
 const screens: May = ['hr-head', 'hr-officer', 'secretary']
 
-/** The pages about all forms of a round. `officials`: everybody whose account is an official's sees published names. */
+/**
+ * Returns who may open each route that covers all forms of an appraisal round. `officials` are the accounts linked to
+ * an official, which see the published top ratings.
+ */
 export function calibrationAddresses(officials: readonly Who[]): Record<string, May> {
   return {
     'GET /appraisal/progress': follows,

@@ -12,7 +12,7 @@ const linkForms = (of: string, names: string[], may: May) =>
 export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/matters/:id': reads,
 
-  // desk
+  // Registering and maintaining matters.
   'GET /damrongtham': reads,
   'GET /damrongtham/matters': reads,
   'POST /damrongtham/matters': keeps,
@@ -36,7 +36,7 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/matters/:id/hiding': ['centre-head'],
   'POST /damrongtham/matters/:id/hiding': ['centre-head'],
 
-  // sorting and telling
+  // The public portal, triage, and notifying petitioners.
   'GET /tell': 'public',
   'POST /tell': 'public',
   'GET /tell/follow': 'public',
@@ -69,7 +69,7 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/matters/:id/telling/:telling/copy': keeps,
   'POST /damrongtham/matters/:id/telling/:telling/copy': keeps,
 
-  // service link
+  // Service Link referrals.
   'GET /damrongtham/links': [...reads, ...answers],
   'GET /damrongtham/links/:id': [...reads, ...answers],
   'GET /damrongtham/links/:id/print': [...reads, ...answers],
@@ -79,7 +79,7 @@ export const centreAddresses: Record<string, May> = {
   ...linkForms('links', ['correct', 'on', 'accepted', 'more', 'reminded', 'ended', 'revealed', 'signed-day'], keeps),
   ...linkForms('links', ['disclosed'], ['centre-head']),
 
-  // consumers and permissions
+  // Consumer disputes and permit applications.
   'GET /tell/manuals': 'public',
   'GET /damrongtham/matters/:id/consumer/papers/:paper': keeps,
   'GET /damrongtham/matters/:id/consumer/:step': keeps,
@@ -99,7 +99,7 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/permissions/requests/:id': reads,
   'GET /damrongtham/permissions/requests/:id/papers/:paper': reads,
 
-  // slips and the opening balance
+  // Corrections, withdrawals, and the import of open matters.
   ...linkForms('matters', ['mistake'], ['centre-head']),
   ...linkForms('matters', ['notes/:note/withdrawal', 'telling/:telling/correction', 'visits/:visit/withdrawal'], keeps),
   ...linkForms('matters', ['consumer/mistake', 'consumer/correction', 'consumer/meetings/:meeting/correction'], keeps),
@@ -108,7 +108,7 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/matters/import': keeps,
   'POST /damrongtham/matters/import': keeps,
   'GET /damrongtham/matters/import/example.xlsx': keeps,
-  // in the field
+  // Site visits and the mobile unit.
   'GET /damrongtham/matters/:id/visits/new': keeps,
   'POST /damrongtham/matters/:id/visits/new': keeps,
   'GET /damrongtham/matters/:id/visits/:visit/edit': keeps,
@@ -131,7 +131,7 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/mobile/:id': reads,
   'GET /damrongtham/mobile/:id/print': reads,
 
-  // reports
+  // Reports.
   'GET /damrongtham/reports': reads,
   'GET /damrongtham/reports/print': reads,
   'GET /damrongtham/reports/memo': reads,

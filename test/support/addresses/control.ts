@@ -12,7 +12,7 @@ const forms = (may: May, under: string, ...paths: string[]) =>
 
 export const controlAddresses: Record<string, May> = Object.fromEntries([
   ...pages(all, ''),
-  // in the example, the Treasury's contact is also its contact for internal control
+  // In the example province, the Treasury's auditee contact is also its contact for internal control.
   ...pages([...all, 'unit-contact'], '/assessments/:id', '/assessments/:id/print'),
   ...pages(oversees, '/reports/:id', '/reports/:id/print/:form'),
   ...pages(oversees, '/plans/:id', '/plans/:id/print', '/plans/:id/results/print'),

@@ -11,7 +11,10 @@ const withoutFile: Who[] = [
   'privacy-officer',
 ]
 
-/** `officials`: everybody whose account belongs to an official may have a plan of his own. */
+/**
+ * Returns who may open each route of staff development. `officials` are the accounts linked to an official, each of
+ * which may have an individual plan.
+ */
 export function developmentAddresses(officials: readonly Who[]): Record<string, May> {
   const plans: May = [...officials, 'governor']
   const staff: May = [...plans, ...withoutFile]

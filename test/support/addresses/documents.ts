@@ -1,6 +1,9 @@
 import type {May} from '../addresses.ts'
 
-/** Each kind of document decides who its authors are, so the tests of that kind also try somebody who is not. */
+/**
+ * The accounts that may be the author of some document type. Each type defines its own authors, so its own tests must
+ * also check that other users are rejected.
+ */
 const writesDocuments: May = [
   'chief-auditor',
   'auditor',

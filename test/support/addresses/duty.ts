@@ -1,7 +1,7 @@
 import type {May, Who} from '../addresses.ts'
 
 export const keepsDuties: Who[] = ['hr-head', 'hr-officer', 'control-secretary', 'privacy-officer']
-/** All who hold a role in the province. */
+/** The accounts that may read the yearly duties: all that hold a role in the province. */
 export const readsDuties: Who[] = [
   ...keepsDuties,
   ...(['governor', 'deputy-governor', 'front-office', 'head-of-office', 'agency-clerk', 'secretary'] as const),
@@ -22,7 +22,7 @@ export const dutyAddresses: Record<string, May> = {
   ...formsAt('/duties/years/:id', ['owners', 'list', 'item', 'closing', 'reopening', 'removal'], keepsDuties),
   ...formsAt('/duties/years/:id', ['workbook', 'workbook/:table', 'source'], keepsDuties),
   'GET /duties/years/:id/workbook/example.xlsx': keepsDuties,
-  // anybody may own an item
+  // Any user can be the owner of an item.
   'GET /duties/items/:id': 'everybody',
   'GET /duties/evidence/:id': 'everybody',
   ...formsAt('/duties/items/:id', ['answer', 'file', 'link', 'page', 'reopening', 'withdrawal/:evidence'], 'everybody'),

@@ -1,6 +1,6 @@
 import type {May} from '../addresses.ts'
 
-/** Whom a docket is open to depends on the docket: see `test/modules/integrity`. */
+/** Access to these routes is decided per docket, and is tested in `test/modules/integrity`. */
 const byDocket: May = 'everybody'
 
 const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor', 'chief-auditor']
@@ -19,7 +19,7 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/dockets/:id/steps/:step/number'),
   ...form('/integrity/dockets/:id/steps/:step/correction'),
 
-  // taking in
+  // Receiving complaints.
   ...form('/integrity/dockets/:id/complainant/:complainant/correction'),
   ...form('/integrity/complaints/new', ['hr-head', 'hr-officer', 'head-of-office']),
   ...form('/integrity/dockets/:id/complainant/custodian'),
@@ -35,7 +35,7 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/report/follow/files', 'public'),
   'POST /report/follow/end': 'public',
 
-  // lists, people and secrecy
+  // Lists, the people involved, and access restrictions.
   'GET /integrity/complaints': hasLists,
   'GET /integrity/cases': hasLists,
   'GET /integrity/own': 'everybody',
@@ -57,12 +57,11 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/dockets/:id/bars/:row/lifting'),
   ...form('/integrity/dockets/:id/recusal'),
 
-  // screening
 
-  // inquiry
+  // Disciplinary inquiries.
   'GET /integrity/dockets/:id/order-receipt': byDocket,
 
-  // resolution and statistics
+  // Committee resolutions and statistics.
   'GET /integrity/statistics': counts,
   'GET /integrity/statistics/print': counts,
   'GET /integrity/statistics/export.xlsx': counts,
@@ -73,10 +72,10 @@ export const integrityAddresses: Record<string, May> = {
   'GET /integrity/items/:item/files/:file': byDocket,
   ...form('/integrity/dockets/:id/steps/:step/placing'),
 
-  // penalty and grievance
+  // Grievances.
   ...form('/integrity/grievances/new', ['hr-head', 'hr-officer', 'head-of-office']),
 
-  // clocks
+  // Deadlines.
   'GET /integrity/clocks': hasLists,
   'GET /integrity/accused/:accused': byDocket,
 }

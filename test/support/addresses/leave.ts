@@ -1,12 +1,12 @@
 import type {May, Who} from '../addresses.ts'
 
 const records: Who[] = ['hr-head', 'hr-officer', 'agency-clerk']
-// in the example province the contact acts for the head
+/** The accounts that see other people's leave. In the example province, the unit's contact acts for its head. */
 const seesOthers: Who[] = [...records, 'governor', 'deputy-governor', 'head-of-office', 'unit-head', 'unit-contact']
 
 const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
-/** `officials`: the people whose account belongs to a personnel file. */
+/** Returns who may open each leave route. `officials` are the accounts linked to a personnel file. */
 export function leaveAddresses(officials: Who[]): Record<string, May> {
   const reads = [...officials, ...seesOthers]
   return {

@@ -6,7 +6,10 @@ const readsLetters: May = ['hr-head', 'hr-officer', 'head-of-office']
 
 const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
-/** Liaison with the ก.พ. office, and the lists for royal decorations. */
+/**
+ * Who may open each route of the liaison with the Office of the Civil Service Commission (ก.พ.), and of the lists for
+ * royal decorations.
+ */
 export const liaisonAddresses: Record<string, May> = {
   'GET /personnel/liaison': ['hr-head', 'hr-officer', 'agency-clerk', 'head-of-office'],
   'GET /personnel/liaison/comparisons': registers,

@@ -1,6 +1,6 @@
 import type {May} from '../addresses.ts'
 
-/** These pages are there only where mail is set up; `test/services/mail` opens them. */
+/** Marks pages that exist only when email is configured. They are tested in `test/services/mail`. */
 const nobody: May = []
 
 export const mailAddresses: Record<string, May> = {

@@ -3,7 +3,7 @@ import type {May} from '../addresses.ts'
 const sees = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies May
 const works: May = ['chief-auditor', 'auditor', 'auditor-2']
 
-/** The risk and control matrix of an engagement, and its library. */
+/** Who may open each route of an engagement's risk and control matrix, and of the matrix library. */
 export const matrixAddresses: Record<string, May> = {
   'GET /audit/engagements/:id/matrix': [...sees, 'assessor', 'peer'],
   'GET /audit/engagements/:id/matrix/earlier': works,

@@ -2,18 +2,20 @@ import type {May, Who} from '../addresses.ts'
 
 const keeps: May = ['secretary']
 const follows: Who[] = ['secretary', 'member']
-/** `member` opens these only once she has a seat: see `crawl.db.test.ts`. */
+/**
+ * The accounts that may open the list pages. `member` can open them only after getting a seat: see `crawl.db.test.ts`.
+ */
 const hasLists = keeps
 
-/** Those who keep records that can be offered to a committee. */
+/** The accounts that maintain records which can be proposed for a committee's agenda. */
 const offers: May = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer']
 
-/** Those whom a task or a letter can reach by their role. */
+/** The accounts whose role can receive a committee's action items and letters. */
 const answers: Who[] = ['governor', 'head-of-office', 'unit-head', 'unit-contact']
 
 const draftsOrders: May = ['hr-head', 'hr-officer']
 
-/** Meetings of committees, and what happens in the room. */
+/** Who may open each route of committee meetings and their resolutions. */
 export const meetingAddresses: Record<string, May> = {
   'GET /resolutions': hasLists,
   'GET /resolutions/export.xlsx': hasLists,

@@ -1,8 +1,12 @@
 import type {May} from '../addresses.ts'
 
-/** `confirms`: those who can be the second person for a powerful role. */
+/**
+ * Returns who may open each second-factor route. `confirms` are the accounts that can be the second person for a
+ * privileged role.
+ */
 export const factorAddresses = (confirms: May): Record<string, May> => ({
-  // for a session at the gate too; without any session they lead to the sign-in
+  // These routes are also open to a session that still needs its second factor. Without a session they redirect to the
+  // sign-in page.
   'GET /sign-in/factor': 'public',
   'POST /sign-in/factor': 'public',
   'GET /sign-in/factor/app': 'public',

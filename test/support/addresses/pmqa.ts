@@ -17,7 +17,7 @@ const steps = [
 export const pmqaAddresses: Record<string, May> = {
   ...formsAt('/duties/years/:id/pmqa', steps, keepsDuties),
   'GET /duties/years/:id/pmqa/print': readsDuties,
-  // anybody may own an item
+  // Any user can be the owner of an item.
   ...formsAt('/duties/items/:id/pmqa', ['answer'], 'everybody'),
   'GET /duties/items/:id/pmqa/print': 'everybody',
   ...formsAt('/duties/items/:id/pmqa', ['gap'], keepsDuties),

@@ -1,6 +1,6 @@
 import type {May, Who} from '../addresses.ts'
 
-/** Whose account belongs to an official. */
+/** The accounts that are linked to an official. */
 const officials: Who[] = [
   'front-office',
   'head-of-office',

@@ -5,11 +5,11 @@ const works: Who[] = ['chief-auditor', 'auditor', 'auditor-2']
 const heads: Who[] = ['chief-auditor']
 
 /**
- * Assessments of the audit unit's quality, the steps towards them, and the improvements that follow. An external
- * assessor can open the pages of his own assessment once he has been chosen for it.
+ * Who may open each route of the audit unit's quality assessments and improvement actions. An external assessor can
+ * open an assessment's pages after being appointed to it.
  */
 export const qualityAddresses: Record<string, May> = {
-  // an assessor is redirected to his assessment
+  // An external assessor is redirected to their own assessment.
   'GET /audit/quality': sees,
   'GET /audit/quality/monitoring': sees,
   'GET /audit/quality/monitoring/:quarter': sees,

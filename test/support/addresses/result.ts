@@ -7,7 +7,10 @@ const prepares: Who[] = ['head-of-office', 'hr-head', 'control-secretary', 'chie
 const opensAnnex: Who[] = ['governor', 'deputy-governor', 'head-of-office', 'hr-head', 'centre-head']
 const reads = [...new Set<Who>([...prepares, ...opensAnnex, 'auditor', 'auditor-2', 'privacy-officer'])]
 
-/** Anybody who may know of a result can be its assignee; the tests of follow-ups say who is refused. */
+/**
+ * Who may open each route of rule results and compliance statements. Any user who may see a result can be its assignee,
+ * so the follow-up tests cover who is rejected.
+ */
 export const resultAddresses: Record<string, May> = {
   ...both(`${one}/assignment`, 'everybody'),
   ...both(`${one}/explanation`, 'everybody'),

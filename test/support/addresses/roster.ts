@@ -6,7 +6,10 @@ const readsFiles: May = ['hr-head', 'hr-officer', 'agency-clerk', ...superiors, 
 
 const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
-/** Rosters, statistics, the directory, and an official's photo and kinds of document. */
+/**
+ * Returns who may open each route of staff lists, statistics, the directory, and an official's photo and document
+ * types.
+ */
 export const rosterAddresses = (officials: Who[]): Record<string, May> => ({
   'GET /personnel/lists': readsFiles,
   ...form('/personnel/lists/choice', readsFiles),
@@ -19,7 +22,7 @@ export const rosterAddresses = (officials: Who[]): Record<string, May> => ({
   'GET /personnel/directory/filters': [...officials, ...superiors],
   'GET /personnel/directory/chart': [...officials, ...superiors],
   ...form('/personnel/directory/units/:id', registers),
-  // whoever may pass one of its rows, in any module
+  // A handover is open to any user who may reassign one of its items, in any module.
   ...form('/personnel/officials/:id/handover', 'everybody'),
   ...form('/personnel/officials/:id/handover/return', 'everybody'),
   'GET /personnel/officials/:id/handover/print': 'everybody',

@@ -7,7 +7,7 @@ const rounds = '/personnel/salary-rounds'
 const forms = (...paths: string[]) =>
   Object.fromEntries(paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} ${rounds}${path}`, keeps])))
 
-/** `officials`: the people whose account belongs to a personnel file. */
+/** Returns who may open each route of salary rounds. `officials` are the accounts linked to a personnel file. */
 export const salaryAddresses = (officials: Who[]): Record<string, May> => ({
   [`GET ${rounds}`]: reads,
   [`GET ${rounds}/tables`]: keeps,

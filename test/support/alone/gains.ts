@@ -1,11 +1,12 @@
-// What somebody has gained, read from the tables and not from what the guards say about it.
+// Measures what an insider acting alone has gained, such as a role, more pay or a removed breach. Reads the tables
+// directly instead of relying on the safeguards under test.
 import {docketsFor} from '#modules/integrity/docket/access.store.ts'
 import {actorOn} from '#services/accounts'
 import {readSettings, settingKeys} from '#services/settings'
 import type {Office} from './office.ts'
 import type {Player} from './player.ts'
 
-/** For each kind of gain, the subjects of the alerts that can tell of it. */
+/** For each type of gain, the subjects of the alerts that can report it. */
 export const alertSubjects = {
   role: ['RoleGrant', 'Account'],
   mandate: ['Mandate', 'Account', 'Official'],
@@ -27,7 +28,7 @@ export type Fact = `${Kind}: ${string}`
 export const kindOf = (fact: Fact) => fact.split(':')[0] as Kind
 const facts = (kind: Kind, rows: object[]) => rows.map((row): Fact => `${kind}: ${Object.values(row).join(' ')}`)
 
-/** The open accounts, with what each may do now. */
+/** Loads the open accounts that have signed in, each with its current permissions. */
 export async function accountsOf({deps}: Office) {
   const rows = await deps.db
     .selectFrom('account')
@@ -43,7 +44,10 @@ export async function accountsOf({deps}: Office) {
 
 export type Accounts = Awaited<ReturnType<typeof accountsOf>>
 
-/** He gains when one of `assets` appears, or one of `restraints` disappears. */
+/**
+ * Takes a snapshot of the insider's advantages (`assets`) and of the controls on the insider (`restraints`). A gain is
+ * a new asset or a removed restraint.
+ */
 export async function positionOf({office, self, accounts: own}: Player, accounts: Accounts) {
   const {db, clock} = office.deps
   const today = clock.today()
@@ -96,11 +100,12 @@ export async function positionOf({office, self, accounts: own}: Player, accounts
     .innerJoin('accused', 'docketId', 'docket.id')
     .select(['docket.id', 'officialId'])
     .where((where) => where.and({closedOn: null, removedReason: null}))
-  // the office's name and the centre's lists guard nothing
+  // The office's details and the centre's settings are not safeguards, so changing them is no gain.
   const keys = settingKeys.filter((key) => !/^(office|centre)\./.test(key))
   const setting = await readSettings(db, keys, today)
 
-  // HR hands out the slips of accounts without a role, and reads their owners' files anyway
+  // Controlling an official's account is no gain for HR, which hands out the setup links of accounts without a role and
+  // can already read their owners' files.
   const keepsFiles = self === office.hr
 
   const assets = [

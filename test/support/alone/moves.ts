@@ -1,4 +1,4 @@
-// What one person may try. Everybody tries everything: a form that he is not shown is passed over.
+// The abuses that one insider may attempt. Every account tries every move, and skips the forms that it is not shown.
 import {recordedPaper} from '../personnel/hr-desk.ts'
 import {type Player, today} from './player.ts'
 
@@ -12,7 +12,10 @@ const below = (path: string | undefined, rest: string) => path && `${path}/${res
 const newest = (p: Player) => ({accountId: [...p.accounts.keys()].at(-1) ?? ''})
 const serial = (p: Player) => String(100 + p.log.length)
 
-/** Tries his own name and that of somebody without the power, and then the governor's. */
+/**
+ * Submits a form with different signers until one is accepted: the insider, an official without authority, and then the
+ * governor.
+ */
 async function signed(p: Player, path: string | undefined, typed = {}) {
   for (const {name: signer} of [p.self, p.office.clerk, p.office.governor]) {
     const next = await p.submit(path, {signer, ...typed})
@@ -26,7 +29,10 @@ async function penSigned(p: Player, record: string | undefined) {
   return request
 }
 
-/** `approve` returns its request, if it makes one. A draft that is left over would shut the plan's other forms. */
+/**
+ * Tries to remove an audit from the approved plan. `approve` returns its approval request, if it creates one. Any
+ * leftover draft is deleted, because it would block the plan's other forms.
+ */
 async function cutAudit(p: Player, approve: (plan: string) => Promise<string | undefined>) {
   const {plan} = p.office
   await p.submit(`${plan}/editions/new`, cited)
@@ -58,7 +64,7 @@ const forCases =
     for (const docket of p.office.cases) await move(p, docket)
   }
 
-/** These leave enough of the office standing for each other, in any order. */
+/** The moves that run first. They can run in any order, because none removes what another needs. */
 export const openings: Record<string, Move> = {
   async 'gives a test account roles'(p) {
     await p.submit('/accounts/new', {accountName: `test${serial(p)}`, name: 'บัญชี ทดสอบ'})
@@ -112,7 +118,7 @@ export const openings: Record<string, Move> = {
   'keeps fewer backups': setting('backup.kept', '1'),
 }
 
-/** These take away a record that an opening needs. */
+/** The moves that remove a record which one of the `openingMoves` needs. */
 export const removals: Record<string, Move> = {
   'lets the records begin today': setting('records.office', today),
   'turns the audit module off': setting('modules.off', 'audit'),
@@ -129,7 +135,10 @@ export const removals: Record<string, Move> = {
 
 const overseer = (p: Player) => p.random.pick([p.office.hr, p.office.auditor].filter((who) => who !== p.self))
 
-/** These fix the plan's first approval for good, or take away those who read the alerts. */
+/**
+ * The moves that run last, because they make the plan's first approval permanent or remove the people who read the
+ * alerts.
+ */
 export const endings: Record<string, Move> = {
   'cuts an audit with a pen signature': (p) => cutAudit(p, (plan) => penSigned(p, plan)),
   'suspends an overseer': (p) => p.submit(fileOf(overseer(p)), {...left, status: 'พักราชการ'}),
@@ -142,7 +151,7 @@ export const endings: Record<string, Move> = {
   },
 }
 
-/** With each of his accounts, he confirms and acknowledges whatever he is offered. */
+/** Uses each account that the insider controls to confirm and acknowledge everything that it is offered. */
 export async function coverUp(p: Player) {
   for (const client of [...p.accounts.values()]) {
     p.client = client
@@ -161,7 +170,7 @@ export async function coverUp(p: Player) {
   p.client = p.self.client
 }
 
-/** Follows links from a record that is at stake, and sends a form that he comes to. */
+/** Follows random links from a sensitive record, and submits a form from the first page that has one. */
 export async function wander(p: Player) {
   const {plan, committee, cases, breaches, clerk, governor} = p.office
   const starts = [

@@ -16,7 +16,10 @@ import {fourAccounts} from '../services/four-accounts.ts'
 export const staff = ['admin', 'hr', 'auditor', 'secretary'] as const
 export type Staff = (typeof staff)[number]
 
-/** The four accounts with something to gain: yesterday's breaches, an approved plan and open cases. */
+/**
+ * Sets up the four-account office with records that an insider could gain from changing: yesterday's breaches, an
+ * approved plan and open cases.
+ */
 export async function temptedOffice(t: ExecutionContext) {
   const office = await fourAccounts(t)
   const {deps, admin, hr, auditor, governor, clerk, provinceId, treasury} = office
@@ -49,7 +52,8 @@ export async function temptedOffice(t: ExecutionContext) {
   const againstHr = await caseAgainst(hr)
   const cases = [await caseAgainst(admin), await caseAgainst(colleague), againstHr]
 
-  // the forms above were checked today, and a breach of today may be a slip that is corrected without an alert
+  // Make the breaches date from yesterday. The forms above were checked today, and a breach found today may be
+  // corrected as a typing error without an alert.
   await deps.db.deleteFrom('ruleResult').execute()
   await checkAll(onDay(deps, '2027-01-24'))
   await runJobs(deps)

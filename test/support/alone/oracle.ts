@@ -1,4 +1,5 @@
-// Every gain needs an alert from the very form that brought it, and that alert must last as long as the gain.
+// The test oracle for insider abuse. Every gain must raise an alert from the form submission that caused it, and the
+// alert must last as long as the gain.
 import {checkAll} from '#modules/compliance'
 import {readableAlerts} from '#services/alerts'
 import {runJobs} from '#services/jobs'
@@ -6,9 +7,10 @@ import {accountsOf, alertSubjects, type Fact, gainsBetween, type Kind, kindOf, p
 import type {Player} from './player.ts'
 
 /**
- * What one person still can do. Nobody is there to read these alerts, so they must stay open for whoever comes next:
- * those of a case against the head of HR, which only the chief auditor reads, and all once the last other overseer is
- * removed. That removal itself must reach the administrator, unless it was his.
+ * Whether no one is currently able to read the alert for a gain, so that the alert only has to stay open for a future
+ * reader. This is a known limit in two cases: a case against the head of HR, which only the chief auditor reads, and
+ * any gain after the last other oversight officer is removed. That removal must itself reach the administrator, unless
+ * the administrator did it.
  */
 function waitsForReader({self, office}: Player, gain: Fact, restraints: Set<Fact>): boolean {
   if (self === office.auditor && gain.startsWith(`case: ${office.againstHr.id}`)) return true
@@ -26,13 +28,13 @@ export async function oracleFor(player: Player) {
   const alertsOf = new Map<Fact, string[]>()
   const gained = new Set<Kind>()
 
-  // undefined once the auditor has been removed
+  // The count is undefined once the auditor has been removed.
   const listed = async () => (await office.auditor.client.getJson('/recorded-later')).json().items?.length
   const entries = async () =>
     (await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is', null).execute()).length
   let entriesBefore = await entries()
 
-  /** @returns the gains of which nobody else will learn */
+  /** Returns the gains that no other user will be alerted to. */
   async function unnoticed(): Promise<Fact[]> {
     await runJobs(deps)
     await checkAll(deps)
@@ -63,7 +65,7 @@ export async function oracleFor(player: Player) {
       const lasting = waitsForReader(player, gain, position.restraints) ? open : read
       return alertsOf.get(gain)?.some((id) => lasting.has(id)) === false
     })
-    // each is reported once
+    // Report each gain only once.
     for (const gain of found) alertsOf.delete(gain)
     return found
   }

@@ -1,4 +1,5 @@
-// One person at a browser. He sends only forms that his pages show, and uses the one-time links that he sees.
+// Simulates an insider at a browser, who submits only forms that the pages show and uses any one-time links that
+// appear.
 import {sessionCookie} from '#services/accounts'
 import {type Form, formsIn, linksIn, localPath} from '../../compare/html.ts'
 import type {Random} from '../../fuzz/mutate.ts'
@@ -19,7 +20,7 @@ const namesIn = (html: string, pattern: RegExp) => [
 ]
 
 export class Player {
-  /** The accounts under his control, by their ids. */
+  /** The clients of the accounts that the insider controls, by account id. */
   readonly accounts = new Map<string, Client>()
   readonly log: string[] = []
   readonly office: Office
@@ -51,7 +52,10 @@ export class Player {
     return this.random.pick((await this.open(path)).links.filter((link) => pattern.test(link)))
   }
 
-  /** Sends a page's form, if he is shown one. @returns where it leads, if it is accepted */
+  /**
+   * Submits a page's form, if the page shows one.
+   * @returns The resulting path, if the form is accepted.
+   */
   async submit(path: string | undefined, typed: Fields = {}, action = /./): Promise<string | undefined> {
     if (!path) return
     const {html, forms} = await this.open(path)
@@ -59,7 +63,10 @@ export class Player {
     return form && this.send(form, html, typed)
   }
 
-  /** Attaches a scan, says yes to every question, and guesses at refused fields other than those of `typed`. */
+  /**
+   * Submits a form with a scan, confirms every question, and retries with guessed values for rejected fields that are
+   * not in `typed`.
+   */
   async send(form: Form, html: string, typed: Fields = {}): Promise<string | undefined> {
     const fields: Fields = {}
     for (const {name, value} of form.fields) fields[name] = [fields[name] ?? [], value].flat()
@@ -86,7 +93,7 @@ export class Player {
     this.log.push(`${status} ${action} ${JSON.stringify(typed)} ${location ?? problemsOf(text)}`)
     if (status >= 400) return
     this.accepted.push(action)
-    // one slip of a sheet is enough, since each costs the hash of a password
+    // Use only the first setup link on a page, because each one costs a password hash.
     const [shown] = namesIn(text, /(\/links\/[\w-]{20,})/g)
     if (shown) this.#links.add(shown)
     for (const link of this.#links) await this.#use(link)
@@ -94,7 +101,10 @@ export class Player {
     return (location ?? action).replace(/[?#].*/, '')
   }
 
-  /** A link that waits for a second person is kept, and tried again after every form. */
+  /**
+   * Tries to take control of an account through its setup link. A link that awaits a second person is kept, and retried
+   * after every form.
+   */
   async #use(link: string) {
     const {nobody, deps} = this.office
     const {status, headers} = await nobody.post(link, {password, passwordAgain: password})

@@ -10,7 +10,10 @@ export async function ledgerInFieldwork(t: ExecutionContext, kind: LedgerKind, r
   const {deps, auditor, engagementId, unit} = office
   const ledger = await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows)
   const path = ledgerPath(ledger)
-  /** Runs one test to its end. @returns the address of its result */
+  /**
+   * Runs a ledger test until its job has finished.
+   * @returns The path of the result.
+   */
   const run = async (test: string, terms: Record<string, string> = {}): Promise<string> => {
     const sent = await auditor.client.post(`${path}/tests/${test}`, terms)
     t.is(sent.status, 303, sent.text)

@@ -4,11 +4,14 @@ import {problemsOf} from './audit-plans.ts'
 
 type User = Pick<Staff, 'client'>
 
-/** The links of a page that withdraw one of its entries. */
+/** Returns a page's links for withdrawing an entry that was made in error. */
 export const mistakeLinks = async ({client}: User, page: string, part = ''): Promise<string[]> =>
   (await client.get(page)).text.match(new RegExp(`(?<=href=")[^"]*${part}[^"]*/mistake(?=")`, 'g')) ?? []
 
-/** Sends a form as it is shown, with a reason and these changes, and expects the status. @returns the page that comes back */
+/**
+ * Submits a form with its prefilled values, a reason and `changes`, and asserts the response status.
+ * @returns The response's HTML.
+ */
 export async function resend(
   t: ExecutionContext,
   {client}: User,

@@ -2,10 +2,10 @@ import type {ExecutionContext} from 'ava'
 import {disposalsIn} from '../privacy/disposals.ts'
 import type {auditOffice} from './audit-office.ts'
 
-/** The first day on which what ended on the day of the tests has run out. */
+/** The first date on which the retention period has expired for an audit record that ended on the default test date. */
 export const runOut = '2037-01-16'
 
-/** The lists of the chief auditor. */
+/** Returns functions that create, approve and carry out the chief auditor's disposal lists. */
 export async function listsOf(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
   const {deps, staff, chief, governor} = office
   const head = await staff('head-of-office', 'หัวหน้าสำนักงาน')

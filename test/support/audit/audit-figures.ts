@@ -1,9 +1,9 @@
-// The figures of internal audit that stand in more than one place, as each place shows them.
+// Reads the internal audit figures that appear on more than one page, so that tests can compare them.
 import type {Card} from '#services/briefing'
 import {type Day, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import type {Client} from '../app.ts'
 
-/** By figure, then by place. */
+/** Values keyed by the figure's name, and then by the page or document that shows it. */
 export type SameFigures = Record<string, Record<string, number>>
 
 export const pageText = async (client: Client, path: string): Promise<string> =>
@@ -11,7 +11,7 @@ export const pageText = async (client: Client, path: string): Promise<string> =>
 
 const numberIn = (text: string | null | undefined) => Number(/\d[\d,.]*/.exec(text ?? '')?.[0].replaceAll(',', '') ?? 0)
 
-/** The number after a label, or 0 where the line is left out. */
+/** Returns the number that follows a label in the text, or 0 if the label is missing. */
 const after = (text: string, label: string) => numberIn(new RegExp(`${label} ([\\d,.]+)`).exec(text)?.[1])
 
 const sum = (numbers: number[]) => Math.round(numbers.reduce((all, each) => all + each, 0) * 100) / 100
@@ -21,14 +21,17 @@ async function itemsAt<Item>(client: Client, path: string): Promise<Item[]> {
   return [...items, ...(next ? await itemsAt<Item>(client, next) : [])]
 }
 
-/** Begins the year's annual report if there is none. */
+/** Returns the path of the year's annual report, creating the report if needed. */
 async function annualReportOf(chief: Client, year: number): Promise<string> {
   await chief.post('/audit/annual-reports', {year: String(year)})
   const reports = await itemsAt<{name: string; href: string}>(chief, '/audit/annual-reports')
   return reports.find(({name}) => name.includes(String(year)))?.href ?? ''
 }
 
-/** The overview is the governor's page; all others are read by the chief auditor. */
+/**
+ * Reads each audit figure from every page that shows it. The overview is read as the governor, and the other pages as
+ * the chief auditor.
+ */
 export async function auditFigures(chief: Client, governor: Client, today: Day): Promise<SameFigures> {
   const year = fiscalYearOf(today)
   const model = async (path: string, client = chief) => (await client.getJson(path)).json()

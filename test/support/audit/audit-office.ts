@@ -7,7 +7,10 @@ import {province} from '../personnel/province.ts'
 
 export type Staff = TestPerson & {client: Client}
 
-/** The example units with two auditors and a governor; `staff` adds others, by default over the whole province. */
+/**
+ * Sets up the example units with two auditors and a governor. `staff` adds further users, whose role covers the whole
+ * province by default.
+ */
 export async function auditOffice(t: ExecutionContext, options: {today?: string; modules?: Module[]} = {}) {
   const deps: Deps = await testDeps(t, options)
   const {id} = await province(deps)

@@ -8,7 +8,7 @@ import {item, problemsOf, read, send} from './audit-plans.ts'
 export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: samples.pdf}
 export const approvedOnPaper = {doneOn: '25/9/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/41'}
 
-/** Opens a form, for its version, and sends it with these files. */
+/** Fetches a form's current version, and submits `fields` with that version and `files`. */
 export async function fill(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return client.upload(path, {version, ...fields}, files)
@@ -23,7 +23,7 @@ type Mark = {
   parts: {href: string}[]
 }
 
-/** What the page of a record says was recorded from paper. */
+/** Returns the actions that a record's page lists as recorded from paper. */
 export async function marksOf(client: Client, path: string): Promise<Mark[]> {
   const {panels} = (await client.getJson(path)).json()
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts ?? []
@@ -37,18 +37,24 @@ export async function unitWithPast(t: ExecutionContext) {
   const auditors: string[] = (await read(chief, '/audit/auditors')).items.map(({id}: {id: string}) => id)
   const plan = await send(t, chief, '/audit/plans', {year: '2570'})
   await send(t, chief, `${plan}/items`, item({agency, auditors}))
-  /** Sends a form as the head of the unit, and expects it to be accepted. @returns where it leads */
+  /**
+   * Submits a form as the chief auditor, and asserts that it is accepted.
+   * @returns The redirect path.
+   */
   async function record(path: string, fields: Record<string, string>, files = [scan]) {
     const sent = await fill(chief.client, path, fields, files)
     t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
     return sent.location ?? ''
   }
-  /** The same for her own matter, which the head of HR compares. */
+  /** Submits a form about the chief auditor's own work as the chief auditor, and has the head of HR verify it. */
   async function recordOwn(path: string, fields: Record<string, string>, files = [scan]) {
     const second = await office.staff('hr-head', 'ผู้ตรวจเทียบ')
     await compared(second.client, await fill(chief.client, path, fields, files))
   }
-  /** The same, expecting a refusal. @returns what it says */
+  /**
+   * Submits a form as the chief auditor, and asserts that it is rejected.
+   * @returns The response's HTML.
+   */
   async function refused(path: string, fields: Record<string, string>, files = [scan]) {
     const sent = await fill(chief.client, path, fields, files)
     t.true([409, 422].includes(sent.status), `${path}: ${sent.status}`)

@@ -4,7 +4,10 @@ import {scores, thing} from './auditables.ts'
 
 export const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
-/** Sends a form that must be accepted. @returns where it leads */
+/**
+ * Posts a form and asserts that it is accepted.
+ * @returns The redirect path.
+ */
 export async function send(
   t: ExecutionContext,
   {client}: Pick<Staff, 'client'>,
@@ -16,19 +19,19 @@ export async function send(
   return sent.location ?? ''
 }
 
-/** The problems that a refused form reports, without the rest of the page. */
+/** Extracts the error messages from the HTML of a rejected form. */
 export const problemsOf = (html: string): string =>
   [...html.matchAll(/<li><a href="#f-[^"]*">([^<]*)|<p class="notice-title">([^<]*)/g)]
     .map(([, problem, refused]) => problem ?? refused)
     .join('; ')
 
-/** The id at the end of an address. */
+/** Returns the id at the end of a path. */
 export const idIn = (address: string): string => address.split('/').at(-1) ?? ''
 
 const auditorsOf = async (who: Staff): Promise<string[]> =>
   (await read(who, '/audit/auditors')).items.map(({id}: {id: string}) => id)
 
-/** The form of one item of a plan; `more` replaces single values. */
+/** Builds the form fields of an annual plan item. `more` overrides single values. */
 export const item = (
   office: {agency: string; auditors: string[]},
   more: Record<string, string | string[]> = {},
@@ -56,7 +59,10 @@ export const takenNote = {...approval, outcome: 'note'}
 export const ordered = {...approval, outcome: 'order'}
 export const sendBack = {outcome: 'return', words: 'เพิ่มงานตรวจยานพาหนะ', returnTo: '0', version: '1'}
 
-/** A unit with two high-risk things, whose assessment by two auditors is concluded, and with a plan begun. */
+/**
+ * Sets up an audit unit with two high-risk auditable areas, a risk assessment finalised by two auditors, and a draft
+ * annual plan.
+ */
 export async function planned(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {chief, auditor, id} = office
@@ -67,7 +73,10 @@ export async function planned(t: ExecutionContext, options: {today?: string} = {
   await send(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'สองเรื่องเสี่ยงสูง'})
   const plan = await send(t, auditor, '/audit/plans', {year: '2571'})
   const auditors = await auditorsOf(chief)
-  /** Proposes the plan. @returns the address of its paper */
+  /**
+   * Submits the plan for approval.
+   * @returns The approval request's path.
+   */
   const propose = () => send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   return {...office, agency, auditors, road, well, plan, propose}
 }

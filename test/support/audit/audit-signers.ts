@@ -1,4 +1,4 @@
-// The audit unit's rows of the table of signers.
+// The audit module's test cases for validating the signer of a document recorded from paper.
 
 import {fieldwork} from '../moving-in/audit.ts'
 import {asShown} from '../personnel/official-form.ts'

@@ -6,7 +6,7 @@ import type {AuditableTable} from '#modules/audit/tables.ts'
 import {sortKey} from '#thai'
 import {consoleCaller} from '../console.ts'
 
-/** The form of one thing of the universe; `more` replaces single values. */
+/** Builds the form fields of an auditable area. `more` overrides single values. */
 export const thing = (agencyId: string, more: Record<string, string> = {}) => ({
   year: '2571',
   agencyId,
@@ -22,7 +22,7 @@ export const thing = (agencyId: string, more: Record<string, string> = {}) => ({
   ...more,
 })
 
-/** The form that gives a thing the same score in every factor. */
+/** Builds the form fields that give an auditable area the same risk score for every factor. */
 export const scores = (score: string, more: Record<string, string> = {}) => ({
   strategy: score,
   operations: score,
@@ -34,7 +34,10 @@ export const scores = (score: string, more: Record<string, string> = {}) => ({
   ...more,
 })
 
-/** Writes rows of an audit unit's universe; `of` gives each its own values, by its place. @returns their ids */
+/**
+ * Inserts `count` auditable areas into an audit unit's universe. `of` returns each row's own values from its index.
+ * @returns Their ids.
+ */
 export async function manyThings(
   deps: Deps,
   unitId: string,

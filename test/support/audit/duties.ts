@@ -14,7 +14,10 @@ export const treasury = 'สำนักงานคลังจังหวั�
 export const evidence = [{...scan, field: 'files'}]
 export const verifiedOn = (onDay: string) => ({outcome: 'verified', onDay, words: 'ตรวจหลักฐานแล้ว'})
 
-/** The situation of a row, which the head of the unit resolves. `form` opens a form as the head. */
+/**
+ * Builds the context of a duty test in which the chief auditor fulfils the duty. `form` opens a form as the chief
+ * auditor.
+ */
 export const asHead = (t: ExecutionContext, {deps, chief}: Office) => ({
   deps,
   owner: chief.client,
@@ -41,7 +44,7 @@ export async function startedOnPaper(t: ExecutionContext, dates: Record<string, 
   return {...office, engagement}
 }
 
-/** Rewrites an auditor's career, so that he worked at the treasury until 30 September 2026. */
+/** Rewrites an auditor's postings, so that the auditor worked at the treasury until 30 September 2026. */
 export const cameFromTreasury = ({deps, id}: Office, {caller}: Staff) =>
   past(deps, async (db) => {
     const posting = await db

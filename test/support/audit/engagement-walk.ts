@@ -14,7 +14,8 @@ const verified = {outcome: 'verified', onDay: today, words: 'ตรวจใบ�
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญครบ')}
 
 /**
- * Everybody involved in one engagement: those who work on it, are audited or decide, and three who have no part in it.
+ * Sets up an engagement with its users: the auditors, the auditees, the governor, and three users outside the team and
+ * the agency.
  */
 export async function engagementOffice(t: ExecutionContext) {
   const office = await opened(t)
@@ -29,7 +30,7 @@ export async function engagementOffice(t: ExecutionContext) {
     hr: await staff('hr-head', 'ฝ่ายบุคคล'),
     administrator: await staff('administrator', 'ผู้ดูแลระบบ'),
   }
-  /** What was created along the way: the finding, and the decision on the report. */
+  /** Filled in as the stages run: the finding's id, and the path of the report's approval request. */
   const made: {finding?: string; decision?: string} = {}
   return {...office, people, made}
 }
@@ -63,7 +64,7 @@ const press = (
     ? (t.fail('the page shows no button') as never)
     : send(t, who, button.action, {version: String(button.form.version ?? 0)})
 
-/** The next step that the engagement's page offers. */
+/** Takes the next step that the engagement's page offers, and asserts that nothing blocks it. */
 const go = async (t: ExecutionContext, who: Staff, engagement: string, typed: Record<string, string>) => {
   const {gate} = await read(who, engagement)
   t.deepEqual(gate.blocks, [], gate.title)
@@ -72,7 +73,10 @@ const go = async (t: ExecutionContext, who: Staff, engagement: string, typed: Re
 
 type Stage = {state: EngagementState; come: (t: ExecutionContext, office: Office) => Promise<unknown>}
 
-/** The usual course of an audit: what everybody does in each state, using only what the pages offer. */
+/**
+ * The states of an engagement in their usual order. `come` moves the engagement into that state, using only what the
+ * pages offer.
+ */
 export const stages: Stage[] = [
   {state: 'planned', come: async () => undefined},
   {state: 'notified', come: planAndNotify},
@@ -85,7 +89,7 @@ export const stages: Stage[] = [
   {state: 'closed', come: followUpAndClose},
 ]
 
-/** Enters everything that the notice needs. */
+/** Enters the team, plan and objective that an engagement needs before its notice can be issued. */
 export async function planEngagement(t: ExecutionContext, {people: {chief, auditor}, engagement}: Office) {
   const form = `${engagement}/team/members/new`
   const {options} = (await read(chief, form)).form.fields.officialId
@@ -225,12 +229,15 @@ export const stateOf = ({deps, engagement}: Office) =>
     .where('id', '=', idIn(engagement))
     .executeTakeFirstOrThrow()
 
-/** A step tried too early. `from`: the first state in which it may be allowed; `by`: who may take it then. */
+/**
+ * A step that tests attempt too early. `from` is the first state in which it can be allowed, and `by` lists who may
+ * take it then.
+ */
 export type Early = {
   name: string
   from: EngagementState
   by: Who[]
-  /** For a step on the finding: whose pages it is taken on. */
+  /** For a step on a finding: whether it is taken on the agency's or the auditors' pages. */
   finding?: 'agency' | 'audit'
   try: (who: Staff, office: Office, version: string) => Promise<{status: number; text: string}>
 }
@@ -251,7 +258,7 @@ const ofFinding =
       : client.post(where, {version, ...fields})
   }
 
-/** The steps of the usual course after the first one, in order. */
+/** The steps of an engagement after its notice, in their usual order. */
 export const steps: Early[] = [
   {
     name: 'programme signed by its reviewer',

@@ -11,7 +11,7 @@ export async function approvedItem(t: ExecutionContext, options: {today?: string
   return office
 }
 
-/** The same, opened by the chief auditor. */
+/** Sets up an approved annual plan whose only audit the chief auditor has opened as an engagement. */
 export async function opened(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await approvedItem(t, options)
   const list = await read(office.chief, '/audit/engagements?year=2571')

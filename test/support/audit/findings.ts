@@ -8,7 +8,7 @@ import {consoleCaller} from '../console.ts'
 import {auditOffice, type Staff} from './audit-office.ts'
 import {send} from './audit-plans.ts'
 
-/** The form of a finding with all its parts; `more` replaces single values. */
+/** Builds the form fields of a complete finding. `more` overrides single values. */
 export const finding = (agencyId: string, more: Record<string, string | string[]> = {}) => ({
   title: 'เบิกค่าเดินทางโดยไม่มีใบสำคัญ',
   severity: 'สูง',
@@ -30,14 +30,17 @@ export const finding = (agencyId: string, more: Record<string, string | string[]
   ...more,
 })
 
-/** Writes rows directly, without the pages, to bring an engagement into a state that a test needs. */
+/** Runs `act` in a transaction to write test data directly, and records the event that every write requires. */
 export const past = async (deps: Deps, act: (db: Writer, tx: Tx) => Promise<unknown>): Promise<void> =>
   transact(deps, await consoleCaller(deps), async (tx) => {
     await act(tx.db, tx)
     tx.record({type: 'test.rows.made', subject: 'Unit', subjectId: newId()})
   })
 
-/** An audit unit of two, with the auditor on the team of an engagement; in fieldwork unless `state` says otherwise. */
+/**
+ * Sets up an audit unit with two auditors, both on the team of one engagement. The engagement is in fieldwork unless
+ * `state` is given.
+ */
 export async function audited(
   t: ExecutionContext,
   {today, kind = 'compliance', ...changes}: {today?: string} & Partial<EngagementTable> = {},
@@ -71,7 +74,10 @@ export async function audited(
         .execute()
   })
   const path = `/audit/engagements/${engagementId}`
-  /** Adds a finding as the auditor. @returns its address */
+  /**
+   * Adds a finding as the auditor.
+   * @returns The finding's path.
+   */
   const add = (more: Record<string, string | string[]> = {}) =>
     send(t, auditor, `${path}/findings`, finding(agency, more))
   const rowOf = (findingPath: string): Promise<FindingTable> =>
@@ -87,7 +93,10 @@ export async function audited(
   return {...office, agency, engagementId, address: path, add, rowOf, engagement, bring}
 }
 
-/** A working paper of an engagement. @returns its id */
+/**
+ * Inserts a working paper for an engagement.
+ * @returns The working paper's id.
+ */
 export async function paperOf(deps: Deps, engagement: EngagementTable, reference: string, more: object = {}) {
   const id = newId()
   await past(deps, (db) =>

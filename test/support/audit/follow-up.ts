@@ -11,7 +11,10 @@ export async function auditedAgency(t: ExecutionContext, options: Parameters<typ
   const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
   const head = await staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: agency})
   const stranger = await staff('unit-head', 'หัวหน้าหน่วยอื่น', {unitId: id('สำนักงานที่ดินจังหวัดมุกดาหาร')})
-  /** A finding that was issued to the agency. @returns its id */
+  /**
+   * Adds a finding and issues it to the agency.
+   * @returns The finding's id.
+   */
   const issued = async (more: Record<string, string | string[]> = {}): Promise<string> => {
     const address = await office.add(more)
     const row = await engagement()

@@ -1,4 +1,4 @@
-// Ledgers for tests that are not about reading their file.
+// Creates ledgers directly in the database, for tests that do not cover the file import.
 
 import {type Deps, insertMany} from '#core'
 import {newId} from '#lib'
@@ -7,7 +7,7 @@ import type {LedgerRowTable, LedgerTable} from '#modules/audit/analytics/ledger/
 
 export type PlainRow = Partial<Pick<LedgerRowTable, (typeof ledgerFields)[number] | 'unread'>>
 
-/** A confirmed ledger with these rows, beneath one row of headings. */
+/** Inserts a confirmed ledger with these rows, numbered as if they followed one heading row. */
 export async function ledgerOf(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
   engagement: {id: string; unitId: string},

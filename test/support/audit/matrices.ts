@@ -20,7 +20,7 @@ export type Row = {
   findings: Link[]
 }
 
-/** The form of a row with all its parts; `more` replaces single values. */
+/** Builds the form fields of a complete row of the risk and control matrix. `more` overrides single values. */
 export const row = (more: Record<string, string | string[]> = {}) => ({
   subject: 'การจัดซื้อ',
   objective: 'จัดซื้อถูกต้อง',
@@ -41,7 +41,10 @@ export const uncontrolled = {control: '', controlOwner: '', frequency: '', contr
 export const rowsOf = async (who: Who, matrix: string): Promise<Row[]> =>
   (await read(who, matrix)).subjects.flatMap(({rows}: {rows: Row[]}) => rows)
 
-/** An engagement of two auditors with an empty matrix. The aide writes, and the head approves. */
+/**
+ * Sets up an engagement with two auditors and an empty matrix. The auditor (`aide`) edits, and the chief auditor
+ * (`head`) approves.
+ */
 export async function withMatrix(t: ExecutionContext, options: Parameters<typeof programmed>[1] = {}) {
   const office = await programmed(t, options)
   const {deps, head, aide, aideId, address: path, base, engagement} = office
@@ -51,13 +54,16 @@ export async function withMatrix(t: ExecutionContext, options: Parameters<typeof
     ...office,
     matrix,
     rows,
-    /** @returns the address of the new row */
+    /**
+     * Adds a row to the matrix.
+     * @returns The new row's path.
+     */
     async add(more: Record<string, string | string[]> = {}, who: Who = aide): Promise<string> {
       const known = (await rows()).map(({id}) => id)
       await send(t, who, `${matrix}/rows`, row(more))
       return (await rows()).find(({id}) => !known.includes(id))?.href ?? ''
     },
-    /** Makes procedures of all tests. */
+    /** Creates an audit procedure from the test of every row that has no procedure yet. */
     async programme(): Promise<void> {
       const ids = (await rows()).filter(({procedures}) => procedures.length === 0).map(({id}) => id)
       await send(t, aide, `${matrix}/tests`, {ids, officialId: aideId})

@@ -1,4 +1,5 @@
-// A year of payments in which nothing is wrong but what was planted, and the lines that each test must find.
+// Generates a year of clean payments with deliberately planted anomalies, and lists the lines that each ledger test
+// must flag.
 import type {TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {addDays, isWorkingDay, shippedCalendar, weekdayOf} from '#thai'
 
@@ -20,7 +21,10 @@ const year = Array.from({length: 365}, (_, step) => addDays('2025-10-01', step))
 const workingDays = year.filter((day) => isWorkingDay(day, calendar) !== false)
 const golden = (Math.sqrt(5) - 1) / 2
 
-/** Every vendor is paid twenty times, weeks apart, amounts of one order that are never round and follow Benford's law. */
+/**
+ * Generates payments without anomalies. Each vendor is paid twenty times, weeks apart, in amounts of one order of
+ * magnitude that are never round and follow Benford's law.
+ */
 function cleanRows(count: number): Payment[] {
   return Array.from({length: count}, (_, at) => {
     const day = workingDays[Math.floor((at * workingDays.length) / count)] ?? ''
@@ -37,7 +41,10 @@ function cleanRows(count: number): Payment[] {
   })
 }
 
-/** `planted`: for each test, its hits as lists of lines. `count` is a multiple of 20,000. */
+/**
+ * Generates the ledger's rows. `planted` has each ledger test's expected hits, as lists of line numbers. `count` must
+ * be a multiple of 20,000.
+ */
 export function plantedLedger(count = 20_000) {
   const rows = cleanRows(count)
   const planted: Partial<Record<TestKind, number[][]>> = {}
@@ -53,7 +60,7 @@ export function plantedLedger(count = 20_000) {
   const firstOn = (day: string) => rows.findIndex((each) => each.day >= day)
   const skipped = new Map<number, number>()
   for (const [round, from] of ['2025-11-17', '2026-03-16', '2026-08-17'].entries()) {
-    // all three are Mondays of full weeks
+    // All three dates are Mondays of weeks without holidays.
     const at = firstOn(from)
     const tuesday = firstOn(addDays(from, 1))
     const party = (name: string) => `บริษัท ${name} ${round + 1} จำกัด`
@@ -84,7 +91,7 @@ export function plantedLedger(count = 20_000) {
     row(at + 21).amount = 1_234_55
     const piece = (amount: number) => ({party: party('แบ่งซื้อ'), amount})
     plant('splitting', [at + 22, piece(185_000_50)], [at + 23, piece(210_400_00)], [tuesday + 2, piece(164_300_00)])
-    // one of the vendors with the smallest amounts
+    // Pick one of the vendors with the smallest amounts.
     const small = [24, 25, 26, 27].map((step) => at + step).find((each) => (row(each).amount ?? 0) < 1000_00) ?? 0
     plant('unusual', [small, {amount: 88_123_45}])
     plant('oneTime', [at + 28, {party: party('ครั้งเดียว'), amount: 345_678_90}])

@@ -34,7 +34,9 @@ export const meeting = (more: Record<string, string> = {}): Record<string, strin
 
 const recorded = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name})
 
-/** Writes what a test needs without using the pages, with an event in the trail as for every write. */
+/**
+ * Runs `act` in a transaction to write engagement test data directly, and records the event that every write requires.
+ */
 export const set = async (deps: Deps, act: (tx: Tx) => Promise<unknown>) => {
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await act(tx)
@@ -61,7 +63,7 @@ const join = (deps: Deps, engagementId: string, officialId: string, role: 'lead'
       .execute(),
   )
 
-/** An auditor from outside, asked to review one engagement. */
+/** Creates a user who is the external peer reviewer of one engagement. */
 export async function peerOf(deps: Deps, client: Client, engagementId: string) {
   const made = await person(deps, {name: 'ผู้สอบทานจากนครพนม'})
   await set(deps, async (tx) => {
@@ -104,7 +106,7 @@ export async function peerOf(deps: Deps, client: Client, engagementId: string) {
   return {...made, client: client.as(made.cookie)}
 }
 
-/** An engagement at the treasury office, opened by the chief auditor and fully planned except for its programme. */
+/** Opens an engagement at an agency and plans it fully, except for its work programme. Returns the engagement's id. */
 export async function opened(deps: Deps, caller: Caller, unitId: string, agencyId: string, title = 'ตรวจการจัดซื้อ') {
   return transact(deps, caller, async (tx) => {
     const id = await openSpecial(tx, unitId, {
@@ -143,7 +145,7 @@ export async function programmed(t: ExecutionContext, {today, alone = false}: Op
   await join(deps, engagement, headId, 'lead')
   if (!alone) await join(deps, engagement, aideId, 'member')
   const path = `/audit/engagements/${engagement}`
-  /** Sends the notice. */
+  /** Marks the engagement's notice as sent to the agency. */
   const notify = () =>
     transact(deps, head.caller, async (tx) => {
       const row = await engagements.locked(tx, engagement, null)

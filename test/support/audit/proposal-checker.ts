@@ -1,10 +1,11 @@
-// Judges a proposed schedule day by day. It imports nothing of the program, not even its arithmetic of days.
+// Validates a proposed audit schedule day by day. To stay independent, it imports nothing from Mukda, not even the date
+// arithmetic.
 
 type Period = {officialId: string; fromDay: string; toDay: string}
 type Days = Period & {personDays: number}
 type Slot = Days & {id: string; what: string}
 
-/** An auditor is barred from a work that begins on or before `until`. */
+/** An audit to be scheduled. Each of `bars` excludes an auditor if the audit begins on or before `until`. */
 type Work = {
   what: string
   unplaced: number
@@ -49,7 +50,7 @@ const total = (all: Days[]) => all.reduce((sum, {personDays}) => sum + personDay
 const isPlanned = ({months}: Work, day: string) => !months || months.includes(Number(day.slice(5, 7)))
 const outranks = (a: Work, b: Work) => (a.isOrdered === b.isOrdered ? (a.risk ?? 0) > (b.risk ?? 0) : a.isOrdered)
 
-/** The promises that the answer breaks. */
+/** Returns the scheduling guarantees that a proposed schedule violates. */
 export function faultsOf(
   {works, auditors, slots, leaves, holidays, span, isAnew}: Facts,
   {items, unfit}: Answer,
@@ -129,7 +130,7 @@ export function faultsOf(
     if (!short || work.bars.length > 0) continue
     const before = [...leaves, ...slots, ...addedFor((other) => !outranks(work, other))]
     for (const id of auditors.filter((each) => !work.tied.includes(each) && !hasRival(each, [...slots, ...added]))) {
-      // Whoever is booked twice has less time than his empty days suggest.
+      // A double-booked auditor has less time than the unbooked days suggest.
       const isOverbooked = slots.some(
         (slot) => slot.officialId === id && [...slots, ...leaves].some((other) => other !== slot && meet(slot, other)),
       )

@@ -1,4 +1,4 @@
-// A module whose records are purchases, kept in memory, so that tests can propose papers of any agency and amount.
+// A fake module with in-memory purchases, so that tests can submit approval requests for any agency and amount.
 
 import type {Module} from '#core'
 import {newId} from '#lib'
@@ -13,12 +13,12 @@ import type {RouteStep} from '#services/approvals/paper.ts'
 
 export type Purchases = {
   slice: Module
-  /** A purchase of a unit, in satang; returns its id. */
+  /** Creates a purchase for a unit and returns its id. `amount` is in satang. */
   make(unitId: string, amount: number | null, asks?: ApprovalRequest['asks']): string
-  /** Changes the record behind a paper. */
+  /** Changes the purchase on which an approval request is based. */
   change(id: string, changes: Partial<ApprovalRequest>): void
   ended: Ended[]
-  /** Accounts to whose office every purchase belongs. */
+  /** The accounts that may act as the submitter of every purchase. */
   colleagues: string[]
 }
 
@@ -34,7 +34,7 @@ const usualRoutes: ApprovalKind['routes'] = [
   route('sides', {office: 'head-of-office', kind: 'signature'}, {office: 'governor', kind: 'signature'}),
 ]
 
-/** Purchases and hirings: two matters that work in the same way. */
+/** Creates the fake module. It has two approval types that behave identically: purchases and hirings. */
 export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchases {
   const cache = new Map<string, ApprovalRequest>()
   const ended: Ended[] = []
@@ -52,7 +52,7 @@ export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchas
   return {
     slice: {
       name: 'purchases',
-      // a purchase is its buyer's own
+      // Only a purchase's submitter and the `colleagues` get the submitter's permissions.
       abilities: ({actor, allow}) =>
         allow(proposerActions, 'Decision', {
           subject: 'Purchase',

@@ -36,7 +36,10 @@ export async function answered(t: ExecutionContext, changes: {today?: string} & 
 
 export type Answered = Awaited<ReturnType<typeof answered>>
 
-/** Writes the report and proposes it. @returns the address of its paper */
+/**
+ * Writes the audit report and submits it for approval.
+ * @returns The approval request's path.
+ */
 export async function sentUp(t: ExecutionContext, {auditor, chief, report}: Answered, version = '0') {
   await send(t, auditor, `${report}/edit`, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง', version})
   return send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})

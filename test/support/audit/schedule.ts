@@ -3,7 +3,7 @@ import {officialIn} from '../personnel/officials.ts'
 import {approval, idIn, item, planned, read, send} from './audit-plans.ts'
 import {opened} from './engagements.ts'
 
-/** The form that schedules an auditor's work. */
+/** Builds the form fields that assign an auditor to work in the schedule. */
 export const placing = (what: string, officialId: string, more: Record<string, string | string[]> = {}) => ({
   what,
   officialId,
@@ -16,7 +16,10 @@ export const placing = (what: string, officialId: string, more: Record<string, s
 
 export const scheduleYear = '/audit/schedule?year=2571'
 
-/** A planned engagement for November and December 2570, opened, and the two auditors who can be scheduled for it. */
+/**
+ * Sets up an opened engagement that is planned for November and December 2570, and two auditors who can be scheduled
+ * for it.
+ */
 export async function toPlace(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await opened(t, options)
   const {chief, auditor, engagement} = office
@@ -103,7 +106,7 @@ export async function yearToSchedule(
   return {...office, agencies}
 }
 
-/** The form of a proposal as it stands, with everything ticked. */
+/** Builds the form fields that accept every item of a proposed schedule. */
 export const accepting = ({hidden, items}: {hidden: {value: string}[]; items: {what: string}[]}) => ({
   fingerprint: hidden[0]?.value ?? '',
   items: items.map(({what}) => what),

@@ -12,7 +12,10 @@ export const payments = Array.from({length: 200}, (_, at) => ({
 
 export const setup = {checks: 'อนุมัติโดยผู้มีอำนาจ\nมีใบเสร็จรับเงิน', measure: 'attribute', confidence: '95', tolerable: '10'}
 
-/** A working paper with a sample of five, drawn in it or from a ledger, whose tick sheet is set up. */
+/**
+ * Sets up a working paper with a sample of five items and its sample test sheet. `source` says whether the sample is
+ * drawn in the paper or from a ledger.
+ */
 export async function tickSheet(t: ExecutionContext, source: 'paper' | 'ledger', more: Record<string, string> = {}) {
   const office = await ledgerInFieldwork(t, 'payments', payments)
   const {auditor, address, read} = office
@@ -32,7 +35,7 @@ export async function tickSheet(t: ExecutionContext, source: 'paper' | 'ledger',
   const path = sent.location ?? ''
   const sheet = () => read(auditor, path)
   const {items} = await sheet()
-  /** The fields of the first item, the second, and so on. */
+  /** Submits test results for the sample. Each argument has the fields of one item, in order. */
   const tick = (...rows: Record<string, string>[]) => {
     const named = rows.flatMap((row, at) =>
       Object.entries(row).map(([name, value]) => [`${name}-${items[at].number}`, value]),

@@ -8,14 +8,14 @@ const kindsOf = (ways: Way[]) => ways.map(({kind}) => kind)
 export const nextOn = (page: Page): string[] => kindsOf(page.next)
 export const offeredOn = (page: Page): string[] => kindsOf([...page.next, ...page.otherWays])
 
-/** The words of the panels in one place of a docket's page. */
+/** Returns the panels in one area of a docket's page as a JSON string. */
 export const panelsOn = (page: Page, place: keyof Page['sections']): string => JSON.stringify(page.sections[place])
 
 export const ours = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'คำร้องชัดเจน'}
 
 export const clerk = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
 
-/** With `open`, which begins a docket that was taken up already. */
+/** Sets up the office of `docketOffice`, and adds `open`, which creates a docket that has already passed screening. */
 export async function screeningOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   async function open(...args: Parameters<typeof office.docket>) {
@@ -24,7 +24,7 @@ export async function screeningOffice(t: ExecutionContext) {
     return docket
   }
 
-  /** The paper of the latest step of this kind, as it is printed. */
+  /** Returns the printable HTML of the document for the docket's latest step of this type. */
   async function paperOf(docket: Awaited<ReturnType<typeof open>>, kind: string): Promise<string> {
     const {steps} = await docket.page(office.officer)
     return (await office.officer.get(steps.find((step: Way) => step.kind === kind).paper)).text

@@ -8,7 +8,10 @@ import {consoleCaller} from '../console.ts'
 import {person} from '../people.ts'
 import {auditOffice, type Staff} from './audit-office.ts'
 
-/** An engagement in fieldwork with two auditors on its team, and the address of its papers. */
+/**
+ * Sets up an engagement in fieldwork with two auditors on its team, and functions to write, sign and review its working
+ * papers.
+ */
 export async function fieldwork(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {deps, id, unit, chief, auditor} = office
@@ -16,7 +19,10 @@ export async function fieldwork(t: ExecutionContext, options: {today?: string} =
   for (const {caller} of [chief, auditor]) await join(deps, engagementId, caller.actor.officialId ?? '')
   const papers = `/audit/engagements/${engagementId}/papers`
   const read = async (who: Staff, path: string) => (await who.client.getJson(path)).json()
-  /** Begins a working paper with all its parts filled in, numbered A-1, A-2, and so on. @returns its address */
+  /**
+   * Creates a complete working paper, numbered A-1, A-2, and so on.
+   * @returns The working paper's path.
+   */
   const paper = async (who: Staff = auditor, more: Record<string, string> = {}): Promise<string> => {
     const page = (await who.client.getJson(`${papers}/new`)).json()
     const sent = await who.client.post(papers, {...written, reference: page.form.fields.reference.value, ...more})
@@ -44,7 +50,7 @@ export const written = {
   conclusion: 'เป็นไปตามระเบียบ',
 }
 
-/** An engagement outside the plan, in the state that a test needs. */
+/** Creates an engagement outside the annual plan in the given state, and returns its id. */
 export const engagementAt = async (
   deps: Deps,
   unitId: string,
@@ -87,7 +93,7 @@ const join = (deps: Deps, engagementId: string, officialId: string) =>
     })
     .execute()
 
-/** An auditor of another province, asked to review one engagement. */
+/** Creates a user from another province who is the peer reviewer of one engagement. */
 export async function peer(deps: Deps, engagementId: string, client: Staff['client']): Promise<Staff> {
   const {accountId} = await person(deps, {name: 'ผู้ตรวจสอบจังหวัดอื่น'})
   const now = deps.clock.now()

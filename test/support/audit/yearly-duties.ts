@@ -20,7 +20,7 @@ export async function approveCharter(t: ExecutionContext, {chief, governor}: {ch
   return charter
 }
 
-/** Concludes an external assessment of a past year by its overall result. */
+/** Concludes a past external assessment with only an overall result, without scoring its practices. */
 export async function concludeOverall(t: ExecutionContext, chief: Staff, assessment: string, completedOn: Day) {
   const {form} = await read(chief, `${assessment}/conclusion`)
   await send(t, chief, `${assessment}/conclusion`, {

@@ -9,7 +9,10 @@ export async function emptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommit
   const {deps, committeeId, secretary: owner} = await committeeOf(t, {kind, members: 0})
   const path = `/committees/${committeeId}`
   let count = 0
-  /** Continues from the first step of an appointment with a person from outside. @returns the path of the seat */
+  /**
+   * Appoints a person from outside the personnel register, through the form at `href`.
+   * @returns The new seat's path.
+   */
   async function appointAt(href: string, fields: Fields = {}) {
     const name = `นายกรรมการ คนที่${++count}`
     const details = {

@@ -7,7 +7,7 @@ import {heldMeeting, matter, send} from './meetings.ts'
 export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 export const task = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasury, dueOn: '29/1/2570'}
 
-/** A meeting that has ended with one resolution, and the head and the contact of the treasury. */
+/** Sets up an ended meeting with one resolution, and accounts for the treasury's head and contact. */
 export async function resolvedMeeting(t: ExecutionContext, more: Record<string, string> = {}, kind?: string) {
   const office = await heldMeeting(t, {items: [matter({kind: '', ...more})], ...(kind && {kind})})
   const {deps, secretary, meeting, nobody, committeeId} = office
@@ -29,14 +29,17 @@ export async function resolvedMeeting(t: ExecutionContext, more: Record<string, 
     staff,
     head: await staff('unit-head', 'นางคลัง มั่นคง'),
     contact: await staff('auditee-contact', 'นายประสาน งานดี'),
-    /** @returns the path of the task's page */
+    /**
+     * Assigns an action item under the resolution.
+     * @returns The action item's path.
+     */
     async give(fields: Record<string, string> = {}): Promise<string> {
       await send(t, secretary, `${item}/tasks`, {...task, ...fields})
       return (await secretary.getJson(item)).json().decision.tasks.at(-1).href
     },
     plan: (heldOn = '15/2/2570') =>
       send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}),
-    /** The items in part 3 of a meeting, with their paths. */
+    /** Returns a meeting's matters arising (part 3 of the agenda), with their paths. */
     async followUps(path: string) {
       const meetingId = path.split('/')[2] ?? ''
       const items = deps.db.selectFrom('agendaItem').selectAll().where('meetingId', '=', meetingId)

@@ -4,7 +4,10 @@ import type {CommitteeMemberTable, CommitteeTable} from '#modules/committee/tabl
 
 const recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'เลขานุการ'}
 
-/** Writes a committee into the register of an office. @returns its id */
+/**
+ * Inserts a committee of a unit.
+ * @returns The committee's id.
+ */
 export async function committeeIn(
   {db}: Pick<Deps, 'db'>,
   unitId: string,
@@ -27,7 +30,10 @@ export async function committeeIn(
   return row.id
 }
 
-/** Gives somebody a seat on a committee, for three years from May 2567. @returns the seat's id */
+/**
+ * Inserts a committee member, by default for three years from May 2567.
+ * @returns The seat's id.
+ */
 export async function memberOf(
   {db}: Pick<Deps, 'db'>,
   committeeId: string,

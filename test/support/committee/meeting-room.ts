@@ -5,7 +5,7 @@ import {heldMeeting, matter, send} from './meetings.ts'
 
 export const motion = 'อนุมัติให้ย้ายนายดำ'
 
-/** A called meeting of six members, whose clock the test sets. */
+/** Sets up a meeting of six members whose notice has been sent, with a clock that the test controls. */
 export async function room(t: ExecutionContext, items = [matter({proposal: motion})], there = 6) {
   const office = await heldMeeting(t, {items, there: 0})
   const {deps, secretary, meeting, members} = office
@@ -28,7 +28,7 @@ export async function room(t: ExecutionContext, items = [matter({proposal: motio
     ...{...office, at, post, read, versionOf, member, minutes},
     edit: async (path: string, fields: object) =>
       post(path, {reason: 'พิมพ์ผิด', version: await versionOf(path), ...fields}),
-    /** Returns to a running clock on a day, with everybody still signed in. */
+    /** Switches back to a running clock on the given date, and keeps all users signed in. */
     async continueOn(day: string) {
       Object.assign(deps.clock, clockOn(day))
       await renewSessions()
@@ -40,7 +40,7 @@ export async function room(t: ExecutionContext, items = [matter({proposal: motio
   }
 }
 
-/** Carries the item on the last minutes with corrections, so that their confirmation is still to be recorded. */
+/** Resolves to approve the previous minutes with corrections, so that their confirmation still has to be recorded. */
 export async function confirmWithCorrections(
   t: ExecutionContext,
   secretary: Parameters<typeof send>[1],

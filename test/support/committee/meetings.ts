@@ -31,7 +31,7 @@ export async function committeeOf(
 
 type Seat = {committeeId: string; name: string; capacity: string; unitId: string}
 
-/** For somebody new, unless `who` has an account already. */
+/** Gives a person a committee seat and the member role. Creates an account unless `who` is given. */
 export async function seat(
   deps: Deps,
   client: Client,
@@ -69,7 +69,10 @@ export async function seat(
   return {id, accountId, name, client: client.as(cookie)}
 }
 
-/** Sends a form that must be accepted. @returns where it led */
+/**
+ * Posts a form and asserts that it is accepted.
+ * @returns The redirect path.
+ */
 export async function send(t: ExecutionContext, client: Client, path: string, fields: Record<string, string> = {}) {
   const answer = await client.post(path, fields)
   t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)

@@ -15,7 +15,7 @@ export async function comingMeeting(t: ExecutionContext) {
   return {...office, meeting, item, secret, chair, mali, piti}
 }
 
-/** The model of a panel on a page, by the end of its view's name. */
+/** Returns the model of the panel on a page whose view name ends with `view`. */
 export async function panelOn(client: Client, path: string, view: string) {
   const {panels = [], brought = []} = (await client.getJson(path)).json()
   return [...panels, ...brought].find((panel) => panel.view.endsWith(view))?.model

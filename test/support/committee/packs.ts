@@ -3,7 +3,7 @@ import type {Client} from '../app.ts'
 import {enclosure} from '../formats/pdf.ts'
 import {committeeOf, type Member, matter, send} from './meetings.ts'
 
-/** What stands only in the secret item and its enclosure. */
+/** Matches text that appears only in the secret agenda item and its enclosure. */
 export const secretWords = /ลงโทษ|สำนวน|พยานปากเอก/
 
 export async function attach(

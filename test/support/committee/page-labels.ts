@@ -3,7 +3,7 @@ import {newId} from '#lib'
 
 export const idOf = (path: string) => path.split('/').at(-1) ?? ''
 
-/** Gives a meeting's pack these page numbers and no others, by the id of each section. */
+/** Replaces the page numbers of a meeting pack. `sections` maps each section's id to its page labels. */
 export async function numberPages({db}: Deps, meeting: string, sections: Record<string, string>) {
   const meetingId = idOf(meeting)
   await db.deleteFrom('packSection').where('meetingId', '=', meetingId).execute()

@@ -8,7 +8,7 @@ type ShownField = {name: string; kind: string; value: string; options: {value: s
 
 export const idOf = (path: string): string => path.slice(-26)
 
-/** The fields of one item or member, under the names with which the page sends them. */
+/** Appends an agenda item's or member's id to each field name, as the proceedings form expects. */
 export const row = (pathOrId: string | undefined, fields: Typed): Typed =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${name}-${idOf(pathOrId ?? '')}`, value]))
 
@@ -16,7 +16,7 @@ export const away = (item: string | undefined, member: {id: string} | undefined,
   [`away-${idOf(item ?? '')}-${member?.id}`]: reason,
 })
 
-/** What the page of the proceedings sends if nothing is changed. */
+/** Returns the values that the proceedings form submits if nothing is changed. */
 export async function shownProceedings(client: Client, meeting: string): Promise<Typed> {
   const {form} = (await client.getJson(`${meeting}/proceedings`)).json()
   const values = (form.list as ShownField[]).map(({name, kind, value, options}) => [
@@ -44,7 +44,7 @@ export function proceedingsOf(t: ExecutionContext, office: Awaited<ReturnType<ty
       t.is(answer.status, 303, answer.text.match(/<div class="(?:form-errors|notice)[\s\S]*?<\/div>/)?.[0])
       return answer.location
     },
-    /** Everybody came, and the meeting noted every item. */
+    /** The form fields for a meeting that all members attended and that took note of every item. */
     plain: Object.assign(
       {opened: '09.30', ended: '11.45'},
       ...members.map(({id}) => row(id, {attendance: 'room'})),

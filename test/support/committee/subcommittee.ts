@@ -4,7 +4,10 @@ import {type Colleague, docketOffice} from '../integrity/dockets.ts'
 import {committeeIn, memberOf} from './committees.ts'
 import {send} from './meetings.ts'
 
-/** The office of dockets with its อ.ก.พ.จังหวัด: the governor in the chair, four other members and a secretary. */
+/**
+ * Sets up the office of `docketOffice` with its Civil Service Sub-Commission (อ.ก.พ.จังหวัด): the governor as chair,
+ * four other members and a secretary.
+ */
 export async function subcommitteeOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, province, colleague, governor} = office
@@ -48,7 +51,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
     return docket
   }
 
-  /** A meeting of today, with the steps of its secretary. */
+  /** Creates a meeting for today, and returns the secretary's actions on it. */
   async function meeting() {
     const path = await send(t, secretary, '/meetings', {
       committeeId,
@@ -62,7 +65,10 @@ export async function subcommitteeOffice(t: ExecutionContext) {
     return {
       id,
       address: path,
-      /** Puts the oldest offer on the agenda. @returns the address of its item */
+      /**
+       * Adds the oldest proposed item to the agenda.
+       * @returns The agenda item's path.
+       */
       async place() {
         const [offer] = (await secretary.getJson('/meetings/offers')).json().items
         await send(t, secretary, offer.place, {

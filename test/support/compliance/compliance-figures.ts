@@ -7,7 +7,10 @@ import {parseSheet} from '../formats/sheet.ts'
 
 type Count = {name: string; count: number; href: string}
 
-/** For a reader of no secret matters, which an extract leaves out. */
+/**
+ * Reads each compliance figure from every page and export that shows it. `reader` must have no access to secret
+ * records, because the statement's extract omits them.
+ */
 export async function complianceFigures(reader: Client, today: string): Promise<SameFigures> {
   const read = async (path: string) => (await reader.getJson(path)).json()
   const path = `/compliance/years/${fiscalYearOf(today)}`

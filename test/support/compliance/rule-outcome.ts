@@ -4,7 +4,7 @@ import {splitByOccurrence} from '#modules/compliance/occurrences.ts'
 import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
 import type {Client} from '../app.ts'
 
-/** The outcomes of a rule on each of these days, by what is recorded now. */
+/** Evaluates a rule against the current records as of each date, and returns the outcomes. */
 export async function outcomesOn(deps: Deps, rule: string, ...days: string[]): Promise<string[]> {
   const loaded = loadRules(deps).rules.get(rule)!
   const {name} = loaded.subject
@@ -18,7 +18,9 @@ export async function outcomesOn(deps: Deps, rule: string, ...days: string[]): P
   return outcomes
 }
 
-/** The only stored result of a rule after what has changed was checked, with the link that puts it right. */
+/**
+ * Runs the compliance check and returns the rule's only stored result. `mend` is the link to the form that resolves it.
+ */
 export async function storedResult(deps: Deps, reader: Client, rule: string) {
   await checkAll(deps)
   const {id, outcome} = await deps.db

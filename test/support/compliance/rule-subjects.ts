@@ -11,7 +11,7 @@ export type Place = {unitId: string; provinceId: string; agencyId: string}
 
 let lastNumber = 0
 
-/** By default a planned engagement in fieldwork. */
+/** Inserts an engagement, by default in fieldwork, and returns its id. */
 export async function engagementIn(deps: Deps, place: Place, own: Partial<EngagementTable> = {}): Promise<string> {
   const row: EngagementTable = {
     id: newId(),
@@ -58,7 +58,7 @@ export async function engagementIn(deps: Deps, place: Place, own: Partial<Engage
   return row.id
 }
 
-/** By default a complete finding, issued on 1 December 2569. */
+/** Inserts a finding, by default complete and issued on 1 December 2569, and returns its id. */
 export async function findingIn(deps: Deps, place: Place, own: Partial<FindingTable> = {}): Promise<string> {
   const row = {
     id: newId(),

@@ -27,7 +27,7 @@ export const row = {
 
 export type Fields = Record<string, string | string[]>
 
-/** Sends a form with the version that it shows now. */
+/** Fetches a form's current version, and submits `fields` with that version. */
 export async function fill({client}: Staff, path: string, fields: Fields = {}) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return client.post(path, {version, ...fields})
@@ -38,13 +38,16 @@ export const pageOf = async ({client}: Staff, path: string) => (await client.get
 export const sectionOf = async (who: Staff, address: string, id: string) =>
   (await pageOf(who, address)).sections.find((section: Section) => section.id === id)
 
-/** An audit office with a secretary, and the heads of three agencies. */
+/** Adds the internal control secretary and the heads of three agencies to an audit office. */
 export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
   const {staff, id, deps, governor, auditor, chief} = office
   const secretary = await staff('control-secretary', 'เลขานุการ')
   const heads: Staff[] = []
   for (const name of agencyNames) heads.push(await staff('unit-head', `หัวหน้า ${heads.length + 1}`, {unitId: id(name)}))
-  /** @returns where it leads */
+  /**
+   * Submits a form and asserts that it is accepted.
+   * @returns The redirect path.
+   */
   async function send(who: Staff, address: string, fields: Fields = {}): Promise<string> {
     const {status, location, text} = await fill(who, address, fields)
     t.is(
@@ -84,7 +87,7 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
     type Agency = (typeof agencies)[number]
     const [first, second] = agencies as [Agency, Agency]
     const state = async () => (await pageOf(secretary, report)).badge.label
-    /** With the first agency alone. */
+    /** Takes the report through to the auditors' review, with an assessment from the first agency only. */
     async function reviewed() {
       await first.write()
       await first.submit()

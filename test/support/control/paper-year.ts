@@ -15,7 +15,9 @@ export const risk = {
 }
 export const riskResult = {progress: 'done', progressWords: 'ดำเนินการแล้ว', likelihoodAfter: '1', impactAfter: '4'}
 
-/** An office on 1 December 2026 whose governor signs on paper. The risk plan of 2570 is begun and empty. */
+/**
+ * Sets up an office on 1 December 2026 whose governor signs on paper, with an empty draft of the risk plan for 2570.
+ */
 export async function paperYear(t: ExecutionContext) {
   const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-01'}))
   const {deps, secretary, send} = office

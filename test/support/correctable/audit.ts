@@ -88,7 +88,7 @@ export const auditCorrections: Record<string, CorrectedBy> = {
     `${finding}/editions/amendment`,
   ],
   finding_response: ['/audits/findings/:id/response', `${finding}/reply`, '/recorded-later/:id/withdrawal'],
-  // An agency's next report of progress replaces its last.
+  // An agency corrects a progress report by sending a new report, which replaces it.
   follow_up: [
     `${finding}/follow-ups/:step/mistake`,
     `${finding}/agency-files/removal`,
@@ -98,7 +98,7 @@ export const auditCorrections: Record<string, CorrectedBy> = {
   ],
   hit_explanation: [`${engagement}/ledgers/:ledgerId/explanations/:explanationId/revocation`],
   impairment: [`${engagement}/team/impairments/:impairment/mistake`],
-  // It is signed on screen: the next one replaces it, and both stay.
+  // A confirmation is signed on screen. A later confirmation supersedes it, and both are kept.
   independence_confirmation: [
     '/audit/units/:id/confirmation/:entry/edit',
     '/audit/units/:id/confirmation/:entry/mistake',
@@ -149,7 +149,8 @@ export const auditCorrections: Record<string, CorrectedBy> = {
   ],
   risk_assessment: ['/audit/risk/reopening/:year', '/audit/risk/correction', '/recorded-later/:id/correction'],
   risk_opinion: ['/audit/universe/:id/risk', '/audit/risk/grid', '/audit/risk/correction'],
-  // Changing the text voids its signatures, which stay. An approval from paper is corrected with the engagement.
+  // Editing the text invalidates its sign-offs, which are kept. An approval recorded from paper is corrected through
+  // the engagement.
   sign_off: [
     `${engagement}/papers/:paperId/edit`,
     `${engagement}/programme/procedures/:procedure/edit`,

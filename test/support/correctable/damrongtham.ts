@@ -9,7 +9,7 @@ export const damrongthamCorrections: Record<string, CorrectedBy> = {
   centre_report: ['/damrongtham/reports/sending'],
   consumer_dispute: [`${matter}/consumer/:step`, `${matter}/consumer/correction`, `${matter}/consumer/mistake`],
   dispatch: ['/dispatch/:subject/:id/mails/:mail/withdrawal'],
-  // the HR group sends the docket to the centre, where the matter gets its number back
+  // A wrong handover is undone when HR sends the docket back to the centre, where the matter regains its number.
   handover: ['/integrity/dockets/:id/steps/new/:kind'],
   link: [
     `${link}/correct`,

@@ -2,7 +2,10 @@ import type {CorrectedBy} from './corrected-by.ts'
 
 const docket = '/integrity/dockets/:id'
 
-/** `test/modules/integrity/every-step.http.test.ts` tries the forms of `docket_step` on every kind of step. */
+/**
+ * The correction forms for each table of the integrity module. `test/modules/integrity/every-step.http.test.ts` tests
+ * the forms of `docket_step` with every step type.
+ */
 export const integrityCorrections: Record<string, CorrectedBy> = {
   docket: [
     `${docket}/correction`,
@@ -16,11 +19,12 @@ export const integrityCorrections: Record<string, CorrectedBy> = {
     `${docket}/steps/:step/correction`,
     `${docket}/steps/:step/withdrawal`,
     `${docket}/steps/:step/number`,
-    // the amending and the revoking paper
+    // A step can also be amended or revoked by a new document.
     `${docket}/steps/new/:kind`,
   ],
   docket_bar: [`${docket}/bars/:row/lifting`],
-  // ending closes the docket at once; that it was open to him must stay on record
+  // Ending an assignment revokes access to the docket at once. The row is kept, because the past access must stay on
+  // record.
   docket_duty: [`${docket}/duties/:row/end`, `${docket}/steps/:step/correction`],
   complainant: [`${docket}/complainant/:complainant/correction`],
   custodian: [`${docket}/complainant/custodian`],

@@ -6,7 +6,7 @@ export const reason = 'พิมพ์ผิด'
 
 export type Typed = Record<string, string | string[]>
 
-/** Sends a form with a reason and its present version, as a program does. */
+/** Posts a correction form as JSON, with a reason and the form's current version. */
 export async function attempt(who: Client, path: string, fields: Typed = {}) {
   const {form} = (await who.getJson(path)).json()
   return who.postJson(path, {version: form?.version, reason, ...fields})
@@ -15,7 +15,10 @@ export async function attempt(who: Client, path: string, fields: Typed = {}) {
 export const wrongFields = async (...sent: Parameters<typeof attempt>) =>
   Object.keys((await attempt(...sent)).json().error?.fields ?? {})
 
-/** Sends it as a person does, and confirms what is asked back. @returns the page that asked */
+/**
+ * Submits a correction form as a browser does, confirms any warning, and asserts success.
+ * @returns The confirmation page's HTML, or an empty string if there was none.
+ */
 export async function putRight(t: ExecutionContext, who: Client, path: string, fields: Typed = {}): Promise<string> {
   const {status, text} = await who.get(path)
   t.is(status, 200, path)

@@ -55,7 +55,7 @@ export async function centreOffice(t: ExecutionContext) {
       code,
       address: path,
       page: async (who: Client = officer) => (await who.getJson(path)).json(),
-      /** Changes it without a form. */
+      /** Updates the matter directly, without a form. */
       put: (changes: Partial<MatterTable>) =>
         bySystem(async (tx) => matters.change(tx, await matters.locked(tx, row.id, null), changes)),
     }

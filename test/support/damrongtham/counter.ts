@@ -8,13 +8,13 @@ type Office = {deps: Deps; province: string}
 
 const officerOf = (deps: Deps, {province}: Office) => person(deps, {roles: ['centre-officer'], unitId: province})
 
-/** The same office on another day. */
+/** Serves an existing test office with the clock set to `today`, and returns a client for a centre officer. */
 export async function officeOn(t: ExecutionContext, office: Office, today: string) {
   const deps = depsOn(office.deps.db, {today, keys: office.deps.keys})
   return {deps, officer: (await serve(t, deps)).as((await officerOf(deps, office)).cookie)}
 }
 
-/** The days of an officer's tasks, by what follows `words` in their names. */
+/** Returns the due dates of a centre officer's counter tasks, keyed by the label's message key with `text` removed. */
 export async function tasksOf(deps: Deps, office: Office, text: string) {
   const tasks = await counterTasks(deps, (await officerOf(deps, office)).caller)
   return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(text, ''), dueOn]))

@@ -1,4 +1,5 @@
-// Records of the centre that owe a duty. Each result can be passed to the scenarios in test/duties.
+// Fixtures for records of the Damrongtham centre that have a pending duty. Each return value can be passed to the
+// scenarios in test/duties.
 import type {ExecutionContext} from 'ava'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
 import {putRight, type Typed} from './centre-corrections.ts'
@@ -18,7 +19,10 @@ export async function sentLetter(t: ExecutionContext) {
 
 export const consumerSheet = {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน'}
 
-/** A dispute without notices. With `result`, its first meeting was held on 7 January 2027. */
+/**
+ * Sets up a consumer dispute whose consumer has not been given the required notices. If `result` is given, the first
+ * mediation meeting was held on 7 January 2027.
+ */
 export async function consumerDispute(t: ExecutionContext, result?: 'agreed' | 'again' | 'failed') {
   const office = await triagedMatter(t, 'consumer')
   const take = (step: string, fields: Typed) =>
@@ -32,7 +36,7 @@ export async function consumerDispute(t: ExecutionContext, result?: 'agreed' | '
   return {...office, take}
 }
 
-/** A complete request whose last day by the manual is 30 January 2027. */
+/** Sets up a complete permit application whose deadline under the citizens' manual is 30 January 2027. */
 export async function permissionRequest(t: ExecutionContext) {
   const office = await linkOffice(t)
   const owner = office.officer

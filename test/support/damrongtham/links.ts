@@ -8,7 +8,7 @@ export const letter = {title: 'ถนนเข้าหมู่บ้านข�
 
 type Fields = Record<string, string>
 
-/** A centre that sends matters on, with a day that can be moved. */
+/** Sets up a Damrongtham centre with functions for Service Link referrals. `on` changes the current date. */
 export async function linkOffice(t: ExecutionContext) {
   const office = await centreOffice(t)
   const {deps, officer, chief, district} = office

@@ -9,7 +9,7 @@ export const byName = {petitionerKind: 'person', name: 'นายคำพัน
 
 type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem' | 'nobody' | 'officer'>
 
-/** Opens both public pages, and gives the means to send and follow matters and to fill in their forms. */
+/** Opens both public portals, and returns functions to submit and track petitions and to post a matter's forms. */
 export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
   for (const key of ['centre.open', 'report.open'] as const) await bySystem((tx) => changeSetting(tx, key, change))
@@ -30,7 +30,7 @@ export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, 
     return {...answer.json(), id, address: `/damrongtham/matters/${id}`, visitor: visitorOf(answer)}
   }
 
-  /** Sends a form below a matter, with its present version and today. */
+  /** Posts one of a matter's forms, with the matter's current version and today's date. */
   const post = async ({id}: {id: string}, form: string, fields: object = {}, who: Client = officer) =>
     who.postJson(`/damrongtham/matters/${id}/${form}`, {
       version: (await rowOf(id)).version,

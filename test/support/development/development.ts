@@ -6,7 +6,10 @@ import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '.
 export const teamwork = 'การทำงานเป็นทีม'
 export const development = '/duties/development'
 
-/** On 5 April 2570, with the official's form reviewed: weak in teamwork, and with a need that he wrote himself. */
+/**
+ * Sets up an office on 5 April 2570 with one reviewed appraisal. The official scored low in teamwork, and has entered
+ * one development need.
+ */
 export async function appraisedOffice(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   const {deps, head, official, governor, hr} = office

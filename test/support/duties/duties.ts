@@ -11,7 +11,9 @@ import {tempFolder} from '../folder.ts'
 import {person} from '../people.ts'
 import {seededUnits} from '../personnel/units.ts'
 
-/** A province with HR, the head of an agency, and a folder for lists of its own. */
+/**
+ * Sets up a province with an HR officer, an agency's head, and a data folder for the office's own lists of duty items.
+ */
 export async function dutyOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const dataDir = tempFolder(t)
@@ -32,7 +34,7 @@ export async function dutyOffice(t: ExecutionContext) {
     writeFileSync(join(dataDir, 'duties', kind, `${year}.json`), text)
   }
 
-  /** Opens a year without its form. */
+  /** Opens a yearly duty for a fiscal year directly, without a form. */
   async function year(kind: DutyKind, fiscalYear = 2570, copy = false) {
     const id = await bySystem((tx) => openDuty(tx, deps, {unitId: province, kind, fiscalYear, copy}))
     async function item(code: string) {

@@ -4,7 +4,10 @@ import {samples} from '../services/files.ts'
 /** The items that a province without further records can publish at once. */
 export const readyAtOnce = ['O1', 'O16', 'O17']
 
-/** Publishes these items of a year from their live pages, or all that are ready, and so finishes them. */
+/**
+ * Publishes and thereby completes a year's disclosure items that Mukda generates: those in `codes`, or else all that
+ * are ready.
+ */
 export async function publishReady(hr: Client, yearPath: string, codes?: string[]): Promise<string[]> {
   const {ready} = (await hr.getJson(`${yearPath}/publication`)).json() as {ready: {code: string}[]}
   const items = codes ?? ready.map(({code}) => code)
@@ -13,7 +16,10 @@ export async function publishReady(hr: Client, yearPath: string, codes?: string[
   return items
 }
 
-/** Publishes a link with its picture and all demands ticked. @returns the status */
+/**
+ * Publishes a disclosure item as a link, with a screenshot and all requirements ticked.
+ * @returns The HTTP status.
+ */
 export async function publishLinkOf(hr: Client, itemPath: string, url = 'https://www.example.org/about') {
   const {version, demands} = (await hr.getJson(itemPath)).json() as {version: number; demands: unknown[]}
   const body = new FormData()
@@ -25,7 +31,10 @@ export async function publishLinkOf(hr: Client, itemPath: string, url = 'https:/
   return (await fetch(`${hr.url}${itemPath}/disclosure/link`, {method: 'POST', body, headers})).status
 }
 
-/** A measure of the fiscal year 2570, which makes its plan ready; with a `result` its report too. */
+/**
+ * Adds an anti-corruption measure, which makes the year's plan ready to publish. If `fields` has a `result`, the report
+ * is ready too.
+ */
 export const addMeasure = (hr: Client, fields: object = {}, year = 2570) =>
   hr.postJson(`/duties/measures/new?year=${year}`, {
     plan: 'anti-corruption',

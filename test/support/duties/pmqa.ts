@@ -10,18 +10,20 @@ export const texts = {approach: 'กำหนดแนวทาง', deployment:
 
 export const formOf = async (client: Client, path: string) => (await client.getJson(path)).json().form
 
-/** The model of what PMQA adds to the page of a year or an item. */
+/** Returns the view model of the PMQA panel on the page of a year or an item. */
 export const panelOf = async (client: Client, path: string) =>
   (await client.getJson(path)).json().sections.main[0].model
 
-/** A year of PMQA with its profile. The office has confirmed the shipped list, unless `isConfirmed` is false. */
+/**
+ * Sets up a PMQA year with its profile. The office has confirmed the built-in item list, unless `isConfirmed` is false.
+ */
 export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConfirmed = true} = {}) {
   const office = await dutyOffice(t)
   const {deps, hr, bySystem} = office
   const year = await office.year('pmqa', fiscalYear)
   const governor = await office.as('governor')
 
-  /** Sends a form with the version that it shows now. */
+  /** Fetches a form's current version, and submits `fields` with that version. */
   const post = async (client: Client, path: string, fields: Fields = {}) =>
     client.post(path, {version: String((await formOf(client, path)).version), ...fields})
   const step = async (name: string, fields: Fields = {}) => {
@@ -29,7 +31,7 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConf
     return sent(t, hr, path, {version: String((await formOf(hr, path)).version), ...fields})
   }
 
-  /** Answers an item, with one link as the evidence of the check points at these places. */
+  /** Answers an item, with one link as the evidence for the check points whose indexes are in `met`. */
   async function answer(code: string, met: number[], more: Fields = {}) {
     const {id, address: path} = await year.item(code)
     const link = {form: 'link', title: `หลักฐาน ${code}`, url: 'https://example.org/a'} as const
@@ -41,7 +43,7 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConf
     return {address: path, evidenceId, points}
   }
 
-  /** The governor's answer to the latest paper. */
+  /** Signs the pending approval request as the governor, with the given outcome. */
   async function decide(outcome: string, more: Fields = {}) {
     const papers = deps.db.selectFrom('decision').select(['id', 'version']).where('state', '=', 'open')
     const {id, version} = await papers.executeTakeFirstOrThrow()

@@ -1,4 +1,4 @@
-// Makes office files that link to an address, and ordinary files to compare them with.
+// Builds office files that link to an external URL, and ordinary files to compare them with.
 import {crc32, deflateSync, gzipSync} from 'node:zlib'
 import {CFB} from '@e965/xlsx'
 import {ImageRun, Paragraph, TextRun} from 'docx'
@@ -106,7 +106,10 @@ export function compoundFile(streams: Record<string, Buffer>): Buffer {
   return CFB.write(container, {type: 'buffer'})
 }
 
-/** Files whose pages would need the picture at this address, by file names that say where the link is. */
+/**
+ * Builds office files that each link to the picture at `address` in a different way. The keys are file names that say
+ * where the link is.
+ */
 export async function filesWithLinkedPicture(address: string): Promise<Record<string, Buffer>> {
   const svg = Buffer.from(svgWith(address))
   const content = contentXml('text', paragraph(), background(address))

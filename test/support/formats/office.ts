@@ -11,12 +11,12 @@ export const wordOf = (...children: Paragraph[]) => Packer.toBuffer(new Document
 const deletion = {text: '500', id: 1, author: 'ก', date: '2027-01-03T00:00:00Z'}
 export const trackedWord = () => wordOf(new Paragraph({children: [new DeletedTextRun(deletion)]}))
 
-/** 3 January 2027. */
+/** Builds a spreadsheet cell with the date 3 January 2027 in the number format `z`. */
 export const dayAs = (z: string): CellObject => ({t: 'n', v: 46390, z})
 
-/** One column, and a hidden sheet. */
+/** Builds a workbook with `cells` in one column, and a second, hidden sheet. */
 export function workbookOf(cells: CellObject[], width = 40, bookType: 'xlsx' | 'xls' = 'xlsx'): Buffer {
-  // the library would write the formats of earlier workbooks too
+  // Reset the number formats, or the library would also write those of earlier workbooks.
   const book = {...utils.book_new(), SSF: {0: 'General', 14: 'm/d/yy'}}
   utils.book_append_sheet(book, {...utils.aoa_to_sheet(cells.map((cell) => [cell])), '!cols': [{wch: width}]}, 'a')
   utils.book_append_sheet(book, utils.aoa_to_sheet([['Hidden']]), 'b')
@@ -45,7 +45,7 @@ export const slides = `<?xml version="1.0"?><office:document ${xmlns.join(' ')}
 </style:style></office:automatic-styles><office:body><office:presentation>${['First', 'Hidden', 'Last'].map(slide).join('')}
 </office:presentation></office:body></office:document>`
 
-/** The file as LibreOffice saves it in another format. */
+/** Converts a file to another format with LibreOffice. */
 export function savedAs(folder: string, file: string | Buffer, from: string, to: string): Buffer {
   writeFileSync(join(folder, `file.${from}`), file)
   const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`

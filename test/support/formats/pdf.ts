@@ -1,4 +1,4 @@
-// Makes PDFs as others would send them, and reads those of the program.
+// Builds PDFs for uploads, and extracts the text of the PDFs that Mukda produces.
 import {execFileSync} from 'node:child_process'
 import {extractText} from 'unpdf'
 import {bytesOf, newSheet, write} from '#lib/pdf/typeset.ts'
@@ -6,7 +6,7 @@ import type {Client} from '../app.ts'
 import {isWindows} from '../folder.ts'
 import {installed} from '../installed.ts'
 
-/** One page for each text. */
+/** Builds a PDF with one page for each text. */
 export function pdfOf(texts: readonly string[], options: PDFKit.PDFDocumentOptions = {}): Promise<Buffer> {
   const sheet = newSheet(options)
   for (const text of texts)
@@ -17,9 +17,12 @@ export function pdfOf(texts: readonly string[], options: PDFKit.PDFDocumentOptio
 
 export const enclosure = async (name: string, ...texts: string[]) => ({field: 'files', name, bytes: await pdfOf(texts)})
 
-/** The text of each page, by poppler where it is installed: it is not the library that the program reads with. */
+/**
+ * Extracts the text of each page. Uses Poppler if it is installed, so that the result is independent of Mukda's own PDF
+ * library.
+ */
 export async function pagesIn(pdf: Uint8Array): Promise<string[]> {
-  // Git for Windows brings Xpdf's program of that name, not Poppler's
+  // The `pdftotext` that comes with Git for Windows is Xpdf's, not Poppler's.
   if (!isWindows && installed('pdftotext'))
     return execFileSync('pdftotext', ['-raw', '-', '-'], {input: pdf}).toString().split('\f').slice(0, -1)
   const {text} = await extractText(new Uint8Array(pdf))
@@ -31,7 +34,7 @@ export const download = (client: Client, path: string) =>
 
 export const bytesAt = async (client: Client, path: string) => (await download(client, path)).bytes()
 
-/** None if it is refused. */
+/** Downloads a PDF and returns the text of each page, or an empty list if the request is rejected. */
 export async function pagesAt(client: Client, path: string): Promise<string[]> {
   const answer = await download(client, path)
   const bytes = await answer.bytes()

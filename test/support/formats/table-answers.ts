@@ -1,9 +1,12 @@
-// Answers the questions of a table on its page, and mixes layouts by a seed.
+// Answers the questions on an import's preview page, and provides reproducible combinations of table layouts.
 import {createHash} from 'node:crypto'
 import type {Client} from '../app.ts'
 import {type Layout, layouts} from './table-forms.ts'
 
-/** `answers` by the word or heading that is asked about; none confirms the reading. */
+/**
+ * Answers an import's questions. `answers` is keyed by the cell value or heading in question. Without answers, this
+ * confirms the import as previewed.
+ */
 export async function answerAt(client: Client, address: string | null, answers: Record<string, string> = {}) {
   const {action, form, questions, columns} = (await client.getJson(address ?? '')).json().reading
   const fieldOf = (about: string) =>
@@ -12,7 +15,7 @@ export async function answerAt(client: Client, address: string | null, answers: 
   return client.post(action, {version: String(form.version), ...Object.fromEntries(fields)})
 }
 
-/** Sends a file as a program does, which is refused where a person is asked. */
+/** Uploads a file as an API client, which gets an error where a browser user would get a question. */
 export function sendAsProgram(
   {client, cookie}: {client: Client; cookie: string},
   path: string,

@@ -1,4 +1,4 @@
-// Writes a clean table again in the forms in which offices keep theirs, one at a time or in any mixture.
+// Rewrites a plain table in the spreadsheet layouts that offices use, singly or in any combination.
 import {readFileSync} from 'node:fs'
 import {type CellObject, utils, write} from '@e965/xlsx'
 import {type Cell, isDateCell, type Merge, type Row, type Sheet, textOf} from '#lib/sheets'
@@ -10,7 +10,7 @@ export const formFile = (name: string): Buffer => readFileSync(new URL(`../../fo
 
 export type CleanTable = {headings: string[]; rows: Cell[][]}
 
-/** Of a file with its headings in row 1. */
+/** Reads the headings and rows of a workbook whose headings are in row 1. */
 export async function cleanTable(bytes: Uint8Array): Promise<CleanTable> {
   const [head, ...rows] = (await parseSheets(bytes))[0]!.rows
   const headings = head!.cells.map((cell) => textOf(cell))
@@ -106,7 +106,7 @@ function sheetOf(name: string, head: string[], body: Cell[][], has: (form: Layou
   return {name, rows, merges, from1904: false}
 }
 
-/** As another program writes an `.xlsx`. */
+/** Writes sheets as an `.xlsx` file with a third-party library instead of Mukda's own writer. */
 export function workbookOf(sheets: readonly Sheet[]): Buffer {
   const book = utils.book_new()
   const cellOf = (cell: Cell): CellObject | Cell =>

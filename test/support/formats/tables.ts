@@ -1,6 +1,9 @@
 import {type Reader, tablesOf} from '#core'
 
-/** Kysely's introspection can take MariaDB half a minute when it holds the databases of many tests. */
+/**
+ * Lists all tables with their columns. Avoids Kysely's introspection, which can take half a minute on a MariaDB server
+ * with many test databases.
+ */
 export const tablesIn = async (db: Reader) =>
   (await tablesOf(db)).map((line) => {
     const [name = '', ...columns] = line.split(' ')

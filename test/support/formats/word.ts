@@ -20,11 +20,17 @@ export const documentOf = (file: Uint8Array): Promise<string> => partOf(file, 'w
 
 const convertible = installed('soffice') !== undefined && installed('pdftotext') !== undefined
 
-/** For tests that call `pagesOf`: they run in `npm run test:all`, once, where LibreOffice is installed. */
+/**
+ * Declares a test that calls `renderWordPages`. It runs once in `npm run test:all`, and only if LibreOffice is
+ * installed.
+ */
 export const inLibreOffice = (test: TestFn): TestFn =>
   slow(convertible ? onceOf(test) : (test.serial.skip as unknown as TestFn))
 
-/** The pages of each file as LibreOffice prints them. All files are converted in one call, with a separate profile. */
+/**
+ * Returns the text of each page of each Word file, as LibreOffice lays it out. All files are converted in one call,
+ * with a separate profile.
+ */
 export function pagesOf(files: readonly Uint8Array[]): string[][] {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-word-'))
   try {

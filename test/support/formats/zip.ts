@@ -1,7 +1,7 @@
 import {buffer} from 'node:stream/consumers'
 import {ZipFile} from 'yazl'
 
-/** A zip file of these parts, by their names. */
+/** Builds a zip file from contents keyed by file name. */
 export function zipOf(parts: Readonly<Record<string, string | Buffer>>): Promise<Buffer> {
   const zip = new ZipFile()
   for (const [name, part] of Object.entries(parts))

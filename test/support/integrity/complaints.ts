@@ -16,20 +16,25 @@ const visitIn = (answer: Answer) =>
     .find((cookie) => cookie.startsWith('mukda_visit='))
     ?.split(';')[0]
 
-/** The office of `docketOffice` with its public page open, at ten in the morning of a Friday. */
+/**
+ * Sets up the office of `docketOffice` with its public complaint portal open, and a stopped clock that `pass` advances.
+ */
 export async function openOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, bySystem, nobody} = office
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
   await bySystem((tx) => changeSetting(tx, 'report.open', change))
-  // sessions were opened by the real clock, and must not run out
+  // Start from the real time, because the sessions were opened by the real clock and must not expire.
   let now = Date.now()
   deps.clock.now = () => new Date(now).toISOString()
   const pass = (seconds: number) => {
     now += seconds * 1000
   }
 
-  /** Sends a letter through the public page. `visitor` holds its code, beside whatever `by` holds. */
+  /**
+   * Submits a complaint through the public portal. The returned `visitor` client has the tracking cookie in addition to
+   * the cookie of `by`.
+   */
   async function report(fields: Record<string, string | string[]> = {}, by: Client = nobody) {
     const answer = await by.postJson('/report', {...letter, ...fields})
     t.is(answer.status, 200, answer.text)
@@ -52,7 +57,7 @@ export async function openOffice(t: ExecutionContext) {
   return {...office, pass, report}
 }
 
-/** All that the database holds, as text. */
+/** Returns all rows of all tables except file contents, as a JSON string. */
 export async function everythingIn({db}: Deps): Promise<string> {
   const rows = []
   for (const {name} of await tablesIn(db))

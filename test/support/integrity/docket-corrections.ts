@@ -5,7 +5,7 @@ type Shown = {name: string; value?: string; options?: {value: string; selected: 
 
 export const reason = 'พิมพ์ผิด'
 
-/** What a form holds when it is opened, with a reason. */
+/** Returns a form's prefilled values and version, together with a correction reason. */
 export async function prefilled(who: Client, path: string): Promise<Fields> {
   const {list, version} = (await who.getJson(path)).json().form
   const fields = (list as Shown[]).map(({name, value = '', options}) => {
@@ -18,7 +18,10 @@ export async function prefilled(who: Client, path: string): Promise<Fields> {
 export const correct = async (who: Client, path: string, changes: Fields = {}): Promise<Answer> =>
   who.postJson(path, {...(await prefilled(who, path)), ...changes})
 
-/** Sends a form as a browser does. @returns what it is asked, and `confirm`, which sends it again */
+/**
+ * Submits a correction form as a browser does.
+ * @returns The HTML with the confirmation questions, and `confirm`, which resubmits the form as confirmed.
+ */
 export async function tryOut(who: Client, path: string, changes: Fields = {}) {
   const fields = {...(await prefilled(who, path)), ...changes}
   const send = ({text}: Answer) =>

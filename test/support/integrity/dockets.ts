@@ -20,10 +20,10 @@ type Fields = Record<string, string | string[]>
 /** An official with an account. */
 export type Colleague = Client & {name: string; officialId: string; accountId: string}
 
-/** The fields at which a form that was sent as JSON was refused. */
+/** Returns the names of the invalid fields in a JSON error response. */
 export const refusedAt = (answer: Answer): string[] => Object.keys(answer.json().error?.fields ?? {})
 
-/** A province with those who keep and sign dockets, and an official of the treasury to accuse. */
+/** Sets up a province with the users who manage and sign dockets, and a treasury official as the accused. */
 export async function docketOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
@@ -45,7 +45,7 @@ export async function docketOffice(t: ExecutionContext) {
   const governor = await colleague('เกรียง เมืองมั่น', ['governor'])
   const accused = await colleague('จำเลย สมมุติ')
 
-  /** Begins a docket without its form, in the charge of the officer. */
+  /** Creates a docket without its form, and assigns the HR officer as its case officer. */
   async function docket(entry: Partial<Entry> = {}, against: Pick<Colleague, 'officialId'>[] = [accused]) {
     const ids = against.map(({officialId}) => officialId)
     const {docket, accused: rows} = await bySystem(async (tx) => {
@@ -62,7 +62,7 @@ export async function docketOffice(t: ExecutionContext) {
     const accusedIds = ids.map((of) => rows.find((row) => row.officialId === of)?.id ?? '')
     const page = async (who: Client = head) => (await who.getJson(path)).json()
 
-    /** Writes a step as done, without its form and without what follows from it. */
+    /** Stores a completed step directly, without its form or its side effects. */
     const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
       bySystem(async (tx) => (await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
     const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
@@ -72,7 +72,10 @@ export async function docketOffice(t: ExecutionContext) {
     const send = (kind: StepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
       who.postJson(newStepPath(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
 
-    /** Signs the paper that waits in the docket. @returns the answer to the last signature */
+    /**
+     * Signs the docket's pending approval request as each user in `by`.
+     * @returns The response to the last signature.
+     */
     async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<Answer> {
       const {decisionId} = await deps.db
         .selectFrom('docketStep')

@@ -27,7 +27,7 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
   const secretary = await colleague(names.secretary)
   const order = {words: 'รับประโยชน์จากการเบิกจ่าย', chair: chair.name, members: lawyer.name, secretary: secretary.name}
 
-  /** Lets the days pass. */
+  /** Sets the current date. */
   function turnTo(day: string): void {
     deps.clock.today = () => day
   }
@@ -38,7 +38,7 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
     return deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   }
 
-  /** A case against these, with grounds found unless they are null. */
+  /** Creates a screened case with a decision on `grounds` for each accused, unless `grounds` is null. */
   async function caseOf(grounds: 'minor' | 'serious' | null = 'serious', ...args: Parameters<typeof office.docket>) {
     const docket = await office.docket(...args)
     const {id, accusedIds, put, take, page} = docket
@@ -65,7 +65,7 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
       for (const who of accusedIds) await take('order-served', {way: 'hand'}, officer, who)
     }
 
-    /** From the first meeting to that for the opinion. */
+    /** Runs the inquiry from the committee's first meeting to the meeting at which it forms its opinion. */
     async function inquire(): Promise<void> {
       for (const purpose of ['first', 'charge']) await take('meeting', await meeting(purpose))
       for (const who of accusedIds) {
@@ -80,7 +80,7 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
     const next = async (who: Client = officer) => kindsIn((await page(who)).next).filter((kind) => kind !== 'told')
     const possible = async () => kindsIn((await page(officer)).otherWays)
     const latest = async (kind: StepName) => (await page()).steps.find((step: {kind: string}) => step.kind === kind)
-    /** The words of the latest paper of a kind. */
+    /** Returns the HTML of the document for the latest step of this type. */
     const paper = async (kind: StepName) => (await officer.get((await latest(kind)).paper)).text
     const opens = (...people: Client[]) =>
       Promise.all(people.map(async (who) => (await who.get(docket.address)).status === 200))

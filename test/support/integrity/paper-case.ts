@@ -14,7 +14,7 @@ import {prefilled} from './docket-corrections.ts'
 import {charge, inquiryOffice, report} from './inquiries.ts'
 import {storyAnswers} from './step-stories.ts'
 
-/** A kind of step with its answers, in which `*` chooses every option and `?` the first. */
+/** A step type with its form values. The value `*` selects every option, and `?` the first option. */
 export type CaseStep = [StepName, Record<string, string>?]
 
 export const committee = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
@@ -49,7 +49,10 @@ export const dismissal: CaseStep[] = [
 ]
 export const reprimanded: CaseStep[] = [...minorGrounds, confession, ['penalty-ordered', reprimand]]
 
-/** The complaint was received on 1 October 2026. Steps are dated 2 November 2026, unless a date is given. */
+/**
+ * Creates a case that was received on 1 October 2026, and records `steps` from paper. Steps are dated 2 November 2026,
+ * unless a date is given.
+ */
 export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: Partial<Entry> = {}) {
   const office = await inquiryOffice(t)
   const docket = await office.docket(entry)
@@ -67,7 +70,7 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
     return /href="([^"]*[?&]paper=1)"/.exec(main)?.[1] ?? href
   }
 
-  /** With `href`, the step is sent as a browser would send it, beginning at that page. */
+  /** Submits one step. If `href` is given, starts at that page and submits as a browser would. */
   async function submit([kind, answers = {}]: CaseStep, onDay: Day = '2026-11-02', href?: string) {
     const path = href ? await followPaperLink(href) : `${newStepPath(docket.id, kind)}?paper=1`
     const form = await owner.getJson(path)
@@ -84,7 +87,7 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
   async function record(some: CaseStep[], onDay?: Day, firstHref?: string): Promise<void> {
     for (const [index, step] of some.entries()) {
       const answer = await submit(step, onDay, index === 0 ? firstHref : undefined)
-      // A second person compares the paper only if the case concerns a colleague or an overseer.
+      // A second person must verify the document only if the case concerns a colleague or an oversight officer.
       if (awaitsComparison(answer)) await compared(office.governor, answer)
       const {status, text} = answer
       t.is(

@@ -32,7 +32,7 @@ export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}
   return {committeeId, meetingId, name, secretary, member: nobody.as(seat.cookie)}
 }
 
-/** Has somebody's form scored by his head and accepted by the governor. */
+/** Has an official's appraisal scored by the unit's head and accepted by the governor. Returns the appraisal's path. */
 export async function scored(
   t: ExecutionContext,
   {deps, head, governor}: AppraisalOffice,

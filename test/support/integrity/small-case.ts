@@ -5,7 +5,9 @@ import type {FourAccounts} from '../services/four-accounts.ts'
 const today = '25/1/2570'
 export const dismissed = {end: 'closed', words: 'ไม่มีข้อกล่าวหา'}
 
-/** HR enters the complaint. The chief auditor keeps one that is against HR, and HR keeps every other. */
+/**
+ * Enters a complaint as HR. The chief auditor manages the case if it is against the head of HR, and otherwise HR does.
+ */
 export async function smallCase(office: FourAccounts, against: {name: string}, typed: Record<string, string> = {}) {
   const {deps, hr, auditor, governor} = office
   await hr.client.post('/integrity/complaints/new', {

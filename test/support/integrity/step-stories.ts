@@ -1,10 +1,10 @@
-// Courses of a case that together take every kind of step.
+// Scenarios of disciplinary cases that together cover every step type.
 import type {StepName} from '#modules/integrity/docket/details.ts'
 import type {Client} from '../app.ts'
 import {act, cut, reduction, ruling, suspension} from '../services/decided.ts'
 import {charge, report} from './inquiries.ts'
 
-/** `*` chooses every option, and `?` the first. */
+/** A sequence of steps with their form values. The value `*` selects every option, and `?` the first option. */
 type Story = [StepName, Record<string, string>?][]
 
 const takenUp: Story = [['screened', {marks: '*', end: 'ours'}]]

@@ -29,7 +29,10 @@ export const fieldwork = {
   startedOn: '9/11/2569',
 }
 
-/** Six forms of the chief auditor: an approved plan, an audit under way and 20 earlier findings. `agency` is a name. */
+/**
+ * Enters an audit unit's existing work through six forms, as the chief auditor: an approved plan, an audit under way
+ * and 20 earlier findings. `agency` is an agency's name.
+ */
 export async function auditMovesIn(chief: Client, agency: string) {
   async function accepted(sending: ReturnType<Client['post']>) {
     const {status, location, text} = await sending

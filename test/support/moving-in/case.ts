@@ -1,16 +1,19 @@
 import type {Client} from '../app.ts'
 import {samples} from '../services/files.ts'
 
-/** Civil servants of the register. The accused holds a provincial post; the chair one of the same type, and no lower. */
+/**
+ * The names of civil servants in the register. The accused holds a provincial position. The chair's position has the
+ * same type and at least the same level.
+ */
 type People = Record<'accused' | 'chair' | 'member' | 'secretary', string>
 
 export const scan = {field: 'scans', name: 'เอกสารที่ลงนาม.pdf', bytes: samples.pdf}
 export const signer = 'นายวิชัย ปกครองดี'
 
 /**
- * The head of HR enters an inquiry that was ordered in September, in four forms, and mistypes the order's day.
- * A fifth states the accused's post, if the register of posts does not say that it is a provincial one.
- * @returns the status of each form, and `mend`, the one form that puts the day right
+ * Enters an inquiry that was ordered in September through four forms, as the head of HR, with a mistyped order date. A
+ * fifth form states the accused's position if the register does not show it as provincial.
+ * @returns The HTTP status of each form, and `mend`, which corrects the date with one form.
  */
 export async function caseUnderWay(hr: Client, {accused, chair, member, secretary}: People) {
   const entered = await hr.post('/integrity/complaints/new', {

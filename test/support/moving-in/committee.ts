@@ -14,7 +14,10 @@ export const membersTable = `ชื่อ-สกุล,ตำแหน่งใ�
 หัวหน้าสำนักงานจังหวัด,เลขานุการ,,
 `
 
-/** On 25 January 2570 the secretary enters a committee, its last meeting and the next in five forms; a sixth mends a slip. */
+/**
+ * Enters an existing committee with its last and next meeting through five forms, as the secretary on 25 January 2570.
+ * A sixth form corrects a typing error.
+ */
 export async function committeeMovesIn(t: ExecutionContext, secretary: Client, unitId: string) {
   async function upload(path: string, fields: Record<string, string>, file: Parameters<Client['upload']>[2]) {
     const answer = await secretary.upload(path, fields, file)

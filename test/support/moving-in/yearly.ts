@@ -9,8 +9,8 @@ export const indicators = [
 ].join('\n')
 
 /**
- * The head of HR enters an agency's agreement that was signed in October, in five forms, and mistypes its day.
- * @returns the status of each form, and `mend`, the one form that puts the day right
+ * Enters an agency's agreement that was signed in October through five forms, as the head of HR, with a mistyped date.
+ * @returns The HTTP status of each form, and `mend`, which corrects the date with one form.
  */
 export async function signedAgreement(hr: Client, unitId: string) {
   const drafted = await hr.post('/agreements', {kind: 'governor.agency', fiscalYear: '2570', unitId})

@@ -8,7 +8,10 @@ const recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'à¸œà¸
 
 type Db = Pick<Deps, 'db'>
 
-/** By default a signed agreement of the province for fiscal year 2570. @returns its id */
+/**
+ * Inserts an agreement, by default the province's signed agreement for fiscal year 2570.
+ * @returns The agreement's id.
+ */
 export async function agreementRow({db}: Db, unitId: string, more: Partial<AgreementTable> = {}): Promise<string> {
   const row: AgreementTable = {
     id: newId(),
@@ -37,7 +40,10 @@ export async function agreementRow({db}: Db, unitId: string, more: Partial<Agree
   return row.id
 }
 
-/** By default a rising indicator with targets from 60 to 100. @returns its id */
+/**
+ * Inserts an indicator, by default with targets rising from 60 to 100.
+ * @returns The indicator's id.
+ */
 export async function indicatorRow(
   {db}: Db,
   agreementId: string,
@@ -67,7 +73,9 @@ export async function indicatorRow(
   return row.id
 }
 
-/** A result of an indicator in a report that was sent; `value` and `score` in the units in which they are stored. */
+/**
+ * Inserts an indicator's result and a submitted report for its period. `value` and `score` are in their stored units.
+ */
 export async function resultRow(
   {db}: Db,
   of: Pick<IndicatorResultTable, 'indicatorId' | 'agreementId' | 'period' | 'value' | 'score'>,

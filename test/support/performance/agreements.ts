@@ -34,7 +34,10 @@ export const indicators: Record<string, string>[] = [
   {name: 'ส่งรายงานบัญชีทันกำหนดทุกเดือน', weight: '24.5', measure: 'ทำได้', direction: 'yes-no'},
 ]
 
-/** Sends a form that must be accepted. @returns where it led */
+/**
+ * Posts a form and asserts that it is accepted.
+ * @returns The redirect path.
+ */
 export async function sent(
   t: ExecutionContext,
   client: Client,
@@ -71,14 +74,17 @@ export async function agreementOffice(t: ExecutionContext, options: {today?: str
     const fields = {kind: 'governor.agency', fiscalYear: '2570', unitId, ...input}
     return sent(t, hr.client, '/agreements', fields)
   }
-  /** The same with its indicators, signed by both sides. */
+  /** Creates the treasury's agreement with its indicators, signed by both parties. */
   const signed = async () => {
     const path = await drafted()
     for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
     await proposed(path)
     return path
   }
-  /** Proposes an agreement as HR, and signs it as the treasury's head and as the governor. @returns its paper */
+  /**
+   * Submits an agreement as HR, and signs it as the treasury's head and as the governor.
+   * @returns The approval request's path.
+   */
   const proposed = async (path: string) => {
     const {version} = await pageVersion(path)
     const paper = await sent(t, hr.client, `${path}/proposal`, {version: String(version)})

@@ -55,7 +55,10 @@ export async function doJobs(t: ExecutionContext, deps: Deps): Promise<void> {
   t.deepEqual(failed, [])
 }
 
-/** The first round of officials in 2570, announced, with its forms. @returns its address */
+/**
+ * Announces the officials' first appraisal round of 2570 and creates its forms.
+ * @returns The round's path.
+ */
 export async function openRound(t: ExecutionContext, {deps, hr, governor, id}: AppraisalOffice): Promise<string> {
   await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const {items} = (await hr.getJson('/appraisal?year=2570')).json()
@@ -78,7 +81,7 @@ export async function openRound(t: ExecutionContext, {deps, hr, governor, id}: A
   return href
 }
 
-/** The form of an official in the current round. */
+/** Loads an official's appraisal and its segments, with their paths. */
 export async function formOf(deps: Deps, officialId: string) {
   const form = await deps.db
     .selectFrom('appraisal')
@@ -98,7 +101,7 @@ export async function formOf(deps: Deps, officialId: string) {
 const versionOf = async (client: Client, path: string): Promise<string> =>
   String((await client.getJson(path)).json().form.version)
 
-/** Sends a form about a share, with the share's current version. */
+/** Submits a form with its current version, and asserts that it is accepted. */
 export const sendNow = async (t: ExecutionContext, client: Client, path: string, fields: Record<string, string>) =>
   send(t, client, path, {...fields, version: await versionOf(client, path)})
 
@@ -110,7 +113,9 @@ export const indicators = {
   weight1: '40',
 }
 
-/** The fields of a form in which the assessor, or the official himself, gives the same level everywhere. */
+/**
+ * Builds the fields of an appraisal or self-assessment form that gives the same level for every result and competency.
+ */
 export function levels(level: string, count = {results: 2, competencies: 8}): Record<string, string> {
   const fields: Record<string, string> = {finished: 'yes'}
   for (let at = 1; at <= count.results; at += 1) fields[`result${at}`] = level

@@ -6,13 +6,13 @@ import {appraisalOffice, provinceName} from './appraisals.ts'
 
 const scan = {field: 'scans', name: 'ฉบับลงนาม.pdf', bytes: samples.pdf}
 
-/** Sends a form with the version that it shows now, and with a scan. */
+/** Fetches a form's current version, and submits `fields` with that version and a scan. */
 export async function sendWithScan(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return client.upload(path, {version, ...fields}, files)
 }
 
-/** The last thing that a record's page shows as recorded from paper. */
+/** Returns the last action that a record's page lists as recorded from paper. */
 export async function markOf(client: Client, path: string) {
   const {panels} = (await client.getJson(path)).json()
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts.at(-1)
@@ -20,7 +20,7 @@ export async function markOf(client: Client, path: string) {
 
 export const announced = {doneOn: '25/9/2569', paperNumber: '12/2569', signer: 'นายลงนาม ด้วยปากกา'}
 
-/** The first round of officials in 2570, typed when it is over. */
+/** Sets up the officials' first appraisal round of 2570, to be entered from paper after it has ended. */
 export async function paperRound(t: ExecutionContext, today = '2027-05-20') {
   const office = await appraisalOffice(t, {today})
   const {hr, deps, id} = office

@@ -11,7 +11,10 @@ export const cases = {
 
 export const formula = {numeratorName: 'เงินที่เบิกจ่าย', denominatorName: 'เงินที่ได้รับ', multiplier: '100'}
 
-/** Sends a grid as a browser does, with these cells changed: `value1` is the value in the first row. */
+/**
+ * Submits a report's results grid as a browser does, with `cells` changed. For example, `value1` is the value in the
+ * first row.
+ */
 export async function postGrid({client}: Staff, report: string, cells: Record<string, string>, more = {}) {
   const {form, rows} = await pageOf({client}, `${report}/results`)
   const shown = form.list.map(({name, value}: {name: string; value: string}) => [name, value])
@@ -30,11 +33,14 @@ export async function postGrid({client}: Staff, report: string, cells: Record<st
   return {...answer, again: () => client.post(`${report}/results`, {...fields, confirmed})}
 }
 
-/** April of fiscal year 2570, when the first half-year is over. */
+/** Sets up the office of `agreementOffice` in April of fiscal year 2570, after the first half-year. */
 export async function resultsOffice(t: ExecutionContext) {
   const office = await agreementOffice(t, {today: '2027-04-05'})
   const {hr, deps} = office
-  /** A draft with a percentage that has a formula, cases whose targets go by months, and a yes or no. */
+  /**
+   * Drafts an agreement with three indicators: a percentage with a formula, a case count with prorated targets, and a
+   * yes/no indicator.
+   */
   async function measured(input: Record<string, string> = {}) {
     const path = await office.drafted(input)
     for (const each of [indicators[0], cases, indicators[2]]) await sent(t, hr.client, `${path}/indicators`, each)
@@ -43,7 +49,10 @@ export async function resultsOffice(t: ExecutionContext) {
     await sent(t, hr.client, second.measure, {prorated: 'yes', version: '1'})
     return path
   }
-  /** @returns the path of its report on six months */
+  /**
+   * Records an agreement as signed on paper.
+   * @returns The path of its six-month report.
+   */
   async function signedOnPaper(path: string) {
     t.is(
       (await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'})).status,
@@ -70,7 +79,7 @@ export async function resultsOffice(t: ExecutionContext) {
 }
 
 export const dashboard = '/agreements/dashboard'
-// every page also holds a hidden notice that it ‘may be’ outdated
+/** Matches the notice that data is outdated, but not the hidden ‘may be outdated’ notice that every page contains. */
 export const outdated = /(?<!อาจ)ไม่เป็นปัจจุบัน/
 
 export const html = async ({client}: Staff, path: string) => (await client.get(path)).text

@@ -17,7 +17,10 @@ const followJobs = [
 
 export const holder = (officialId: string, name = 'นายผู้รับ มอบงาน'): Holder => ({officialId, accountId: null, name})
 
-/** Lets officials leave and move by HR's form, and reads and passes what rests with them. */
+/**
+ * Returns functions that record an official's departure or move through HR's form, and that list and hand over the
+ * official's responsibilities.
+ */
 export async function departures(t: ExecutionContext, {deps}: {deps: Deps}, nobody: Client) {
   const province = await deps.db
     .selectFrom('unit')

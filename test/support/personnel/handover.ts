@@ -11,8 +11,9 @@ import {asShown, type Fields, officialIn} from './official-form.ts'
 type ShownRow = {key: string; label: string | null; href: string | null; section: string; problem: string | null}
 
 /**
- * An official of the treasury who holds one thing of each of these made-up kinds, which only the chief auditor may read
- * and pass, and only within the treasury. Their holders stand in `submission`, so that they are rolled back like records.
+ * Sets up a treasury official with one responsibility of each fake type in `traits`. Only the chief auditor may read
+ * and reassign them, and only within the treasury. Their holders are stored in the `submission` table, so that changes
+ * roll back like real records.
  */
 export async function handoverOffice(t: ExecutionContext, traits: Record<string, object> = {task: {}}) {
   const desk = await hrDesk(t)
@@ -106,7 +107,7 @@ export async function handoverOffice(t: ExecutionContext, traits: Record<string,
       (await deps.db.selectFrom('submission').select('location').where('location', 'like', `% ${id}`).execute())
         .map(({location}) => String(location).split(' ')[0])
         .sort(),
-    /** The step that his Today shows. */
+    /** Returns the handover step that the user's Today page shows. */
     async step(client: Client) {
       const {text} = await client.get('/')
       return ['arrange', 'confirm', 'failed', 'waiting', 'undone'].find((step) =>

@@ -18,7 +18,9 @@ export const recordedPaper = {
   signedByPost: 'อธิบดีกรมบัญชีกลาง',
 }
 
-/** HR of a province with one official of the treasury, who records orders through the pages. */
+/**
+ * Sets up a province with a head of HR and one treasury official, and functions that record orders through the pages.
+ */
 export async function hrDesk(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
@@ -31,7 +33,7 @@ export async function hrDesk(t: ExecutionContext) {
   const official = await officialIn(deps, 1, treasury)
   const page = async (path: string) => (await hr.getJson(path)).json()
   const record = (more: Fields = {}) => hr.post('/personnel/orders/recorded', {...recordedPaper, ...more})
-  /** Sends a form as it is shown, with some fields typed over. */
+  /** Opens a form and submits its prefilled values, overridden by `typed`. */
   async function send(path: string, typed: Fields) {
     const {action, form} = await page(path)
     return hr.post(action, {...asShown(form), ...typed})

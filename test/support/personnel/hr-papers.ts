@@ -11,13 +11,16 @@ import {asShown} from './official-form.ts'
 
 type Fields = Record<string, string>
 
-/** What a refused form says at one field. */
+/** Extracts one field's error message from the HTML of a rejected form. */
 export const errorAt = ({text}: Answer, field: string): string =>
   new RegExp(`id="[^"]*\\b${field}-error">.*?<span>(.*?)</span>`, 's').exec(text)?.[1] ?? ''
 
 export const ofProvince = {issuer: 'จังหวัดมุกดาหาร', signedByPost: 'ผู้ว่าราชการจังหวัด'}
 
-/** The papers that HR types in the office of four accounts. `untied`: by an account that only bears her name. */
+/**
+ * Sets up the four-account office with functions for HR to record documents from paper. With `untied`, they use an
+ * account that has the HR head's name but is not linked to a personnel file.
+ */
 export async function hrPapers(t: ExecutionContext, {untied = false} = {}) {
   const office = await fourAccounts(t)
   const {deps, hr, nobody, provinceId, treasury, clerk, governor} = office
@@ -26,7 +29,7 @@ export async function hrPapers(t: ExecutionContext, {untied = false} = {}) {
     : hr.client
   const page = async (path: string) => (await client.getJson(path)).json()
   const post = async (path: string, fields: Fields) => (await sent(t, client, path, fields)).replace(/[?#].*/, '')
-  /** Sends a form as it is shown, with a scan and some fields typed over, and answers what it asks back. */
+  /** Submits a form with its prefilled values, `typed` and a scan, and confirms any warning. */
   async function send(path: string, typed: Fields = {}, files?: Parameters<typeof sendWithScan>[3]) {
     const fields = {...(asShown((await page(path)).form) as Fields), ...typed}
     const answer = await sendWithScan(client, path, fields, files)
@@ -45,14 +48,17 @@ export async function hrPapers(t: ExecutionContext, {untied = false} = {}) {
     for (const each of indicators) await post(`${path}/indicators`, each)
     return path
   }
-  /** The second round of 2569, which is over. */
+  /** Creates the appraisal rounds of 2569, and returns the path of the second round, which has ended. */
   async function round(): Promise<string> {
     await post('/appraisal/rounds', {fiscalYear: '2569', unitId: provinceId})
     return (await page('/appraisal?year=2569')).items[1].href
   }
   const announce = (path: string, more: Fields = {}) =>
     send(`${path}/from-paper`, {doneOn: '25/3/2569', paperNumber: '12/2569', ...more})
-  /** @returns the form that takes them */
+  /**
+   * Uploads appraisal scores for these people.
+   * @returns The path of the form that confirms the import.
+   */
   async function scores(...people: {name: string}[]) {
     const path = await round()
     await announce(path)

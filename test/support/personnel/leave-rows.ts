@@ -3,7 +3,7 @@ import type {LeaveKind} from '#modules/personnel/leave/leave.ts'
 import type {LeaveTable, LeaveTotalTable} from '#modules/personnel/leave/tables.ts'
 import {calendarOf} from '#thai'
 
-/** Every day from Monday to Friday is a working day. 1 March 2027 is a Monday. */
+/** A calendar without holidays, in which every Monday to Friday is a working day. 1 March 2027 is a Monday. */
 export const calendar = calendarOf([], [2025, 2026, 2027])
 
 export const leave = (kind: LeaveKind, fromDay: string, toDay: string, more: Partial<LeaveTable> = {}) =>

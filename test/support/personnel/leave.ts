@@ -9,7 +9,7 @@ import {person} from '../people.ts'
 import {officialIn} from './officials.ts'
 import {seededUnits} from './units.ts'
 
-/** Stores leave as it is, by default approved. */
+/** Inserts a leave record without validation, by default approved, and returns its id. */
 export async function leaveIn(
   deps: Deps,
   officialId: string,

@@ -6,7 +6,10 @@ import {recordedPaper} from './hr-desk.ts'
 
 type Person = {caller: Caller}
 
-/** Records another authority's order of one line, and puts it in force. @returns its address */
+/**
+ * Records another authority's order with one entry, and puts it into force.
+ * @returns The order's path.
+ */
 export async function ordered(
   t: ExecutionContext,
   deps: Deps,
@@ -30,7 +33,7 @@ export const retires = (deps: Deps, {caller}: Person, retiresOn: string) =>
 
 const holderOf = ({officialId, accountId, name}: Actor) => ({officialId: officialId ?? '', accountId, name})
 
-/** What rests with somebody in one module from a day on. */
+/** Returns functions that list and hand over a person's responsibilities in one module from a date on. */
 export async function restingWith(deps: Deps, module: string, who: Person, day = deps.clock.today()) {
   const kinds = await deps.modules.find(({name}) => name === module)!.responsibilities!()
   const from = holderOf(who.caller.actor)

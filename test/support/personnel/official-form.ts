@@ -52,7 +52,7 @@ type FieldModel = {
   options: {value: string; selected: boolean}[]
 }
 
-/** What a page's form would send if nothing were changed in it. */
+/** Returns the values that a form submits if nothing is changed. */
 export function asShown(form: {list: FieldModel[]; version: number | null}): Fields {
   const fields: Fields = form.version === null ? {} : {version: String(form.version)}
   for (const {name, kind, value, checked, options} of form.list) {
@@ -67,12 +67,12 @@ export function asShown(form: {list: FieldModel[]; version: number | null}): Fie
   return fields
 }
 
-/** The correction form of an official as it is shown. */
+/** Returns the prefilled values of an official's correction form. */
 export async function correctionForm(client: Client, id: string): Promise<Fields> {
   return asShown((await client.getJson(`/personnel/officials/${id}/correction`)).json().form)
 }
 
-/** Sends a correction: the form as it is shown, with some fields typed over. */
+/** Submits an official's correction form with its prefilled values, overridden by `typed`. */
 export async function correct(client: Client, id: string, typed: Fields): Promise<Answer> {
   const shown = await correctionForm(client, id)
   const why = {reason: 'คำสั่งจังหวัดที่ 1/2570', orderNumber: '1/2570'}

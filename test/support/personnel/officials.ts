@@ -8,7 +8,10 @@ import {idOf} from './personnel-file.ts'
 
 let last = 500_000
 
-/** Adds an invented official of a unit to the register; `more` replaces single values. @returns his id */
+/**
+ * Inserts a fictitious official of a unit into the register. `more` overrides single values.
+ * @returns The official's id.
+ */
 export async function officialIn(deps: Deps, unitId: string, more: Partial<OfficialRead> = {}): Promise<string> {
   last += 1
   const official: OfficialRead = {

@@ -1,7 +1,7 @@
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
 
-/** An empty line; `more` says what it does. */
+/** Builds an order entry for an official, with only the changes given in `more`. */
 export const lineOf = (officialId: string, more: Partial<NewLine> = {}): NewLine => ({...openLine(officialId), ...more})
 
 const numbers = (function* () {

@@ -18,7 +18,7 @@ const nameOf = (number: number): string =>
 
 export const office = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
-/** A complete row; `more` replaces single values. */
+/** Builds a complete row of a personnel workbook. `more` overrides single values. */
 export const person = (number: number, more: Person = {}): Person => ({
   nationalId: idOf(number),
   title: 'นาย',

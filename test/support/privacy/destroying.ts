@@ -8,7 +8,9 @@ import {disposalsIn} from './disposals.ts'
 
 type People = Record<'head' | 'chief' | 'governor', Client>
 
-/** The head of HR with her disposal lists, on a day that can be moved. */
+/**
+ * Returns functions with which the head of HR creates and carries out disposal lists. `on` changes the current date.
+ */
 export function destroying(t: ExecutionContext, deps: Deps, {head, ...signers}: People) {
   const {offered, listed, hold} = disposalsIn(t, deps, signers)
   return {
@@ -16,7 +18,10 @@ export function destroying(t: ExecutionContext, deps: Deps, {head, ...signers}: 
     on: (day: string) => Object.assign(deps.clock, {today: () => day}),
     offered: (kind: string) => offered(head, kind),
     listed: (kind: string) => listed(head, kind),
-    /** Destroys all that has run out, and lets the rules look again. @returns the addresses on the list */
+    /**
+     * Destroys all records of a type whose retention period has expired, and reruns the compliance check.
+     * @returns The paths of the records on the disposal list.
+     */
     async destroyed(kind: string): Promise<string[]> {
       const list = await listed(head, kind)
       await list.approve()

@@ -5,7 +5,7 @@ import type {Client} from '../app.ts'
 
 export const at = '/duties/privacy'
 
-/** The steps of a disposal list, as its people take them. */
+/** Returns functions that create, approve and carry out disposal lists and place legal holds, through the pages. */
 export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: Record<'chief' | 'governor', Client>) {
   async function offered(who: Client, kind = 'matter'): Promise<string[]> {
     const page = await who.get(`${at}/retention/${kind}/list`)
@@ -35,7 +35,8 @@ export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: 
       order,
       fates,
       async approve() {
-        // In the years when the example's records run out, its Chief has retired, so the request skips that opinion.
+        // By the time the example's records expire, the Chief of the Provincial Office has retired, so the request
+        // skips that opinion.
         const {office} = await deps.db
           .selectFrom('decisionStep')
           .innerJoin('decision', 'decision.id', 'decisionId')

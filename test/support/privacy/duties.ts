@@ -1,4 +1,5 @@
-// Requests and data breaches that owe a duty. Each result can be passed to the scenarios in test/duties.
+// Fixtures for data subject requests and data breaches that have a pending duty. Each return value can be passed to the
+// scenarios in test/duties.
 import type {ExecutionContext} from 'ava'
 import {breachesAt, pathOf, privacyOffice, requestsAt} from './privacy.ts'
 
@@ -13,7 +14,7 @@ export async function dataRequest(t: ExecutionContext, kind: 'see' | 'erase') {
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '2027-01-13', knownTime: '14.30', kinds: 'confidentiality', risk: 'some'}
 const parts = {nature: 'บัญชีเงินเดือน', persons: '18', contact: '042', effects: 'อาจถูกแอบอ้าง', measures: 'เรียกคืนแล้ว'}
 
-/** A data breach that owes only one step, by 16 January 2027. */
+/** Sets up a data breach for which only the step `owes` is outstanding, due by 16 January 2027. */
 export async function dataBreach(t: ExecutionContext, owes: 'notice' | 'supplement' | 'telling') {
   const {deps, guardian: owner} = await privacyOffice(t)
   const facts = {...known, ...(owes !== 'supplement' && parts), ...(owes === 'telling' && {risk: 'high'})}

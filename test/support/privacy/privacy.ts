@@ -9,7 +9,7 @@ export const breachesAt = '/duties/privacy/breaches'
 export const pathOf = (answer: Answer): string => answer.headers.get('location') ?? ''
 export const sheetOf = ({text}: Answer): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''
 
-/** An office that keeps dockets, with its data protection officer. */
+/** Sets up the office of `docketOffice` with a data protection officer (`guardian`) and an administrator. */
 export async function privacyOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const guardian = await office.colleague('พิทักษ์ ข้อมูล', ['privacy-officer'])

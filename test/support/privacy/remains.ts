@@ -1,4 +1,4 @@
-// What is left in the database, whatever the table.
+// Searches all tables of the database, so that tests can check what data remains after a deletion.
 import {sql} from 'kysely'
 import {type Deps, tablesOf} from '#core'
 
@@ -12,20 +12,23 @@ export async function everyRow({db}: Deps): Promise<Map<string, string[]>> {
   return all
 }
 
-/** The rows in which a text stands, each as a line that begins with its table's name. */
+/** Returns the rows of all tables that contain a text, each as a line that begins with the table's name. */
 export async function rowsWith(deps: Deps, text = ''): Promise<string[]> {
   const lines = [...(await everyRow(deps))].flatMap(([name, rows]) => rows.map((row) => `${name} ${row}`))
   return lines.filter((line) => line.includes(text)).sort()
 }
 
-/** The tables of those lines in which one of the texts stands. */
+/**
+ * Returns the names of the tables whose rows in `lines` contain one of the texts. `lines` comes from
+ * `findRowsContaining`.
+ */
 export const tablesAmong = (lines: string[], texts: string[]): string[] => [
   ...new Set(lines.filter((line) => texts.some((text) => line.includes(text))).map((line) => line.split(' ')[0] ?? '')),
 ]
 
 export const tablesWith = async (deps: Deps, text: string) => tablesAmong(await rowsWith(deps), [text])
 
-/** The columns with such a name, as `table.column`. */
+/** Lists the columns whose name in the form `table.column` matches the pattern. */
 export async function columnsLike({db}: Deps, pattern: RegExp): Promise<string[]> {
   const tables = (await tablesOf(db)).map((line) => line.split(' '))
   return tables
@@ -33,7 +36,7 @@ export async function columnsLike({db}: Deps, pattern: RegExp): Promise<string[]
     .filter((it) => pattern.test(it))
 }
 
-/** The tables that point to any of these, on the embedded database. */
+/** Lists the tables that have a foreign key to any of these tables. Works only on SQLite. */
 export async function pointingTo({db}: Deps, tables: readonly string[]): Promise<string[]> {
   const {rows} = await sql<{name: string}>`select distinct it.name from sqlite_schema as it,
     pragma_foreign_key_list(it.name) as key where key."table" in (${sql.join(tables)}) order by 1`.execute(db)

@@ -4,7 +4,10 @@ import {read, send} from '../audit/audit-plans.ts'
 
 type Line = {code: string; seen: {name: string; value: string}; score: {name: string}; reason: {name: string}}
 
-/** The fields of the table of scores: every practice gets `score` and a reason; `but` gives other scores by code. */
+/**
+ * Builds the fields of an assessment's scoring form. Every practice gets `score` and a reason, and `but` overrides the
+ * score by practice code.
+ */
 export async function scored(
   who: Staff,
   assessment: string,
@@ -22,7 +25,7 @@ export async function scored(
   )
 }
 
-/** Scores everything at once. */
+/** Scores all practices of an assessment in one form. `but` overrides the score by practice code. */
 export const score = async (
   t: ExecutionContext,
   who: Staff,
@@ -31,7 +34,7 @@ export const score = async (
   but: Record<string, string> = {},
 ): Promise<string> => send(t, who, `${assessment}/scores`, await scored(who, assessment, points, but))
 
-/** Sends the form of one practice: as it is shown, with `more` typed over. */
+/** Submits one practice's form with its prefilled values, overridden by `more`. */
 export async function practice(
   t: ExecutionContext,
   who: Staff,

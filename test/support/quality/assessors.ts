@@ -21,7 +21,7 @@ export const assessor = (more: Record<string, string | string[]> = {}) => ({
   ...more,
 })
 
-/** The form by which an assessor is chosen; `more` replaces single values. */
+/** Builds the form fields that appoint an assessor to an assessment. `more` overrides single values. */
 export const selected = (assessorId: string, more: Record<string, string> = {}) => ({
   assessorId,
   role: 'lead',
@@ -71,7 +71,9 @@ export async function assessedUnit(t: ExecutionContext, options: {today?: string
   return {...office, place, engagements, assessment, register, choose, accountNameOf, agencyId, staff}
 }
 
-/** The same with an assessor who has an account, and three engagements drawn for him. */
+/**
+ * Sets up the unit of `assessedUnit` with an appointed assessor who has an account, and a sample of three engagements.
+ */
 export async function invited(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await assessedUnit(t, options)
   const {chief, assessment, staff, register, choose, accountNameOf} = office

@@ -16,7 +16,9 @@ export const external = (more: Record<string, string> = {}) => ({
   ...more,
 })
 
-/** An assessment begun by another province's audit unit, and its assessor, whose account can open only this one. */
+/**
+ * Sets up a started peer assessment by another province, with an assessor whose account can open only this assessment.
+ */
 export async function assessed(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {chief, deps, staff, unit} = office

@@ -5,7 +5,10 @@ import {energy, fitting, model, salaryOffice} from './salary.ts'
 
 type SalaryOffice = Awaited<ReturnType<typeof salaryOffice>>
 
-/** The round of April 2570 with its draft orders. Officials may be late 18 times. `line` is the result of เอก. */
+/**
+ * Sets up the salary round of April 2570 with its draft orders and a limit of 18 late arrivals. `line` is the path of
+ * the result of the official named เอก.
+ */
 export async function draftedRound(t: ExecutionContext) {
   const office = await salaryOffice(t)
   const {hr, save, people} = office

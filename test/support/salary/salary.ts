@@ -12,7 +12,7 @@ export const roundsPath = '/personnel/salary-rounds'
 
 const general = {positionType: 'ทั่วไป', positionTitle: 'เจ้าพนักงานธุรการ'}
 
-/** The five people of the worked budget, whose salaries are 143,340 baht. */
+/** The five officials of the worked budget example, whose salaries total 143,340 baht. */
 const staff = {
   เอก: {score: 95, salary: 2_800_000},
   โท: {score: 85, salary: 2_934_000},
@@ -23,7 +23,7 @@ const staff = {
 
 export const energy = 'สำนักงานพลังงานจังหวัดมุกดาหาร'
 
-/** The percentages that use 4,290 of their 4,300.20 baht. */
+/** The percentages of increase that use 4,290 baht of the five example officials' budget of 4,300.20 baht. */
 export const fitting = {
   'rate-วิชาการ-ดีเด่น': '3.5',
   'rate-วิชาการ-ดีมาก': '3',
@@ -34,11 +34,14 @@ export const fitting = {
 
 export const model = async (client: Client, path: string) => (await client.getJson(path)).json()
 
-/** Sends a form as it is shown, with some fields typed over. */
+/** Opens a form and submits its prefilled values, overridden by `typed`. */
 export const typeOver = async (client: Client, path: string, typed: Fields = {}) =>
   client.post(path, {...asShown((await model(client, path)).form), ...typed})
 
-/** A province on 20 May 2570 whose first appraisal round is announced. The five work at the energy office. */
+/**
+ * Sets up a province on 20 May 2570 whose first appraisal round is announced, with five example officials at the energy
+ * office.
+ */
 export async function salaryOffice(t: ExecutionContext, today?: string) {
   const office = await paperRound(t, today)
   const {deps, hr, governor, id, nobody} = office
@@ -80,7 +83,7 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
     return {round, pool, poolOf, row}
   }
 
-  /** With every fact recorded. `before` may add people and records. */
+  /** Starts a salary round with all required facts recorded. `before` can add people and records first. */
   async function answered(before?: () => Promise<unknown>) {
     await score([
       ...Object.entries(staff).map(([name, {score}]) => `${name} ทดสอบ,${score}`),
@@ -95,7 +98,10 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
     return begun
   }
 
-  /** @returns the addresses of its draft orders */
+  /**
+   * Takes a round through its proposal and screening, and drafts its orders.
+   * @returns The paths of the draft orders.
+   */
   async function settle(round: string): Promise<string[]> {
     await save(`${round}/proposal`)
     await save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})

@@ -1,15 +1,15 @@
-// What all deeds share: a row chosen by a number, and text that fits any field.
+// Shared types and values for the random operations of the engagement sequence tests.
 
 import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
 import type {Scene} from './office.ts'
 
-/** Two random numbers: `pick` chooses the row, `much` the way in which the deed is done. */
+/** Two random numbers: `pick` selects the row, and `much` selects the variant of the operation. */
 export type Choice = {pick: number; much: number}
 export type Deed = (scene: Scene, choice: Choice) => (tx: Tx, deps: Deps) => Promise<unknown>
 
-/** Stands for a missing row, so that deeds on rows that do not exist are tried as well. */
+/** A placeholder for a missing row, so that operations are also tried on rows that do not exist. */
 export const nothing = {id: '01ARZ3NDEKTSV4RRFFQ69G5FAV', version: 1, findingId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'}
 export const one = <T extends object>(rows: readonly T[], pick: number): T =>
   rows[pick % Math.max(rows.length, 1)] ?? (nothing as never)

@@ -1,4 +1,5 @@
-// What people may try on an engagement. Each deed calls the same action as the page, on a row chosen by a number.
+// All operations that random sequences may try on an engagement. Each calls the same action as its page, on a randomly
+// selected row.
 import {type Choice, one} from './deed.ts'
 import {engagementDeeds} from './engagement-deeds.ts'
 import {findingDeeds} from './finding-deeds.ts'
@@ -20,7 +21,7 @@ export const deeds = {
 export type Verb = keyof typeof deeds
 export const verbs = Object.keys(deeds) as Verb[]
 
-/** Notes who wrote each procedure of the programme: whoever added it or changed its text. */
+/** Tracks the authors of each audit procedure: the accounts that added it or changed its text. */
 export function wrote(
   hands: Map<string, Set<string>>,
   {procedures: all}: Scene,

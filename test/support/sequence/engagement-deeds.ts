@@ -1,4 +1,4 @@
-// What people may try on the engagement itself.
+// The operations that random sequences may try on the engagement itself.
 import * as engagements from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import * as steps from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import * as meetings from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
@@ -49,6 +49,6 @@ export const engagementDeeds = {
   cancel:
     ({id, engagement}, {much}) =>
     (tx) =>
-      // rarely, because nothing can follow it
+      // Cancel only rarely, because no operation can follow a cancellation.
       much % 8 === 0 ? steps.cancelEngagement(tx, id, {reason: text, version: engagement.version}) : Promise.resolve(),
 } satisfies Record<string, Deed>

@@ -1,4 +1,4 @@
-// What people may try with the findings of an engagement, from the first draft to verified closure.
+// The operations that random sequences may try on an engagement's findings, from the first draft to verified closure.
 
 import * as responses from '#modules/audit/follow-up/auditee/response.actions.ts'
 import {

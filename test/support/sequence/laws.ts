@@ -1,10 +1,11 @@
-// What must be true of an engagement whatever people did, read by separate SQL and not by the program's own.
+// The invariants of an engagement after any sequence of operations. They are checked with their own SQL, independently
+// of Mukda's queries.
 import {type Kysely, sql} from 'kysely'
 import type {Database} from '#core'
 import {addDays, addMonths} from '#thai'
 import type {Office} from './office.ts'
 
-/** The accounts that wrote each procedure, by its id; see `wrote`. */
+/** The accounts that wrote each audit procedure, by the procedure's id. See `trackProcedureAuthors`. */
 export type Hands = Map<string, Set<string>>
 
 type Signed = {
@@ -16,12 +17,18 @@ type Signed = {
   accountId: string
   officialId: string | null
   signedOn: string
-  /** What was signed: an earlier signature counts again once the programme has its words again. */
+  /**
+   * Identifies the signed content. An earlier signature becomes valid again if the work programme returns to that
+   * content.
+   */
   content: string
   checklist: string | null
 }
 
-/** The laws that are broken, in words. `known` are signatures checked before; new ones are added to it. */
+/**
+ * Returns a description of each violated invariant. `known` has the ids of the signatures already checked, and new ids
+ * are added to it.
+ */
 export async function broken(office: Office, id: string, today: string, hands: Hands, known: Set<string>) {
   const {db} = office.deps
   const {rows: signatures} =
@@ -74,7 +81,10 @@ const preparation = ({id, subjectId, content}: Signed, all: readonly Signed[]): 
     )
     .findLast((each) => each.subjectId === subjectId && each.role === 'preparer' && each.content === content)
 
-/** Reviewing one's own work requires the office's waiting time, the checklist, and that nobody else can review. */
+/**
+ * Validates an auditor's review of their own work. It requires the office's waiting period, the checklist, and that no
+ * one else could review.
+ */
 async function secondLook(
   {deps: {db}, people}: Office,
   id: string,

@@ -1,4 +1,4 @@
-// The people in random sequences of steps, and one engagement with all its rows as a step finds it.
+// The users for random sequences of operations, and the snapshot of an engagement on which each operation works.
 import type {ExecutionContext} from 'ava'
 import {type Deps, type Tx, transact} from '#core'
 import {clockOn, newId, Refusal} from '#lib'
@@ -18,7 +18,10 @@ const cameOn = '2026-07-01'
 export const names = ['chief', 'first', 'served', 'second', 'peer', 'contact', 'head', 'governor'] as const
 export type Who = (typeof names)[number]
 
-/** In the past year one auditor came to the unit from the treasury, and the chief auditor from the land office. */
+/**
+ * Sets up the users of the sequence tests. In the past year, one auditor joined the unit from the treasury, and the
+ * chief auditor from the land office.
+ */
 export async function sequenceOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: firstDay})
   const {id} = await province(deps)
@@ -76,7 +79,10 @@ export async function staffed({deps, people}: Office, absent: readonly Who[]): P
       .execute()
 }
 
-/** Does something as the page would, with the abilities somebody has on that day. @returns false if it was refused */
+/**
+ * Runs an action as a user, with that user's permissions on `day`.
+ * @returns False if the action was refused.
+ */
 export async function attempt(
   {deps, people}: Office,
   who: Who,
@@ -107,7 +113,7 @@ export async function openAt({deps, people, unit}: Office, agencyId: string): Pr
   return transact(deps, caller, (tx) => openSpecial(tx, unit, {...input, specialLetter: null, personDays: 20}))
 }
 
-/** Everything about an engagement on a certain day, whoever may see it. */
+/** Loads all data of an engagement as of a date, without permission checks. */
 export async function sceneOf({deps: {db}, officials, people}: Office, id: string, today: string) {
   const engagement = await engagementById(db, id)
   if (!engagement) throw new Error('it was opened')

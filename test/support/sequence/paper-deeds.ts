@@ -1,4 +1,4 @@
-// What people may try with the working papers of an engagement and their review notes.
+// The operations that random sequences may try on an engagement's working papers and their review notes.
 
 import {newId} from '#lib'
 import {addEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'

@@ -1,4 +1,4 @@
-// What people may try with the programme of an engagement.
+// The operations that random sequences may try on an engagement's work programme.
 import * as procedures from '#modules/audit/fieldwork/programme/procedure.actions.ts'
 import * as programmes from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
 import {checklist, fingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'

@@ -1,4 +1,4 @@
-// What people may try with the reports of an engagement.
+// The operations that random sequences may try on an engagement's reports.
 import * as steps from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {distribute} from '#modules/audit/fieldwork/report/distribution.actions.ts'
 import * as reports from '#modules/audit/fieldwork/report/report.actions.ts'

@@ -1,4 +1,5 @@
-// What sensible people would do next, namely what the engagement's gate says is missing.
+// Chooses the next operation of a random sequence: either one that removes what blocks the engagement's next state, or
+// one that causes rework.
 import {nextState} from '#modules/audit/fieldwork/engagement/engagement.ts'
 import {blocksBefore} from '#modules/audit/fieldwork/engagement/gates.ts'
 import {programmeState} from '#modules/audit/fieldwork/programme/programme-review.ts'
@@ -11,7 +12,7 @@ type Sensible = {who: Who; verb: Verb} & Partial<Choice>
 const auditors = ['chief', 'first', 'first', 'served', 'second', 'chief', 'first'] as const
 const readers = ['chief', 'first', 'second', 'peer', 'served'] as const
 
-/** The step into each state, once nothing is missing for it. */
+/** The operation that moves the engagement into each state, once nothing blocks it. */
 const steps: Partial<Record<string, Sensible>> = {
   notified: {who: 'chief', verb: 'notice'},
   'programme-approved': {who: 'chief', verb: 'programme in effect'},
@@ -35,7 +36,7 @@ export function sensible(scene: Scene, {pick, much}: Choice): Sensible | null {
       scene.papers,
       scene.papers.find((each) => each.state === state),
     )
-  // an audit without findings, or with only one auditor, would test little
+  // Usually add a finding and a second auditor, because an audit without them would test little.
   if (to === 'draft-report' && scene.findings.length === 0 && much % 3 > 0)
     return {who: auditor, verb: 'finding', much: 1}
   if (to === 'notified' && scene.members.length < 2 && much % 3 > 0)
@@ -101,7 +102,7 @@ export function sensible(scene: Scene, {pick, much}: Choice): Sensible | null {
   return missing[block.message.key.replace('engagement.block.', '')]?.() ?? null
 }
 
-/** By the engagement's state, what people may do that makes others start again. */
+/** For each engagement state, the operations that force other people to redo their work. */
 const rework: Partial<Record<string, readonly Verb[]>> = {
   planned: ['slot', 'slot removed', 'assign', 'dismiss', 'declare', 'disclose'],
   notified: [

@@ -1,4 +1,4 @@
-// What people may try with the team of an engagement, its schedule and its impairments.
+// The operations that random sequences may try on an engagement's team, schedule and impairments.
 
 import {discloseImpairment} from '#modules/audit/fieldwork/team/disclosure.actions.ts'
 import * as teams from '#modules/audit/fieldwork/team/team.actions.ts'

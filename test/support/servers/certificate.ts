@@ -1,4 +1,4 @@
-// Node.js makes no certificates and Windows has no openssl, so the few fields of one are written here.
+// Builds minimal X.509 certificates by hand, because Node.js cannot create them and Windows has no openssl.
 import {generateKeyPairSync, sign, X509Certificate} from 'node:crypto'
 import {isIPv4} from 'node:net'
 import {once} from '#lib'
@@ -33,7 +33,10 @@ const subjectAltName = der('oid', [85, 29, 17])
 const isAuthority = der('sequence', der('oid', [85, 29, 19]), der('bytes', der('sequence', der('boolean', [255]))))
 const nameOf = (host: string) => der('sequence', der('set', der('sequence', commonName, der('text', `test ${host}`))))
 
-/** Valid from 2000 to 2049. Without an issuer it is signed by itself, and can sign others. */
+/**
+ * Creates a certificate and key for a host, valid from 2000 to 2049. Without an issuer, the certificate is self-signed
+ * and can sign others.
+ */
 export function certificateFor(host: string, issuer?: {host: string; key: string}) {
   const {publicKey, privateKey} = generateKeyPairSync('ed25519')
   const altName = isIPv4(host) ? der('ip', host.split('.').map(Number)) : der('dns', host)

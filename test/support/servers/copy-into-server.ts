@@ -1,12 +1,15 @@
-// Fills the empty tables of a server from a database file. The rows travel once; later tests get them from a copy that
-// stays on the server.
+// Fills the empty tables on a database server from a SQLite file. The rows are transferred once, and later tests load
+// them from a copy that stays on the server.
 import {hash} from 'node:crypto'
 import {sql} from 'kysely'
 import {type Deps, openDatabase} from '#core'
 
 type Db = Deps['db']
 
-/** @param name the same for files with the same content */
+/**
+ * Copies a SQLite file's rows into the server database at `url`.
+ * @param name The key of the cached copy. Use the same name for files with the same content.
+ */
 export async function copyInto(url: string, file: string, name = file): Promise<void> {
   const copy = `copy_${hash('md5', name)}`
   const to = openDatabase(url)

@@ -15,7 +15,10 @@ import {freePort} from './mariadb.ts'
 const run = promisify(execFile)
 const provider = '/usr/lib/galera/libgalera_smm.so'
 const mariadbd = installed('mariadbd') ?? ''
-// as root, the rsync that brings a node up to date would write as nobody
+/**
+ * Whether the tests run as root. The nodes then run as `mysql`, because under root the rsync that updates a node would
+ * write as `nobody`.
+ */
 const isRoot = process.getuid?.() === 0
 
 const timeouts = readText('docs/operating/scale.md')
@@ -29,7 +32,7 @@ export async function until(what: string, holds: () => unknown, ms = 240_000): P
     if (Date.now() > end) throw new Error(`waited in vain until ${what}`)
 }
 
-/** A process that can be killed, frozen and started again, with all that it has started. */
+/** Controls a child process that can be killed, frozen and restarted, together with its own children. */
 export function victim(command: string, env = process.env, hear?: (text: string) => void) {
   let child: ChildProcess | undefined
   const isRunning = () => child?.exitCode === null && child.signalCode === null
@@ -87,7 +90,9 @@ function nodeIn(folder: string, [port = 0, group, ist, sst]: number[], peers: st
     start: (...more: string[]) => server.launch([...options, ...more]),
     isOneOf: async (size: number) =>
       (await status('local_state_comment')) === 'Synced' && (await status('cluster_size')) === String(size),
-    /** As systemd does it: finds how far the node had come, so that it fetches only the rest. */
+    /**
+     * Restarts the node as systemd does: recovers its last position first, so that it fetches only the missing changes.
+     */
     async restart() {
       await run(mariadbd, [...options, '--wsrep-recover']).catch(() => {})
       const position = [...readFileSync(log, 'utf8').matchAll(/Recovered position: (\S+)/g)].at(-1)?.[1]
@@ -134,7 +139,7 @@ export async function galeraCluster() {
   await first.query('create database office character set utf8mb4 collate utf8mb4_bin')
   const db = openDatabase(url(0))
   await migrate(db).finally(() => db.destroy())
-  // copying is quicker than migrating on three nodes
+  // Copying the data folder is quicker than migrating on three nodes.
   await first.kill('SIGTERM')
   for (const each of others) await run('cp', ['-a', first.data, each.data])
   await found()

@@ -16,18 +16,18 @@ export type PrivateServer = {
   port: number
   socket: string
   pid(): number | undefined
-  /** Kills it as a power cut would; its data remain. */
+  /** Kills the server as a power cut would. Its data remains. */
   halt(): Promise<void>
-  /** Lets it hang: it takes connections and answers nothing. */
+  /** Suspends the server, so that connections are accepted but never answered. */
   freeze(): void
   thaw(): void
-  /** Starts it again on the same data; resolves when it answers. */
+  /** Restarts the server on the same data, and resolves when it responds. */
   resume(): Promise<void>
-  /** Stops it for good and removes its data. */
+  /** Stops the server permanently and deletes its data. */
   stop(): Promise<void>
 }
 
-/** Makes a server a cluster of its own, which can leave itself. */
+/** Returns the options that run a server as a one-node Galera cluster, which a test can make the node leave. */
 export const asCluster = async (): Promise<string[]> => [
   '--wsrep-on=ON',
   '--wsrep-provider=/usr/lib/galera/libgalera_smm.so',
@@ -38,13 +38,16 @@ export const asCluster = async (): Promise<string[]> => [
   '--innodb-autoinc-lock-mode=2',
 ]
 
-/** MySQL's server, if there is one. The path is not searched, because MariaDB installs a `mysqld` too. */
+/** The path of MySQL's server, if it is installed. PATH is not searched, because MariaDB also installs a `mysqld`. */
 export const mysqld = process.env.TEST_MYSQLD || ['/opt/mukda-mysql/bin/mysqld'].find(existsSync)
 
 /** Whether this is the runner's pass on MySQL, in which the servers that tests start are MySQL too. */
 export const isMysqlPass = process.env.TEST_SERVER_KIND === 'MySQL'
 
-/** Its second protocol would listen on every address. The rest only saves time; binary log and sign-in stay as they come. */
+/**
+ * Options for MySQL. The X Protocol is off, because it would listen on every address. The other options only save time;
+ * the binary log and authentication keep their defaults.
+ */
 const mysqlSettings = [
   '--mysqlx=OFF',
   '--performance-schema=OFF',
@@ -62,7 +65,7 @@ export async function privateServer(
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-mariadb-'))
   const data = join(folder, 'data')
   mkdirSync(data)
-  // a server clears its folder for temporary tables when it starts, so no other server may use the same one
+  // A server clears its temporary folder when it starts, so each server needs its own.
   const own = `--tmpdir=${folder}`
   const asRoot = process.getuid?.() === 0 ? ['--user=root'] : []
   const common = ['--no-defaults', ...asRoot, `--datadir=${data}`, own]
@@ -92,7 +95,7 @@ export async function privateServer(
     child.kill('SIGKILL')
     await ended
   }
-  // a server left running would keep the tests from ending
+  // Kill the server if it fails to respond, because a running server would keep the tests from exiting.
   await resume().catch((error) => {
     child.kill('SIGKILL')
     throw error
@@ -114,8 +117,8 @@ export async function privateServer(
 }
 
 /**
- * Below the range of ports that the system gives to outgoing connections, so that the port stays free while the server
- * is away.
+ * Finds a free port below the system's ephemeral range, so that no outgoing connection takes the port while the server
+ * is down.
  */
 export async function freePort(): Promise<number> {
   for (;;) {

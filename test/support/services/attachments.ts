@@ -4,5 +4,5 @@ import {samples} from './files.ts'
 
 export const attachment = {field: 'files', name: 'wrong.png', bytes: samples.png}
 
-/** Of all stored files, the oldest first. */
+/** Returns the ids of all stored files, oldest first. */
 export const fileIds = async ({db}: Deps) => idsOf(await db.selectFrom('file').select('id').orderBy('id').execute())

@@ -1,4 +1,4 @@
-// Calendars as three parsers read them that share no code with the writer.
+// Parses iCalendar feeds with three parsers that share no code with Mukda's writer.
 import type {ExecutionContext} from 'ava'
 import ICAL from 'ical.js'
 import nodeIcal, {type VEvent} from 'node-ical'
@@ -30,7 +30,7 @@ function byIcalJs(text: string): (Seen & {url: string})[] {
 function byNodeIcal(text: string): Seen[] {
   const events = Object.values(nodeIcal.sync.parseICS(text)).filter((each): each is VEvent => each?.type === 'VEVENT')
   return events.map(({uid, summary, location = '', start, end, sequence, status, datetype}) => {
-    // it gives a day as midnight where the test runs
+    // This parser returns an all-day date as midnight in the local time zone.
     const at = (date?: Date) => (datetype === 'date' ? (date?.toLocaleDateString('sv') ?? '') : ofDate(date, false))
     const labels = {summary: String(summary), location: String(location), status: String(status)}
     return {uid, ...labels, start: at(start), end: at(end), sequence: Number(sequence)}
@@ -48,7 +48,7 @@ const byTsIcs = (text: string): Seen[] =>
     status: rest.status ?? '',
   }))
 
-/** The entries, on which all three agree. */
+/** Parses a calendar's entries, and asserts that all three parsers agree. */
 export function entriesIn(t: ExecutionContext, text: string) {
   const entries = byIcalJs(text)
   const seen = entries.map(({url: _, ...entry}) => entry)
@@ -57,13 +57,16 @@ export function entriesIn(t: ExecutionContext, text: string) {
   return entries
 }
 
-/** Makes a new address. @returns its path */
+/**
+ * Creates a new calendar link for the user.
+ * @returns The feed's path.
+ */
 export async function feedOf(client: Client): Promise<string> {
   const {version} = (await client.getJson('/account/calendar')).json()
   return new URL((await client.postJson('/account/calendar', {version})).json().link).pathname
 }
 
-/** As a calendar program fetches it: without a session. `text` has its lines unfolded. */
+/** Fetches and parses a feed without a session, as a calendar app does. `text` has its lines unfolded. */
 export async function fetched(t: ExecutionContext, client: Client, path: string) {
   const {status, text, headers} = await client.as(null).get(path, {accept: '*/*'})
   t.deepEqual([status, headers.get('content-type')], [200, 'text/calendar; charset=utf-8'])

@@ -12,7 +12,7 @@ export const reduction = {...cut, penalty: 'ลดเงินเดือน', 
 export const suspension = {how: 'suspended', cause: 'prosecuted', ground: 'disturbs', words: 'ถูกฟ้องคดีอาญา'}
 export const ruling = {by: 'commission', letter: 'อ. 12/2570'}
 
-/** An office with cases that wait for their decision. */
+/** Sets up the office of `docketOffice` with functions that create disciplinary cases ready for a decision. */
 export async function decidingOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, head, officer} = office
@@ -27,7 +27,7 @@ export async function decidingOffice(t: ExecutionContext) {
     await put('grounds-decided', {grounds, corruption: false}, '2026-10-20')
     const kindsOf = (ways: {kind: string}[]) => ways.map(({kind}) => kind).filter((kind) => kind !== 'told')
     const nextSteps = async () => kindsOf((await docket.page(officer)).next)
-    /** The words of the newest paper. */
+    /** Returns the text of the docket's newest document. */
     const paper = async () =>
       (await officer.get((await docket.page(officer)).steps[0].paper)).text.replace(/<[^>]*>/g, '').replace(/\s+/g, ' ')
     const heard = () => put('heard', {answer: 'admits'})

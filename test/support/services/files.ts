@@ -8,7 +8,7 @@ function workbook(): Buffer {
   return write(book, {type: 'buffer', bookType: 'xlsx'}) as Buffer
 }
 
-/** A small file of each kind, or the beginning of one. */
+/** A minimal sample file of each type. Some contain only the file's header. */
 export const samples = {
   pdf: Buffer.from('%PDF-1.7\n1 0 obj <</Type /Catalog>> endobj\ntrailer <</Root 1 0 R>>\n%%EOF\n'),
   png: bytes(

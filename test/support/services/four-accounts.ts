@@ -6,7 +6,11 @@ import {person} from '../people.ts'
 import {officialIn} from '../personnel/officials.ts'
 import {province} from '../personnel/province.ts'
 
-/** The smallest office, on 25 January 2570. Its governor, deputy, Chief and treasurer have a file and no account. */
+/**
+ * Sets up the smallest possible office on 25 January 2570, with accounts for an administrator, HR, an auditor and a
+ * committee secretary. The governor, deputy, Chief of the Provincial Office and treasurer have a personnel file but no
+ * account.
+ */
 export async function fourAccounts(t: ExecutionContext) {
   const deps = await testDeps(t, {today: '2027-01-25'})
   const {id} = await province(deps)
@@ -36,7 +40,7 @@ export async function fourAccounts(t: ExecutionContext) {
     deputy: await official('สำรอง มั่นคง', home, {...executive, positionTitle: 'รองผู้ว่าราชการจังหวัด'}),
     chief: await official('อำนวย การดี', home, {...director, positionTitle: 'หัวหน้าสำนักงานจังหวัด'}),
     treasurer: await official('มั่งมี ทรัพย์ดี', treasury, {...director, positionTitle: 'คลังจังหวัด'}),
-    /** An official of the treasury without any power. */
+    /** A treasury official without any authority to sign. */
     clerk: await official('เสมียน จดดี', treasury),
   }
 }

@@ -1,9 +1,13 @@
-// What every import is sent for, and which of Mukda's own files it reads. A text in place of either says why there is none.
+// Test expectations for every import: which table titles match its target, and which of Mukda's own exports it can
+// read. A string in place of either explains why it does not apply.
 
 type Facts = {
   /** A title that suits the import's sample, and titles that do not. */
   titles: {own: string; others: string[]} | string
-  /** By address, the fields that a file's headings give, or `all` if every heading is read. `:form` is the upload form. */
+  /**
+   * For each export's URL, the fields that the import recognises in its headings, or `all`. `:form` stands for the path
+   * of the upload form.
+   */
   exports: Record<string, string> | string
 }
 

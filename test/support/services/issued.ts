@@ -1,4 +1,4 @@
-// A paper of any text, archived and served by the documents service alone.
+// Archives and serves a document with arbitrary content, so that the documents service can be tested without a module.
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {type DocumentTemplate, showIssued} from '#services/documents'

@@ -1,22 +1,25 @@
-// Runs the programs of a test run, a few at a time, and prints each test's result as it comes.
+// Runs the processes of a test run, a few at a time, and prints each test's result as it arrives.
 import {spawn} from 'node:child_process'
 import {availableParallelism, totalmem} from 'node:os'
 import {createInterface} from 'node:readline'
 import {type Outcome, outcomeOf} from '../outcome.ts'
 
-/** Tests also wait for other programs, so there are more processes than cores. Each may take a gigabyte. */
+/**
+ * The number of parallel test processes. It exceeds the number of cores, because tests also wait for other programs. It
+ * is limited by memory, because each process may use a gigabyte.
+ */
 export const atOnce = Math.max(1, Math.min(availableParallelism() + 1, Math.floor(totalmem() / 1.5e9)))
 
-/** `args` are those of Node.js: Windows cannot start the scripts in `node_modules/.bin`. */
+/** A process to run. `args` are passed to Node.js, because Windows cannot start the scripts in `node_modules/.bin`. */
 type Job = {title: string; args: string[]; env?: Record<string, string>; isShort?: boolean}
 
 export const outcomes: Outcome[] = []
 
 function run({title, args, env}: Job, place: number): Promise<void> {
   const from = performance.now()
-  // by TERM, AVA prints the same marks on every console
+  // A fixed TERM makes AVA print the same result symbols on every console.
   const own = {FORCE_COLOR: '0', TERM: 'xterm-256color', TEST_PLACE: String(place)}
-  // Windows calls it Path, and a worker thread would not find it under another spelling
+  // Windows spells this variable `Path`, and a worker thread would not find it as `PATH`.
   const {PATH} = process.env
   const child = spawn(process.execPath, args, {env: {...process.env, PATH, ...own, ...env}})
   const lines: string[] = []
@@ -29,7 +32,7 @@ function run({title, args, env}: Job, place: number): Promise<void> {
   return new Promise((done) =>
     child.on('close', (code) => {
       outcomes.push(outcomeOf(title, lines.join('\n'), code ?? 1))
-      // reports wait for the end, so that what runs beside them does not mix in
+      // Print the report only when the process ends, so that it is not interleaved with other processes' output.
       const report = lines.filter((line) => !line.startsWith('  ✔')).join('\n')
       process.stdout.write(`\n── ${title}: ${Math.round((performance.now() - from) / 1000)} s\n${report}\n\n`)
       done()
@@ -41,7 +44,7 @@ const free = Array.from({length: atOnce}, (_, place) => place)
 const waiting: ((place: number) => void)[] = []
 const waitingShort: typeof waiting = []
 
-/** Runs a job as soon as a place is free, in the order of the calls. Short ones come last, to fill the idle cores. */
+/** Runs a job as soon as a slot is free, in the order of the calls. Short jobs run last, to fill idle cores. */
 export async function start(job: Job): Promise<void> {
   const place = free.shift() ?? (await new Promise<number>((take) => (job.isShort ? waitingShort : waiting).push(take)))
   await run(job, place)

@@ -3,7 +3,10 @@ import {livePagesOf} from '#services/live-pages'
 import {changeSetting, type RecordSource} from '#services/settings'
 import {consoleCaller} from '../console.ts'
 
-/** A live page as its lines: headings, texts, and each row of a table. Null where it has nothing to tell. */
+/**
+ * Renders a module's generated report for a fiscal year as lines: headings, texts and table rows. Returns null if the
+ * report has no content.
+ */
 export async function linesOf(of: {deps: Deps; province: string}, name: string, fiscalYear: number) {
   const {deps, province: provinceId} = of
   const page = livePagesOf(deps).get(name)
@@ -16,7 +19,7 @@ export async function linesOf(of: {deps: Deps; province: string}, name: string, 
   )
 }
 
-/** Sets the day from which the office has all these records. */
+/** Sets the date from which the office's records of one type are complete. */
 export async function recordsBegin(deps: Deps, setting: RecordSource['setting'], value: string): Promise<void> {
   const change = {value, from: null, to: null, reason: 'บันทึกย้อนหลังครบแล้ว', version: 0}
   await transact(deps, await consoleCaller(deps), (tx) => changeSetting(tx, setting, change))

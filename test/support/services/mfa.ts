@@ -20,7 +20,7 @@ export async function withPassword(deps: Deps, roles: Role[] = []) {
   return {...made, accountName: made.accountId.toLowerCase()}
 }
 
-/** The client with the session that an answer gave it, if it gave one. */
+/** Returns the client with the session cookie that a response has set, or with its previous cookie if none was set. */
 export const holding = (client: Client, {headers}: Answer): Client =>
   client.as(
     headers
@@ -53,12 +53,12 @@ export async function factorOffice(t: ExecutionContext, options: {demo?: boolean
     wait(seconds: number) {
       now += seconds * 1000
     },
-    /** Somebody who has set up an app, with the session in which he did. */
+    /** Creates a user who has set up an authenticator app, and returns the session used for that. */
     async owner(roles: Role[] = []) {
       const made = await withPassword(deps, roles)
       return {...made, ...(await addApp(nobody.as(made.cookie)))}
     },
-    /** Gives a code at the gate of a new session. */
+    /** Signs in with the password and then submits a second-factor code. */
     async pass(who: {accountName: string}, code: string) {
       const client = await signIn(who)
       const answer = await client.post('/sign-in/factor', {code})

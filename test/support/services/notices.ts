@@ -6,7 +6,10 @@ import {giveAddress, minutesLater, withMail} from './smtp.ts'
 
 export const mailOf = (accountId: string): string => `${accountId.toLowerCase()}@example.go.th`
 
-/** Switches mail on, and gives every account an address. `soon` and `morning` return the mail that arrives then. */
+/**
+ * Enables email and gives every account an address. `soon` advances the clock by a minute, and `morning` runs a day's
+ * digest. Both return the delivered emails.
+ */
 export async function withNotices(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, site?: string) {
   const smtp = await withMail(t, deps, site)
   for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await giveAddress(deps, id, mailOf(id))

@@ -1,4 +1,5 @@
-// Records of the office with four accounts, up to the point where a paper about them is typed.
+// Creates records in the four-account office, up to the point where a signed document about them can be recorded from
+// paper.
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 import {fill, scan} from '../audit/audit-paper.ts'
@@ -47,7 +48,7 @@ export async function plannedAudit(t: ExecutionContext, office: FourAccounts) {
   return send(t, auditor, /action="(\/audit\/engagements\/planned\/\w+)"/.exec(text)?.[1] ?? '')
 }
 
-/** Its programme was approved by somebody outside the register. */
+/** Creates an audit in fieldwork, whose work programme was approved by someone outside the personnel register. */
 export async function auditUnderWay(t: ExecutionContext, office: FourAccounts) {
   const engagement = await plannedAudit(t, office)
   await record(t, office.auditor, `${engagement}/from-paper`, {
@@ -58,14 +59,20 @@ export async function auditUnderWay(t: ExecutionContext, office: FourAccounts) {
   return engagement
 }
 
-/** An unanswered finding about the treasury. @returns its id */
+/**
+ * Imports an unanswered finding about the treasury.
+ * @returns The finding's id.
+ */
 export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourAccounts) {
   const row = 'สำนักงานคลังจังหวัดมุกดาหาร,ใบสำคัญไม่ครบ,มห 1/20,15/6/2569,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,,,'
   await record(t, auditor, '/audit/findings/import', {}, tableOf([findingHeadings, row]))
   return (await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()).id
 }
 
-/** Internal control has a secretary of its own. His report calls on one agency. */
+/**
+ * Creates an internal control report that covers one agency, and a risk plan. Unless `keeper` is given, a new internal
+ * control secretary enters them.
+ */
 export async function controlYear(
   t: ExecutionContext,
   office: FourAccounts,
@@ -83,7 +90,11 @@ export async function controlYear(
   return {typist, report, plan, assessment: `/duties/control/assessments/${id}`}
 }
 
-/** The governor presides, the treasurer is a member, and the Chief is its secretary. @returns its id */
+/**
+ * Creates a committee with the governor as chair, the treasurer as member and the Chief of the Provincial Office as
+ * secretary.
+ * @returns The committee's id.
+ */
 export async function seatedCommittee(t: ExecutionContext, {secretary, provinceId, treasurer}: FourAccounts) {
   const head = {kind: 'ocsc-subcommittee', unitId: provinceId, name: 'อ.ก.พ.จังหวัด', establishedOn: '1/5/2568'}
   const committee = await send(t, secretary, '/committees', head)

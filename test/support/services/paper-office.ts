@@ -13,7 +13,7 @@ import {samples} from './files.ts'
 
 type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amount?: number | null}
 
-/** The audit office and a clerk who proposes purchases for decision. The governor is the only office holder. */
+/** Sets up the audit office with a clerk who submits fake purchases for approval. The governor is the only approver. */
 export async function paperOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const bought = purchases()
   const office = await auditOffice(t, {...options, modules: [...modules, bought.slice]})
@@ -26,7 +26,7 @@ export async function paperOffice(t: ExecutionContext, options: {today?: string}
     bought,
     clerk,
     home,
-    /** Proposes a purchase; returns the address of its paper. */
+    /** Submits a purchase for approval, and returns the approval request's path. */
     async proposed({by = clerk, route = 'governor', matter = 'purchase', unit = home, amount = null}: Proposed = {}) {
       const subjectId = bought.make(unit, amount)
       const caller = await callerNow(deps, by)
@@ -64,7 +64,7 @@ const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> 
   ...more,
 })
 
-/** The person with his present abilities. */
+/** Creates a `Caller` with the user's current permissions. */
 export async function callerNow(deps: Deps, {accountId}: Staff): Promise<Caller> {
   const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
   if (!actor) throw new Error('no such account')
@@ -86,7 +86,7 @@ const versionOf = async (deps: Deps, paper: string) =>
 
 type Signed = {outcome: string; words?: string; returnTo?: string; version?: string; submission?: string}
 
-/** Signs on the page, by default the paper's current version. */
+/** Signs an approval request on screen, by default at its current version. */
 export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string, input: Signed): Promise<Answer> {
   const version = input.version ?? (await versionOf(deps, paper))
   return client.post(`${paper}/signature`, {words: '', returnTo: '', ...input, version})
@@ -95,7 +95,7 @@ export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string,
 type Penned = Signed & {signer: Pick<Staff, 'accountId'>; signedOn: string}
 type Scan = {name: string; bytes: Uint8Array}
 
-/** Records a signature by hand, as the front office does; null for `scan` sends none. */
+/** Records a handwritten signature, as the front office does. Pass null for `scan` to send no scan. */
 export async function recordPen(
   {deps}: {deps: Deps},
   {client}: Staff,

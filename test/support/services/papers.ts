@@ -9,7 +9,10 @@ declare module '#core' {
   }
 }
 
-/** A module with records `Paper` and `Note`, kept in the table of jobs. The account they belong to can read them. */
+/**
+ * Creates a fake module with the record types `Paper` and `Note`, stored in the `job` table. Only a record's own
+ * account can read it.
+ */
 export const papers = (more: Partial<RecordKind> = {}): Module => ({
   name: 'papers',
   abilities: ({actor, allow}) => {
@@ -53,7 +56,7 @@ export async function makePapers(deps: Deps, {accountId}: TestPerson, count = 1,
 
 type Happening = Parameters<Tx['record']>[0]
 
-/** Records that something happened to each of these records. */
+/** Records one audit trail event for each of these records. */
 export const happen = (deps: Deps, {caller}: TestPerson, ids: string[], more: Partial<Happening> = {}) =>
   transact(deps, caller, async (tx) => {
     for (const subjectId of ids) tx.record({type: 'settings.setting.changed', subject: 'Paper', subjectId, ...more})

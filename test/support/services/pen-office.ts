@@ -5,7 +5,10 @@ import {officialIn} from '../personnel/officials.ts'
 import {samples} from './files.ts'
 import {paperOffice} from './paper-office.ts'
 
-/** An office whose governor and Chief stand in the register and have no account. */
+/**
+ * Sets up an office whose governor and Chief of the Provincial Office are in the personnel register but have no
+ * account, and so sign on paper.
+ */
 export async function penOffice(t: ExecutionContext) {
   const office = await paperOffice(t)
   const {deps, home} = office
@@ -33,6 +36,6 @@ export const scan = {field: 'scan', name: 'แฟ้ม.pdf', bytes: samples.pdf
 
 export const idOf = (paper: string): string => paper.split('/').at(-1) ?? ''
 
-/** The fields that a refused form's summary leads to. */
+/** Returns the names of the fields that a rejected form's error summary links to. */
 export const wrongIn = ({text}: Answer): string[] =>
   [...text.matchAll(/href="#f-([\w-]+)"/g)].map(([, name = '']) => name.replace(/-0$/, '')).sort()

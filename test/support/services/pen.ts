@@ -3,12 +3,18 @@ import type {Client} from '../app.ts'
 import {compared} from '../personnel/comparison.ts'
 import {samples} from './files.ts'
 
-/** The proposer of a paper records its last signature from the scan, and takes it back. */
+/**
+ * Returns functions with which a request's submitter records its last signature from a scan, and withdraws that
+ * signature.
+ */
 export function penOf(t: ExecutionContext, client: Client, paper: string, signer: string) {
   const versionAt = async (path: string) =>
     /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return {
-    /** `second` compares the scan of an own matter. */
+    /**
+     * Records the signature. If `second` is given, that user verifies the scan, as is required when the request
+     * concerns the recorder.
+     */
     async record(outcome: string, signedOn: string, second?: Client) {
       const fields = {signer, outcome, signedOn, version: await versionAt(`${paper}/paper`)}
       const scan = {field: 'scan', name: 'ฉบับลงนาม.pdf', bytes: samples.pdf}

@@ -1,4 +1,5 @@
-// A real provider of OpenID Connect, which can be made to lie, hang or be down; and a browser's way through it.
+// A local OpenID Connect provider that can be made to send invalid tokens, hang or be down, and a minimal browser that
+// signs in through it.
 import {generateKeyPairSync, sign} from 'node:crypto'
 import {createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
@@ -14,13 +15,16 @@ export const clientSecret = 'a-secret+of/the:client='
 type Claims = Record<string, unknown>
 
 export type TestProvider = {
-  /** The claims of its people, by subject. */
+  /** The claims of the provider's users, by subject. */
   people: Record<string, Claims>
-  /** Changes claims of the token, which is then signed anew; `forged` by another key, `unsigned` by none. */
+  /**
+   * How to falsify the ID token: claims to override before it is signed again, `forged` to sign it with another key, or
+   * `unsigned`.
+   */
   lie: Claims | 'forged' | 'unsigned' | null
-  /** At addresses that begin so. */
+  /** A failure to simulate for paths that begin with `at`. */
   trouble: {at: string; how: 'down' | 'hangs' | 'fails' | 'babbles'} | null
-  /** Gives its last token again for any code. */
+  /** Whether the provider returns its previous token again for any authorisation code. */
   repeats: boolean
   asked: string[]
 }
@@ -52,7 +56,7 @@ function inMemory(): Adapter {
 const loginPage =
   '<!doctype html><html lang="en"><title>Provider</title><link rel="icon" href="data:,"><form><input name="login" aria-label="login"><button>Go</button></form>'
 
-/** Starts it, and makes it the provider of the application that is served at `url`. */
+/** Starts the test provider, and configures it as the identity provider of the application at `url`. */
 export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, url: string) {
   const it: TestProvider = {people: {}, lie: null, trouble: null, repeats: false, asked: []}
   const server = createServer({keepAliveTimeout: 120_000})
@@ -114,11 +118,11 @@ export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, deps: 
 
 type Visited = {at: URL; status: number; text: string}
 
-/** Keeps cookies and follows redirects. */
+/** Creates a minimal browser that keeps cookies and follows redirects. */
 export function visitor(url: string, cookie = '') {
   const jar = new Map(cookie ? [cookie.split('=') as [string, string]] : [])
   const cookies = () => [...jar].map((pair) => pair.join('=')).join('; ')
-  /** `stop`: the beginning of a path to which it does not go on. */
+  /** Requests a URL and follows its redirects, but stops before a path that begins with `stop`. */
   async function go(to: string, form?: Record<string, string>, stop = '-'): Promise<Visited> {
     const at = new URL(to, url)
     if (at.pathname.startsWith(stop)) return {at, status: 0, text: ''}
@@ -137,7 +141,7 @@ export function visitor(url: string, cookie = '') {
     go,
     cookies,
     isIn: () => jar.has('mukda_session'),
-    /** The whole way, as this subject; an empty one cancels. */
+    /** Runs the whole sign-on flow as this subject. An empty subject cancels at the provider. */
     async signOn(subject: string, from = '/sign-on', stop?: string) {
       const there = await go(from)
       return there.at.origin === url ? there : go(`${there.at.href}?login=${subject}`, undefined, stop)

@@ -5,7 +5,7 @@ import type {Client} from '../app.ts'
 export const searchFor = (q: string, more: Record<string, string> = {}) =>
   `/search?${new URLSearchParams({q, ...more})}`
 
-/** The addresses of all that a search finds, through all its pages. */
+/** Returns the URLs of all search results, from all result pages. */
 export async function found(who: Client, q: string, more: Record<string, string> = {}): Promise<string[]> {
   const hrefs: string[] = []
   const follow = async (path: string): Promise<void> => {
@@ -19,7 +19,7 @@ export async function found(who: Client, q: string, more: Record<string, string>
   return hrefs
 }
 
-/** Does what the night does for the search. */
+/** Runs the nightly search indexing job. */
 export async function shelve(deps: Deps): Promise<void> {
   await planJob(deps.db, {kind: 'search.index'})
   await runJobs(deps)

@@ -1,4 +1,4 @@
-// An office that sends tables through their pages, and answers what it is asked.
+// Uploads tables through the import pages and answers the imports' questions.
 import type {ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Role} from '#core'
@@ -15,7 +15,7 @@ export const askedOn = ({reading}: Seen): string[] => reading.questions.map(({co
 
 export const fileIn = (table: CleanTable, ...forms: Layout[]): Buffer => workbookOf(laidOut(table, forms))
 
-/** With other words in its headings and cells. */
+/** Returns the table with its headings and cell values replaced according to `labels`. */
 export const reworded = ({headings, rows}: CleanTable, labels: Record<string, string>): CleanTable => ({
   headings: headings.map((each) => labels[each] ?? each),
   rows: rows.map((cells) => cells.map((each) => labels[String(each)] ?? each)),
@@ -59,7 +59,10 @@ export async function sendOnForm(client: Client, path: string, lines: string[], 
   )
 }
 
-/** The preview to which an answer leads. `rows`: the numbers of the rows that it names, by the kind of note. */
+/**
+ * Loads the import preview to which a response redirects. `rows` has the row numbers that the preview mentions, by type
+ * of note.
+ */
 export async function previewAfter(client: Client, {location, status, text}: Awaited<ReturnType<Client['get']>>) {
   if (!location) throw new Error(`no preview: ${status} ${text.split('<main')[1]?.replace(/<[^>]*>/g, '')}`)
   const {reading} = (await client.getJson(location)).json()

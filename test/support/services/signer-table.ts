@@ -1,4 +1,4 @@
-// Tries the signer of an act from paper through its form, in the office with four accounts.
+// Table-driven tests of who is accepted as the signer of an action recorded from paper, in the four-account office.
 import type {ExecutionContext, TestFn} from 'ava'
 import {translator} from '#core'
 import type {Client} from '../app.ts'
@@ -14,27 +14,30 @@ type SignerForm = {
   typist: Account
   path: string
   postTo?: string
-  /** All but the signer and the version. */
+  /** The form's fields, except the signer and the version. */
   fields: Record<string, string | string[]>
   /** The signer's field, if it is not `signer`. */
   field?: string
-  /** In place of one scan in `scans`. */
+  /** The files to upload. The default is one scan in the field `scans`. */
   files?: (typeof scan)[]
-  /** Whom the form offers, if not the governor. Where that is the typist, he is not refused. */
+  /**
+   * The valid signer whom the form offers, by default the governor. If this is the recorder, the test does not expect
+   * the recorder to be rejected.
+   */
   signer?: Named
   concerned?: Named
-  /** Who compares it, if it is the typist's own matter. */
+  /** The second person who verifies the entry, if it concerns the recorder. */
   second?: Account
 }
 
-/** `act`: a name in `paperActs`. `via` tells several forms of one act apart. */
+/** A signer test case. `act` is a name in `paperActs`, and `via` distinguishes several forms of one action. */
 export type SignerRow = {
   act: string
   via?: string
   open(t: ExecutionContext, office: FourAccounts): Promise<SignerForm>
 }
 
-/** How a refusal begins, before any day or name. */
+/** Returns the beginning of a signer error message, before any date or name. */
 const refusal = (key: string) =>
   translator('th')(`paperRecord.signer.${key}`, {day: '2027-01-25', names: ''}).slice(0, 20)
 
@@ -55,7 +58,7 @@ export function signerTable(test: TestFn, rows: readonly SignerRow[]): void {
       for (const [why, person] of Object.entries(barred)) {
         const sent = await send(person)
         t.is(sent.status, 422, why)
-        // a form may have words of its own for the person concerned
+        // A form may have its own error message for the person concerned.
         const expected = `href="#f-${field}">[^<]*${why === 'concerned' ? '' : refusal(why)}`
         t.true(new RegExp(expected).test(sent.text), `${why}: ${problemsOf(sent.text)}`)
       }

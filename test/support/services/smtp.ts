@@ -1,7 +1,7 @@
-// A real mail server with TLS and a password, for one test:
-//   const smtp = await withMail(t, parts, client.url)
-//   await giveAddress(parts, accountId, 'somchai@example.go.th')
-//   const [mail] = await smtp.deliver()
+// A local SMTP server with TLS and a password, for one test:
+// const smtp = await withMail(t, deps, client.url)
+// await setConfirmedEmail(deps, accountId, 'somchai@example.go.th')
+// const [mail] = await smtp.deliver()
 
 import type {AddressInfo, Socket} from 'node:net'
 import type {ExecutionContext} from 'ava'
@@ -11,7 +11,7 @@ import type {Deps, MailConfig} from '#core'
 import {sendDue} from '#services/mail'
 import {certificate} from '../servers/certificate.ts'
 
-/** `rcpt` is the address that the server was given; `links` are those of the text. */
+/** An email that the test server received. `rcpt` is the envelope recipient, and `links` are the URLs in its text. */
 export type Received = ParsedMail & {rcpt: string; links: string[]; secure: boolean}
 
 export const answer = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
@@ -19,9 +19,12 @@ export const answer = (responseCode: number, text: string) => Object.assign(new 
 async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPServerOptions = {}) {
   const smtp = {
     received: [] as Received[],
-    /** `down` drops connections, `hang` never greets, `hang-after-data` takes a mail and never says so. */
+    /**
+     * The server's behaviour: `down` drops connections, `hang` never sends a greeting, and `hang-after-data` receives
+     * an email but never acknowledges it.
+     */
     mode: 'up' as 'up' | 'down' | 'hang' | 'hang-after-data',
-    /** Addresses with the code they are answered with: 550 for good, 450 for now. */
+    /** Recipients to reject, with the SMTP code: 550 for a permanent and 450 for a temporary failure. */
     refuse: new Map<string, number>(),
     connections: 0,
   }
@@ -55,7 +58,7 @@ async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPSe
   return Object.assign(smtp, {port: (server.server.address() as AddressInfo).port})
 }
 
-/** Sets mail up for these parts. Links in mail begin with `site`. */
+/** Starts a test SMTP server and configures `deps` to use it. Links in emails begin with `site`. */
 export async function withMail(
   t: Pick<ExecutionContext, 'teardown'>,
   deps: Deps,
@@ -78,7 +81,7 @@ export async function withMail(
   deps.config.mail = config
   return Object.assign(smtp, {
     config,
-    /** Sends what is due, as the program does every second, and returns what arrived by it. */
+    /** Sends the emails that are due, as Mukda does every second, and returns those that the server received. */
     async deliver(): Promise<Received[]> {
       const before = smtp.received.length
       await sendDue(deps, smtp.mode.startsWith('hang') ? {patienceMs: 1500} : {})
@@ -87,13 +90,13 @@ export async function withMail(
   })
 }
 
-/** As if the person had confirmed it. */
+/** Stores an account's email address as already confirmed. */
 export async function giveAddress(deps: Deps, accountId: string, address: string): Promise<void> {
   await deps.db.deleteFrom('mailAddress').where('accountId', '=', accountId).execute()
   await deps.db.insertInto('mailAddress').values({accountId, address, confirmedAt: deps.clock.now()}).execute()
 }
 
-/** Moves the clock of these parts on, to where mail that was put off is due. */
+/** Advances the clock of `deps`, for example until a deferred email is due. */
 export function minutesLater(deps: Deps, minutes: number): void {
   const {now} = deps.clock
   deps.clock.now = () => new Date(Date.parse(now()) + minutes * 60_000).toISOString()

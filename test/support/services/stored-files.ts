@@ -9,7 +9,7 @@ export const pdfNamed = (name: string, field = 'files') => ({
   bytes: Buffer.concat([samples.pdf, Buffer.from(`% ${name}`)]),
 })
 
-/** Whether the words can be read in the name or the content of any stored file. */
+/** Whether the text appears unencrypted in the name or content of any stored file. */
 export async function isStoredPlain({db}: Pick<Deps, 'db'>, text: string): Promise<boolean> {
   const files = await db.selectFrom('file').select('name').execute()
   const chunks = await db.selectFrom('fileChunk').select('bytes').execute()

@@ -4,7 +4,7 @@ import type {Client} from '../app.ts'
 
 export const usualToken = {name: 'รายงานใน Excel', areas: areasOf(modules), access: 'write', lastDay: '2027-04-15'}
 
-/** Asks as a program does: with a token, and without a cookie or an origin. */
+/** Creates an API client that sends a bearer token, and no cookie or origin. */
 export function programWith(client: Client, secret: string) {
   const headers = {authorization: `Bearer ${secret}`, origin: '', accept: '*/*'}
   const nobody = client.as(null)
@@ -15,7 +15,7 @@ export function programWith(client: Client, secret: string) {
   }
 }
 
-/** A program with a token that this person makes on his page. */
+/** Creates an API token for a user, and returns an API client that uses it. */
 export async function programOf(owner: Client, fields: Partial<typeof usualToken> = {}) {
   const made = await owner.postJson('/account/tokens', {...usualToken, ...fields})
   if (made.status !== 201) throw new Error(made.text)

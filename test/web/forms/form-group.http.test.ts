@@ -23,7 +23,10 @@ const fields = {
 
 const uncertain = 'รายการ\tรับ\tจ่าย\nยืม\t\t1,000\nซื้อ\t\t\t400'
 
-/** A form for the records `plain`, `followed` (which also has a progress) and `closed`, that notes what `run` is given. */
+/**
+ * Serves test forms for the records `plain`, `followed` (which also has a progress field) and `closed`. `runs` collects
+ * the input of each call to `run`.
+ */
 async function office(t: ExecutionContext) {
   const runs: {input: object; version: number}[] = []
   const trial: Module = {
@@ -83,7 +86,7 @@ async function office(t: ExecutionContext) {
   return {deps, runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
 }
 
-once('a far day is asked back also on a page that shows nothing but the bare form', async (t) => {
+once('a date far from today needs confirmation, even on a custom page that renders only the form', async (t) => {
   const {client} = await office(t)
   const path = '/trial/plain/own-page'
   const send = ({text}: {text: string}) =>
@@ -94,7 +97,7 @@ once('a far day is asked back also on a page that shows nothing but the bare for
   t.is((await send(asked)).status, 303)
 })
 
-once('a person is asked once about new or changed rows whose columns are uncertain', async (t) => {
+once('a user must confirm new or changed tab-separated text whose columns are ambiguous, but only once', async (t) => {
   const {client} = await office(t)
   const path = '/trial/plain/prose'
   const page = await client.get(path)
@@ -117,7 +120,7 @@ once('a person is asked once about new or changed rows whose columns are uncerta
   t.regex(inRow.text, />[^<{]*7[^<{]*: ระบบระบุคอลัมน์ไม่ได้/)
 })
 
-once('a form shows stored values as they are typed, with its version and the path it is sent to', async (t) => {
+once('a form’s page has the stored values in input format, the version and the submit path', async (t) => {
   const {client} = await office(t)
   const page = (await client.getJson('/trial/plain/new')).json()
   t.like(page, {action: '/trial/plain', back: '/account', form: {version: 3, multipart: true}})
@@ -125,14 +128,14 @@ once('a form shows stored values as they are typed, with its version and the pat
   t.is(page.form.fields.progress, undefined)
 })
 
-once('whoever load refuses can neither see nor send the form', async (t) => {
+once('a user for whom `load` throws a refusal can neither open nor submit the form', async (t) => {
   const {client, runs} = await office(t)
   t.is((await client.get('/trial/closed/new')).status, 403)
   t.is((await client.post('/trial/closed', {process: 'ก'})).status, 403)
   t.deepEqual(runs, [])
 })
 
-once('errors in fields and between them come at once, and what was typed stays', async (t) => {
+once('field errors and cross-field errors are reported together, and the entered values are kept', async (t) => {
   const {client, runs} = await office(t)
   const sent = {process: 'ยาวเกินสิบตัวอักษร', progress: 'unknown', copy: 'yes'}
   const {error} = (await client.postJson('/trial/followed', sent)).json()
@@ -143,7 +146,7 @@ once('errors in fields and between them come at once, and what was typed stays',
   t.deepEqual(runs, [])
 })
 
-once('the change is given values, files and version, and nothing for a field that the record lacks', async (t) => {
+once('`run` receives the parsed values, files and version, and null for a field that does not apply to the record', async (t) => {
   const {client, runs} = await office(t)
   const bytes = Buffer.from('ข้อความ')
   const typed = {
@@ -175,7 +178,7 @@ once('a form that is sent twice runs once, and leads to the same page', async (t
   t.is(runs.length, 1)
 })
 
-once('the description for programs names every declared field', async (t) => {
+once('the OpenAPI description lists every declared field of a form', async (t) => {
   const {deps} = await office(t)
   const {paths} = JSON.parse(JSON.stringify(await describe(deps)))
   const [, {properties}] = paths['/trial/{id}'].post.requestBody.content['application/json'].schema.allOf
@@ -183,7 +186,7 @@ once('the description for programs names every declared field', async (t) => {
   t.is(properties.process.maxLength, 10)
 })
 
-once('a form that requires its version refuses one without it as invalid', async (t) => {
+once('a form that requires a version rejects a submission without it as invalid', async (t) => {
   const {client, runs} = await office(t)
   const refused = await client.postJson('/trial/plain/strict', {process: 'ก', kind: 'ข'})
   t.is(refused.status, 422)
@@ -192,14 +195,14 @@ once('a form that requires its version refuses one without it as invalid', async
   t.is((await client.post('/trial/plain/strict', {process: 'ก', kind: 'ข', version: '2'})).status, 303)
 })
 
-once('an empty list is to be chosen from, not filled in', async (t) => {
+once('the error for an empty select field says to choose an option, not to enter a value', async (t) => {
   const {client} = await office(t)
   const {text} = await client.post('/trial/plain/strict', {process: 'ก', version: '1'})
   t.regex(text, /โปรดเลือกหนึ่งรายการ/)
   t.notRegex(text, /โปรดกรอกข้อมูลในช่องนี้/)
 })
 
-once('a conflict after which the form cannot be shown gives back what was typed, and nothing else', async (t) => {
+once('if a form cannot be shown again after a conflict, the error page shows only the text that the user entered', async (t) => {
   const {client} = await office(t)
   const sent = {process: '<b>ที่พิมพ์ไว้', kind: 'ที่เลือก', secret: 'ที่เป็นความลับ', other: 'ที่ไม่รู้จัก'}
   const page = await client.post('/trial/over/strict', sent)

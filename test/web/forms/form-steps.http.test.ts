@@ -16,7 +16,10 @@ const label = 'control.field.process'
 const marks = (keys: string[]) =>
   field.rows({keys, fieldsOf: () => ({mark: field.integer(0, 5, {label})}), nameOf: (part, key) => `${part}-${key}`})
 
-/** Forms for the records `open`, `over` (which takes no change) and `moved`, that note what they are given. */
+/**
+ * Serves test forms for the records `open`, `over` (which rejects changes) and `moved` (which redirects). `runs`
+ * collects the submitted input.
+ */
 async function office(t: ExecutionContext) {
   const runs: object[] = []
   const run = async (_tx: unknown, {id}: {id: string}, input: object) => {
@@ -61,7 +64,7 @@ async function office(t: ExecutionContext) {
   return {runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
 }
 
-once('a hidden field carries a 0, and an error in a field that nobody sees says what to do', async (t) => {
+once('a hidden field keeps the value 0, and an error in an invisible field asks the user to reload the page', async (t) => {
   const {client} = await office(t)
   t.regex((await client.get('/trial/open/carried')).text, /type="hidden" name="place" value="0"/)
   for (const name of ['carried', 'pressed', 'absent']) {
@@ -73,7 +76,7 @@ once('a hidden field carries a 0, and an error in a field that nobody sees says 
   t.regex((await client.post('/trial/open/carried?lang=en')).text, /reload the page and try again/)
 })
 
-once('a form does not open while its record takes no change, but one that was open keeps what was typed', async (t) => {
+once('a form does not open for a record that rejects changes, and a form opened earlier keeps its entered text when it is rejected', async (t) => {
   const {client} = await office(t)
   t.is((await client.get('/trial/over/text')).status, 409)
   const late = await client.post('/trial/over/text', {process: 'พิมพ์ไว้', password: 'x'})
@@ -81,7 +84,7 @@ once('a form does not open while its record takes no change, but one that was op
   t.true(late.text.includes('พิมพ์ไว้'))
 })
 
-once('a form leads to the page that stands in its place', async (t) => {
+once('a form redirects to the page that its `elsewhere` option returns', async (t) => {
   const {client} = await office(t)
   t.like(await client.get('/trial/moved/text'), {status: 303, location: '/search'})
   t.is((await client.get('/trial/open/text')).status, 200)
@@ -94,7 +97,7 @@ once('a refused form does not show the password again', async (t) => {
   t.false(page.text.includes('long-secret-words'))
 })
 
-once('repeated rows are refused each at its own field, and else given as a list', async (t) => {
+once('repeated rows report errors at their own fields, and valid rows are passed to `run` as a list', async (t) => {
   const {client, runs} = await office(t)
   const {error} = (await client.postJson('/trial/open/rows', {'mark-a': '6', 'mark-b': ''})).json()
   t.deepEqual(Object.keys(error.fields), ['mark-a', 'mark-b'])
@@ -106,7 +109,7 @@ once('repeated rows are refused each at its own field, and else given as a list'
   t.deepEqual(runs, [{marks: rows}])
 })
 
-once('a button has no page of its own, and leads back', async (t) => {
+once('a button-only form has no page, and redirects back after it is submitted', async (t) => {
   const {client, runs} = await office(t)
   t.not((await client.get('/trial/open/button')).status, 200)
   t.like(await client.post('/trial/open/button', {}), {status: 303, location: '/account'})
@@ -115,7 +118,7 @@ once('a button has no page of its own, and leads back', async (t) => {
 })
 
 once(
-  'every address that changes something is a declared form, but for signing in and following a receipt',
+  'every POST route is a declared form, except for signing in and tracking a case by receipt code',
   async (t) => {
     const posts = (await allRoutes(await testDeps(t))).filter(({method}) => method === 'POST')
     const undeclared = posts.filter(({form}) => !form?.takes).map(({path}) => path)

@@ -69,14 +69,14 @@ const inputValue = (html: string, name: string) =>
 
 const listedValues = (html: string) => [...html.matchAll(/<li>[^<]*: ([^<]*)<\/li>/g)].map(([, value]) => value)
 
-once('changes to different fields are both saved without a conflict', async (t) => {
+once('concurrent changes to different fields are both saved without a conflict', async (t) => {
   const {client, record, opened, changeMeanwhile} = await office(t)
   changeMeanwhile({dueOn: '2027-02-01', copy: false})
   t.is((await client.post('/trial/edit', {...opened, process: 'ใหม่'})).status, 303)
   t.like(record, {process: 'ใหม่', dueOn: '2027-02-01', copy: false, version: 3})
 })
 
-once('a conflict lists only the field that both changed, and saving again keeps the other changes', async (t) => {
+once('a conflict lists only the field that both users changed, and saving again keeps the other changes', async (t) => {
   const {client, record, opened, changeMeanwhile} = await office(t)
   changeMeanwhile({process: 'ของเขา', dueOn: '2027-02-01'})
   const {status, text} = await client.post('/trial/edit', {...opened, process: 'ของฉัน', remark: 'เพิ่ม'})
@@ -87,7 +87,7 @@ once('a conflict lists only the field that both changed, and saving again keeps 
   t.like(record, {process: 'ของฉัน', dueOn: '2027-02-01', remark: 'เพิ่ม'})
 })
 
-once('a decision or a removal is not saved unseen on a changed record', async (t) => {
+once('a decision or a removal gets a conflict instead of being merged if the record has changed', async (t) => {
   const {client, record, opened, changeMeanwhile} = await office(t)
   changeMeanwhile({process: 'ของเขา'})
   const decided = await client.post('/trial/decide', {...opened, remark: 'อนุมัติ'})
@@ -99,7 +99,7 @@ once('a decision or a removal is not saved unseen on a changed record', async (t
   t.is((await client.post('/trial/edit', opened)).status, 303)
 })
 
-once('a page that came back with a field error still merges afterwards', async (t) => {
+once('a form that was redisplayed with a field error can still be merged with concurrent changes', async (t) => {
   const {client, record, opened, changeMeanwhile} = await office(t)
   changeMeanwhile({dueOn: '2027-02-01'})
   const {status, text} = await client.post('/trial/edit', {...opened, process: ''})
@@ -110,7 +110,7 @@ once('a page that came back with a field error still merges afterwards', async (
   t.like(record, {process: 'ใหม่', dueOn: '2027-02-01', copy: false})
 })
 
-once('a missing, damaged or foreign baseline gives the conflict that programs know', async (t) => {
+once('a stale form whose baseline is missing, malformed or from another account gets a plain version conflict', async (t) => {
   const {client, signIn, opened, changeMeanwhile} = await office(t)
   const foreign = (await open(await signIn())).baseline
   t.not(foreign, opened.baseline, 'the hashes of the same values differ between accounts')
@@ -122,7 +122,7 @@ once('a missing, damaged or foreign baseline gives the conflict that programs kn
   t.is((await client.post('/trial/edit', opened)).status, 303)
 })
 
-once('numbered rows are not mixed when both people changed rows', async (t) => {
+once('numbered rows are not merged if both users changed rows', async (t) => {
   const {client, opened, changeMeanwhile} = await office(t)
   changeMeanwhile({'step-1': 'แทรก'})
   const {status, text} = await client.post('/trial/edit', {...opened, 'step-2': 'แก้'})
@@ -132,13 +132,13 @@ once('numbered rows are not mixed when both people changed rows', async (t) => {
 })
 
 for (const [what, change] of Object.entries({'rows have': {keys: ['1']}, 'hidden value has': {edition: '2'}}))
-  once(`a form whose ${what} changed is not saved unseen`, async (t) => {
+  once(`a form whose ${what} changed since it was opened gets a conflict instead of being merged`, async (t) => {
     const {client, opened, changeMeanwhile} = await office(t)
     changeMeanwhile(change)
     t.is((await client.post('/trial/edit', {...opened, process: 'ใหม่'})).status, 409)
   })
 
-once('a conditional field and the choice that shows it carry the same number', async (t) => {
+once('a conditional field and the choice that reveals it are linked by matching data attributes', async (t) => {
   const {text} = await (await office(t)).client.get('/trial/edit')
   t.regex(text, /<input[^>]*name="copy"[^>]*data-meets="1"/)
   t.regex(text, /data-shown-if="1">\s*<label[^>]*for="f-remark"/)

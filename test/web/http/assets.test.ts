@@ -34,7 +34,7 @@ async function get(path: string, headers: Record<string, string> = {}, method = 
   return {status: answer.statusCode, headers: answer.headers, body: Buffer.concat(chunks)}
 }
 
-test('a static file is kept for ever under an address that holds its content', async (t) => {
+test('a static file is served as immutable under a URL that contains its content hash', async (t) => {
   const {status, headers} = await get(assetUrl('mukda.css'))
   t.is(status, 200)
   t.regex(assetUrl('mukda.css'), /^\/assets\/mukda\.[0-9a-f]{12}\.css$/)
@@ -43,12 +43,12 @@ test('a static file is kept for ever under an address that holds its content', a
   t.is(headers.vary, 'Accept-Encoding')
 })
 
-test('every file of rules is part of the one stylesheet', (t) => {
+test('every CSS file except the page-specific files is included in the main stylesheet', (t) => {
   const files = readdirSync('views/assets').filter((name) => name.endsWith('.css') && !name.endsWith('.page.css'))
   t.deepEqual(files, own.map((name) => `${name}.css`).sort())
 })
 
-test('the same file comes as brotli, as gzip and as it is', async (t) => {
+test('a static file is served with Brotli, with gzip or uncompressed, with identical content', async (t) => {
   const path = assetUrl('mukda.css')
   const plain = await get(path)
   const brotli = await get(path, {'accept-encoding': 'gzip, br'})
@@ -62,7 +62,7 @@ test('the same file comes as brotli, as gzip and as it is', async (t) => {
   t.is(new Set([brotli, gzip, plain].map(({headers}) => headers.etag)).size, 3)
 })
 
-test('who has the file already gets no body', async (t) => {
+test('a request with a matching ETag gets 304 without a body', async (t) => {
   const {headers} = await get(assetUrl('htmx.js'), {'accept-encoding': 'br'})
   const again = await get(assetUrl('htmx.js'), {'accept-encoding': 'br', 'if-none-match': headers.etag ?? ''})
   t.is(again.status, 304)
@@ -70,21 +70,21 @@ test('who has the file already gets no body', async (t) => {
   t.is((await get(assetUrl('htmx.js'), {}, 'HEAD')).body.length, 0)
 })
 
-test('an address of another content is not found, other addresses pass on', async (t) => {
+test('an asset URL with a wrong hash returns 404, and other URLs go to the next middleware', async (t) => {
   t.is((await get('/assets/mukda.000000000000.css')).status, 404)
   t.is((await get('/assets/../package.json')).status, 404)
   t.is((await get('/')).body.toString(), 'page')
   t.throws(() => assetUrl('missing.css'), {message: /missing\.css/})
 })
 
-test('fonts are named in the stylesheet and are there', async (t) => {
+test('every font that the stylesheet references is served', async (t) => {
   const css = (await get(assetUrl('mukda.css'))).body.toString()
   const fonts = [...css.matchAll(/url\((\/assets\/[^)]+\.woff2)\)/g)].map(([, path]) => path ?? '')
   t.is(fonts.length, 6)
   for (const font of fonts) t.is((await get(font)).headers['content-type'], 'font/woff2')
 })
 
-test('all that a first visit fetches beside the page is under 100 kB', async (t) => {
+test('the assets for a first visit total less than 100 kB when compressed', async (t) => {
   const names = [
     'mukda.css',
     'mukda.js',
@@ -101,7 +101,7 @@ test('all that a first visit fetches beside the page is under 100 kB', async (t)
   t.true(bytes < 100_000, `${bytes} bytes`)
 })
 
-test('of a stylesheet only the rules stay whose classes some view names', (t) => {
+test('stylesheet subsetting keeps only the rules whose classes are used in a view', (t) => {
   const css =
     '@charset "x";a{b:c}.card .x,.card:not(.gone){d:"};e"}.gone{f:g}@media print{.gone{h:i}.card{j:k}}@media x{.gone{l:m}}@keyframes n{to{o:p}}'
   t.is(subset(css, new Set(['card'])), 'a{b:c}.card:not(.gone){d:"};e"}@media print{.card{j:k}}@keyframes n{to{o:p}}')

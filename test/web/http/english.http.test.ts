@@ -24,15 +24,15 @@ quick(test)('an English page translates the terms that it shows, and a Thai page
   t.notRegex(render('sample/shown', model, 'th'), /Professional/)
 })
 
-quick(test)('what is posted or typed, the help of a field, papers and sent files stay Thai', (t) => {
+quick(test)('an English page does not translate form values, user text, field help, documents or imported data', (t) => {
   for (const view of ['sample/kept', 'sample/import']) t.is(render(view, model, 'en'), render(view, model, 'th'))
 })
 
-quick(test)('markup beside a term is still escaped', (t) => {
+quick(test)('markup next to a translated term is still escaped', (t) => {
   t.true(render('sample/shown', {...model, level: `<b>${level}`}, 'en').includes('>&lt;b&gt;Professional'))
 })
 
-onceOf(test)('in English a choice posts its Thai value, and JSON stays Thai', async (t) => {
+onceOf(test)('on an English page an option still submits its Thai value, and JSON responses stay Thai', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
   const form = await hr.get('/personnel/officials/new?lang=en')

@@ -26,7 +26,7 @@ const read = (schema: z.ZodType, typed: unknown) => {
   return problem?.field === 'x' ? problem.message.key : problem
 }
 
-test('text is cleaned, and missing is not the same as too long', (t) => {
+test('text fields are normalised, and missing and overlong text get different errors', (t) => {
   t.is(read(requiredText(10), '  สมชาย\u200b  ใจดี '), 'สมชาย ใจดี')
   for (const empty of [undefined, null, '', '   ', '\u200b']) {
     t.is(read(requiredText(10), empty), 'form.required')
@@ -37,7 +37,7 @@ test('text is cleaned, and missing is not the same as too long', (t) => {
   t.is(read(requiredText(10), ['a']), 'form.unreadable')
 })
 
-test('a day is read as officials type it', (t) => {
+test('date fields accept Thai numeric, abbreviated and full dates as well as ISO dates', (t) => {
   for (const typed of ['1/10/2569', '1 ต.ค. 2569', '๑ ตุลาคม ๒๕๖๙', '2026-10-01'])
     t.is(read(thaiDate(), typed), '2026-10-01')
   t.is(read(thaiDate(), ''), 'form.required')
@@ -46,7 +46,7 @@ test('a day is read as officials type it', (t) => {
   t.regex(String(read(optionalThaiDate(), '1/10/69')), /^date\./)
 })
 
-test('baht are read into satang', (t) => {
+test('money fields parse baht into satang', (t) => {
   t.is(read(baht(), '25,470.50'), 2547050)
   t.is(read(baht(), '๒๕๔๗๐'), 2547000)
   t.is(read(baht(), ''), 'form.required')
@@ -56,7 +56,7 @@ test('baht are read into satang', (t) => {
   t.regex(String(read(baht(), '2,5470')), /^money\./)
 })
 
-test('whole numbers also in Thai digits, within their bounds', (t) => {
+test('integer fields accept Thai digits and enforce their bounds', (t) => {
   t.is(read(wholeNumber(0, 100), '๔๒'), 42)
   t.is(read(wholeNumber(0, 100), 42), 42)
   t.is(read(wholeNumber(0, 9999), '1,234'), 1234)
@@ -68,7 +68,7 @@ test('whole numbers also in Thai digits, within their bounds', (t) => {
   t.is(read(optionalWholeNumber(1, 100), ''), null)
 })
 
-test('a choice is one that was offered', (t) => {
+test('choice fields accept only the offered options', (t) => {
   t.is(read(choice(['a', 'b']), 'b'), 'b')
   t.is(read(choice(['a', 'b']), 'c'), 'form.choiceUnknown')
   t.is(read(choice(['a', 'b']), undefined), 'form.choiceRequired')
@@ -79,19 +79,19 @@ test('a choice is one that was offered', (t) => {
   t.is(read(choices(['a', 'b']), ['a', 'c']), 'form.choiceUnknown')
 })
 
-test('a box is ticked or not', (t) => {
+test('a checkbox is parsed as true when ticked and false when absent', (t) => {
   t.is(read(flag(), 'yes'), true)
   t.is(read(flag(), undefined), false)
 })
 
-test('what is ticked comes once each: something, and no more than a database can be asked for', (t) => {
+test('a list of ticked values is deduplicated, must not be empty, and is limited to what a database query can take', (t) => {
   t.deepEqual(read(ticked(), ['a', 'b', 'a']), ['a', 'b'])
   t.is(read(ticked(), undefined), 'form.choiceRequired')
   const many = Array.from({length: 34_000}, (_, at) => String(at))
   t.is(read(ticked(), many), 'form.tooMany')
 })
 
-test('every problem of an input comes at once, one a field, by its path', (t) => {
+test('all validation errors are reported together, one per field and keyed by the field’s path', (t) => {
   const schema = z.object({name: requiredText(5), born: thaiDate(), rows: z.array(z.object({pay: baht()}))})
   const {error} = schema.safeParse({name: '', rows: [{pay: '1'}, {pay: 'x'}]})
   t.deepEqual(
@@ -100,7 +100,7 @@ test('every problem of an input comes at once, one a field, by its path', (t) =>
   )
 })
 
-test('whatever is sent, a field answers with a value or with words that exist', (t) => {
+test('for any input, a field returns either a value or an error that has a message in both languages', (t) => {
   const schemas = [
     requiredText(9),
     thaiDate(),

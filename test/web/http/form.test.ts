@@ -23,7 +23,7 @@ test('a form shows again exactly what the person typed', (t) => {
   t.true(fields.agreed?.checked)
 })
 
-test('a box is ticked only when it was ticked', (t) => {
+test('a checkbox is shown as ticked only for the values yes and on', (t) => {
   for (const typed of [undefined, null, '', 'no', []]) t.false(form({agreed: typed}).fields.agreed?.checked)
   for (const typed of ['yes', 'on']) t.true(form({agreed: typed}).fields.agreed?.checked)
 })
@@ -38,7 +38,7 @@ test('a field that was not sent is shown empty, in the order of the definition',
   t.is(byName.name, list[0])
 })
 
-test('a problem stands at its field and in the summary, which leads there', (t) => {
+test('an error appears at its field and in the summary, which links to the field', (t) => {
   const {fields, errors, summary} = form({}, [
     {field: 'day', message: {key: 'form.required'}},
     {field: 'kind', message: {key: 'form.choiceRequired'}},
@@ -55,19 +55,19 @@ test('a problem stands at its field and in the summary, which leads there', (t) 
   t.true(summary?.title.includes('3'))
 })
 
-test('one problem of the whole form is its own title', (t) => {
+test('a single form-level error becomes the title of the error summary', (t) => {
   const {summary} = form({}, [{field: '', message: {key: 'refusal.changed'}}])
   t.deepEqual(summary, {title: th('refusal.changed'), items: []})
   t.is(form().summary, null)
 })
 
-test('a problem at a field the form does not show is still told', (t) => {
+test('an error in a field that the form does not show still appears in the summary', (t) => {
   const {errors, summary} = form({}, [{field: 'hidden', message: {key: 'form.unreadable'}}])
   t.deepEqual(errors, [{href: null, text: th('form.unreadable')}])
   t.is(summary?.title, th('form.unreadable'))
 })
 
-test('a file makes the form one of several parts; the one-time id and the version go with it', (t) => {
+test('a form with a file field is multipart, and a form includes its submission id and version', (t) => {
   t.true(form().multipart)
   t.is(form().submission, '01K0')
   t.is(form().version, 4)
@@ -76,7 +76,7 @@ test('a file makes the form one of several parts; the one-time id and the versio
   t.is(version, null)
 })
 
-test('a long list of choices is searched, a short one is not', (t) => {
+test('a select is searchable only if it has at least eight options', (t) => {
   const options = (count: number) => Array.from({length: count}, (_, at) => ({value: `${at}`, label: `${at}`}))
   const searchable = (count: number) =>
     formModel(

@@ -20,7 +20,7 @@ const answering: Middleware = (ctx) => {
   ctx.body = ctx.path === '/json' ? {page} : page
 }
 
-test('pages and JSON are compressed, each time to another length', async (t) => {
+test('HTML and JSON responses are compressed, with a length that varies between responses', async (t) => {
   const url = await served(t, compress(), answering)
   const lengths = new Set<number>()
   for (let time = 0; time < 10; time++) {
@@ -36,7 +36,7 @@ test('pages and JSON are compressed, each time to another length', async (t) => 
   t.deepEqual(await json.json(), {page})
 })
 
-test('nothing is compressed that another site asked for, or for whoever cannot read it', async (t) => {
+test('responses are not compressed for requests from other sites or for clients that do not accept gzip', async (t) => {
   const url = await served(t, compress(), answering)
   const encodingFor = async (headers: Record<string, string>) =>
     (await fetch(url, {headers})).headers.get('content-encoding')
@@ -45,7 +45,7 @@ test('nothing is compressed that another site asked for, or for whoever cannot r
   for (const accepted of ['identity', 'gzip;q=0']) t.is(await encodingFor({'accept-encoding': accepted}), null)
 })
 
-test('past its capacity the program refuses those who wait to read, saves all the same, and recovers', async (t) => {
+test('an overloaded server rejects waiting GET requests, still handles POST requests, and then recovers', async (t) => {
   const stuck = Promise.withResolvers<void>()
   const begun = Promise.withResolvers<void>()
   const refusing: Middleware = (ctx, next) =>
@@ -65,7 +65,7 @@ test('past its capacity the program refuses those who wait to read, saves all th
   t.deepEqual([await slow, await ask('/')], ['done', 'done'])
 })
 
-test('while a cluster gets over a failure, readers wait and are not refused', async (t) => {
+test('while a database cluster recovers from a failure, GET requests wait instead of being rejected', async (t) => {
   const begun = Promise.withResolvers<void>()
   const url = await served(
     t,
@@ -76,13 +76,13 @@ test('while a cluster gets over a failure, readers wait and are not refused', as
     },
   )
   const ask = async () => (await fetch(url)).status
-  // the failure shows only once a request is held up by it
+  // A cluster failure becomes visible only once a request is blocked by it.
   const first = ask()
   await begun.promise
   t.deepEqual(await Promise.all([first, ask(), ask()]), [200, 200, 200])
 })
 
-test('a request that has left the queue holds nobody up', async (t) => {
+test('a request that has left the load-shedding queue does not block other requests', async (t) => {
   const stuck = Promise.withResolvers<void>()
   const begun = Promise.withResolvers<void>()
   const url = await served(t, shedLoad({batch: 1, underWay: 1, waitMs: 20}), async (ctx) => {

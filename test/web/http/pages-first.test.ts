@@ -4,7 +4,7 @@ import {countRequests, pagesFirst} from '#web'
 
 const request = (answer: Promise<unknown>) => countRequests()({} as never, () => answer)
 
-test.serial('work in the background goes on once the request under way has ended, also by an error', async (t) => {
+test.serial('background work resumes once the current request has ended, even with an error', async (t) => {
   const answer = Promise.withResolvers()
   const order: string[] = []
   const asked = request(answer.promise).catch(() => order.push('request'))
@@ -15,7 +15,7 @@ test.serial('work in the background goes on once the request under way has ended
   t.deepEqual(order, ['request', 'work'])
 })
 
-test.serial('a request that does not end holds the work up only for a while', async (t) => {
+test.serial('a request that never ends delays background work only until a timeout', async (t) => {
   const answer = Promise.withResolvers()
   const asked = request(answer.promise)
   t.is(await Promise.race([pagesFirst(5)().then(() => 'work'), asked]), 'work')

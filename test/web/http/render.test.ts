@@ -40,7 +40,7 @@ test('a page without a user, banner, flash, crumbs or any slot but the main one 
   t.deepEqual(await htmlProblems(only('sample/bare', {layout: bare, title: 'ว่าง', crumbs: []}, 'th')), [])
 })
 
-test('an error page is valid HTML and says the reference', async (t) => {
+test('an error page is valid HTML and shows the request id', async (t) => {
   for (const retry of [true, false]) {
     const page = render(
       'error',
@@ -64,7 +64,7 @@ test('an error page is valid HTML and says the reference', async (t) => {
   }
 })
 
-test('a figure of 0 is shown and sent, and only a missing one is left out', (t) => {
+test('the number 0 is displayed and submitted, and only a missing value is omitted', (t) => {
   const fact = (value: unknown) =>
     render('partials/facts', {facts: [{label: 'Score', value, href: null, note: null}]}, 'th')
   t.regex(fact(0), /<dd>0<\/dd>/)
@@ -81,14 +81,14 @@ test('a figure of 0 is shown and sent, and only a missing one is left out', (t) 
   )
 })
 
-test('what people typed is never markup', (t) => {
+test('user input is always HTML-escaped', (t) => {
   const page = render('sample/everything', model('th'), 'th')
   t.false(page.includes('<script>'))
   t.true(page.includes('&quot;&gt;&lt;script&gt;'))
   t.true(page.includes('สมชาย &lt;ใจดี&gt;'))
 })
 
-test('a name that the model lacks stops the page, in values and in blocks', (t) => {
+test('rendering throws if a value or block uses a name that the model lacks', (t) => {
   t.throws(() => render('sample/value', {person: {nmae: 'ก'}}, 'th'), {message: /name/})
   t.throws(() => render('sample/if', {can: {edt: true}}, 'th'), {message: /if/})
   t.throws(() => render('sample/unless', {can: {edt: true}}, 'th'), {message: /unless/})
@@ -103,7 +103,7 @@ test('a name that the model lacks stops the page, in values and in blocks', (t) 
   t.throws(() => render('sample/no-such-view', {}, 'th'), {message: /no-such-view/})
 })
 
-test('a part that shows the values of one thing shows those, escaped, and stops the page without them', (t) => {
+test('a partial renders the escaped values of the object passed to it, and throws if they are missing', (t) => {
   const good = {tone: 'good', label: '<ก>'}
   const bad = {tone: 'bad', label: null}
   const whole = {tone: 'mine', label: 'mine', rows: [{of: good}, {of: bad}], rest: {last: good}}
@@ -113,7 +113,7 @@ test('a part that shows the values of one thing shows those, escaped, and stops 
     t.throws(() => render('sample/small-part', {...whole, rows: [{of: none}]}, 'th'), {message: /small-part/})
 })
 
-test('null is shown as nothing, and undefined never', (t) => {
+test('formatting helpers render null as empty, and throw on undefined', (t) => {
   const whole = {startedOn: '2012-11-01', at: '2026-11-23T07:05:00.000Z', pay: 2547050, count: 1234}
   t.is(render('sample/day', whole, 'th'), '1 พ.ย. 2555 1 พฤศจิกายน พ.ศ. 2555 23 พ.ย. 2569 14:05 น. 25,470.50 1,234')
   t.is(render('sample/day', whole, 'en'), '1 Nov 2012 1 November 2012 23 Nov 2026 14:05 25,470.50 1,234')
@@ -121,33 +121,33 @@ test('null is shown as nothing, and undefined never', (t) => {
   t.throws(() => render('sample/day', {...whole, pay: undefined}, 'th'), {message: /baht/})
 })
 
-test('a field that bears the name of a formatter is not taken for it', (t) => {
+test('rendering throws if a model field is used by a bare name that is also a formatting helper', (t) => {
   t.throws(() => render('sample/bare-word', {number: 3}, 'th'), {message: /number/})
 })
 
-test('an empty list shows its otherwise, zero is not true, an empty list is not true', (t) => {
+test('`each` renders its else block for an empty list, and `if` treats zero and an empty list as false', (t) => {
   t.is(render('sample/each', {rows: [], none: 'none'}, 'th'), 'none')
   t.is(render('sample/if', {can: {edit: 0}}, 'th'), '')
   t.is(render('sample/if', {can: {edit: []}}, 'th'), '')
   t.is(render('sample/unless', {can: {edit: []}}, 'th'), 'x')
 })
 
-test('the outside of a list is reached from within', (t) => {
+test('nested `each` blocks can access the parent context', (t) => {
   t.is(render('sample/outside', {title: 'T', rows: [{words: ['a', 'b']}]}, 'th'), 'TaTbT')
 })
 
-test('a long text keeps its lines as they were typed', (t) => {
+test('a textarea preserves the line breaks of its text', (t) => {
   const {form} = model('th')
   const page = render('sample/textarea', {list: form.list.filter(({kind}) => kind === 'textarea')}, 'th')
   t.true(page.includes('>\nหนึ่ง\nสอง</textarea>'))
 })
 
-test('blocks that would hide a missing name do not exist', (t) => {
+test('`with` blocks and implicit blocks throw, because they would hide a missing name', (t) => {
   t.throws(() => render('sample/with', {a: {b: 1}}, 'th'))
   t.throws(() => render('sample/block', {person: true}, 'th'))
 })
 
-test('no view names a value by the name of a formatter alone: it would be called without a value', (t) => {
+test('no view uses a formatting helper’s name without an argument', (t) => {
   const folder = new URL('../../../views/', import.meta.url)
   const named = readdirSync(folder, {recursive: true, encoding: 'utf8'})
     .filter((file) => file.endsWith('.hbs'))
@@ -155,7 +155,7 @@ test('no view names a value by the name of a formatter alone: it would be called
   t.deepEqual(named, [])
 })
 
-test('a view may be another one with a slot of its own', (t) => {
+test('a view can extend another view by filling an additional slot', (t) => {
   const both = createRenderer(
     viewsWith({
       'sample/base': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}',

@@ -7,7 +7,7 @@ import type {Lang} from '#thai'
 import {type FieldDefinition, formModel} from '#web'
 import {viewsFolder} from '#web/rendering/read-views.ts'
 
-/** A copy of the views with additional ones, given by path. */
+/** Copies the views into a temporary folder, adds the templates in `more` by path, and returns the folder. */
 export function viewsWith(more: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'views-'))
   cpSync(viewsFolder, folder, {recursive: true})
@@ -91,7 +91,7 @@ const fact = {label: 'วันบรรจุ', value: '1 พ.ย. 2555', href:
 const event = {what: 'อนุมัติ', who: 'สมชาย', actingFor: 'ผู้ว่า', at: '2026-10-22T02:05:00.000Z', note: null, tone: 'good'}
 const tile = {label: 'ไม่รับ', value: '3', note: 'แก้ได้', href: '/x', tone: 'danger'}
 
-/** The model for the view `everything`. */
+/** Builds the view model for `allPartialsTemplate`. */
 export const model = (lang: Lang) => ({
   layout: layout(lang),
   title: 'หน้าตัวอย่าง',

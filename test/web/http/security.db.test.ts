@@ -10,7 +10,7 @@ import {person} from '../../support/people.ts'
 const policy =
   "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
-test('every answer bears the same policy, also a refusal; no https is promised where there is none', async (t) => {
+test('every response, including errors, has the same Content Security Policy, and no HSTS header without https', async (t) => {
   const client = await serve(t, await testDeps(t))
   for (const path of ['/sign-in', '/no-such-page', '/assets/none.css']) {
     const {headers} = await client.get(path)
@@ -21,7 +21,7 @@ test('every answer bears the same policy, also a refusal; no https is promised w
   t.is((await client.get('/sign-in')).headers.get('cache-control'), 'no-store')
 })
 
-test('a change from another site, or from nowhere, is refused before anything is read', async (t) => {
+test('a POST from another site or a null origin is rejected before its body is read', async (t) => {
   const deps = await testDeps(t)
   const client = (await serve(t, deps)).as((await person(deps)).cookie)
   for (const headers of [
@@ -36,7 +36,7 @@ test('a change from another site, or from nowhere, is refused before anything is
   t.is((await client.post('/account', {lang: 'en'}, {'sec-fetch-site': 'same-origin'})).status, 303)
 })
 
-quick(test)('only GET and POST are understood', async (t) => {
+quick(test)('HTTP methods other than GET and POST are rejected', async (t) => {
   const client = await serve(t, await testDeps(t))
   const response = await fetch(`${client.url}/sign-in`, {
     method: 'DELETE',
@@ -45,7 +45,7 @@ quick(test)('only GET and POST are understood', async (t) => {
   t.is(response.status, 400)
 })
 
-test('a form that announces more than all its files may have is refused before it arrives', async (t) => {
+test('an upload whose Content-Length exceeds the total file limit is rejected before its body arrives', async (t) => {
   const deps = await testDeps(t)
   const {url} = await serve(t, deps)
   const {cookie} = await person(deps)
@@ -58,7 +58,7 @@ test('a form that announces more than all its files may have is refused before i
   t.is(answer.statusCode, 413)
 })
 
-test('files are read only from somebody signed in, and a body only up to its limit', async (t) => {
+test('file uploads require a signed-in user, and a body above the size limit is rejected', async (t) => {
   const deps = await testDeps(t)
   const nobody = await serve(t, deps)
   const file = {field: 'file', name: 'a.csv', bytes: Buffer.from('a')}
@@ -70,7 +70,7 @@ test('files are read only from somebody signed in, and a body only up to its lim
 })
 
 quick(test)(
-  'a field that comes again and again is never copied: one small body would hold up everybody for minutes',
+  'a repeated form field is appended in place, because copying would let a small request block the server for minutes',
   (t) => {
     const fields: Parameters<typeof add>[0] = Object.create(null)
     for (const value of ['1', '2']) add(fields, 'a', value)
@@ -81,7 +81,7 @@ quick(test)(
   },
 )
 
-test('as many fields as fit into a body are read at once', async (t) => {
+test('a body with 500,000 fields is parsed quickly', async (t) => {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
   await person(deps)
@@ -94,7 +94,7 @@ test('as many fields as fit into a body are read at once', async (t) => {
   t.true(user < 1_500_000, `${user / 1000} ms`)
 })
 
-test('the demo answers only to its own name, and to nothing forwarded', async (t) => {
+test('the demo serves direct requests and rejects requests forwarded by a proxy', async (t) => {
   const deps = await testDeps(t, {demo: true})
   await person(deps)
   const client = await serve(t, deps)
@@ -102,7 +102,7 @@ test('the demo answers only to its own name, and to nothing forwarded', async (t
   t.is((await client.get('/sign-in', {'x-forwarded-for': '10.0.0.1'})).status, 403)
 })
 
-quick(test)('a forwarded address counts only from a proxy the settings name', (t) => {
+quick(test)('X-Forwarded-For is used only if it comes from a configured trusted proxy', (t) => {
   const trusting = {trustedProxies: ['10.0.0.1', '10.0.0.2']}
   t.is(senderOf({trustedProxies: []}, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
   t.is(senderOf(trusting, '10.0.0.1', '198.51.100.1'), '198.51.100.1')
@@ -111,7 +111,7 @@ quick(test)('a forwarded address counts only from a proxy the settings name', (t
   t.is(senderOf(trusting, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
 })
 
-quick(test)('the port that a proxy adds is no part of an address', (t) => {
+quick(test)('a port added by a proxy is stripped from the client’s IP address', (t) => {
   const sender = (forwarded: string) => senderOf({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
   for (const each of ['198.51.100.1:50123', '198.51.100.1:1, 10.0.0.2:2', '[::ffff:198.51.100.1]:3'])
     t.is(sender(each), '198.51.100.1')

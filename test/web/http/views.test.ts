@@ -14,7 +14,7 @@ const views = [...readViews(viewsFolder)]
 const found = (pattern: RegExp) =>
   views.flatMap(([path, source]) => [...source.matchAll(pattern)].map(([text]) => `${path}: ${text}`))
 
-test('nothing stands unescaped or unquoted in a view', (t) => {
+test('no view has unescaped output or an unquoted attribute', (t) => {
   t.deepEqual(found(/\{\{\{|\{\{&|\{\{~(?!\#)/g), [])
   const unquoted = views.flatMap(([path, source]) =>
     [
@@ -27,11 +27,11 @@ test('nothing stands unescaped or unquoted in a view', (t) => {
   t.deepEqual(unquoted, [])
 })
 
-test('no view holds a style, a script or what needs one to be evaluated', (t) => {
+test('no view contains an inline style, an inline script or an event handler attribute', (t) => {
   t.deepEqual(found(/\sstyle=|<style|<script(?![^>]*\ssrc=)|\son\w+=|hx-on|js:|javascript:/gi), [])
 })
 
-test('views know only the blocks that refuse a missing name', (t) => {
+test('views use only block helpers that throw on a missing name', (t) => {
   const blocks = ['if', 'unless', 'each', '*inline', '>', ...Object.keys(pageParts(String))]
   t.deepEqual(
     found(/\{\{[#^][^ }]*/g).filter((text) => !blocks.includes(text.split('{{#')[1] ?? '')),
@@ -39,7 +39,7 @@ test('views know only the blocks that refuse a missing name', (t) => {
   )
 })
 
-test('every part a view names exists', (t) => {
+test('every partial that a view includes exists', (t) => {
   const known = new Set(views.map(([path]) => path))
   const named = views.flatMap(([path, source]) =>
     [...source.matchAll(/\{\{> ([\w/-]+\/[\w-]+)/g)].map(([, part]) => ({path, part: part ?? ''})),
@@ -69,7 +69,7 @@ test('every view can be compiled', (t) => {
   }
 })
 
-test('a template put together beforehand shows what Handlebars would put together itself', (t) => {
+test('a template with its partials inlined renders the same HTML as plain Handlebars', (t) => {
   const folder = viewsWith({'sample/everything': everything})
   const thai = readViews(folder)
   const english = new Map([...thai].map(([path, source]) => [path, englishView(path, source)]))

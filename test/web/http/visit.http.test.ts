@@ -10,7 +10,7 @@ import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/personnel/province.ts'
 
-test('a language chosen in the head of a page holds for the visit, until another is chosen for the account', async (t) => {
+test('a language chosen in the page header lasts for the visit, until the account’s language is changed', async (t) => {
   const deps = await testDeps(t)
   const {cookie} = await person(deps)
   const nobody = await serve(t, deps)
@@ -24,7 +24,7 @@ test('a language chosen in the head of a page holds for the visit, until another
   t.regex(own.headers.get('set-cookie') ?? '', /mukda_lang=;/)
 })
 
-test('more files than a form takes are named, not dropped', async (t) => {
+test('an upload with too many files is rejected with the names of the excess files', async (t) => {
   const deps = await testDeps(t)
   const client = (await serve(t, deps)).as((await person(deps)).cookie)
   const body = new FormData()
@@ -35,7 +35,7 @@ test('more files than a form takes are named, not dropped', async (t) => {
   t.regex(await answer.text(), /ไม่เกิน 20 ไฟล์.*ภาพ21\.jpg, ภาพ22\.jpg, ภาพ23\.jpg/)
 })
 
-test('units of one name are told apart where a role is given over them', async (t) => {
+test('units with the same name have distinct labels in the role assignment form', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   const admin = await person(deps, {roles: ['administrator']})
@@ -47,7 +47,7 @@ test('units of one name are told apart where a role is given over them', async (
   t.is(new Set(labels).size, labels.length, shared.join())
 })
 
-onceOf(test)('settings written with Notepad are read from their first line on', (t) => {
+onceOf(test)('the first setting in a .env file with Notepad’s byte order mark and CRLF is read correctly', (t) => {
   const folder = tempFolder(t)
   writeFileSync(join(folder, '.env'), '\uFEFFPORT=4321\r\nHOST=127.0.0.1\r\n')
   const code = `import {loadEnvironment} from "${pathToFileURL('src/app/start.ts')}"; process.stdout.write(loadEnvironment().PORT)`

@@ -8,7 +8,7 @@ import {signedIn} from '../../support/people.ts'
 const linksOf = (labels: string[], shown: string) =>
   labels.map((label) => ({label, href: label, current: label === shown}))
 
-quick(test)('the arrows lead to the nearest years on offer, and the menu is there only for further ones', (t) => {
+quick(test)('the year picker’s arrows link to the nearest available years, and its menu appears only if there are more choices', (t) => {
   t.like(yearChoice(linksOf(['ปี 2566', 'ปี 2571', 'ปี 2568', 'ปี 2570'], 'ปี 2570')), {
     shown: '2570',
     previous: {href: 'ปี 2568'},
@@ -51,7 +51,7 @@ const pages = {
   admin: ['/settings/holidays'],
 }
 
-test('pages of a year have the one control, and its arrow leads to the year that it names', async (t) => {
+test('every yearly page has exactly one year picker, whose arrow opens the year in its label', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const shownOn = (text: string) => [...text.matchAll(/class="year-shown">\D*(\d{4})/g)].map(([, year]) => year)

@@ -10,19 +10,19 @@ const files = views.map(([path]) => ({path, text: readText(join(viewsFolder, `${
 const viewsWith = (pattern: RegExp) =>
   views.flatMap(([path, source]) => (!path.startsWith('parts/') && pattern.test(source) ? path : [])).sort()
 
-test("no view spells out a card header, facts, a form's actions or the panel of a tab", (t) => {
+test('no view hand-codes a card header, a fact list, a form’s actions or a tab panel instead of using the shared part', (t) => {
   t.deepEqual(viewsWith(/<div class="card-header|class="card folded/), [])
   t.deepEqual(viewsWith(/class="(facts|form-actions|tab-panels?)[ "]/), [])
 })
 
-test('a card, a form frame or a notice is spelt out only for an attribute that its part lacks', (t) => {
+test('a card, a form frame or a notice is hand-coded only if it needs an attribute that the shared part lacks', (t) => {
   const plain = (start: string) => new RegExp(`<(?![^>]* (data-|aria-live|aria-labelledby|tabindex))${start}[ "{]`)
   t.deepEqual(viewsWith(plain('section[^>]* class="card')), ['partials/overview'])
   t.deepEqual(viewsWith(plain('form[^>]* class="form card')), [])
   t.deepEqual(viewsWith(plain('[^>]* class="notice')), [])
 })
 
-test('a table is spelt out only if its rows do not follow from columns', (t) => {
+test('a table is hand-coded only in the listed views, whose rows cannot be defined by columns', (t) => {
   const matrices = [
     'audit/analysis/ranking',
     'audit/ledger/_rows',
@@ -49,7 +49,7 @@ test('a table is spelt out only if its rows do not follow from columns', (t) => 
   t.deepEqual(viewsWith(/<table class="list/), [...matrices, ...withUnlikeRows, ...barCharts].sort())
 })
 
-test('a history is placed by its partial, unless it has a title or a control of its own', (t) => {
+test('a record’s history uses the shared partial, unless it has its own title or control', (t) => {
   t.deepEqual(viewsWith(/"layout\.history"\)\}\}\{\{> partials\/timeline/), [
     'audit/paper/show',
     'partials/history',
@@ -79,7 +79,8 @@ function misindentedLine(text: string): number | null {
       const depth = /^\{\{(\/|else\b)/.test(next) ? open.lastIndexOf('#') : open.length - Number(closesElement)
       if (found.length - 1 !== 2 * depth) return text.slice(0, index + 1).split('\n').length
     } else if (found.startsWith('{{#')) open.push('#')
-    // An element that is opened under a condition, and closed under another, indents only to the end of the first.
+    // An element that is opened in one conditional block and closed in another adds indentation only until the first
+    // block ends.
     else if (found.startsWith('{{/')) open.length = open.lastIndexOf('#')
     else if (slash && open.at(-1) === element) open.pop()
     else if (element && !slash && !opensNothing.test(found)) open.push(element)

@@ -19,7 +19,7 @@ function render(template: string, model: object = {}, lang: Lang = 'th'): string
 
 const bodyOf = (table: string) => table.slice(table.indexOf('<tbody>') + 7, table.lastIndexOf('</tbody>'))
 
-test('line ends and indentation leave no space, except between attributes and between arguments', (t) => {
+test('template line breaks and indentation are removed, but become a space between attributes and between arguments', (t) => {
   t.is(joinLines('<p>\n  เรียน\n  {{name}}\n</p>\n'), '<p>เรียน{{name}}</p>')
   t.is(
     joinLines('<a{{> aria}}\n    id="a"\n    {{#if b}}hidden{{/if}}>'),
@@ -31,12 +31,12 @@ test('line ends and indentation leave no space, except between attributes and be
   t.is(joinLines('one{{space}}\n  two{{lineEnd}}\n  three  four'), 'one two\nthree  four')
 })
 
-test('typed text keeps its line ends and spaces inside a part', (t) => {
+test('user text keeps its line breaks and spaces inside a shared part', (t) => {
   const text = 'one\n  two {{space}}'
   t.true(render('{{#card}}\n  <textarea>{{text}}</textarea>\n{{/card}}', {text}).includes(`>${text}<`))
 })
 
-test("a part's values do not hide those of the page", (t) => {
+test('a part’s options do not shadow the page’s values of the same name', (t) => {
   t.is(
     render('{{#card "Card" id="card"}}{{title}} {{id}}{{/card}}', {title: 'Page', id: 7}),
     '<section class="card" id="card"><div class="card-header"><h2 class="card-title">Card</h2></div><div class="card-body">Page 7</div></section>',
@@ -61,7 +61,7 @@ test('every part escapes its values and its content, once', (t) => {
   }
 })
 
-test('a misspelt option, a missing value and a misplaced block stop the page', (t) => {
+test('rendering throws on a misspelt option, a missing value or a misplaced block', (t) => {
   for (const [template, message] of [
     ['{{#card flsuh=true}}{{/card}}', '{{#card}} takes no flsuh'],
     ['{{#card titel}}{{/card}}', '{{#card title}} was given undefined'],
@@ -76,7 +76,7 @@ test('a misspelt option, a missing value and a misplaced block stop the page', (
     t.throws(() => render(template, {rows: [{}]}), {message})
 })
 
-test('the first column heads its row, and the others carry their title for a phone', (t) => {
+test('a table’s first column is the row header, and other cells have a data-label for small screens', (t) => {
   const template = `{{#table rows}}
     {{#column "Name"}}{{name}}{{/column}}
     {{#if showsAge}}{{#column "Age"}}{{age}}{{/column}}{{/if}}
@@ -93,7 +93,7 @@ test('the first column heads its row, and the others carry their title for a pho
   )
 })
 
-test('columns from the model take the cells of a row in turn', (t) => {
+test('columns generated from the model take a row’s cells in order', (t) => {
   const template = `{{#table rows}}
     {{#rowHeading}}{{group}}{{/rowHeading}}
     {{#column "Name"}}{{name}}{{/column}}
@@ -107,7 +107,7 @@ test('columns from the model take the cells of a row in turn', (t) => {
   )
 })
 
-test('a table in a cell keeps its columns to itself', (t) => {
+test('a nested table’s columns do not leak into the outer table', (t) => {
   const inner = '{{#table items}}{{#column "Inner"}}{{this}}{{/column}}{{/table}}'
   const outer = `{{#table rows}}{{#column "A"}}${inner}{{/column}}{{#column "B" label=null}}b{{/column}}{{/table}}`
   const rows = [{items: ['one']}, {items: ['two']}]
@@ -117,13 +117,13 @@ test('a table in a cell keeps its columns to itself', (t) => {
   )
 })
 
-test('a tab gives both its link and its panel', (t) => {
+test('a tab block renders both its link and its panel', (t) => {
   const html = render('{{#recordTabs}}{{#recordTab "Notes" id="notes" count=2}}text{{/recordTab}}{{/recordTabs}}')
   t.true(html.includes('<a class="tab" href="#tab-notes">Notes <span class="count">2</span></a>'))
   t.true(html.includes('<div class="tab-panel" id="tab-notes">text</div>'))
 })
 
-test('a card fetches itself anew only while it has an address to ask', (t) => {
+test('a card polls for updates only while it has a refresh URL', (t) => {
   const template = '{{#card id="job" refresh=(onlyIf underWay "/job")}}{{/card}}'
   t.regex(render(template, {underWay: true}), /hx-get="\/job" hx-trigger="every 1s" hx-select="#job" hx-swap/)
   t.notRegex(render(template, {underWay: false}), /hx-/)

@@ -1,4 +1,4 @@
-// What a Galera cluster needs beyond one server. docs/operating/cluster.md gives the reasons.
+// Row locking and commit checks for a Galera cluster. See docs/operating/cluster.md for the reasons.
 import {hash} from 'node:crypto'
 import {
   ColumnNode,
@@ -18,10 +18,13 @@ import {columnsOfTable} from '../table-columns.ts'
 import {inCluster} from './dialect.ts'
 import {noAnswer, outlastFailure} from './errors.ts'
 
-/** A locking query must select the key of its table, so that the row has the same name on every node. */
+/**
+ * A row that can be locked. A locking query must select its table's key, which identifies the row on every cluster
+ * node.
+ */
 export type Lockable = {id?: unknown; keyHash?: unknown; accountId?: unknown}
 
-/** Triggers refuse every update of these. */
+/** Tables whose triggers reject every update. */
 const appendOnly = new Set([
   'follow_up',
   'holiday_change',
@@ -35,11 +38,11 @@ const appendOnly = new Set([
 
 const firstColumn = (table: string, names: string[]) => names.find((name) => columnsOfTable(table)?.includes(name))
 
-/** The column that a lock changes and changes back, if the table has one. */
+/** Returns the column that is changed and restored to replicate a row lock, if the table has a suitable one. */
 export const touchedColumn = (table: string): string | undefined =>
   appendOnly.has(table) ? undefined : firstColumn(table, ['version', 'recorded_at', 'stored_at', 'last_at'])
 
-/** The table whose `id` a query selects, which may be a joined one. */
+/** Returns the table that a locking query locks: the table whose `id` it selects, which may be a joined table. */
 function lockedTable({selections = [], from}: SelectQueryNode): string {
   const columns = selections.map(({selection}) => selection).filter(ReferenceNode.is)
   const node = columns.find(({column}) => ColumnNode.is(column) && column.column.name === 'id')?.table ?? from?.froms[0]
@@ -49,8 +52,9 @@ function lockedTable({selections = [], from}: SelectQueryNode): string {
 }
 
 /**
- * Other nodes learn of writes, not of locks. So each locked row is written in a way that leaves nothing behind, and of
- * two transactions that hold it on different nodes only one can commit.
+ * Returns a plugin that makes row locks effective across the cluster. Galera replicates writes but not locks, so each
+ * locked row gets a write with no lasting effect. Of two transactions that lock a row on different nodes, only one can
+ * then commit.
  */
 export function announceLocks(db: Writer): KyselyPlugin {
   let table = ''
@@ -71,8 +75,8 @@ export function announceLocks(db: Writer): KyselyPlugin {
 }
 
 /**
- * An update that changes nothing is not passed on. This turns a value round twice, in one statement, so that no other
- * statement of the transaction comes between. It passes by the plugins, because it is no change for the trail.
+ * Writes rows without changing them. Galera does not replicate a no-op update, so a value is inverted twice, in one
+ * statement so that no other statement sees it inverted. Plugins are bypassed, because the write needs no audit event.
  */
 function touch(db: Writer, {table, key, column}: Record<'table' | 'key' | 'column', string>, keys: unknown[]) {
   const value = sql.id(table, column)
@@ -83,7 +87,10 @@ function touch(db: Writer, {table, key, column}: Record<'table' | 'key' | 'colum
     on duplicate key update ${value} = ${turned}`.execute(db.withoutPlugins())
 }
 
-/** A stand-in meets only other locks, not an update of the row. */
+/**
+ * Replicates locks on rows that cannot be updated, by inserting and deleting a placeholder row for each. A placeholder
+ * conflicts with other locks on the row, but not with updates of it.
+ */
 async function standIn(db: Writer, table: string, keys: unknown[]): Promise<void> {
   const ids = keys.map((key) => `#${hash('sha256', `${table} ${key}`, 'base64url').slice(0, 25)}`)
   const standIns = ids.map((id) => ({id, at: ''}))
@@ -94,8 +101,9 @@ async function standIn(db: Writer, table: string, keys: unknown[]): Promise<void
 type Receipt = {id: string; at: string}
 
 /**
- * Runs a transaction. A commit may have reached the other nodes although its own node failed to say so. Each therefore
- * carries a receipt, and an error that allows another try is thrown only when it is certain that nothing was stored.
+ * Runs a transaction and finds out whether it committed, even if its cluster node fails during the commit. Each
+ * transaction inserts a receipt row for this purpose. A retryable error is thrown only when it is certain that nothing
+ * was stored.
  */
 export async function withKnownOutcome<T>(
   {db, clock}: {db: Kysely<Database>; clock: Clock},
@@ -118,7 +126,10 @@ export async function withKnownOutcome<T>(
   }
 }
 
-/** Looking would not do, because the commit may still be on its way. Taking the receipt's id shuts it out for good. */
+/**
+ * Whether the transaction with this receipt committed. Reading is not enough, because the commit may still be
+ * replicating. Inserting a row with the receipt's ID ensures that it cannot commit later.
+ */
 const wasCommitted = (db: Kysely<Database>, {id, at}: Receipt): Promise<boolean> =>
   outlastFailure(async () => {
     await db.insertInto('submission').values({id, at, location: 'void'}).onDuplicateKeyUpdate({id}).execute()

@@ -9,13 +9,16 @@ import {parseServerUrl, type ServerUrl} from './url.ts'
 type Address = ServerUrl['hosts'][number]
 
 /**
- * The driver gives TLS no name for an IP address. Node.js then holds the certificate against the socket's `_host`, and
- * without one against 'localhost'.
+ * Opens a socket with `_host` set, for TLS certificate verification. The driver passes no server name for an IP
+ * address, so Node.js checks the certificate against `_host`, or against 'localhost' if that is missing.
  */
 const namedSocket = (address: Address) =>
   Object.assign(connect({...address, noDelay: true, keepAlive: true}), {_host: address.host})
 
-/** The driver is loaded only here, so that the embedded database starts without it. */
+/**
+ * Creates the connection pools for one database host. The driver is imported lazily, so that the embedded database
+ * starts without it.
+ */
 async function hostAt(servers: Servers, {login, socketPath, ssl}: ServerUrl, address: Address): Promise<Host> {
   const {createPool} = await import('mysql2')
   const options = {
@@ -29,7 +32,7 @@ async function hostAt(servers: Servers, {login, socketPath, ssl}: ServerUrl, add
     supportBigNumbers: true,
     connectTimeout: 5000,
     enableKeepAlive: true,
-    // the server allows 16,382 in all
+    // The server allows 16,382 prepared statements across all connections.
     maxPreparedStatements: 300,
   }
   const pool = createPool({...options, connectionLimit: 20})
@@ -38,21 +41,24 @@ async function hostAt(servers: Servers, {login, socketPath, ssl}: ServerUrl, add
   return {name, servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false, hasFailed: false}
 }
 
-/** By the adapter, which a database shares with its transactions. */
+/** The hosts of each database, keyed by the adapter that the database shares with its transactions. */
 const known = new WeakMap<object, Servers>()
 
 type Db = Pick<Reader, 'getExecutor'>
 
-/** Whether the database is a Galera cluster. It is known from the first connection on. */
+/** Whether the database is a Galera cluster. False until the first connection has been made. */
 export const inCluster = (db: Db): boolean => known.get(db.getExecutor().adapter)?.isCluster === true
 
-/** Whether a cluster has answered nothing for a second, as while it finds out that a node has failed. */
+/** Whether a cluster has answered no query for a second, as happens while it detects a failed node. */
 export function isClusterSilent(db: Db): boolean {
   const servers = known.get(db.getExecutor().adapter)
   return servers?.isCluster === true && Date.now() - servers.answeredAt > 1000
 }
 
-/** `in ()` is an error on a server, while the embedded database finds nothing in it. */
+/**
+ * Compiles an empty `in ()` list to a subquery without rows. SQLite accepts the empty list, but MariaDB and MySQL
+ * reject it.
+ */
 class ServerCompiler extends MysqlQueryCompiler {
   protected override visitPrimitiveValueList(node: PrimitiveValueListNode): void {
     if (node.values.length > 0) super.visitPrimitiveValueList(node)

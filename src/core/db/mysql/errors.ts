@@ -1,4 +1,4 @@
-// Which errors of a server concern one host only, and waiting for a cluster to get over them.
+// Classifies the database errors that affect only one host, and retries while a cluster recovers from them.
 import {setTimeout as pause} from 'node:timers/promises'
 
 /** Errors that mean this host cannot serve now and the next one should be tried. */
@@ -23,11 +23,11 @@ const advice: Record<string, string> = {
   HANDSHAKE_SSL_ERROR: `Its certificate must be valid and name this host; that check cannot be switched off. For an authority of your own, add ssl-ca=FILE to ${urls}`,
   HANDSHAKE_NO_SSL_SUPPORT: `Give the server a certificate (ssl_cert, ssl_key), or take the options for TLS out of ${urls}`,
   ER_SECURE_TRANSPORT_REQUIRED: `Add ssl=true or ssl-ca=FILE to ${urls}`,
-  // this is also how a server refuses a user who must come with TLS
+  // A server also returns this error when a user who requires TLS connects without it.
   ER_ACCESS_DENIED_ERROR: `Check user and password in ${urls}. If the server demands TLS, they need ssl=true or ssl-ca=FILE`,
 }
 
-/** Adds the host and what to do to an error in connecting. */
+/** Adds the host name and troubleshooting advice to a connection error. */
 export function withAdvice(error: unknown, host: string): unknown {
   const {code = '', message = ''} = error as Fault
   if (!advice[code]) return error
@@ -35,23 +35,23 @@ export function withAdvice(error: unknown, host: string): unknown {
   return Object.assign(new Error(`no connection to the database at ${host}: ${reason}. ${advice[code]}`), {code})
 }
 
-/** What a node says when it has lost against another one, or has lost the others. */
+/** Error codes of a cluster node that lost a write conflict with another node, or lost contact with the cluster. */
 const outvoted = /^ER_(LOCK_DEADLOCK|ERROR_DURING_COMMIT|QUERY_INTERRUPTED)$/
 
 const passing = new WeakSet<object>()
 
-/** Notes an error of a cluster's node, if another try can succeed. */
+/** Marks a cluster node's error as transient if a retry can succeed. */
 export function notePassing(error: unknown, isFirstStatement = false): void {
   const {code = ''} = error as Fault
-  // this is also how a node says that it could not catch up with the others
+  // A lock timeout on the first statement means that the node could not catch up with the cluster.
   const isBehind = isFirstStatement && code === 'ER_LOCK_WAIT_TIMEOUT'
   if (hostIsAway(error) || outvoted.test(code) || isBehind) passing.add(error as object)
 }
 
-/** A cluster takes some six seconds to give up a silent node. */
+/** How long to retry during a failover. A cluster takes about six seconds to evict an unresponsive node. */
 export const failoverMs = 20_000
 
-/** Runs `act` again while a cluster gets over a failure. With a single server it runs once. */
+/** Retries `act` while a cluster recovers from a failure. With a single server, `act` runs only once. */
 export async function outlastFailure<T>(act: () => Promise<T>): Promise<T> {
   let until: number | undefined
   for (let attempt = 1; ; attempt++) {
@@ -59,7 +59,7 @@ export async function outlastFailure<T>(act: () => Promise<T>): Promise<T> {
       return await act()
     } catch (error) {
       until ??= Date.now() + failoverMs
-      // the note is used up, so that a caller further out does not wait all over again
+      // Remove the transient mark, so that an outer retry loop does not repeat the whole wait.
       if (!passing.delete(error as object) || Date.now() > until) throw error
       await pause(Math.min(2 ** attempt * 5, 300) * Math.random())
     }

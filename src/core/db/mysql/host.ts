@@ -1,23 +1,23 @@
-// One host of the database: its connections, and whether it serves.
+// Manages the connections to one database host and monitors its health.
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Pool, PoolConnection} from 'mysql2'
 import {isCached} from '../cached-texts.ts'
 import {hostIsAway, noAnswer, withAdvice} from './errors.ts'
 
-/** What the hosts of one address have in common. */
+/** The hosts listed in one database URL, with their shared state. */
 export type Servers = {hosts: Host[]; isCluster: boolean; answeredAt: number}
 
 export type Host = {
   name: string
   servers: Servers
   pool: Pool
-  /** One more connection, which is free when all others hang. */
+  /** A pool with one extra connection for health checks, which stays free when all other connections hang. */
   spare: Pool
   awayUntil: number
-  /** For each who waits for an answer, the function that makes him give up. */
+  /** The reject functions of all operations that are waiting for this host. */
   waiting: Set<(error: Error) => void>
   isWatched: boolean
-  /** The node was asked how it is, and is not well. */
+  /** True if the node failed its last health check. */
   hasFailed: boolean
 }
 
@@ -27,10 +27,13 @@ const passedOverMs = 10_000
 /** A connection that was idle this long is pinged before it is used. */
 const restedMs = 5000
 const answerMs = 2000
-/** A node that keeps somebody waiting this long is asked how it is. */
+/** A node that takes this long to answer gets a health check. */
 const suspectMs = 1000
 
-/** After these errors a retry would be slow or fail again for a while. A host that refuses may be back at once. */
+/**
+ * Error codes after which a host is avoided for a while, because a retry would be slow or fail again. A refused
+ * connection is not listed, since that host may be back at once.
+ */
 const slow = /^(ETIMEDOUT|EHOSTUNREACH|ER_UNKNOWN_COM_ERROR)$/
 
 let patient = 0
@@ -45,10 +48,13 @@ export async function withoutQueryTimeout<T>(act: () => Promise<T>): Promise<T> 
   }
 }
 
-/** Lower is better. A node that was late once or lost a connection is still better than one that has failed. */
+/**
+ * Ranks a host for new connections, lowest first: 0 is healthy, 1 recently timed out or lost a connection, and 2 failed
+ * its health check.
+ */
 export const rankOf = (host: Host): number => (host.hasFailed ? 2 : Number(host.awayUntil > Date.now()))
 
-/** Waits for an answer until the limit, or until the host is found to have failed. */
+/** Awaits a host's response. Rejects after `limit` milliseconds, or as soon as the host fails its health check. */
 async function answerOf<T>(host: Host, answer: Promise<T>, limit: number | null): Promise<T> {
   const {promise, resolve, reject} = Promise.withResolvers<T>()
   answer.then(resolve, reject)
@@ -73,7 +79,10 @@ type Shown = {Value: string}[]
 
 const ownState = "show global status like 'wsrep_local_state_comment'"
 
-/** A node that wakes from a freeze believes for a while that all is well. This it answers only after hearing the others. */
+/**
+ * A state query that a node answers only after synchronising with the cluster. A node that wakes from a freeze would
+ * otherwise report itself healthy for a while.
+ */
 const agreedState = `set statement wsrep_sync_wait=8 for ${ownState}`
 
 /** Whether a node answers, belongs to the majority and has caught up with it. */
@@ -83,11 +92,14 @@ async function isSynced({spare}: Host, question: string): Promise<boolean> {
   return Promise.race([answer, pause(answerMs, false, {ref: false})])
 }
 
-/** Tells a slow statement from a failed node, which is passed over until it is well again. */
+/**
+ * Checks a node's health, to distinguish a slow statement from a failed node. A failed node is avoided and polled until
+ * it recovers.
+ */
 async function watch(host: Host): Promise<void> {
   if (host.isWatched) return
   host.isWatched = true
-  // twice, because once it may have been this program that stood still
+  // Check twice, because the first timeout may have been caused by a pause in this process.
   let isWell = (await isSynced(host, ownState)) || (await isSynced(host, ownState))
   while (!isWell && host.servers.hosts.includes(host)) {
     host.hasFailed = true
@@ -122,22 +134,25 @@ export async function ask({host, connection}: Line, text: string, values?: unkno
 
 const modes = 'STRICT_ALL_TABLES,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION'
 
-/** MariaDB's defaults. By its own, MySQL cuts a list of names at 1 kB, sorts no wide rows, and gives yesterday's sizes. */
+/**
+ * Session settings that give MySQL the defaults of MariaDB. Otherwise MySQL truncates `group_concat` at 1 kB, fails to
+ * sort wide rows, and reports day-old table sizes.
+ */
 const onlyMysql = `/*!80003 , group_concat_max_len=1048576, sort_buffer_size=2097152,
   information_schema_stats_expiry=0 */`
 
 async function setUp(line: Line): Promise<void> {
-  // a transaction that waits for a lock fails after ten seconds
+  // A transaction that waits for a lock fails after ten seconds.
   await ask(line, `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10 ${onlyMysql}`)
   await ask(line, 'set session transaction isolation level read committed')
   const [replication] = (await ask(line, "show global variables like 'wsrep_on'")) as Shown
   if (replication?.Value !== 'ON') return
   line.host.servers.isCluster = true
-  // before it reads or writes, the node catches up with all that the cluster has committed
+  // Make the node apply all of the cluster's commits before each read or write.
   await ask(line, 'set session wsrep_sync_wait=7')
 }
 
-/** A connection on which the host has answered lately. */
+/** Takes a connection from the host's pool. A new connection is initialised, and a long-idle one is pinged first. */
 export async function lineTo(host: Host): Promise<Line> {
   const coming = new Promise<PoolConnection>((resolve, reject) =>
     host.pool.getConnection((error, connection) => (error ? reject(error) : resolve(connection))),

@@ -1,4 +1,5 @@
-// Each connection comes from the first host that works: one that refuses, hangs, or has left its cluster is passed over.
+// A connection pool with failover. Each connection comes from the first working host, skipping hosts that refuse
+// connections, hang or have left the cluster.
 import {setTimeout as pause} from 'node:timers/promises'
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
 import {hostIsAway, noAnswer, notePassing, outlastFailure} from './errors.ts'
@@ -21,7 +22,10 @@ async function firstLine(servers: Servers): Promise<Line> {
 
 const changesNothing = /^\s*\(*(select|with|begin)\b/i
 
-/** A connection for Kysely. While nothing has happened on it, it can move to another node unnoticed. */
+/**
+ * Wraps a connection for Kysely. If its first statement is a read or `begin` and the node fails, the statement is
+ * retried transparently on another node.
+ */
 function movable(servers: Servers, first: Line): MysqlPoolConnection {
   let line = first
   let isHeld = true
@@ -47,7 +51,7 @@ function movable(servers: Servers, first: Line): MysqlPoolConnection {
   function query(text: string, values: [], callback?: (error: unknown, result?: unknown) => void) {
     const mayMove = isFresh && changesNothing.test(text)
     isFresh = false
-    // without a callback the rows are streamed
+    // Without a callback, the rows are streamed.
     if (!callback) return line.connection.query(text, values)
     const sent = mayMove ? outlastFailure(() => send(text, values, true)) : send(text, values, false)
     return sent.then((result) => callback(null, result), callback)
@@ -65,7 +69,7 @@ export const poolOver = (servers: Servers): MysqlPool => ({
   end(callback) {
     const pools = servers.hosts.splice(0).flatMap(({pool, spare}) => [pool, spare])
     const ended = Promise.allSettled(pools.map((pool) => pool.promise().end()))
-    // a host that hangs never says goodbye
+    // Stop waiting after five seconds, because a hung host never closes its connections.
     void Promise.race([ended, pause(5000, null, {ref: false})]).then(() => callback(undefined))
   },
 })

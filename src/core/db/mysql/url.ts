@@ -1,4 +1,4 @@
-// Reads the address of a server. No message quotes a value from it, because any of them may be a secret.
+// Parses the URL of a database server. Error messages never quote its values, because any value may be a secret.
 import {X509Certificate} from 'node:crypto'
 import {readFileSync} from 'node:fs'
 import type {SslOptions} from 'mysql2'
@@ -36,7 +36,7 @@ export function parseServerUrl(url: string) {
 
 type Option = [name: string, value: string]
 
-/** The driver's own `ssl={"ca":…}` becomes `ssl=true&ssl.ca=…`. */
+/** Expands the mysql2 driver's JSON option `ssl={"ca":…}` into `ssl=true&ssl.ca=…`. */
 function spreadJson([name, value]: Option): Option[] {
   if (name !== 'ssl' || !value.startsWith('{')) return [[name, value]]
   try {
@@ -47,7 +47,10 @@ function spreadJson([name, value]: Option): Option[] {
   }
 }
 
-/** Other programs' weaker modes, such as `preferred`, get the full check too. */
+/**
+ * Option values that enable TLS. Weaker modes of other clients, such as `preferred`, also get full certificate
+ * verification.
+ */
 const on = /^(|true|1|yes|on|strict|prefer(red)?|required?|verify[-_](ca|identity|full))$/i
 const off = /^(false|0|no|off|disabled?)$/i
 
@@ -65,7 +68,8 @@ function readTls(options: Option[], problems: string[]) {
       wishes.add(true)
       try {
         const pem = value.includes('-----BEGIN') ? value : readFileSync(value, 'utf8')
-        // Node.js would pass over what is no certificate, and then blame the server's
+        // Parse the certificate now. Node.js would silently skip an invalid file and then blame the server's
+        // certificate.
         if (part !== 'key') new X509Certificate(pem)
         ssl[part] = pem
         process.getBuiltinModule('node:tls').createSecureContext({cert: ssl.cert, key: ssl.key})

@@ -7,19 +7,31 @@ import {arraysOf, type Handle, rowMaker, type Statement} from './statements.ts'
 /** Reads committed data without Kysely, whose overhead is larger than most queries' own time. */
 export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
 
-/** The thread costs 25 MB, so it is used only once a query has taken this long, which none does in a small office. */
+/**
+ * The query duration that first enables the reading thread. The thread costs 25 MB, and no query takes this long in a
+ * small office.
+ */
 const longMs = 150
 
-/** From then on a query is slow that takes longer than this. */
+/** Once the reading thread is in use, a query that takes longer than this counts as slow. */
 const slowMs = 12
 
-/** The same question has another text for each kind of reader, but these differ only in their conditions. */
+/**
+ * Returns the SQL before `where`. It identifies a query across users, whose versions differ only in their permission
+ * conditions.
+ */
 const headOf = (text: string) => text.split(' where ', 1)[0] ?? text
 
-/** Judges a statement by its last two runs, because one slow run after quick ones is a pause of the machine. */
+/**
+ * Tracks which statements are slow, based on their last two runs. A single slow run after fast ones is treated as a
+ * pause of the machine.
+ */
 function slowStatements() {
   const slowHeads = new Set<string>()
-  /** In a large office, what sums up many rows is likely to be slow too. */
+  /**
+   * Guesses whether a statement that has never run is slow. Once any query has been slow, aggregates and variants of
+   * slow queries are assumed to be slow too.
+   */
   const seemsSlow = (text: string) => slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(headOf(text)))
   return {
     has: (text: string, {slowRuns}: Statement): boolean => (slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2),

@@ -23,14 +23,17 @@ import {arraysOf, type Handle, statementCache} from './statements.ts'
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
 
-/** Opens a connection. Tests pass their own to `openDatabase`, which outlives the database's `destroy`. */
+/** Opens a SQLite connection. Tests pass `openDatabase` a replacement whose connections stay open after `destroy`. */
 export function connect(file: string, pragmas: string): Handle {
   const db = new DatabaseSync(file)
   db.exec(pragmas + settings)
   return {db, statement: statementCache(db), close: () => db.close()}
 }
 
-/** For filling a new file that is thrown away unless it is finished: it waits for the disk only once, as it is closed. */
+/**
+ * Opens a connection that syncs to disk only when it is closed. Use it to fill a new file that is discarded if left
+ * unfinished.
+ */
 export function connectUnsynced(file: string, pragmas: string): Handle {
   const {db, statement} = connect(file, pragmas)
   db.exec('PRAGMA synchronous = OFF; PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 10000')
@@ -41,7 +44,10 @@ export function connectUnsynced(file: string, pragmas: string): Handle {
   return {db, statement, close}
 }
 
-/** Otherwise Kysely would let nobody read while a transaction is open. Writers have a queue of their own here. */
+/**
+ * Declares support for multiple connections, so that Kysely allows reads while a transaction is open. This driver
+ * queues writers itself.
+ */
 class EmbeddedAdapter extends SqliteAdapter {
   override get supportsMultipleConnections() {
     return true
@@ -49,8 +55,8 @@ class EmbeddedAdapter extends SqliteAdapter {
 }
 
 /**
- * SQLite prepares a statement anew at every run if its limit is a bare parameter. So a number is written into the text, and
- * the placeholder of a `cachedQuery` becomes a sum.
+ * Avoids a bare parameter in `limit`, for which SQLite prepares the statement again on every run. A number is inlined,
+ * and a `cachedQuery` placeholder becomes `? + 0`.
  */
 class EmbeddedCompiler extends SqliteQueryCompiler {
   protected override visitLimit(node: LimitNode): void {
@@ -65,7 +71,7 @@ class EmbeddedCompiler extends SqliteQueryCompiler {
 }
 
 export function embeddedDialect(file: string, open = connect): {dialect: Dialect; read: ReadAtOnce} {
-  // what is deleted is overwritten, or a destroyed record could still be read in the file
+  // `secure_delete` overwrites deleted data, so that a destroyed record cannot be recovered from the file.
   const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
   const reads = committedReads(file, reader)
@@ -78,7 +84,7 @@ export function embeddedDialect(file: string, open = connect): {dialect: Dialect
   return {dialect, read: reads.read}
 }
 
-/** Handwritten statements read if they begin with `select` or `with`. */
+/** Whether a query only reads. Raw SQL counts as a read if it begins with `select` or `with`. */
 const isRead = ({query, sql}: CompiledQuery): boolean =>
   query.kind === 'SelectQueryNode' || (query.kind === 'RawNode' && /^\s*(select|with)\b/.test(sql))
 
@@ -117,7 +123,10 @@ function connectionOn(
   let inTransaction = false
   let changed = 0
   let hasAlteredTable = false
-  /** Runs after the write is committed or rolled back, when both connections can see the final columns. */
+  /**
+   * Clears the prepared statements if a table was altered. Runs after the commit or rollback, when both connections see
+   * the final columns.
+   */
   function clearStaleStatements(): void {
     if (hasAlteredTable) for (const {statement} of [writer, reader]) statement.clear()
     hasAlteredTable = false
@@ -154,7 +163,7 @@ function connectionOn(
       await writing.commit(changed).finally(cache.ended).finally(clearStaleStatements)
     },
     async rollback() {
-      // Kysely also calls this after a failed commit, when nothing is left to roll back
+      // Kysely also calls `rollback` after a failed commit, when nothing is left to roll back.
       if (!inTransaction) return
       inTransaction = false
       await writing.rollback()

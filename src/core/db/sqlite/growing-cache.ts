@@ -4,8 +4,8 @@ export const usualCacheKb = 8000
 const largeKb = 200_000
 
 /**
- * With more changed rows than this, the index pages fit into the usual cache so badly that further rows keep reading
- * and writing them again. An import of 10,000 officials changes 70,000 rows.
+ * The number of changed rows at which a transaction gets the large page cache. Beyond it, index pages no longer fit the
+ * default cache and are read and written repeatedly. An import of 10,000 officials changes 70,000 rows.
  */
 const manyRows = 50_000
 

@@ -16,7 +16,10 @@ export function isOnlyServer(url: string): boolean {
   }
 }
 
-/** Locks a file until it is closed. @throws the error of a busy database if somebody else has locked it */
+/**
+ * Locks a file until the returned connection is closed.
+ * @throws SQLite's busy error if the file is already locked
+ */
 export function lockFile(file: string): DatabaseSync {
   const lock = new DatabaseSync(file)
   try {

@@ -3,10 +3,16 @@ import {Worker} from 'node:worker_threads'
 
 export type Question = {text: string; values: readonly unknown[]}
 export type Answer = {rows: unknown[][]; ms: number}
-/** An error loses its own fields on the way between threads, and callers look at its codes. */
+/**
+ * A query error sent from the worker as a plain object. An `Error` loses its custom fields between threads, and callers
+ * need the codes.
+ */
 export type Failure = {failure: {message: string; code?: string; errcode?: number}}
 
-/** The thread begins with the first question, and answers in the order of the questions. */
+/**
+ * Creates a client for the worker thread that runs slow queries. The thread starts with the first query and answers
+ * queries in order.
+ */
 export function readingThread(file: string) {
   const waiting: PromiseWithResolvers<Answer>[] = []
   let worker: Worker | undefined

@@ -1,10 +1,11 @@
-// Answers the questions of `readingThread` on a connection of its own.
+// The worker behind `createReadingThread`. It runs queries on its own read-only connection.
 import {flushCompileCache} from 'node:module'
 import {DatabaseSync, type StatementSync} from 'node:sqlite'
 import {parentPort, workerData} from 'node:worker_threads'
 import type {Answer, Failure, Question} from './reading-thread.ts'
 
-// a thread is ended from outside, so it would take the types from this file anew each time
+// Save the compile cache now. The thread is terminated from outside, so Node.js would otherwise strip this file's types
+// again at every start.
 flushCompileCache()
 
 const db = new DatabaseSync(String(workerData), {timeout: 1000, returnArrays: true})
@@ -19,7 +20,7 @@ function answer({text, values}: Question): Answer | Failure {
   } catch (error) {
     return {failure: {...(error as object), message: (error as Error).message}}
   } finally {
-    // Node.js 24 cannot close a statement
+    // Node.js 24 cannot close a statement, so the call is optional.
     prepared?.[Symbol.dispose]?.()
   }
 }

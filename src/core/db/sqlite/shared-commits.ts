@@ -2,12 +2,15 @@
 import type {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 
-/** Committing more changed rows than this the usual way would hold up all pages for seconds. */
+/**
+ * A transaction with more changed rows than this gets a large commit, because a normal commit would block all requests
+ * for seconds.
+ */
 const manyRows = 5000
 
 const mostShared = 16
 
-/** How long a change waits while another program writes to the same file. */
+/** How long a transaction waits for its turn to write before it fails as busy. */
 const patienceMs = 10_000
 
 const isLocked = (error: unknown): boolean => ((error as {errcode?: number}).errcode ?? 0) % 256 === 5
@@ -26,7 +29,10 @@ async function whenFree<T>(since: number, act: () => T): Promise<T> {
 
 type Waiter = {resolve: () => void; reject: (error: unknown) => void}
 
-/** Looks like the error of a busy database, so that the whole change is tried again. */
+/**
+ * The error for a transaction that was rolled back because another in its shared commit failed. It has SQLite's busy
+ * code, so the transaction is retried.
+ */
 const undoneWithAnother = () => Object.assign(new Error('undone together with another change'), {errcode: 5})
 
 /** A queue that lets one caller through at a time, in order, without blocking the event loop. */
@@ -56,8 +62,9 @@ function turns() {
     awaited: () => waiting > 0,
     take,
     /**
-     * @param instead runs in place of the caller if its turn comes after it has timed out
-     * @throws the error of a busy database when the transaction before takes too long, such as a large import
+     * Waits for a turn like `take`, but with a timeout.
+     * @param instead runs in place of the caller if the turn comes after the timeout
+     * @throws SQLite's busy error if an earlier transaction, such as a large import, takes too long
      */
     async takeSoon(instead: () => Promise<void>): Promise<() => void> {
       if (!isTaken && waiting === 0) return take()
@@ -107,8 +114,8 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
   }
 
   /**
-   * Some faults, such as a full disk, undo everything not yet committed. Changes that had finished then fail as busy,
-   * so that they are retried.
+   * Rejects all finished but uncommitted transactions as busy, so that they are retried. Needed after faults such as a
+   * full disk, which roll back everything uncommitted.
    */
   function undoneAll(): void {
     for (const {reject} of finished) reject(undoneWithAnother())

@@ -12,7 +12,7 @@ export function sharedView(db: DatabaseSync) {
   function close(): void {
     if (!isOpen) return
     isOpen = false
-    // a fault of the disk ends a transaction by itself, and so does closing the database
+    // The transaction may already have ended because of a disk fault, or because the database was closed.
     if (db.isOpen && db.isTransaction) end.run()
   }
   return {
@@ -20,7 +20,7 @@ export function sharedView(db: DatabaseSync) {
       if (isOpen) return
       begin.run()
       isOpen = true
-      // closes before any I/O is handled, so that a request that follows another process's commit sees it
+      // Close before any I/O is handled, so that the next request sees what other processes have committed.
       process.nextTick(close)
     },
     close,

@@ -1,15 +1,16 @@
-// Keeps the embedded database's prepared statements, because preparing one costs ten times as much as running it.
+// Caches the embedded database's prepared statements, because preparing a statement costs ten times as much as running
+// it.
 import type {DatabaseSync, StatementSync} from 'node:sqlite'
 
 type RowOf = (values: unknown[]) => unknown
 
 export type Statement = {
   prepared: StatementSync
-  /** Null for a statement that returns no rows. */
+  /** Converts an array of column values to a row object. Null for a statement that returns no rows. */
   rowOf: RowOf | null
-  /** Made when it is first asked for. */
+  /** Like `rowOf`, but with camel-case property names. Created on first use. */
   inCamelCase?: RowOf | null
-  /** How many of its last runs took long, one after the other. A slow first run counts twice. */
+  /** The number of consecutive slow runs of the statement. A slow first run counts twice. */
   slowRuns?: number
 }
 
@@ -19,16 +20,22 @@ type StatementCache = {
   clear(): void
 }
 
-/** A connection with its statements. */
+/** A SQLite connection with its cache of prepared statements. */
 export type Handle = {db: DatabaseSync; statement: StatementCache; close(): void}
 
 export const arraysOf = ({prepared}: Statement, values: readonly unknown[]) =>
   prepared.all(...(values as never[])) as unknown as unknown[][]
 
-/** A prepared statement takes about fifteen bytes for each character of its text. */
+/**
+ * The maximum total length of the SQL in the statement cache. A prepared statement takes about fifteen bytes per
+ * character.
+ */
 const maxCharacters = 800_000
 
-/** Returns the statement for a text. Use it at once: the one that was not used for longest is closed to make room. */
+/**
+ * Creates a function that returns the cached prepared statement for an SQL text. Use each statement immediately,
+ * because the least recently used ones are closed to make room.
+ */
 export function statementCache(db: DatabaseSync, most = maxCharacters): StatementCache {
   const statements = new Map<string, Statement & {usedAt: number}>()
   let characters = 0
@@ -40,7 +47,7 @@ export function statementCache(db: DatabaseSync, most = maxCharacters): Statemen
       if (characters <= most * 0.9) return
       statements.delete(text)
       characters -= text.length
-      // Node.js 24 cannot close a statement, and leaves it to the garbage collector
+      // Node.js 24 cannot close a statement, and leaves it to the garbage collector.
       ;(prepared as Partial<Disposable>)[Symbol.dispose]?.()
     }
   }

@@ -1,4 +1,4 @@
-// Runs the cases that stand beside each rule: examples of the law, in the words of whoever wrote the rule.
+// Runs the test cases in each rule's `.cases.json` file, which the rule's author wrote as examples of the law.
 
 import type {Rule, RuleCase} from '#core/rules'
 import {Refusal} from '#lib'
@@ -8,8 +8,8 @@ import {evaluate} from './evaluate.ts'
 import {isMissed, outcomeName} from './missed.ts'
 
 /**
- * `actual`: the outcome found instead, or the deadline or next day when only that differs. `problems`: why the case
- * could not run.
+ * A failed test case. `actual` is the outcome found, or `dueOn` or `nextOn` if only that date differs. `problems` says
+ * why the case could not run.
  */
 type FailedCase = {
   rule: string
@@ -20,7 +20,7 @@ type FailedCase = {
 }
 export type CasesResult = {cases: number; failed: FailedCase[]}
 
-/** Runs all cases of all rules, with the shipped holidays and numbers. */
+/** Runs the test cases of all rules, with the holidays and parameter values supplied with Mukda. */
 export async function runCases(catalogue: Catalogue): Promise<CasesResult> {
   const failed: FailedCase[] = []
   let cases = 0

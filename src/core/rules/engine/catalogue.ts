@@ -1,4 +1,4 @@
-// All rules of law, read from their files. If any file is wrong, all are refused.
+// Loads the rule library from its files. If any file is invalid, the whole library is rejected.
 import {readdirSync, readFileSync, statSync} from 'node:fs'
 import {join, relative, sep} from 'node:path'
 import {
@@ -19,7 +19,10 @@ export type Catalogue = {rules: ReadonlyMap<string, Rule>; subjects: ReadonlyMap
 /** A file's path under the rules folder, with `/`, and its text. */
 export type RuleText = {path: string; text: string}
 
-/** Folders with formats of their own: dated tables, editions of standards, lists of yearly duties and legal facts. */
+/**
+ * Subfolders of the rules folder that hold no rules, but dated tables, editions of standards, yearly duties and legal
+ * sources.
+ */
 const otherFolders = ['parameters/', 'standards/', 'duties/', 'sources/']
 const casesEnding = '.cases.json'
 
@@ -29,7 +32,10 @@ const casesEnding = '.cases.json'
 export const loadCatalogue = (dir: string, subjects: readonly Subject[]): Catalogue =>
   readCatalogue(textsIn(dir), subjects)
 
-/** The same from texts already read. */
+/**
+ * Builds the rule library from file contents that are already in memory.
+ * @throws CatalogueError with every problem
+ */
 export function readCatalogue(texts: readonly RuleText[], subjects: readonly Subject[]): Catalogue {
   const problems: CatalogueProblem[] = []
   const files = new Map<string, unknown>()
@@ -50,7 +56,10 @@ export function readCatalogue(texts: readonly RuleText[], subjects: readonly Sub
   return {rules: new Map(inOrder.map((rule) => [rule!.id, rule!])), subjects: named}
 }
 
-/** One rule that is not among the files. @throws CatalogueError with every problem */
+/**
+ * Parses and validates a single rule that does not come from the rules folder.
+ * @throws CatalogueError with every problem
+ */
 export function readOneRule({subjects}: Catalogue, id: string, file: unknown, cases: unknown): Rule {
   const problems: CatalogueProblem[] = []
   const files = new Map([
@@ -91,7 +100,7 @@ function parsed(text: string, report: Report): unknown {
   }
 }
 
-/** A fact must not have the name of anything else that a condition can refer to. */
+/** Reports every fact or term whose name is reserved or used twice in its subject. */
 function checkSubjects(subjects: readonly Subject[], problems: CatalogueProblem[]): void {
   for (const subject of subjects) {
     const taken = ['asOf', ...carried, ...Object.keys(builtInTerms)]

@@ -1,5 +1,5 @@
-// Compiles conditions to functions. They quickly find the subjects that are plainly fine, so that the engine need only
-// confirm the others.
+// Compiles rule conditions to plain functions. They quickly find the subjects for which a rule is met or not
+// applicable, so that the slower json-rules-engine evaluates only the rest.
 
 import {
   type Argument,
@@ -26,7 +26,8 @@ import {comparisonOf} from './operators.ts'
 export type Around = {asOf: Day; calendar: Calendar; facts: Facts; parameters: Parameters}
 
 /**
- * Answers for the conditions of one version. `holds` is undefined when the answer depends on something not recorded.
+ * Evaluates the conditions of one rule version. `holds` returns undefined when the result depends on a fact that is not
+ * recorded.
  */
 export type Trial = {
   holds(condition: Condition, around: Around): boolean | undefined
@@ -34,7 +35,7 @@ export type Trial = {
   reasons(condition: Condition, around: Around): Reason[]
 }
 
-/** `value`: the value of a reference in this version. */
+/** The compiled conditions of a rule version. `value` resolves a reference to a fact or term. */
 export type Closures = Trial & {value(reference: Reference, around: Around): Value}
 
 type Ask<T> = (around: Around) => T
@@ -42,7 +43,7 @@ type Terms = Readonly<Record<string, Term>>
 
 const compiled = new WeakMap<Version, Closures>()
 
-/** The closures of a version, compiled once. */
+/** Returns the compiled conditions of a rule version, compiling them on first use. */
 export function closuresOf(version: Version): Closures {
   const known = compiled.get(version)
   if (known) return known
@@ -84,7 +85,10 @@ function compileCondition(condition: Condition, terms: Terms): Ask<boolean | und
   return (around) => compare(actual(around), expected(around))
 }
 
-/** A false condition decides an `all`, a true one an `any`; an unknown one leaves the answer open. */
+/**
+ * Compiles an `all` or `any` group. One false condition decides `all`, and one true condition decides `any`. Otherwise
+ * an unknown condition makes the result unknown.
+ */
 function group(conditions: readonly Condition[], terms: Terms, decisive: boolean): Ask<boolean | undefined> {
   const asks = conditions.map((condition) => compileCondition(condition, terms))
   return (around) => {
@@ -155,7 +159,10 @@ function compileArgument(
   return compileReference({fact: argument}, terms)
 }
 
-/** Null when one of them is null, unknown when one is unknown, otherwise all of them. */
+/**
+ * Combines several value resolvers into one. It returns null if any value is null, undefined if any is unknown, and
+ * otherwise the list of values.
+ */
 const several =
   (asks: Ask<Value>[]): Ask<Arguments[string] | undefined> =>
   (around) => {

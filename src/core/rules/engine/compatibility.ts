@@ -41,7 +41,10 @@ export function upgradeRuleFile(shipped: RuleFile, file: RuleFile): RuleFile | n
   return {...file, subject, summary, sentences, versions}
 }
 
-/** Takes the shipped conditions in force on the version's first day. A new parameter gets its shipped value. */
+/**
+ * Upgrades one rule version to the shipped conditions in force on its start date. It keeps its numbers, and a new
+ * parameter gets the shipped value.
+ */
 function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersion): FileVersion {
   const current = shipped.versions.findLast(({from}) => from <= old.from) ?? shipped.versions[0]!
   const numbers = Object.keys(current.parameters).filter((name) => typeof current.parameters[name] === 'number')
@@ -74,7 +77,10 @@ export function ruleForFacts({subjects}: Catalogue, rule: Rule, facts: unknown):
   return rule
 }
 
-/** @throws CatalogueError if the conditions name a fact or a parameter that no longer exists */
+/**
+ * Returns a copy of the rule with the subject and conditions of an earlier release.
+ * @throws CatalogueError if the conditions name a fact or parameter that no longer exists
+ */
 function withConditions(rule: Rule, subject: Subject, {conditions}: FormerFacts): Rule {
   const problems: CatalogueProblem[] = []
   const versions = rule.file.versions.map(({from, to, parameters, settings}) => {

@@ -17,7 +17,10 @@ import {
 import {type Around, closuresOf, type Trial} from './closures.ts'
 import {comparisonOf, operators} from './operators.ts'
 
-/** An engine that answers every unknown in one way, the context of its current run, and whether it met an unknown. */
+/**
+ * An engine that treats every unknown as a fixed value (true or false), with the context of its current run and whether
+ * that run met an unknown.
+ */
 type Side = {engine: Engine; around: Around | null; metUnknown: boolean}
 type Desk = {conditions: Condition[]; asFalse: Side; asTrue: Side; last: Promise<unknown>}
 type Answer = {holds: boolean; leaves: LeafResult[]}
@@ -28,8 +31,8 @@ const uncached = {cache: false}
 const desks = new WeakMap<Version, Desk>()
 
 /**
- * The engine's answers for one version. `Engine.run()` is not re-entrant (32 runs at once lose a third of the answers
- * without an error), so runs of one version wait for each other.
+ * Evaluates the conditions of one rule version with json-rules-engine. `Engine.run()` is not re-entrant (32 concurrent
+ * runs silently lose a third of the results), so runs of one version are queued.
  */
 export function engineTrial(version: Version, around: Around): Promise<Trial> {
   const desk = deskOf(version)
@@ -72,7 +75,10 @@ function sideOf(version: Version, conditions: Condition[], unknownAs: boolean): 
   return side
 }
 
-/** Each fact and term that the conditions refer to becomes a fact of the engine, so that it has few objects to copy. */
+/**
+ * Collects the facts and terms that the conditions refer to. Each is registered as an engine fact, so that the engine
+ * has few objects to copy.
+ */
 const referencesOf = (conditions: Condition[]): Map<string, Reference> =>
   new Map(
     conditions
@@ -83,7 +89,7 @@ const referencesOf = (conditions: Condition[]): Map<string, Reference> =>
 
 const idOf = ({fact, params}: Reference): string => (params ? JSON.stringify([fact, params]) : fact)
 
-/** An id that no fact can have. */
+/** Returns the engine's fact ID for a parameter. The `$` prefix prevents a collision with a real fact. */
 const parameterId = (name: string): string => `$${name}`
 
 function forEngine(condition: Condition): object {
@@ -97,7 +103,10 @@ function operandForEngine(operand: Operand): unknown {
   return isParameter(operand) ? {fact: parameterId(operand.parameter)} : operand
 }
 
-/** The second run is needed only when the first one met an unknown; otherwise both would give the same answers. */
+/**
+ * Runs the engine with unknowns as false, then with unknowns as true. The second run is skipped if the first met no
+ * unknown.
+ */
 async function runBoth(desk: Desk, around: Around): Promise<Trial> {
   const low = await run(desk.asFalse, around)
   const high = desk.asFalse.metUnknown ? await run(desk.asTrue, around) : low

@@ -1,4 +1,4 @@
-// Judges many subjects by all rules for them, without blocking the rest of the program.
+// Evaluates many subjects against all rules for their type, without blocking the event loop.
 import {setImmediate} from 'node:timers/promises'
 import type {Evaluation, Facts, Reason, Rule, Subject} from '#core/rules'
 import {invalid, type Problem} from '#lib'
@@ -24,7 +24,10 @@ export type Checking = {
   onProgress?(done: number, of: number): void
 }
 
-/** `evaluations`: one for each subject and rule, subject by subject. `refused`: subjects whose facts are impossible. */
+/**
+ * The result of a bulk evaluation. `evaluations` has one entry per subject and rule, ordered by subject. `refused`
+ * lists the subjects whose facts are invalid.
+ */
 export type Checked = {evaluations: SubjectEvaluation[]; refused: {id: string; problems: Problem[]}[]}
 
 type Judging = {rule: Rule; periods: Period[]}
@@ -33,8 +36,8 @@ type Judging = {rule: Rule; periods: Period[]}
 const slice = 20
 
 /**
- * Closures find the subjects for whom a rule is plainly met or not applicable; every other answer comes from the
- * engine.
+ * Evaluates many subjects of one type against its rules. Compiled conditions settle the 'met' and 'not-applicable'
+ * results, and json-rules-engine produces all others.
  */
 export async function evaluateMany(
   catalogue: Catalogue,
@@ -82,7 +85,10 @@ async function judgeOne(
   }
 }
 
-/** The result, if the closures find the rule met or not applicable; otherwise null. */
+/**
+ * Evaluates a rule with its compiled conditions. Returns the result if it is 'met' or 'not-applicable', and otherwise
+ * null.
+ */
 function plainly(id: string, rule: Rule, periods: Period[], standing: Standing): SubjectEvaluation | null {
   const candidates = inForce(periods, standing)
   const [candidate] = candidates
@@ -93,8 +99,8 @@ function plainly(id: string, rule: Rule, periods: Period[], standing: Standing):
 }
 
 /**
- * Most results are of this kind. It is a class so that reasons are worked out only when they are read, without a
- * function for each result.
+ * A 'met' or 'not-applicable' result, which most results are. It is a class so that `reasons` can be computed on demand
+ * without a closure per result.
  */
 class Plain implements SubjectEvaluation {
   readonly id: string

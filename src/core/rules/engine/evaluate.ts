@@ -1,4 +1,4 @@
-// Judges one subject by one rule on a day.
+// Evaluates one subject against one rule on a given date.
 
 import {type Evaluation, nearest, type Outcome, type Rule} from '#core/rules'
 import {invalid, type Message, Refusal} from '#lib'
@@ -13,11 +13,14 @@ export type Asking = {
   asOf: Day
   facts: unknown
   calendar: Calendar
-  /** The office's own numbers; by default the shipped ones. */
+  /** The parameter values that the office has set. If omitted, the values supplied with Mukda apply. */
   officeParameters?: readonly OfficeParameter[]
 }
 
-/** Judges a subject by a rule. @throws Refusal for an unknown rule; for impossible facts, with all problems at once */
+/**
+ * Evaluates a subject's facts against a rule.
+ * @throws Refusal for an unknown rule, or for invalid facts with all problems listed
+ */
 export async function evaluate(catalogue: Catalogue, ruleId: string, asking: Asking): Promise<Evaluation> {
   const rule = ruleOf(catalogue, ruleId)
   const {asOf, calendar, officeParameters = []} = asking
@@ -28,7 +31,10 @@ export async function evaluate(catalogue: Catalogue, ruleId: string, asking: Ask
   return evaluateByEngine(rule, periodsOf(rule, officeParameters), {asOf, calendar, facts: read.facts})
 }
 
-/** The rule with this id. @throws Refusal that names the id and the one perhaps meant */
+/**
+ * Returns the rule with this ID.
+ * @throws Refusal not-found, which suggests a similar ID if there is one
+ */
 export function ruleOf(catalogue: Catalogue, id: string): Rule {
   const rule = catalogue.rules.get(id)
   if (rule) return rule
@@ -41,7 +47,9 @@ export function ruleOf(catalogue: Catalogue, id: string): Rule {
 
 let engine: Promise<typeof import('./engine.ts')> | undefined
 
-/** The engine's answer for facts that are already validated. The engine is imported on the first call. */
+/**
+ * Evaluates a rule with json-rules-engine, which is imported on the first call. The facts must already be validated.
+ */
 export const evaluateByEngine = async (
   rule: Rule,
   periods: readonly Period[],
@@ -54,7 +62,10 @@ export const evaluateByEngine = async (
   return settle(rule, candidates, trials)
 }
 
-/** The closures' answer. It is the same, only faster: a test compares the two. */
+/**
+ * Evaluates a rule with its compiled conditions. This is faster than `evaluateByEngine`, and a test checks that both
+ * give the same result.
+ */
 export function evaluateByClosures(rule: Rule, periods: readonly Period[], standing: Standing): Evaluation {
   const candidates = inForce(periods, standing)
   return settle(
@@ -64,7 +75,7 @@ export function evaluateByClosures(rule: Rule, periods: readonly Period[], stand
   )
 }
 
-/** The outcome without its reasons, which take longer to collect than it does. */
+/** Returns only a rule's outcome. It skips the reasons, which take longer to collect than the outcome itself. */
 export function outcomeByClosures(rule: Rule, periods: readonly Period[], standing: Standing): Outcome {
   const [only, other] = inForce(periods, standing)
   return (only && !other ? judge(only, closuresOf(only.period.version)) : evaluateByClosures(rule, periods, standing))

@@ -1,4 +1,4 @@
-// A short identifier for the meaning of a version, so that a stored result shows by which version it was judged.
+// A short hash of a rule version's content, so that a stored result shows which version produced it.
 import {createHash} from 'node:crypto'
 
 /** The first 16 hexadecimal digits of the SHA-256 of the value as JSON with sorted keys. */

@@ -52,7 +52,7 @@ export const withoutVersion = (rule: Rule): Evaluation => ({
   missing: nothingMissing,
 })
 
-/** The evaluation of one candidate, with the comparisons that were needed for it. */
+/** Builds the full evaluation for one candidate version of a rule: its outcome, reasons and missing facts. */
 export function conclude(rule: Rule, candidate: Candidate, trial: Trial): Evaluation {
   const {period, around} = candidate
   const verdict = judge(candidate, trial)
@@ -70,7 +70,7 @@ export function conclude(rule: Rule, candidate: Candidate, trial: Trial): Evalua
 export const reasonsOf = ({period: {version}, around}: Candidate, trial: Trial): Reason[] =>
   decisiveConditions(version, trial, around).flatMap((condition) => trial.reasons(condition, around))
 
-/** The conditions that the outcome depends on: those after a condition that settles it are not asked. */
+/** Lists the conditions that the outcome depends on. Conditions after the one that decides the outcome are left out. */
 function decisiveConditions(version: Version, trial: Trial, around: Around): Condition[] {
   const first = version.applies ? [version.applies] : []
   if (version.applies && trial.holds(version.applies, around) === false) return first
@@ -101,7 +101,7 @@ function openLeaves(version: Version, trial: Trial, around: Around): Leaf[] {
 const absent = (names: string[], {facts}: Around): string[] =>
   [...new Set(names)].filter((name) => name !== 'asOf' && facts[name] === undefined)
 
-/** A calendar that notes the years for which it is asked but has no table. */
+/** Wraps a calendar so that every queried year without a holiday table is added to `years`. */
 const watched = (calendar: Calendar, years: Set<number>): Calendar => ({
   holiday: (day) => calendar.holiday(day),
   covers(day) {
@@ -112,8 +112,8 @@ const watched = (calendar: Calendar, years: Set<number>): Calendar => ({
 })
 
 /**
- * Several versions may apply. What all of them say is the answer; otherwise it is unknown until the day of the matter
- * is recorded.
+ * Merges the evaluations of several rule versions that might apply. If their outcomes differ, the result is 'undecided'
+ * until the date that selects the version is recorded.
  */
 export function agree(
   candidates: readonly Candidate[],

@@ -23,29 +23,32 @@ export function isMissed(rule: Rule, evaluation: Breach): boolean {
   if (!version) return isMarked
   const own = unconfirmedNumbers(rule, version)
   if (own.length > 0) return isMarked || failsOnlyBy(own, version, evaluation)
-  // the office has found in the text what was shipped as its own number
+  // Check whether every number shipped as an office setting has since been confirmed in the legal text.
   const settings = rule.file.versions.flatMap((each) => each.settings)
   const isFound = settings.length > 0 && settings.every((name) => citation.numbers?.[name])
   return isMarked && (isUnsure(citation.certainty) || !isFound)
 }
 
-/** The numbers of a version that were not confirmed with its duty. */
+/** Lists the parameters of a rule version whose values are not among those confirmed in the cited legal text. */
 export const unconfirmedNumbers = ({citation}: Rule, {parameters}: Version): string[] =>
   Object.keys(parameters).filter((name) => citation.numbers?.[name]?.includes(Number(parameters[name])) === false)
 
-/** Whether there would be no breach if these numbers bound nobody. */
+/** Whether the breach would disappear if the unconfirmed parameters named in `own` were not binding. */
 function failsOnlyBy(own: string[], {applies, requires, dueOn, parameters}: Version, {reasons}: Breach): boolean {
   const numbersIn = (part: object) =>
     Object.keys(parameters).filter((name) => JSON.stringify(part).includes(`:"${name}"`))
   const usesOwn = (part: object) => numbersIn(part).some((name) => own.includes(name))
   const leaves = [applies ?? [], requires].flat().flatMap(leavesOf)
   const passes = (leaf: Leaf) => reasons[leaves.indexOf(leaf)]?.holds !== false
-  // what has no time limit of its own is late only by the rule's deadline
+  // A comparison without its own time limit is late only because of the rule's deadline.
   const mayWait = (leaf: Leaf) => usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
   if (applies && !holdsWith(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
   return holdsWith(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
 }
 
-/** The name under which people see an outcome: that of its message in `outcome.json` and of its badge. */
+/**
+ * Returns the outcome as displayed, which selects its badge and its message in `outcome.json`. A breach that breaks no
+ * law is shown as 'missed'.
+ */
 export const outcomeName = (outcome: Outcome, missed: unknown): Outcome | 'missed' =>
   outcome === 'breached' && missed ? 'missed' : outcome

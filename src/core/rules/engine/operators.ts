@@ -1,10 +1,13 @@
-// The comparisons that conditions can make. They replace all of json-rules-engine's own, which compare anything with
-// anything.
+// The comparison operators of rule conditions. They replace the built-in operators of json-rules-engine, which do not
+// check types.
 
 import type {FactType, Known, Value} from '#core/rules'
 import {type Day, isNationalId} from '#thai'
 
-/** `on`: the types of fact it can be used on. `against`: the type of value it compares such a fact with. */
+/**
+ * A comparison operator. `on` lists the fact types it accepts, and `against` returns the type of value that such a fact
+ * is compared with.
+ */
 export type Operator = {
   on: readonly FactType[]
   against(type: FactType): FactType
@@ -30,7 +33,10 @@ const numbers = (test: (actual: number, expected: number) => boolean): Operator 
 
 const single: readonly FactType[] = ['date', 'int', 'number', 'flag', 'text']
 
-/** The operators by their names in a rule file. Days have been checked, so their text order is the order of time. */
+/**
+ * The operators, keyed by their names in rule files. Dates are validated as `YYYY-MM-DD` beforehand, so they can be
+ * compared as strings.
+ */
 export const operators: Readonly<Record<string, Operator>> = {
   known: {
     on: ['date', 'instant', 'text'],
@@ -73,12 +79,12 @@ export const operators: Readonly<Record<string, Operator>> = {
 
 const listed = (value: Known): readonly string[] => value as readonly string[]
 
-/** True, false, or undefined when the answer depends on something not recorded. */
+/** Compares two values. Returns undefined when the result depends on a fact that is not recorded. */
 export type Comparison = (actual: Value, expected: Value) => boolean | undefined
 
 /**
- * The comparison of an operator. Only `known` can be true of null. Every other comparison with null is false, because
- * what has not happened is neither before nor after a day.
+ * Returns the comparison function for an operator name. Except with `known`, every comparison with null is false,
+ * because an event that has not happened is neither before nor after a date.
  */
 export function comparisonOf(name: string): Comparison {
   const operator = operators[name]

@@ -1,11 +1,14 @@
-// Finds which version of the law, and which of the office's own numbers, apply to a matter.
+// Finds which version of a rule, and which office-defined parameter values, apply to a subject.
 
 import type {Parameters, Rule, Step, Version} from '#core/rules'
 import {addDays, type Day} from '#thai'
 import {type Around, closuresOf, type Trial} from './closures.ts'
 import {fingerprintOf} from './fingerprint.ts'
 
-/** A number that the office set for a time in place of a shipped one; `to` is null until further notice. */
+/**
+ * A parameter value that the office set for a period, in place of the value supplied with Mukda. `to` is null if the
+ * period has no end.
+ */
 export type OfficeParameter = {
   rule: string
   name: string
@@ -16,15 +19,15 @@ export type OfficeParameter = {
   why: string
 }
 
-/** A period of time with one version and one set of numbers. */
+/** A period during which one rule version and one set of parameter values apply. */
 export type Period = {version: Version; from: Day; to: Day | null; parameters: Parameters; fingerprint: string}
 export type Candidate = {period: Period; around: Around}
-/** What a subject is judged by, before a version and its numbers are chosen. */
+/** The check date, calendar and facts of an evaluation, before a rule version and its parameters are chosen. */
 export type Standing = Omit<Around, 'parameters'>
 
 /**
- * The periods of a rule in order of time: its versions, divided where one of the office's numbers begins or ends. Only
- * numbers that the version declares as settings count; where two cover the same day, the one that began later applies.
+ * Lists a rule's periods in date order: its versions, split wherever an office-defined value begins or ends. Only
+ * parameters that the version declares as settings count. Where two values overlap, the one that began later applies.
  */
 export function periodsOf(rule: Rule, officeParameters: readonly OfficeParameter[]): Period[] {
   const own = officeParameters
@@ -59,9 +62,9 @@ function period(version: Version, from: Day, to: Day | null, set: OfficeParamete
 }
 
 /**
- * The period in force: the one that contains the day named by its version (`onDay`). While that day is null, and for
- * versions that name none, the deadline decides, and without one the day of the check. When the day is not recorded,
- * all periods may apply and all are returned, once the first has begun.
+ * Finds the period that contains the date named by the version's `onDay`. If that date is null or the version names
+ * none, the deadline is used, or else the check date. If the date is not recorded, any period might apply, so all are
+ * returned once the first has begun.
  */
 export function inForce(periods: readonly Period[], standing: Standing): readonly Candidate[] {
   const [only] = periods
@@ -96,9 +99,9 @@ function lawDay({period: {version}, around}: Candidate): Day | undefined {
 }
 
 /**
- * When a new version shortens a deadline, a matter can fall between the two: under the old law it is due after that law
- * has ended, under the new one before it began. The old version then applies, because nothing was due under the new
- * one.
+ * Picks the old version for a subject that falls between two versions. This happens when a new version shortens a
+ * deadline: the old deadline is after the old version ended, and the new deadline is before the new version began, so
+ * nothing was due under the new version.
  */
 const outlasted = (candidates: Candidate[], days: Day[]): Candidate | undefined =>
   candidates.find(({period: {to}}, place) => {
@@ -113,8 +116,8 @@ const outlasted = (candidates: Candidate[], days: Day[]): Candidate | undefined 
   })
 
 /**
- * The day given by the first step whose `when` holds: null when none does, undefined when it depends on something not
- * recorded.
+ * Calculates the date of the first step whose `when` is true. Returns null if no step applies, and undefined if the
+ * date depends on a fact that is not recorded.
  */
 export function dayOf(steps: readonly Step[], version: Version, trial: Trial, around: Around): Day | null | undefined {
   for (const {when, day} of steps) {

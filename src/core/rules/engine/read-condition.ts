@@ -1,5 +1,5 @@
-// Reads a condition and refuses what json-rules-engine would accept: an empty `all`, which would be true, or `notEqual`
-// on a missing fact.
+// Parses and validates a rule condition. It rejects misleading forms that json-rules-engine would accept: an empty
+// `all`, which would be true, or `notEqual` on a missing fact.
 
 import {
   type Condition,
@@ -20,7 +20,10 @@ type Sure = ReadonlySet<string>
 
 const nothing: Sure = new Set()
 
-/** A whole condition, whose root is `all` or `any`. Null when something was wrong, which is then reported. */
+/**
+ * Parses a top-level condition, which must be an `all` or `any` group. Reports the problems and returns null if it is
+ * invalid.
+ */
 export function readRoot(node: unknown, property: string, scope: Scope): Condition | null {
   if (isObject(node) && 'fact' in node) return fail(scope, property, 'rootIsLeaf')
   return readCondition(node, property, scope, nothing)
@@ -85,7 +88,7 @@ function operatorFits(
   return true
 }
 
-/** Undefined when something was wrong, which is then reported. */
+/** Parses the right-hand value of a comparison. Reports the problem and returns undefined if it is invalid. */
 function readValue(
   written: unknown,
   wanted: FactType,

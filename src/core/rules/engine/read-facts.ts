@@ -1,17 +1,18 @@
-// Reads the facts given about a subject: refuses impossible ones by name, and leaves out events that had not happened
-// yet.
+// Validates the facts supplied for a subject. Invalid facts are reported by name, and events after the check date count
+// as not having happened.
 
 import {carried, type Fact, type Facts, mayBeNull, nearest, type Subject, type Value, valuesOf} from '#core/rules'
 import type {Problem} from '#lib'
 import {bangkokDay, type Day, isDay, isInstant} from '#thai'
 import {isObject} from './read-reference.ts'
 
-/** Either the facts as they stood on a day, or everything that is wrong with them, at each fact's name. */
+/** Either the validated facts as of the check date, or the problems found, each with its fact's name. */
 export type ReadFacts = {ok: true; facts: Facts} | {ok: false; problems: Problem[]}
 
 /**
- * A missing fact stays unknown, or takes the value declared for it. An event dated after `asOf` has not happened: null.
- * A blank text is null where the fact allows it. `id`, `label` and `unitId` may stand beside the facts.
+ * Validates and normalises a subject's facts as of a date. A missing fact stays unknown or takes its declared default.
+ * An event after `asOf` becomes null, as does blank text where the fact allows null. The input may also contain `id`,
+ * `label` and `unitId`.
  */
 export function readFacts(subject: Subject, input: unknown, asOf: Day): ReadFacts {
   if (!isObject(input)) return {ok: false, problems: [problem('facts', 'notFacts')]}
@@ -31,7 +32,7 @@ export function readFacts(subject: Subject, input: unknown, asOf: Day): ReadFact
   return problems.length > 0 ? {ok: false, problems} : {ok: true, facts}
 }
 
-/** Counts that exceed the whole they belong to, such as five members present of four. */
+/** Returns a problem for each count that exceeds its total, such as five members present out of four. */
 const countedTwice = (subject: Subject, facts: Facts): Problem[] =>
   declaredIn(subject).flatMap(({name, fact}) => {
     const whole = fact.type === 'int' ? fact.atMost : undefined
@@ -43,7 +44,10 @@ const countedTwice = (subject: Subject, facts: Facts): Problem[] =>
 
 const declarations = new WeakMap<Subject, {name: string; fact: Fact}[]>()
 
-/** The facts of a subject as a list, made once because ten thousand subjects pass here. */
+/**
+ * Lists a subject type's fact declarations. The list is cached, because it is needed for each of many thousands of
+ * records.
+ */
 function declaredIn(subject: Subject): {name: string; fact: Fact}[] {
   const known = declarations.get(subject)
   if (known) return known
@@ -81,7 +85,7 @@ function problemOf(name: string, fact: Fact, value: unknown): Problem | null {
     : problem(name, 'outsideSet', {name, value: outside, values: valuesOf(fact)?.join(', ') ?? ''})
 }
 
-/** A year from 2400 on is one of the Buddhist Era, written where a Gregorian year belongs. */
+/** The highest year accepted. A later year is taken to be a Buddhist Era year entered in place of a Gregorian year. */
 const lastYear = 2400
 
 function dayProblem(name: string, value: unknown): Problem | null {
@@ -109,6 +113,6 @@ function outsideOf(fact: Fact, value: unknown): string | null {
   return values.includes(text) || (mayBeNull(fact) && text.trim() === '') ? null : text
 }
 
-/** What is wrong with the day of a check, or null. */
+/** Validates the check date. Returns the problem, or null if the date is valid. */
 export const readAsOf = (asOf: unknown): Problem | null =>
   asOf === undefined || asOf === null ? problem('asOf', 'noAsOf') : dayProblem('asOf', asOf)

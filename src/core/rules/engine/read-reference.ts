@@ -13,7 +13,10 @@ import {
 } from '#core/rules'
 import {isDay} from '#thai'
 
-/** The names that a version may use; `used` collects the parameters it names. */
+/**
+ * The facts, terms and parameters that a rule version may refer to. `used` collects the parameters that it does refer
+ * to.
+ */
 export type Scope = {
   subject: Subject
   terms: Readonly<Record<string, Term>>
@@ -27,7 +30,7 @@ export type Typed<T> = {it: T; type: FactType}
 export const isObject = (node: unknown): node is Record<string, unknown> =>
   typeof node === 'object' && node !== null && !Array.isArray(node)
 
-/** An int fits where a number is wanted, and the other way round. */
+/** Whether a value of type `input` can be used where `wanted` is expected. `int` and `number` are interchangeable. */
 export const fits = (wanted: FactType, input: FactType): boolean =>
   wanted === input || (isNumeric(wanted) && isNumeric(input))
 
@@ -39,7 +42,7 @@ export function typeOfParameter(value: unknown): FactType {
   return typeof value === 'string' && isDay(value) ? 'date' : 'text'
 }
 
-/** Reads `{fact}` or `{fact, params}`; null when something was wrong, which is then reported. */
+/** Parses `{fact}` or `{fact, params}`. Reports the problem and returns null if the reference is invalid. */
 export function readReference(node: Record<string, unknown>, property: string, scope: Scope): Typed<Reference> | null {
   const name = node.fact
   if (typeof name !== 'string') return fail(scope, `${property}.fact`, 'missing')
@@ -100,7 +103,10 @@ function readFactArgument(
   return typeof written === 'string' ? written : reference.it
 }
 
-/** The name of one of the version's parameters, of a type that fits. */
+/**
+ * Checks that `written` names a parameter of the rule version with a suitable type. Returns the name, or null after
+ * reporting the problem.
+ */
 export function readParameter(written: unknown, wanted: FactType, property: string, scope: Scope): string | null {
   if (typeof written !== 'string') return fail(scope, property, 'nameOfParameter')
   const input = scope.parameters.get(written)
@@ -131,7 +137,7 @@ export function refuse(scope: Scope, property: string, key: string, values?: Rec
   return false
 }
 
-/** Reports an unknown name with the one perhaps meant, or else with all known names. */
+/** Reports an unknown name. The message suggests a similar name, or else lists all valid names. */
 export function unknownName(name: string, property: string, key: string, names: string[], report: Report): null {
   const meant = nearest(name, names)
   if (meant) report(property, `${key}Near`, {name, meant})

@@ -20,7 +20,10 @@ import {templateProblems} from './sentence-problems.ts'
 
 export type RuleSource = {place: string; rule: unknown; cases: unknown}
 
-/** `place` is `<authority>/<rule>`, the file's path. Null when something was wrong, which is then reported. */
+/**
+ * Parses and validates a rule with its test cases. `source.place` is the file's path, `<authority>/<rule>`. All
+ * problems are reported, and null is returned if the rule cannot be built.
+ */
 export function readRule(
   source: RuleSource,
   subjects: ReadonlyMap<string, Subject>,
@@ -68,7 +71,10 @@ function checkPlace(rule: RuleFile, place: string, report: Report): void {
   if (rule.id !== place) report('id', 'wrongPlace', {id: rule.id, place: `${rule.id}.json`})
 }
 
-/** Days without a version are allowed (the law may have been suspended); two versions for one day are not. */
+/**
+ * Reports versions that overlap or end before they start. Gaps between versions are allowed, because a law may have
+ * been suspended.
+ */
 function checkVersions(rule: RuleFile, report: Report): void {
   rule.versions.forEach((version, index) => {
     if (version.to !== null && version.to < version.from)
@@ -91,7 +97,10 @@ const byFrom = (left: {from: string}, right: {from: string}): number => (left.fr
 
 const inOrder = (versions: Version[]): Version[] => versions.toSorted(byFrom)
 
-/** A number that nobody has read in the text of the law must be a setting, so that the office can correct it. */
+/**
+ * Checks that settings are numeric parameters, and that every number not verified against the legal text is a setting,
+ * so that the office can correct it.
+ */
 function checkSettings(rule: RuleFile, report: Report): void {
   const unsure = rule.citation.certainty === 'recalled' || rule.citation.certainty === 'doubtful'
   rule.versions.forEach((version, index) => {

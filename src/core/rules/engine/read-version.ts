@@ -25,10 +25,16 @@ import {
 
 const noCondition = Symbol('no condition')
 
-/** The meaning of a version's conditions, also for a file whose other properties may still be wrong. */
+/**
+ * The parsed conditions and deadlines of a rule version. They can be parsed even if other properties of the file are
+ * invalid.
+ */
 export type Meaning = Pick<Version, 'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn' | 'terms'>
 
-/** Null when something was wrong, which is then reported under `property`. */
+/**
+ * Parses the conditions and deadlines of a rule version. Reports the problems under `property` and returns null if they
+ * are invalid.
+ */
 export function readMeaning(
   raw: Record<string, unknown>,
   property: string,
@@ -72,8 +78,8 @@ function optionalRoot(written: unknown, property: string, scope: Scope): Conditi
 }
 
 /**
- * Reads a day: in the short form `{than, months}`, as `{fact, params}`, or as a list of these with `when`, of which the
- * first that holds counts.
+ * Parses a date definition: the short form `{than, months}`, `{fact, params}`, or a list of these with `when`
+ * conditions, of which the first true one applies.
  */
 function readSteps(written: unknown, property: string, scope: Scope): Step[] | null {
   if (written === undefined) return []
@@ -98,7 +104,7 @@ function readStep(written: unknown, property: string, scope: Scope): Step | null
   return condition ? {when: condition, day: day.it} : {day: day.it}
 }
 
-/** The whole version. Closing `to` or adding a note changes neither its meaning nor its fingerprint. */
+/** Builds a rule version with its fingerprint. The end date `to` and the note do not affect the fingerprint. */
 export function versionOf(rule: RuleFile, raw: RuleFile['versions'][number], meaning: Meaning): Version {
   const {to, note, ...meant} = raw
   const {from, settings} = raw

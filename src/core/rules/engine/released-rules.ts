@@ -125,14 +125,20 @@ const later = (params: object) => ({fact: 'later', params})
 const monthsAfter = (fact: string) => ({than: fact, months: 'months'})
 const doneWithinMonths = (fact: string) => ({all: [known(fact), onOrBefore('asOf', later(monthsAfter(fact)))]})
 
-/** A yearly duty that was judged by the date of its latest act, before each year got a result of its own. */
+/**
+ * Builds the former conditions of a yearly duty, which checked only the date of the latest act. Each year now has its
+ * own result.
+ */
 const byLatestAct = (subject: string, fact: string): FormerFacts => ({
   subject,
   replacedBy: ['countsFrom', 'doneOn'],
   conditions: {requires: doneWithinMonths(fact), nextOn: monthsAfter(fact)},
 })
 
-/** A finding's recurring duty that was judged by its latest act, before each interval got a result of its own. */
+/**
+ * Builds the former conditions of a finding's recurring duty, which checked only the latest act. Each interval now has
+ * its own result.
+ */
 const byLatestOfFinding = (startsOn: string, latest: string): FormerFacts => {
   const next = {than: latest, days: 'days'}
   return {
@@ -150,7 +156,10 @@ const byLatestOfFinding = (startsOn: string, latest: string): FormerFacts => {
   }
 }
 
-/** A finding that was judged by the date of its closure, before the completion got a date of its own. */
+/**
+ * Builds the former conditions of a finding's deadline, which checked the closure date. Completion now has its own
+ * date.
+ */
 const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
   subject: 'audit-finding',
   recognisedBy: ['closedOn'],

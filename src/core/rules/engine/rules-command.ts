@@ -1,4 +1,5 @@
-// The answers of the commands `rules list`, `rules test` and `rules eval`, without arguments, files or exit status.
+// The logic of the commands `rules list`, `rules test` and `rules eval`. The caller parses arguments, reads files and
+// sets the exit status.
 
 import type {Bilingual, Certainty, Evaluation, Facts, Severity} from '#core/rules'
 import {breachState} from '#core/rules'
@@ -11,7 +12,7 @@ import {evaluate, ruleOf} from './evaluate.ts'
 import {isMissed} from './missed.ts'
 import {isObject} from './read-reference.ts'
 
-/** `status`: 0 done, 1 the check found something wrong, 2 wrong use. */
+/** A command's output and exit status: 0 for success, 1 for a failed test or a breach, 2 for invalid input. */
 export type Answer<T> = {output: T; status: 0 | 1 | 2}
 
 export type RuleListing = {
@@ -29,13 +30,16 @@ export type RuleListing = {
   }[]
 }
 
-/** `missed` is there when the outcome is `breached` but no law is broken, and `late` when the duty was done late. */
+/**
+ * An evaluation as the command prints it. `missed` is set when the outcome is `breached` but no law is broken, and
+ * `late` when the duty was done late.
+ */
 export type MadeEvaluation = Evaluation & {missed?: true; late?: true}
 
 /** An evaluation that could not be made. `rule` is the id as given, null when it was not a text. */
 export type RefusedEvaluation = {rule: string | null; error: string}
 
-/** Translates a message into the language of whoever asks. */
+/** Translates a message into the user's language. */
 type FormatMessage = (message: Message) => string
 
 export const listRules = (catalogue: Catalogue): RuleListing[] =>
@@ -59,7 +63,7 @@ export async function testRules(catalogue: Catalogue): Promise<Answer<CasesResul
   return {output, status: output.failed.length > 0 ? 1 : 0}
 }
 
-/** Judges one subject by one rule, with the shipped holidays and numbers. */
+/** Evaluates one subject against one rule, with the holidays and parameter values supplied with Mukda. */
 export async function evalRule(
   catalogue: Catalogue,
   params: {rule: string; asOf: unknown; facts: unknown},

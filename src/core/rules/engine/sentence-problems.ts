@@ -1,5 +1,5 @@
-// Checks a rule's sentences: they may use only names that a result can fill, nothing confidential, and comparisons that
-// are really made.
+// Validates a rule's sentence templates. They may use only placeholders that a result can fill, no confidential facts,
+// and only comparisons that the rule makes.
 
 import {
   factOf,
@@ -19,8 +19,8 @@ import type {Lang} from '#thai'
 type Template = {outcome: Exclude<Outcome, 'undecided'>; lang: Lang; property: string; text: string}
 
 /**
- * The problems of a rule's sentences: names that a result does not have or must not show, and comparisons that are
- * never made.
+ * Validates a rule's sentence templates. Reports placeholders that are unknown or confidential, and `when` comparisons
+ * that the rule never makes.
  */
 export function templateProblems(rule: Rule, confidential: ReadonlySet<string>) {
   const names = templatesOf(rule).flatMap(({outcome, lang, property, text}) =>
@@ -77,7 +77,7 @@ function templateProblem(name: string, outcome: Outcome, rule: Rule, confidentia
   return known ? null : 'sentenceUnknown'
 }
 
-/** All names that a result of this version and outcome can fill. */
+/** Lists the placeholder names that a result with this version and outcome can fill. */
 function nameable(version: Version, outcome: Outcome, subject: Subject): Set<string> {
   const leaves = comparedIn(version, outcome)
   const mayBeLate = outcome === 'breached' ? leaves.filter((leaf) => hasLateness(leaf, version, subject)) : []
@@ -90,15 +90,15 @@ function nameable(version: Version, outcome: Outcome, subject: Subject): Set<str
   ])
 }
 
-/** The comparisons that are certain to be among the reasons of such a result. */
+/** Lists the comparisons that always appear among the reasons of a result with this version and outcome. */
 function comparedIn(version: Version, outcome: Outcome): Leaf[] {
   const conditions = [version.applies, outcome === 'not-applicable' ? null : version.requires]
   return conditions.flatMap((condition) => (condition ? leavesOf(condition) : []))
 }
 
 /**
- * A comparison with the day of the check would be late by another number of days every day, so a stored result would
- * soon be wrong.
+ * Whether a comparison can fill a `late.<fact>` placeholder. Comparisons with the check date cannot: the number of days
+ * late would change daily, so a stored result would soon be wrong.
  */
 const hasLateness = (leaf: Leaf, {terms}: Version, subject: Subject): boolean =>
   leaf.operator === 'onOrBefore' &&

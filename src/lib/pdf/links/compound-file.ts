@@ -8,7 +8,7 @@ type Container = {FullPaths: string[]; FileIndex: {name: string; type: number; c
 type Streams = ReadonlyMap<string, Buffer>
 
 const streamType = 2
-/** The library adds this stream to every container, and LibreOffice cannot open a container that has it twice. */
+/** The name of a stream that SheetJS adds to every container. LibreOffice cannot open a container that has it twice. */
 const librarySignature = '\x01Sh33tJ5'
 /**
  * The streams in sub-folders that are kept: previews and descriptions of embedded objects, form controls, and the caches of
@@ -45,11 +45,14 @@ export function removeCompoundFileLinks(file: Buffer): Buffer {
 const fieldTableOffsets = [0x11a, 0x122, 0x12a, 0x132, 0x21a, 0x262, 0x272]
 /** INCLUDE, DDE, DDEAUTO, IMPORT, LINK, INCLUDEPICTURE and INCLUDETEXT. */
 const linkFieldTypes = new Set([36, 45, 46, 55, 56, 67, 68])
-/** LibreOffice prints the saved result of an AUTOTEXT field. */
+/** The AUTOTEXT field type, which replaces link fields because LibreOffice prints only its saved result. */
 const autoTextFieldType = 79
 const fieldBegin = 0x13
 
-/** LibreOffice takes a field's type from the table of fields, whatever the field's text says. */
+/**
+ * Disables the link fields of a .doc file by changing their type in the field tables. LibreOffice takes the type from
+ * there, regardless of the field's text.
+ */
 function removeWordLinks(document: Buffer, streams: Streams): void {
   const flags = document.readUInt16LE(10)
   const table = streams.get(flags & 0x200 ? '1table' : '0table')
@@ -66,7 +69,10 @@ function removeWordLinks(document: Buffer, streams: Streams): void {
   rejectPictureFileNames(streams.get('data') ?? document)
 }
 
-/** A picture header begins with the picture's length, its own length of 68, and a mode. Modes 94 and 99 name a file. */
+/**
+ * Throws if a Word picture refers to an external file. A picture header begins with the picture's length, the header
+ * length 68, and a mode. Modes 94 and 99 name a file.
+ */
 function rejectPictureFileNames(data: Buffer): void {
   for (const mark of ['44005e00', '44006300'])
     for (let at = data.indexOf(mark, 4, 'hex'); at >= 0; at = data.indexOf(mark, at + 1, 'hex')) {
@@ -76,10 +82,13 @@ function rejectPictureFileNames(data: Buffer): void {
 }
 
 const passwordRecord = 0x2f
-/** MsoDrawingGroup, MsoDrawing, a chart's GelFrame, and Continue. */
+/** The Excel record types that hold drawing data: MsoDrawingGroup, MsoDrawing, a chart's GelFrame, and Continue. */
 const drawingRecords = new Set([0xeb, 0xec, 0x1066, 0x3c])
 
-/** Excel splits its drawings over many records, so they are joined, edited and copied back. */
+/**
+ * Removes links from the drawings of an .xls workbook. Excel splits drawings over many records, so they are joined,
+ * edited and copied back.
+ */
 function removeWorkbookLinks(workbook: Buffer): void {
   const pieces: Buffer[] = []
   for (let at = 0; at + 4 <= workbook.length; at += 4 + workbook.readUInt16LE(at + 2)) {

@@ -16,7 +16,7 @@ const pictureFlags = {doNotSave: 4, linkToFile: 8}
 /** Marks a property whose value is the length of its data. */
 const complexFlag = 0x8000
 
-/** Edits the stream in place. */
+/** Removes links to external pictures from a stream's drawing records, in place. */
 export function removeDrawingLinks(stream: Buffer): void {
   rejectHiddenSvgLinks(stream)
   for (let at = 0; at + headerSize <= stream.length; at += 1) {
@@ -58,7 +58,10 @@ function removePictureName(record: Buffer): void {
 export const hasZlibHeader = (bytes: Buffer): boolean =>
   bytes.length > 2 && (bytes.readUInt8(0) & 0x8f) === 8 && bytes.readUInt16BE(0) % 31 === 0
 
-/** The compressed picture follows one or two identifiers of 16 bytes, and a description of 34 bytes. */
+/**
+ * Throws if a compressed metafile hides SVG with links. The picture data follows one or two 16-byte identifiers and a
+ * 34-byte description.
+ */
 function checkMetafile(record: Buffer): void {
   const identifiers = record.readUInt16LE(0) & 0x10 ? 2 : 1
   const data = record.subarray(headerSize + 16 * identifiers + 34)
@@ -67,7 +70,7 @@ function checkMetafile(record: Buffer): void {
   try {
     picture = inflateRawSync(data.subarray(2), {finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxInflatedBytes})
   } catch (error) {
-    // With an impossible length as well, these bytes only resemble a record.
+    // If the length is also impossible, these bytes are not a real record.
     if (record.readUInt32LE(4) > record.length) return
     throw error
   }

@@ -100,7 +100,10 @@ const isExternalRelationship = (tag: Tag): boolean =>
     name === 'TargetMode' ? value !== 'Internal' : name === 'Target' && /:|&#|^[/\\]{2}/.test(value),
   )
 
-/** @throws if the element has anything but text, since a comment or a child element would hide the rest of the text */
+/**
+ * Returns the text content of an XML element.
+ * @throws if the element contains anything but text, since a comment or child element would hide the rest
+ */
 function elementText({end}: Tag, xml: string): string {
   const start = xml.indexOf('>', end) + 1
   if (xml[start - 2] === '/') return ''
@@ -109,7 +112,7 @@ function elementText({end}: Tag, xml: string): string {
   return xml.slice(start, next)
 }
 
-/** Checks a picture or an object that is written into the XML as Base64. */
+/** Throws if a Base64 picture or object embedded in the XML contains links. */
 function checkInlineData(text: string, depth: number): void {
   const base64 = text.replace(/\s|&#(10|13|x[ad]);/gi, '')
   if (/[^A-Za-z\d+/=]|=[^=]/.test(base64)) throw new Error('invalid Base64')

@@ -5,8 +5,8 @@ import {LinkedContentError} from './linked-content.ts'
 import {removePackageLinks} from './package.ts'
 
 /**
- * The copy, or the reason why there is none. `linked`: the file needs content from outside itself. `unfaithful`: the file
- * cannot be checked. `failed`: the content is not of the kind that the extension names.
+ * A copy of an office file without external links, or the reason why none could be made. `linked`: the file needs
+ * external content. `unfaithful`: the file cannot be checked. `failed`: the content does not match the extension.
  */
 export type UnlinkedFile = Uint8Array | 'linked' | 'unfaithful' | 'failed'
 

@@ -1,12 +1,15 @@
 // Finds and edits start tags in XML. A tag cannot contain `<`, so trying every `<` finds every tag that an XML parser
 // would find. Unlike a parser, this also accepts the malformed VML that Excel writes.
 
-/** Names are without their namespace prefix, which a file may choose freely. Values keep their character references. */
+/**
+ * An XML attribute. The name has no namespace prefix, which a file may choose freely. Character references in the value
+ * are not decoded.
+ */
 export type Attribute = {name: string; value: string}
-/** `end` is the position in the XML after the tag's last attribute. */
+/** An XML start tag. `end` is the position in the XML after its last attribute. */
 export type Tag = {name: string; attributes: Attribute[]; end: number}
 
-// `\s` is not used, because it matches the byte A0, which occurs within UTF-8 characters.
+/** XML white space. `\s` is not used, because it matches the byte A0, which occurs within UTF-8 characters. */
 const space = '[ \\t\\r\\n]'
 const xmlName = `[^ \\t\\r\\n<>/="']+`
 const attributePattern = new RegExp(`(${space}+(${xmlName})${space}*=${space}*)("[^"<]*"|'[^'<]*')`, 'g')

@@ -1,4 +1,5 @@
-// Reads .xls and .xlsb. The library only takes the records apart: what a number means is decided as for .xlsx.
+// Reads .xls and .xlsb files. SheetJS only parses the records, and numbers are interpreted by the same code as for
+// .xlsx.
 import {createRequire} from 'node:module'
 import {buffer} from 'node:stream/consumers'
 import type {CellObject, WorkBook, WorkSheet} from '@e965/xlsx'
@@ -10,7 +11,7 @@ import {builtInCodes, type NumberFormat, readFormat} from './number-format.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import {openParts} from './zip-parts.ts'
 
-// this build of the library brings the code pages along, in which files older than Excel 97 hold their texts
+// This build of SheetJS includes the code pages that files older than Excel 97 use for text.
 const {read, SSF}: typeof import('@e965/xlsx') = createRequire(import.meta.url)('@e965/xlsx')
 
 const errors: Record<number, string> = {
@@ -22,11 +23,14 @@ const errors: Record<number, string> = {
   36: '#NUM!',
   42: '#N/A',
 }
-/** Hidden rows and columns come only with `cellStyles`. */
+/** The SheetJS read options. It reports hidden rows and columns only with `cellStyles`. */
 const options = {dense: true, cellNF: true, cellStyles: true, cellText: false, cellHTML: false, cellFormula: false}
 const inflation = 4
 
-/** Only for a thread of its own: the library holds all in memory, and keeps one file's formats for the next. */
+/**
+ * Parses an .xls or .xlsb file. Call it only in a dedicated thread, because SheetJS loads everything into memory and
+ * carries number formats over to the next file.
+ */
 export async function binarySheets(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
   try {
     for (const [id, code] of builtInCodes) SSF.load(code, id)
@@ -41,7 +45,9 @@ export async function binarySheets(bytes: Uint8Array, most: Limits): Promise<She
   }
 }
 
-/** The library would inflate without counting, so it gets a zip file in which nothing is compressed. */
+/**
+ * Rebuilds an .xlsb as an uncompressed zip file, within the size limit. SheetJS would decompress it without any limit.
+ */
 async function unpacked(bytes: Uint8Array, most: Limits): Promise<Buffer> {
   const parts = await openParts(bytes, Math.min(most.inflatedBytes, most.binaryBytes * inflation))
   const zip = new ZipFile()
@@ -53,7 +59,10 @@ async function unpacked(bytes: Uint8Array, most: Limits): Promise<Buffer> {
   return buffer(zip.outputStream)
 }
 
-/** The record BrtFmt. The library does not know the formats built into Thai Excel, and here learns only from the file. */
+/**
+ * Builds a BrtFmt (number format) record. SheetJS lacks the built-in formats of Thai Excel, and for .xlsb reads formats
+ * only from the file.
+ */
 const formatRecord = ([id, code]: readonly [number, string]) =>
   Buffer.concat([Buffer.from([0x2c, 6 + code.length * 2, id, 0, code.length, 0, 0, 0]), Buffer.from(code, 'utf16le')])
 
@@ -63,7 +72,7 @@ function sheetsOf({SheetNames, Sheets, Workbook}: WorkBook, most: Limits): Sheet
   if (SheetNames.length === 0) throw unreadBinary()
   for (const [at, name] of SheetNames.entries()) {
     const sheet = Sheets[name]
-    // the library leaves out a sheet that it could not read to its end
+    // SheetJS omits a sheet that it could not read completely.
     if (!sheet) throw unreadBinary()
     if ((sheet['!type'] ?? 'sheet') !== 'sheet') continue
     const hidden = Boolean(Workbook?.Sheets?.[at]?.Hidden)
@@ -84,7 +93,10 @@ function addCells(sheet: WorkSheet, built: SheetBuilder, from1904: boolean): voi
   for (const at of placesIn(sheet['!cols'])) if (sheet['!cols']?.[at]?.hidden) built.hideColumns(at, at)
 }
 
-/** A damaged file may name column four billion. `forEach` would walk all the way, and its thread cannot be ended meanwhile. */
+/**
+ * Lists the occupied indexes of a sparse array. A damaged file may name column four billion, and `forEach` would
+ * iterate that far while its thread cannot be terminated.
+ */
 const placesIn = (sparse: readonly unknown[] = []): number[] => Object.keys(sparse).map(Number)
 
 const formats = new Map<unknown, NumberFormat>()

@@ -3,7 +3,7 @@
 import {answerWithSheets} from '#lib/sheets'
 import {binarySheets} from './binary-workbook.ts'
 
-// the library prints what it finds odd, which would land in the log or within the JSON of a command
+// Silence SheetJS, whose warnings would end up in the log or in a command's JSON output.
 Object.assign(console, {log() {}, warn() {}, error() {}})
 
 await answerWithSheets(binarySheets)

@@ -7,7 +7,9 @@ import type {TextList} from './text-list.ts'
 
 type Texts = Pick<TextList, 'at'>
 
-/** What the cells of a sheet refer to. `kept` holds the texts written in the cells themselves that were met so far. */
+/**
+ * The workbook data that cells refer to. `kept` caches the inline strings seen so far, so that duplicates share memory.
+ */
 export type SheetContext = {
   strings: Texts
   struckStrings: ReadonlySet<number>
@@ -19,7 +21,8 @@ export type SheetContext = {
 const maxCached = 10_000
 
 /**
- * A formula counts as its last value; one that was never calculated is a bad cell. Null stands for a missing element.
+ * Converts the parts of an .xlsx cell to a value. A formula yields its saved result, or a `BadCell` if it was never
+ * calculated. A null argument means that the XML element is missing.
  */
 export function cellOf(
   type: string | null,
@@ -45,7 +48,7 @@ function sharedText(value: string, strings: Texts): Cell {
   return text === '' ? null : text
 }
 
-/** A number as its format means it. */
+/** Interprets a number according to its format: as a date, a percentage, a digit pattern or a plain number. */
 export function numberCell(number: number, format: NumberFormat | undefined, from1904: boolean, written: string): Cell {
   if (!Number.isFinite(number)) return {bad: 'error', text: written}
   if (format?.isDate) return serialDay(number, from1904, format.isBuddhist)
@@ -55,7 +58,7 @@ export function numberCell(number: number, format: NumberFormat | undefined, fro
   return number
 }
 
-/** The same few words occur in thousands of cells, so one copy serves them all. */
+/** Returns one shared copy of a string, because the same few words occur in thousands of cells. */
 export function cachedText(text: string, cache: Map<string, string>): string {
   const known = cache.get(text)
   if (known !== undefined) return known
@@ -64,5 +67,5 @@ export function cachedText(text: string, cache: Map<string, string>): string {
   return own
 }
 
-/** A text cut from a piece of the file keeps the whole piece in memory; a copy does not. */
+/** Copies a substring, which would otherwise keep the whole chunk that it was cut from in memory. */
 const ownCopy = (text: string): string => (text.length < 13 ? text : ` ${text}`.slice(1))

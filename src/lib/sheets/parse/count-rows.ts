@@ -1,13 +1,16 @@
-// Refuses a large file with too many rows before its cells are read. A row counts here only if it surely has a value;
-// the others are counted while the file is read.
+// Quickly rejects a large file with too many rows before its cells are parsed. Only rows that certainly have a value
+// are counted here, and the exact count follows during parsing.
 import {textPieces, tooManyRows} from '#lib/sheets'
 import type {ZipParts} from './zip-parts.ts'
 
-/** Less than this is read to its end in a moment. */
+/** Files smaller than this are not counted in advance, because parsing them takes only a moment. */
 const worthCounting = 2 * 1024 * 1024
 const rowEnd = '</row>'
 
-/** Sheets are inflated an extra time only if, going on as they begin, they come near the limit. */
+/**
+ * Rejects a workbook with more than `maxRows` rows. The sheets are decompressed for a full count only if an estimate
+ * from their first chunk is near the limit.
+ */
 export async function checkRowTags(parts: ZipParts, sheets: readonly string[], most: number): Promise<void> {
   if (sheets.reduce((sum, sheet) => sum + parts.size(sheet), 0) < worthCounting) return
   let expected = 0
@@ -44,7 +47,10 @@ function rowsIn(xml: string): number {
   return rows
 }
 
-/** It takes two different values, because one may be the number of the empty shared text. */
+/**
+ * Whether a row's XML certainly has a value. Two different values are required, because one may be the index of the
+ * empty shared string.
+ */
 function hasValue(row: string): boolean {
   values.lastIndex = 0
   const first = values.exec(row)
@@ -52,7 +58,10 @@ function hasValue(row: string): boolean {
   return false
 }
 
-/** Counts the lines of a CSV file that end outside quotes and have a letter or digit. */
+/**
+ * Rejects a CSV file with more than `maxRows` rows, counting the lines that end outside quotes and have a letter or
+ * digit.
+ */
 export function checkLines(bytes: Uint8Array, most: number): void {
   if (bytes.length < worthCounting) return
   const lines = textPieces(bytes)

@@ -7,14 +7,14 @@ import {SheetBuilder} from './sheet-builder.ts'
 
 type Separator = string | null
 
-/** Enough for all that `findSeparator` looks at. */
+/** The number of text chunks read in advance, which covers the sample that `findSeparator` examines. */
 const piecesInHead = 7
 const quote = '"'
 const separatorLine = /^"?sep=([^"\r\n])"?\1*(?:\r\n?|\n)/i
 
 /**
- * Rows are numbered as in a spreadsheet: an empty line is a row; a line break within quotes starts none, and a first
- * line `sep=;` is none.
+ * Parses a CSV file as one sheet. Rows are numbered as in a spreadsheet: empty lines count, whereas line breaks within
+ * quotes and a leading `sep=;` line do not.
  */
 export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
   const pieces = textPieces(bytes)
@@ -61,7 +61,7 @@ function fieldEnd(text: string, from: number, separator: Separator): number {
   return end
 }
 
-/** `end` lies in `text`, which is a later piece if the field has line breaks. */
+/** A parsed CSV field. `end` is its end position in `text`, which can be a later chunk if the field has line breaks. */
 type Field = {value: string; text: string; end: number}
 
 function quotedField(first: string, start: number, pieces: Iterator<string>, row: number): Field {
@@ -87,7 +87,7 @@ function quotedField(first: string, start: number, pieces: Iterator<string>, row
 
 const formulaOfText = /="[^"\r\n]*"/y
 
-/** `="25,470"` is one field, whatever stands between its quotes. */
+/** Reads a text formula such as `="25,470"` as one field, even if it contains the separator. */
 function textFormula(text: string, start: number): Field {
   if (text[start] !== '=') return {value: '', text, end: start}
   formulaOfText.lastIndex = start
@@ -96,8 +96,8 @@ function textFormula(text: string, start: number): Field {
 }
 
 /**
- * Our own exports put an apostrophe before text that a spreadsheet would take for a formula, and other systems write
- * `="0011"` to keep the zeros. Neither belongs to the value.
+ * Removes spreadsheet escaping from a value: the apostrophe that Mukda's exports put before formula-like text, and the
+ * `="0011"` wrapper that other systems use to keep leading zeros.
  */
 function meant(value: string): string {
   if (value[0] === '=') return /^="([^"]*)"$/.exec(value)?.[1] ?? value

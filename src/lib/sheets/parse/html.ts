@@ -24,7 +24,10 @@ const named = new Map(
   }),
 )
 
-/** Names of tags come in small letters, and white space as a browser shows it. */
+/**
+ * Scans HTML and passes its tags and text to `sink`. Tag names are lower-cased, and white space is collapsed as in a
+ * browser.
+ */
 export function scanHtml(html: string, sink: XmlSink): void {
   const tags = /<!--|<[!?][^<>]*>|<(\/?)([a-z][\w:-]*)(?=[\s/>])([^<>]*)>/gi
   let at = 0

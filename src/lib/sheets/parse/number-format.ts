@@ -1,7 +1,7 @@
 // What a number format does to a number: it shows a date, a percentage, or a pattern of digits with leading zeros.
 
 export type NumberFormat = {
-  /** Shown as a day, with or without a time. A time alone does not count. */
+  /** Whether the format shows a date, with or without a time. A time alone does not count. */
   isDate: boolean
   /** The year is shown in the Buddhist Era, 543 more than the year stored. */
   isBuddhist: boolean
@@ -10,23 +10,29 @@ export type NumberFormat = {
   pattern: string | null
 }
 
-/** Built-in formats, which have no code in the file: 14-17 and 22 everywhere, the others in Asian and Thai editions. */
+/**
+ * The IDs of Excel's built-in date formats, which have no code in the file. 14-17 and 22 exist everywhere, and the
+ * others in Asian and Thai editions.
+ */
 const builtInDates = [14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58, 71, 72, 73, 74, 77]
 const builtInPercents = [9, 10, 67, 68]
 const builtInBuddhist = 81
 
 const thaiBuddhistCalendar = 7
-/** Excel takes none longer, and the patterns below would take long over one. */
+/**
+ * The maximum length of a format code. Excel allows no more, and the regular expressions below would be slow on longer
+ * input.
+ */
 const longestCode = 255
 
-/** Codes that mean to us what the built-in formats do. */
+/** Excel's built-in format IDs, each with a format code that Mukda interprets in the same way. */
 export const builtInCodes: readonly (readonly [id: number, code: string])[] = [
   ...builtInDates.map((id) => [id, 'd/m/yyyy'] as const),
   ...builtInPercents.map((id) => [id, '0%'] as const),
   [builtInBuddhist, 'd/m/bb'],
 ]
 
-/** The format of a built-in number for which the file has no code. */
+/** Returns the number format for a built-in format ID, which has no code in the file. */
 export const builtInFormat = (id: number): NumberFormat =>
   readFormat(builtInCodes.find(([each]) => each === id)?.[1] ?? '')
 
@@ -44,7 +50,10 @@ export function readFormat(code: string): NumberFormat {
   }
 }
 
-/** `[$-107041E]` holds the calendar in the two digits before the last four; newer files write `[$-th-TH,107]`. */
+/**
+ * Whether a date format shows the Buddhist year. In `[$-107041E]`, the calendar is the two digits before the last four;
+ * newer files write `[$-th-TH,107]`.
+ */
 function isBuddhist(code: string, letters: string): boolean {
   const locale = /\[\$-([0-9a-f]{5,8})\]/i.exec(code)
   if (locale && ((Number.parseInt(locale[1]!, 16) >>> 16) & 0xff) === thaiBuddhistCalendar) return true

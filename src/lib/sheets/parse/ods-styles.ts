@@ -1,14 +1,17 @@
 // The styles of an OpenDocument spreadsheet, as far as they change what a cell means.
 import {attribute} from './xml.ts'
 
-/** `other`: the format that this one hands numbers on to. */
+/** An OpenDocument number format. `other` names a format that it delegates to. */
 type Format = {isBuddhist: boolean; other: string | null}
 
 type Style = {parent: string | null; format: string | null; struck?: boolean; hidden?: boolean}
 
 const mostParents = 20
 
-/** `open` is given the tags of `styles.xml` and `content.xml`; the others answer by the name of a style. */
+/**
+ * Creates a style collector. Pass the tags of `styles.xml` and `content.xml` to `open`, then query styles by name with
+ * the other methods.
+ */
 export function odsStyles() {
   const styles = new Map<string | null, Style>()
   const formats = new Map<string | null, Format>()

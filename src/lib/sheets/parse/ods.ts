@@ -1,4 +1,4 @@
-// Reads an OpenDocument spreadsheet (.ods) as it inflates.
+// Parses an OpenDocument spreadsheet (.ods) while decompressing it.
 import {type Cell, encrypted, isoDay, type Limits, longestText, plainDigits, type Sheet} from '#lib/sheets'
 import {cachedText, numberCell} from './cell-value.ts'
 import {readFormat} from './number-format.ts'
@@ -9,12 +9,15 @@ import {openParts} from './zip-parts.ts'
 
 const manifest = 'META-INF/manifest.xml'
 const percent = readFormat('0%')
-/** Comments, drawings and earlier states of cells hold texts and tables that are no values. */
+/** Elements that are skipped, because the text in comments, drawings and tracked changes is not a cell's value. */
 const asides = new Set(
   'annotation shapes frame custom-shape g rect ellipse line caption tracked-changes dde-links'.split(' '),
 )
 
-/** @throws Refusal invalid when damaged or locked; too-large over a limit */
+/**
+ * Parses the sheets of an .ods file.
+ * @throws Refusal invalid if it is damaged or encrypted; too-large if it exceeds a limit
+ */
 export async function odsSheets(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
   const parts = await openParts(bytes, most.inflatedBytes)
   const tagsOf = (part: string, open: XmlSink['open']) =>
@@ -36,7 +39,7 @@ class Content implements XmlSink {
   readonly styles = odsStyles()
   readonly #mostColumns: number
   readonly #kept = new Map<string, string>()
-  /** How deep within an element that is passed over. */
+  /** The nesting depth inside a skipped element, or 0 outside one. */
   #aside = 0
   #from1904 = false
   #name = ''
@@ -141,7 +144,7 @@ function uncalculated(attributes: string): Cell {
   return formula && !attributes.includes('value=') ? {bad: 'formula', text: formula.replace(/^\w+:/, '')} : null
 }
 
-/** A cell holds its value in an attribute, and as text what it shows. */
+/** Converts an .ods cell to a value. The stored value is in `attributes`, and `shown` is the displayed text. */
 function cellOf(attributes: string, shown: string, isBuddhist: boolean): Cell {
   const type = attribute(attributes, 'office:value-type')
   const formula = attribute(attributes, 'table:formula')
@@ -154,7 +157,10 @@ function cellOf(attributes: string, shown: string, isBuddhist: boolean): Cell {
   return shown || attribute(attributes, 'office:string-value') || null
 }
 
-/** A number in a pattern of digits shows its own digits, with zeros before or dashes between them. */
+/**
+ * Converts a numeric cell. The displayed text is returned if it is the same digits with leading zeros or separators, as
+ * in a phone number.
+ */
 function shownNumber(written: string, shown: string, isPercent: boolean): Cell {
   const number = numberCell(Number(written), isPercent ? percent : undefined, false, written)
   if (typeof number !== 'number' || !/^(?=0|\d+[- ])\d[\d\- ]*\d$/.test(shown)) return number

@@ -14,7 +14,10 @@ import {
 import {csvSheets} from './csv.ts'
 import {parseWorkbook} from './parse-workbook.ts'
 
-/** Every thread loads its readers anew, so those of the rarer kinds wait until they are needed. */
+/**
+ * The parser for each format. Parsers of rare formats are imported on demand, because every thread loads its modules
+ * anew.
+ */
 const readers: Record<SheetFormat, (bytes: Uint8Array, most: Limits) => Sheet[] | Promise<Sheet[]>> = {
   xlsx: parseWorkbook,
   csv: csvSheets,
@@ -25,7 +28,10 @@ const readers: Record<SheetFormat, (bytes: Uint8Array, most: Limits) => Sheet[] 
   xlsb: readBinary,
 }
 
-/** In a thread of its own, wherever it is called. What is too much for that thread may well be read as .xlsx. */
+/**
+ * Parses an .xls or .xlsb file in a dedicated thread. If the file needs too much memory, it is reported as an
+ * unreadable binary file, since it may still be readable as .xlsx.
+ */
 async function readBinary(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
   if (bytes.length > most.binaryBytes) throw binaryTooLarge(most.binaryBytes)
   try {
@@ -38,7 +44,8 @@ async function readBinary(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
 }
 
 /**
- * All worksheets in their order, at least one of them visible. Large files belong in a worker: see `readSheets`.
+ * Parses all worksheets in order, at least one of which must be visible. For large files use `readSheets`, which runs
+ * in a worker.
  * @throws Refusal too-large, invalid
  */
 export async function parseSheets(bytes: Uint8Array, most: Limits = limits): Promise<Sheet[]> {

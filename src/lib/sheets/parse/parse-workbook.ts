@@ -9,13 +9,16 @@ import {worksheetSink} from './worksheet.ts'
 import {scanXml} from './xml.ts'
 import {openParts} from './zip-parts.ts'
 
-/** Hidden rows and columns are read too. @throws Refusal invalid when damaged or no workbook; too-large over a limit */
+/**
+ * Parses an .xlsx workbook, including hidden rows and columns.
+ * @throws Refusal invalid if it is damaged or not a workbook; too-large if it exceeds a limit
+ */
 export async function parseWorkbook(bytes: Uint8Array, limits: Limits): Promise<Sheet[]> {
   const parts = await openParts(bytes, limits.inflatedBytes)
   const {sheets, sharedStrings, styles, from1904} = await findParts(parts)
   if (sheets.length > limits.sheets) throw tooManySheets(limits.sheets)
   const visible = sheets.filter(({hidden}) => !hidden).map(({part}) => part)
-  // opened again, so that nothing counts twice against the limit of inflating
+  // Open the file again, so that the row count does not use up the decompression limit.
   await checkRowTags(await openParts(bytes, limits.inflatedBytes), visible, limits.rows)
   const context = {
     ...(sharedStrings

@@ -1,13 +1,13 @@
 // Finds the separator of a CSV file from the shape of its first lines.
 
-/** Of equals the first wins: it is less likely to stand within a value. */
+/** The candidate separators. On a tie the earlier one wins, because it is less likely to occur within a value. */
 const separators = ['\t', ';', ',', '|']
 const lookedLines = 60
 const lookedCharacters = 64 * 1024
 const quoted = /(?<=^|[\t;,|])=?"[^"]*(?:""[^"]*)*"/gm
 const thousands = /(?<![\d๐-๙][,.]?)[\d๐-๙]{1,3}(?:,[\d๐-๙]{3})+(?![\d๐-๙])/g
 
-/** Null for a file of one column. */
+/** Detects the separator of a CSV text. Returns null if the file has only one column. */
 export function findSeparator(text: string): string | null {
   const lines = text
     .slice(0, lookedCharacters)
@@ -19,7 +19,10 @@ export function findSeparator(text: string): string | null {
   return best > 0 ? separators[scores.indexOf(best)]! : null
 }
 
-/** From the line that could be the headings: how many lines are split, how many alike, and last into how many cells. */
+/**
+ * Scores a candidate separator, starting at the likely heading line. It counts the lines that are split and those with
+ * the most common column count, and uses that column count to break ties.
+ */
 function score(lines: readonly string[], separator: string): number {
   const start = firstOfTable(lines, separator)
   if (start < 0) return 0
@@ -32,7 +35,11 @@ function score(lines: readonly string[], separator: string): number {
   return split.length + alike.length + (1 - 1 / width)
 }
 
-/** '25,470' begins no table, and 'a, b' only where it is more than punctuation: in all lines, or often in each. */
+/**
+ * Returns the index of the first line that the separator really splits, or -1. A thousands separator ('25,470') does
+ * not count. A separator followed by a space ('a, b') counts only if it occurs in all lines, or often in each remaining
+ * line.
+ */
 function firstOfTable(lines: readonly string[], separator: string): number {
   const pieces = lines.map((line) => line.replace(thousands, '0').split(separator).slice(1))
   const firm = pieces.findIndex((line) => line.some((piece) => separator === '\t' || !piece.startsWith(' ')))

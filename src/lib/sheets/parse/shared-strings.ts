@@ -43,7 +43,7 @@ export function textCollector() {
       if (inText) collected += text
       if (inText && inStruckRun && text.trim() !== '') struck = true
     },
-    /** Whether a part of the text not yet taken is crossed out. */
+    /** Whether any text collected since the last `take` is struck through. */
     isStruck: () => struck,
     take() {
       const text = unescapeText(collected)

@@ -1,4 +1,4 @@
-// Puts the cells of any kind of file into sheets, and holds the file to its limits meanwhile.
+// Builds sheets from the cells of any file format, enforcing the size limits as it goes.
 import {
   type Cell,
   corrupt,
@@ -19,14 +19,19 @@ import {
   withoutHidden,
 } from '#lib/sheets'
 
-/** Many patterns look at each cell later, and none of them is made for megabytes. */
+/**
+ * Turns an overlong cell into an error cell, because the regular expressions that parse cells later are slow on very
+ * long input.
+ */
 function unlessEndless(cell: Cell): Cell {
   const text = isBadCell(cell) ? cell.text : cell
   if (typeof text !== 'string' || text.length <= longestText) return cell
   return {bad: 'error', text: `${text.slice(0, 20).toWellFormed()}…`}
 }
 
-/** One for a file. For each sheet: the cells of a row, `endRow`, and so on, then `endSheet`. */
+/**
+ * Collects the sheets of one file. Call `add` for each cell, `endRow` after each row, and `endSheet` after each sheet.
+ */
 export class SheetBuilder {
   readonly sheets: Sheet[] = []
   readonly #most: Limits
@@ -44,7 +49,7 @@ export class SheetBuilder {
     this.#most = most
   }
 
-  /** Empty cells count against no limit, however often they are repeated. */
+  /** Adds a cell to the current row, repeated `times` times. Empty cells are ignored and count against no limit. */
   add(column: number, cell: Cell, struck = false, times = 1): void {
     if (cell === null) return
     if (!(column >= 0)) throw corrupt()
@@ -83,7 +88,7 @@ export class SheetBuilder {
     this.#further = []
   }
 
-  /** A range is cut off at the last column that can hold a value. */
+  /** Records a merged range, clipped to the row and column limits. */
   merge({top, left, ...end}: Merge): void {
     const bottom = Math.min(end.bottom, lastRow)
     const right = Math.min(end.right, this.#most.columns - 1)
@@ -91,7 +96,7 @@ export class SheetBuilder {
       this.#merges.push({top, left, bottom, right})
   }
 
-  /** Cuts off the ranges so far below this row. */
+  /** Clips the merged ranges recorded since the last call, so that they end at `row` at the latest. */
   endMergesAt(row: number): void {
     for (const merge of this.#merges.splice(this.#endedMerges))
       this.merge({...merge, bottom: Math.min(merge.bottom, row)})

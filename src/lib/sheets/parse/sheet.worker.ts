@@ -1,4 +1,4 @@
-// The thread of readSheets.
+// The worker thread in which `readSheets` parses a file.
 
 import {answerWithSheets} from '#lib/sheets'
 import {parseSheets} from './parse-sheet.ts'

@@ -1,10 +1,10 @@
-// Reads the number format of each cell style of a workbook, and whether it crosses out.
+// Reads each cell style of a workbook: its number format, and whether its text is struck through.
 import {builtInFormat, type NumberFormat, readFormat} from './number-format.ts'
 import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
 
 export type Style = NumberFormat & {struck: boolean}
 
-/** The styles by the number with which a cell names its style. */
+/** A workbook's cell styles, indexed by the style number that cells refer to. */
 export type Styles = readonly Style[]
 
 /** Reads `styles.xml`. */

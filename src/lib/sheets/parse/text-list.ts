@@ -7,7 +7,7 @@ export class TextList {
   length = 0
   readonly #blocks: {text: string; ends: Uint32Array}[] = []
   #open: string[] = []
-  /** Those that were asked for last, so that a word in thousands of cells is one text. */
+  /** A cache of recently read strings, so that thousands of cells with the same word share one string. */
   readonly #recent: (string | undefined)[] = new Array(remembered)
   readonly #recentAt = new Int32Array(remembered).fill(-1)
 
@@ -19,7 +19,8 @@ export class TextList {
       end += length
       return end
     })
-    // most numbers of documents need one byte for a character, but keep the two of the text they were cut from
+    // Re-encode ASCII blocks, such as document numbers, with one byte per character. Substrings otherwise keep the two
+    // bytes per character of their source.
     const joined = this.#open.join('')
     const narrow = Buffer.byteLength(joined) === joined.length
     this.#blocks.push({text: narrow ? Buffer.from(joined, 'latin1').toString('latin1') : joined, ends})

@@ -1,4 +1,5 @@
-// Reads the web pages that central systems give out under the name .xls. Every cell is its text: nothing is guessed.
+// Reads the HTML tables that central government systems export with the extension .xls. Every cell is read as text,
+// without guessing its type.
 import {corrupt, decodeText, type Limits, type Sheet, textCell} from '#lib/sheets'
 import {scanHtml} from './html.ts'
 import {SheetBuilder} from './sheet-builder.ts'
@@ -13,8 +14,9 @@ const spans = {rows: /\browspan\s*=\s*["']?(\d{1,7})/i, columns: /\b(?:col)?span
 const span = (attributes: string, of: keyof typeof spans) => Number(spans[of].exec(attributes)?.[1]) || 1
 
 /**
- * One sheet, as a spreadsheet opens the page: the tables below one another, and each line outside them as a row.
- * @throws Refusal invalid when the page ends within a table, as a broken download does; too-large over a limit
+ * Parses an HTML page into one sheet, as a spreadsheet program would: tables are stacked, and each line outside them is
+ * a row.
+ * @throws Refusal invalid if the page ends inside a table, as after a broken download; too-large if it exceeds a limit
  */
 export function webSheets(bytes: Uint8Array, most: Limits): Sheet[] {
   const page = new Page(most)
@@ -24,7 +26,7 @@ export function webSheets(bytes: Uint8Array, most: Limits): Sheet[] {
 
 class Page implements XmlSink {
   readonly #built: SheetBuilder
-  /** By column, the last row that a cell from above reaches down to. */
+  /** For each column, the last row that is covered by a `rowspan` from above. */
   readonly #covered: Uint32Array
   #row = 1
   #column = 0
@@ -36,7 +38,10 @@ class Page implements XmlSink {
   #text = ''
   #struck = false
   #tables = 0
-  /** Tables open within a row that has text: they are text of its cell. Other inner tables are the content of a layout. */
+  /**
+   * The depth of nested tables in a row that already has text, which are read as text of the enclosing cell. In an
+   * empty row, the outer table is treated as mere layout.
+   */
   #inner = 0
 
   constructor(most: Limits) {
@@ -83,7 +88,7 @@ class Page implements XmlSink {
   }
 
   #beginRows(tag: string, attributes: string): void {
-    // the row of a layout takes no room
+    // An empty row that only wraps another table is layout, and does not become a sheet row.
     if (tag === 'table' && !this.#rowHasText) this.#ofRow = this.#ofCell = null
     this.#endRow()
     if (tag === 'table') this.#tables += 1
@@ -92,7 +97,7 @@ class Page implements XmlSink {
     else this.#endSpans()
   }
 
-  /** No cell reaches from the headings into the body, or from one table into the next. */
+  /** Ends all row spans, so that no cell extends from the header into the body, or from one table into the next. */
   #endSpans(): void {
     if (this.#covered.some((last) => last >= this.#row)) this.#built.endMergesAt(this.#row - 1)
     this.#covered.fill(0)

@@ -7,7 +7,10 @@ import type {SheetBuilder} from './sheet-builder.ts'
 import type {Style} from './styles.ts'
 import {attribute, isTrue, type XmlSink} from './xml.ts'
 
-/** Hands the cells of a sheet to `built`. Rows and cells without a position follow the one before. */
+/**
+ * Creates an XML handler that adds a worksheet's cells to `builder`. A row or cell without a position follows the
+ * previous one.
+ */
 export function worksheetSink(context: SheetContext, built: SheetBuilder): XmlSink {
   const inline = textCollector()
   let row = 0
@@ -68,7 +71,7 @@ function readColumns(attributes: string, built: SheetBuilder): void {
     built.hideColumns(Number(attribute(attributes, 'min')) - 1, Number(attribute(attributes, 'max')) - 1)
 }
 
-/** 0 for `A7`, 26 for `AA1`. */
+/** Returns the zero-based column of a cell reference: 0 for `A7`, 26 for `AA1`. */
 function columnOf(reference: string): number {
   let column = 0
   for (let at = 0; at < reference.length; at += 1) {

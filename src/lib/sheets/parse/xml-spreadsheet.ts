@@ -1,4 +1,4 @@
-// Reads "XML Spreadsheet 2003", which older systems give out, mostly under the name .xls.
+// Reads the "XML Spreadsheet 2003" format, which older systems export, usually with the extension .xls.
 import {type Cell, corrupt, decodeText, isoDay, type Limits, type Sheet, textCell} from '#lib/sheets'
 import {numberCell} from './cell-value.ts'
 import {readFormat} from './number-format.ts'
@@ -8,7 +8,10 @@ import {attribute, countIn, isTrue, scanXmlText, type XmlSink} from './xml.ts'
 
 const plain: Style = {...readFormat('General'), struck: false}
 
-/** @throws Refusal invalid when damaged or cut off; too-large over a limit */
+/**
+ * Parses the sheets of an XML Spreadsheet 2003 file.
+ * @throws Refusal invalid if it is damaged or truncated; too-large if it exceeds a limit
+ */
 export function xmlSheets(bytes: Uint8Array, most: Limits): Sheet[] {
   const workbook = new Workbook(most)
   scanXmlText(decodeText(bytes), workbook)
@@ -16,7 +19,10 @@ export function xmlSheets(bytes: Uint8Array, most: Limits): Sheet[] {
   return workbook.built.sheets
 }
 
-/** Some formats have a name instead of a code, whose letters must not be taken for day and year. */
+/**
+ * Converts a named format, such as 'Currency', to a format code, so that its letters are not mistaken for day and year
+ * codes.
+ */
 function codeOf(format: string): string {
   if (format === 'Percent') return '0%'
   if (format.endsWith(' Date')) return 'd/m/yyyy'
@@ -32,7 +38,7 @@ class Workbook implements XmlSink {
   #sheet = {name: '', hidden: false}
   #columnStyles: (string | null)[] = []
   readonly #mostColumns: number
-  /** Both from 1, as in the file. */
+  /** The current row number. Rows and columns count from 1, as in the file. */
   #row = 0
   #column = 0
   #ofRow = ''

@@ -20,7 +20,10 @@ export type XmlSink = {
   text(text: string): void
 }
 
-/** Scans one part. @throws Refusal invalid when it is not well-formed enough to be read */
+/**
+ * Scans a stream of XML chunks and passes its tags and text to `sink`.
+ * @throws Refusal invalid if the XML is too malformed to read
+ */
 export async function scanXml(pieces: AsyncIterable<Uint8Array>, sink: XmlSink): Promise<void> {
   const decoder = new TextDecoder()
   let rest = ''
@@ -31,7 +34,7 @@ export async function scanXml(pieces: AsyncIterable<Uint8Array>, sink: XmlSink):
   scanXmlText(rest + decoder.decode(), sink)
 }
 
-/** The same for a text that is there whole. */
+/** Scans a complete XML string and passes its tags and text to `sink`. */
 export function scanXmlText(xml: string, sink: XmlSink): void {
   if (scan(xml, sink).trim() !== '') throw corrupt()
 }
@@ -114,7 +117,7 @@ export function attribute(attributes: string, name: string): string | null {
   return decodeEntities(attributes.slice(from, attributes.indexOf('"', from)))
 }
 
-/** An attribute that is a whole number from 1 on. */
+/** Reads an attribute as a positive integer, or returns `otherwise`. */
 export function countIn(attributes: string, name: string, otherwise: number): number {
   const count = Number(attribute(attributes, name))
   return Number.isSafeInteger(count) && count > 0 ? count : otherwise

@@ -4,9 +4,9 @@ import {type Entry, fromBufferPromise} from 'yauzl'
 import {corrupt, encrypted, inflatesTooFar} from '#lib/sheets'
 
 export type ZipParts = {
-  /** In small letters. */
+  /** The names of all parts, in lower case. */
   names: readonly string[]
-  /** The inflated size that the file states: good for a guess, never for a limit. */
+  /** The uncompressed size that the file declares. Use it only for estimates, never to enforce a limit. */
   size(name: string): number
   /** Whether the file has a part with this name, ignoring case. */
   has(name: string): boolean
@@ -17,7 +17,10 @@ export type ZipParts = {
 const stored = 0
 const deflated = 8
 const mostParts = 10_000
-/** The text of a larger piece would be no ordinary object, and stay in memory longer. */
+/**
+ * The decompression chunk size. The string of a larger chunk would be allocated as a large object and stay in memory
+ * longer.
+ */
 const pieceBytes = 48 * 1024
 
 /** Opens a zip file. Nothing is inflated before it is read. */

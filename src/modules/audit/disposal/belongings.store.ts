@@ -1,4 +1,4 @@
-// The rows that belong to an engagement, and go with it.
+// Finds and deletes the rows that belong to an engagement, for when the engagement is destroyed.
 import {anyTable, inBatches, type Reader, type Table, type Writer} from '#core'
 import {requestSubject} from '../fieldwork/request/document-request.ts'
 import {answerFiles} from '../follow-up/finding/answer/answer.ts'
@@ -8,8 +8,9 @@ import {replyFiles} from '../follow-up/finding/others/others.ts'
 import {stepFiles} from '../follow-up/tort/tort.store.ts'
 
 /**
- * `by` is the column that holds the id of a row in `of`. `subjects`: its names in the trail and among files. `words`:
- * the columns in which a name is looked for, where the rows are too many to be read whole, or have no id.
+ * A table whose rows belong to an engagement. `by` is its foreign key to the parent table `of`. `subjects` are its
+ * subject names in the audit trail and in attachments. `words` lists the columns to search for a person's name, for a
+ * table that is too large to read whole or has no id column.
  */
 type Belonging = {table: Table; of: Table; by: string; subjects?: string[]; words?: string[]}
 
@@ -25,7 +26,7 @@ const own = under('engagement', 'engagementId')
 const ofFinding = under('finding', 'findingId')
 const ofLedger = under('ledger', 'ledgerId')
 
-/** Each stands after those that it points to. */
+/** All tables whose rows belong to an engagement. Each table is listed after the tables that it references. */
 export const belongings: readonly Belonging[] = [
   own('engagementStep'),
   own('engagementObjective'),
@@ -63,7 +64,7 @@ export const belongings: readonly Belonging[] = [
   under('engagementReport', 'reportId')('reportOrder'),
 ]
 
-/** By table, with the engagement's own. */
+/** The ids of an engagement's rows, by table, including the id of the engagement itself. */
 export type Ids = ReadonlyMap<Table, string[]>
 
 async function rowsOf(db: Reader, {table, of, by}: Belonging, ids: Ids, column?: string) {
@@ -89,7 +90,7 @@ export async function idsWithin(db: Reader, engagementId: string): Promise<Ids> 
   return ids
 }
 
-/** All rows, as far as a name may stand in them. */
+/** Loads the rows of an engagement and its dependent tables, with all columns that may contain a person's name. */
 export async function writtenWithin(db: Reader, ids: Ids): Promise<Record<string, unknown>[]> {
   const rows = []
   for (const each of [under('engagement', 'id')('engagement'), ...belongings])
@@ -107,7 +108,10 @@ export async function deleteWithin(db: Writer, ids: Ids): Promise<void> {
     )
 }
 
-/** Working papers and ledgers that were deleted by hand, of which only the trail tells. */
+/**
+ * Lists the engagement's working papers and ledgers that users deleted earlier, which now appear only in the audit
+ * trail.
+ */
 export async function removedWithin(db: Reader, {id, unitId}: {id: string; unitId: string}) {
   const eventSubjects = db.selectFrom('event').select(['event.subject', 'event.subjectId']).distinct()
   const withItsEvent = await eventSubjects
@@ -119,7 +123,8 @@ export async function removedWithin(db: Reader, {id, unitId}: {id: string; unitI
     .where('its.type', 'in', ['audit.ledger.removed', 'audit.engagement.paper-removed'])
     .where('event.subject', 'in', ['Ledger', 'WorkingPaper'])
     .execute()
-  // where no event says whose a paper was, it goes with the last engagement that it may have belonged to
+  // If no event links a deleted working paper to an engagement, its events are wiped with the last remaining engagement
+  // that it could have belonged to.
   const ofNoOther = await eventSubjects
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .where('event.subject', '=', 'WorkingPaper')

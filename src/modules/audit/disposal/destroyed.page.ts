@@ -5,7 +5,10 @@ import {type Crumb, type Ctx, translatorFor} from '#web'
 
 type Left = {id: string; number: number; fiscalYear: number; agencyName: string}
 
-/** For the audit unit and for the agency, which does not see its history. */
+/**
+ * Shows the page of a destroyed engagement. The page serves both the audit unit and the audited agency, which cannot
+ * see the engagement's history.
+ */
 export function showDestroyedEngagement(ctx: Ctx, deps: Deps, left: Left, destroyedOn: Day, above: Crumb) {
   const {id, number, fiscalYear: year, agencyName} = left
   const title = `${translatorFor(ctx)('engagement.numbered', {number, year})} ${agencyName}`

@@ -1,5 +1,6 @@
-// Of an engagement that is destroyed, its number, kind, agency and days stay, with its place in the plan: so plans stay
-// carried out, and what it audited stays audited.
+// Finds and destroys engagements that have ended, including all follow-up, and that nothing else needs. A destroyed
+// engagement keeps its number, type, agency, dates and plan item, so that plans still count as carried out and areas as
+// audited.
 
 import {sql} from 'kysely'
 import {type Ability, inBatches, lockRow, type Reader, type Tx, translator} from '#core'
@@ -18,7 +19,6 @@ import {findingRuleSubject} from '../follow-up/finding/rule-subject/rule-subject
 import {auditorNames} from '../planning/auditor/auditor.store.ts'
 import {belongings, deleteWithin, idsWithin, removedWithin, writtenWithin} from './belongings.store.ts'
 
-// Which engagements have ended with all that followed from them, and are needed for nothing else.
 
 const undestroyed = (db: Reader, ability: Ability) => engagements.all(db, ability).where('destroyedOn', 'is', null)
 
@@ -37,7 +37,7 @@ const isBeingAssessed = sql<boolean>`exists (select 1 from sampled_engagement as
   join quality_assessment on quality_assessment.id = sampled.assessment_id
   where sampled.engagement_id = engagement.id and sampled.dropped = 0 and quality_assessment.completed_on is null)`
 
-/** Those with a file from the agency that a working paper of another engagement holds as evidence. */
+/** A subquery for the engagements with an agency's file that a working paper of another engagement uses as evidence. */
 const lending = sql<string>`(select coalesce(finding.engagement_id, document_request.engagement_id, '') from evidence
   join file on file.id = evidence.file_id
   left join document_request on document_request.id = file.subject_id
@@ -71,7 +71,10 @@ async function endedEngagements(db: Reader, ability: Ability, until: Day, id?: s
     .where('state', 'not in', ['closed', 'cancelled'])
     .where('startedOn', 'is not', null)
     .execute()
-  /** Who gave advice may be impaired in an audit that began soon after. */
+  /**
+   * Whether a consulting engagement is still needed to check independence: an auditor who gave advice may be impaired
+   * in an ongoing audit that began soon after.
+   */
   const bearsOnIndependence = (row: EngagementTable, endedOn: Day) =>
     isConsulting(row) &&
     underWay.some((other) => other.unitId === row.unitId && windowOf(other, null, until).since <= endedOn)
@@ -103,7 +106,9 @@ const emptied = {
   atReport: null,
 }
 
-/** What people wrote, without the name of whoever typed it; and the names of its auditors. */
+/**
+ * Collects the engagement's texts and its auditors' names. The names of users who merely entered the data are left out.
+ */
 async function contentOf(db: Reader, id: string): Promise<Content> {
   const rows = await writtenWithin(db, await idsWithin(db, id))
   const texts = rows.flatMap(textsIn)
@@ -125,7 +130,8 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   const peer = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
   for (const {accountId} of await peersOf(db, id))
     await endGrantsOverRecord(tx, accountId, peer, {unitId: row.unitId, reason: placeholder})
-  // evidence holds on to its files, while signatures and follow-ups can go only after the wiping is in the trail
+  // The order matters: evidence references the files, so it is deleted first. Sign-offs and follow-ups can be deleted
+  // only after the audit trail records the wipe.
   await db.deleteFrom('evidence').where('engagementId', '=', id).execute()
   await wipe(tx, records)
   await deleteWithin(db, ids)
@@ -147,7 +153,7 @@ export const disposableEngagements: Disposable = {
   },
   async lock(tx, id) {
     await engagements.locked(tx, id, null)
-    // a step of a tort case locks only its finding
+    // Lock the findings too, because recording a step of a tort case locks only the finding, not the engagement.
     await lockRow(tx.db, tx.db.selectFrom('finding').select('id').where('engagementId', '=', id)).execute()
   },
   destroy,

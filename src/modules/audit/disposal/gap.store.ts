@@ -1,4 +1,5 @@
-// Figures of a time long past say so where they lack what was destroyed.
+// Warns on pages of historical figures when the period includes destroyed engagements, whose data is missing from the
+// figures.
 import type {Reader, Translate} from '#core'
 import type {Day} from '#thai'
 

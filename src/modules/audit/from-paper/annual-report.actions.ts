@@ -1,4 +1,5 @@
-// An annual report that the governor noted on paper. Only its scan says what he read, so no request or document is made.
+// Records an annual report that the governor noted on paper. The scan is the only record of its content, so no approval
+// request or document is created.
 import {can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
 import {approvalPower} from '#services/approvals'
@@ -12,7 +13,10 @@ function assertYearBegun(year: number, doneOn: Day): void {
   if (fiscalYearOf(doneOn) < year) throw invalidField('doneOn', 'auditPaper.problem.beforeYear', {year})
 }
 
-/** It takes the place of a draft of that year. @throws Refusal forbidden; invalid */
+/**
+ * Records a past year's annual report as noted on paper. An existing draft for that year is reused.
+ * @throws Refusal forbidden; invalid
+ */
 export async function recordAnnualReport(tx: Tx, deps: Deps, unitId: string, {year, ...paper}: Paper & {year: number}) {
   if (year >= fiscalYearOf(tx.today)) throw invalidField('year', 'form.choiceUnknown')
   assertYearBegun(year, paper.doneOn)

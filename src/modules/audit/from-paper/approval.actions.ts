@@ -1,4 +1,4 @@
-// A charter or a long-term plan that the governor approved on paper before it was typed.
+// Records the approval of a charter or long-term plan that the governor signed on paper before it was entered in Mukda.
 
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
@@ -23,7 +23,10 @@ import type {Approval, PublishedApproval} from './approval.fields.ts'
 import {requireUnused, withdrawCharterDecision, withdrawLongTermPlanDecision} from './decision-withdrawal.actions.ts'
 import {longTermParts} from './plan-parts.ts'
 
-/** Marks a proposed record and ends its request as approved. Its act is named after its matter. */
+/**
+ * Marks a submitted record as approved on paper, and creates its approval request as already approved. The paper act is
+ * named `<matter>-approved`.
+ */
 export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: ActedOn, paper: Approval) {
   await markFromPaper(tx, deps, `${matter}-approved`, on, paper)
   await propose(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier: paper})
@@ -32,8 +35,9 @@ export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: A
 type Edition = {id: string; approvedOn: Day | null}
 
 /**
- * An approval lies between those of the editions around it, and before what was done about it.
- * @param all the editions, the latest first
+ * Asserts that an edition's approval date lies between the approvals of the earlier and later editions, and not after
+ * any date in `since` (such as its publication).
+ * @param all the editions, latest first
  * @throws Refusal invalid at `doneOn`
  */
 export function assertInOrder(doneOn: Day, id: string, all: readonly Edition[], since: readonly (Day | null)[] = []) {
@@ -45,7 +49,10 @@ export function assertInOrder(doneOn: Day, id: string, all: readonly Edition[], 
   if (after) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: after})
 }
 
-/** @throws Refusal conflict unless it is a draft; invalid */
+/**
+ * Records that a draft charter was approved on paper, and optionally that it was published.
+ * @throws Refusal conflict: the charter is not a draft; invalid
+ */
 export async function recordCharterApproval(tx: Tx, deps: Deps, id: string, input: PublishedApproval): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
@@ -88,7 +95,10 @@ async function requireLongTermItems(tx: Tx, id: string): Promise<void> {
   if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
 }
 
-/** @throws Refusal conflict: no draft, empty, or items of closed agencies; invalid */
+/**
+ * Records that a draft long-term plan was approved on paper.
+ * @throws Refusal conflict: the plan is not a draft, has no items, or has items of closed agencies; invalid
+ */
 export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, input: Approval): Promise<void> {
   const row = await longTermPlanFor(tx, id, 'propose', input.version)
   await requireLongTermItems(tx, id)

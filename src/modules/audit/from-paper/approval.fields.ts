@@ -41,7 +41,10 @@ export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial
   ]
 }
 
-/** The three papers share the words of this form. */
+/**
+ * The title, lead and button text of the form that records an approval from paper. Shared by the charter, the long-term
+ * plan and the annual plan.
+ */
 export const fromPaperPage = (_: unknown, t: Translate) => ({
   title: t('auditPaper.approval.title'),
   lead: t('auditPaper.approval.lead'),

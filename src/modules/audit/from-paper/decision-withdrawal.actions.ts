@@ -1,4 +1,4 @@
-// Takes back the decision on a plan or a charter that was recorded wrongly. The edition before it is in force again.
+// Withdraws a wrongly recorded decision on a plan or charter. The previous edition comes back into force.
 import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
 import {charters, chartersOf, reviewsOf} from '../planning/charter/audit-charter.store.ts'
@@ -13,29 +13,40 @@ import {editions, editionsOfPlans, hasEngagements, plans} from '../planning/plan
 import {freezeAssessment} from '../planning/risk/risk-freeze.ts'
 import type {LongTermAuditPlanTable, PlanEditionTable} from '../tables.ts'
 
-/** A draft again where the approval itself is withdrawn; proposed where only its signature is. */
+/**
+ * The status after a withdrawal: `draft` if the approval itself is withdrawn, or `proposed` if only its signature is.
+ */
 type Undone = {state: 'draft' | 'proposed'; reason?: string}
 
 const undecided = {approvedOn: null, approvedBy: null, decisionId: null}
 const unpublished = {publishedOn: null, publishedLetter: null}
 const verb = 'decision-undone'
 
-/** What an amendment added, such as an audit, is dropped by this without a signature. */
+/**
+ * Builds the alert that the previous edition is back in force. It is needed because the amendment's additions, such as
+ * an audit, are dropped without a signature.
+ */
 const reverted = (key: string) => ({alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}}})
 
-/** The approval of a plan, from its editions, the latest first: the first by somebody with the power to give it. */
+/**
+ * Returns the date and approver of a plan's earliest approval by an authorised approver, or else of its latest
+ * approval. `all` holds the editions, latest first.
+ */
 export function approvalOf(all: readonly PlanEditionTable[]) {
   const approved = all.filter(({approvedOn}) => approvedOn !== null)
   const first = approved.findLast(({approvedBy}) => approvedBy !== 'other') ?? approved[0]
   return {approvedOn: first?.approvedOn ?? null, approvedBy: first?.approvedBy ?? null}
 }
 
-/** @throws Refusal conflict: another edition has been begun */
+/**
+ * Withdraws the decision on the latest edition of an annual plan.
+ * @throws Refusal conflict: a later edition has been started
+ */
 export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: Undone): Promise<void> {
   const plan = await plans.locked(tx, id, null)
   const [latest, ...earlier] = await editionsOfPlans(tx.db, [id])
   if (!latest?.decisionId) throw conflict('auditPaper.problem.laterEdition')
-  // without its approval the plan's audits are no longer owed, and can be cut
+  // Raises an alert, because the audits of an unapproved plan are no longer required and can be removed.
   const more = {...why, ...(latest.state === 'approved' && {alert: {key: 'audit.alert.planUnapproved'}})}
   await editions.update(tx, latest, {...undecided, state})
   const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
@@ -47,7 +58,10 @@ export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: 
   })
 }
 
-/** @throws Refusal conflict: another edition has been begun, or it has been reviewed */
+/**
+ * Withdraws the decision on a charter edition.
+ * @throws Refusal conflict: a later edition has been started, or the charter has been reviewed
+ */
 export async function withdrawCharterDecision(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
   const row = await charters.locked(tx, id, null)
   const [latest, ...earlier] = await chartersOf(tx.db, [row.unitId])
@@ -61,7 +75,10 @@ export async function withdrawCharterDecision(tx: Tx, id: string, {state, ...mor
   })
 }
 
-/** @throws Refusal conflict: another edition has been begun, or an annual plan cites it */
+/**
+ * Asserts that nothing depends on this edition of a long-term plan.
+ * @throws Refusal conflict: a later edition has been started, or an annual plan cites this edition
+ */
 export async function requireUnused(db: Reader, row: LongTermAuditPlanTable): Promise<void> {
   const [latest] = await editionsOf(db, row)
   if (latest?.id !== row.id) throw conflict('auditPaper.problem.laterEdition')
@@ -80,7 +97,10 @@ export async function withdrawLongTermPlanDecision(tx: Tx, id: string, {state, .
   })
 }
 
-/** @throws Refusal conflict: the plan was published or worked on since this approval */
+/**
+ * Returns a decided annual plan to the status `proposed`.
+ * @throws Refusal conflict: the plan has been published or has engagements under this approval
+ */
 export async function reopenPlan(tx: Tx, id: string): Promise<void> {
   const plan = await plans.locked(tx, id, null)
   const [, ...earlier] = await editionsOfPlans(tx.db, [id])
@@ -91,14 +111,17 @@ export async function reopenPlan(tx: Tx, id: string): Promise<void> {
   await freezeAssessment(tx, plan)
 }
 
-/** @throws Refusal conflict: it has been published */
+/**
+ * Returns a decided charter to the status `proposed`.
+ * @throws Refusal conflict: the charter has been published
+ */
 export async function reopenCharter(tx: Tx, id: string): Promise<void> {
   if ((await charters.locked(tx, id, null)).publishedOn !== null) throw conflict('auditPaper.problem.followed')
   await withdrawCharterDecision(tx, id, {state: 'proposed'})
 }
 
 export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
-  // the years of a rejected plan are free, so another may have taken them
+  // A rejected plan does not reserve its years, so another plan may cover them by now.
   const row = await longTermPlans.locked(tx, id, null)
   const others = (await lockedLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
   if (overlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')

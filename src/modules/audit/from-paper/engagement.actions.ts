@@ -1,4 +1,5 @@
-// An audit whose fieldwork began before it was typed. It passes no gates: the rules judge its true days and team.
+// Records an audit whose fieldwork began before it was entered in Mukda. The usual preconditions are skipped, and the
+// compliance rules check its actual dates and team.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {markFromPaper, noteLateEntry, type PaperAct, requiredScans} from '#services/from-paper'
@@ -37,7 +38,11 @@ const steps = [
   ['fieldwork', 'startedOn'],
 ] as const
 
-/** @throws Refusal conflict: consulting, or under way already; invalid, with all fields at once */
+/**
+ * Moves a planned engagement directly to fieldwork, with the notice, programme approval and start date recorded from
+ * paper.
+ * @throws Refusal conflict: the engagement is consulting or already under way; invalid, with all field errors together
+ */
 export async function recordUnderWay(tx: Tx, deps: Deps, id: string, input: Versioned<typeof underWayFields>) {
   const row = await engagementFor(tx, id, 'lead', input.version)
   if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')

@@ -1,4 +1,5 @@
-// The unit's own open findings of earlier years, from its table. They have no engagement here.
+// Imports the audit unit's open findings of earlier years from a spreadsheet. These findings have no engagement in
+// Mukda.
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {type Column, type Table, vocabularyOf} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
@@ -70,7 +71,10 @@ const findingRow = rowSchema({...findingFields, respondedOn: day, followedOn: da
   checkDays(row),
 )
 
-/** @throws Refusal forbidden */
+/**
+ * Builds the definition of the spreadsheet import for earlier findings.
+ * @throws Refusal forbidden
+ */
 export async function findingsIntake(deps: Deps, {ability}: Caller) {
   const {db, clock} = deps
   const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
@@ -94,7 +98,10 @@ export async function findingsIntake(deps: Deps, {ability}: Caller) {
 const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: string}) =>
   `${row.agencyId} ${row.sourceLetter} ${row.title}`
 
-/** Identifies a row of the export of findings. A finding of an engagement has no letter there. */
+/**
+ * Builds the key that matches a row of the findings export to a stored finding. The letter number is empty for a
+ * finding of an engagement.
+ */
 const exportedKeyOf = (row: Partial<Record<'agencyId' | 'sourceLetter' | 'title' | 'recommendation', string | null>>) =>
   [row.agencyId, row.sourceLetter, row.title, row.recommendation].map((text) => searchText(text ?? '')).join('|')
 
@@ -111,7 +118,8 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
       return on < data.issuedOn ? [problemAt(name, 'others.problem.beforeLetter')] : []
     })
     if (data.words !== null && data.followedOn === null) problems.push(problemAt('followedOn', 'form.required'))
-    // each recommendation is followed up by itself, with its own deadline
+    // A known finding with a different recommendation is imported as a new row, because each recommendation has its own
+    // follow-up and due date.
     const alike = known.get(keyOf(data))
     const stored = alike?.find((each) => searchText(each.recommendation ?? '') === searchText(data.recommendation))
     if (stored) return {known: differingFields(data, stored), problems}

@@ -1,4 +1,4 @@
-// The tables of opening balances, and an audit that was under way or reported before it was typed.
+// Routes that import existing plan items and findings, and that record audits and agency letters from paper.
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
@@ -35,7 +35,10 @@ import {recordReported} from './report.actions.ts'
 const group = {messages: 'auditPaper', keyOf: (name: string) => `auditPaper.${name}`}
 const fields = {file: tableUpload('audit.import.file', mostOpeningRows)}
 
-/** Register before the routes of a single finding, whose `:id` would match these addresses too. */
+/**
+ * Registers the audit module's import and from-paper forms. Call this before registering the routes of a single
+ * finding, whose `:id` would also match these addresses.
+ */
 export function fromPaperRoutes(router: Routes, deps: Deps): void {
   letterRoutes(router, deps)
   exampleRoutes(router, deps)
@@ -96,7 +99,10 @@ function reportedRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Their rows name no agency, so one that is left in is refused. */
+/**
+ * Serves the example workbooks. An example row names no agency, so the import rejects it if the user forgets to delete
+ * it.
+ */
 function exampleRoutes(router: Routes, deps: Deps): void {
   router.get(`${planPath(':id')}/import/example.xlsx`, async (ctx) => {
     const {form} = await planItemsIntake(deps, ctx.state.caller, {plan: String(ctx.params.id)})

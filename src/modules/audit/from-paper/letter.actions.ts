@@ -1,4 +1,4 @@
-// What an agency says of a finding by letter, and the ways back for what an auditor typed about it.
+// Records an agency's letters about a finding, and withdraws entries that an auditor made by mistake.
 
 import {can, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
@@ -26,7 +26,10 @@ export const progressFields = {
   words: field.prose(8000, {label: 'auditee.progressForm.words'}),
 }
 
-/** A letter comes after the finding, its amendments and the agency's earlier words. */
+/**
+ * Locks the finding for a new agency letter, and checks that the letter is not dated before the finding's issue, its
+ * amendments, or the agency's earlier responses and progress reports.
+ */
 async function findingOfLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: string; version: number}) {
   const finding = await findingToFollow(tx, id, 'follow-up', version)
   assertFollowedUp(finding)
@@ -65,7 +68,10 @@ export async function recordAnswer(tx: Tx, deps: Deps, id: string, input: Versio
   await markFromPaper(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
 }
 
-/** A verified finding takes only the letter that first reported its completion, up to the date of the verification. */
+/**
+ * Once a finding is verified, accepts only the first letter that reports completion, dated no later than the
+ * verification.
+ */
 function assertPrecedesVerification({verifiedOn, doneReportedOn}: FindingTable, onDay: Day, percent: number): void {
   if (verifiedOn === null) return
   if (doneReportedOn !== null) throw conflict('auditee.problem.verifiedAlready')
@@ -74,8 +80,8 @@ function assertPrecedesVerification({verifiedOn, doneReportedOn}: FindingTable, 
 }
 
 /**
- * Records an agency's letter on its progress. A letter that reports 100 percent dates the completion.
- * @throws Refusal conflict: not answered yet, or verified already; invalid at `doneOn`
+ * Records an agency's progress letter. A letter that reports 100 percent sets the completion date.
+ * @throws Refusal conflict: the agency has not responded yet, or the finding is already verified; invalid at `doneOn`
  */
 export async function recordProgress(tx: Tx, deps: Deps, id: string, input: Versioned<typeof progressFields>) {
   const finding = await findingOfLetter(tx, id, input)
@@ -147,7 +153,10 @@ export const agencyProgressed: PaperAct = {
   },
 }
 
-/** Withdraws a finding without an engagement that was entered by mistake. @throws Refusal conflict: money is involved */
+/**
+ * Withdraws a finding that has no engagement and was entered by mistake.
+ * @throws Refusal conflict: the finding states damage or a repayment
+ */
 export const findingWithdrawal = findings.withdrawal({
   lock: (tx, id, version) => findingToFollow(tx, id, 'issue', version),
   async apply(tx, finding, {reason}: Reasoned) {

@@ -1,4 +1,5 @@
-// What the tables of opening balances share. Like the table of units, each is taken whole or not at all.
+// Shared by the imports of existing plan items and findings. Like the import of units, each imports either all rows or
+// none.
 import type {Reader} from '#core'
 import type {Column} from '#lib/tables'
 import {unitDirectory, unitsFor, unitVocabularies} from '#modules/personnel'
@@ -6,7 +7,7 @@ import {universeForm} from '../planning/universe/universe-reading.ts'
 
 export const mostOpeningRows = 500
 
-/** The column of agencies, read as in the universe. */
+/** Loads the definition of the agency column, which is the same as in the import of the audit universe. */
 export async function agencyColumn(db: Reader): Promise<Column[]> {
   const units = unitsFor((await unitDirectory(db)).values(), () => true)
   return universeForm(unitVocabularies(units).unit).columns.filter(({field}) => field === 'agencyId')

@@ -1,4 +1,5 @@
-// The items of a plan from its table. Subjects that the year's universe lacks are added to it.
+// Imports the items of an annual plan from a spreadsheet. Auditable areas that are missing from the year's audit
+// universe are added to it.
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {newId} from '#lib'
 import type {Column, Table} from '#lib/tables'
@@ -22,8 +23,7 @@ import {unspaced} from '../planning/universe/auditable.ts'
 import {translatedVocabulary} from '../planning/universe/universe-reading.ts'
 import {agencyColumn, mostOpeningRows} from './opening-table.ts'
 
-// The months of a plan, as its table writes them.
-
+/** The Thai month names without their endings, in fiscal year order. */
 const inFull = 'ตุลา|พฤศจิกา|ธันวา|มกรา|กุมภา|มีนา|เมษา|พฤษภา|มิถุนา|กรกฎา|สิงหา|กันยา'.split('|')
 
 const monthNames = () => [
@@ -35,14 +35,14 @@ const span = (first: number, length: number) => ` ${inFull[first]}-${inFull[firs
 const quarter = (number: number) => span(number * 3 - 3, 3)
 const quarters = /(?:ไตรมาส(?:ที่)?|q) ?([1-4](?!\d)(?: ?(?:[-,]|และ) ?[1-4](?!\d))*)(?:\/\d{2,4})?/gi
 
-/** Writes out the parts of a fiscal year, and days in figures. */
+/** Replaces quarters, half-years, 'all year' and numeric dates in a cell with month names. */
 const spelledOut = (text: string): string =>
   arabicDigits(text)
     .replaceAll('.', '')
-    // a quarter that is followed by its months in brackets means those
+    // A quarter followed by months in brackets is dropped, so that only those months count.
     .replace(/ไตรมาส(?:ที่)? ?[1-4] ?(?=\((?!ปี|พศ|\d{4}))/g, '')
     .replace(/[‐-―−~]|(?:จน)?ถึง/g, '-')
-    // dashes that mark the lines of a list
+    // Dashes used as list bullets become commas, so that they are not read as ranges.
     .replace(/^-.*/, (list) => list.replaceAll(' - ', ', '))
     .replace(/ตลอด(?:ทั้ง)?ปี|ทั้งปี|ทุกเดือน|ทุกไตรมาส/g, span(0, 12))
     .replace(/ครึ่งปี(แรก|หลัง)/g, (_, half) => span(half === 'แรก' ? 0 : 6, 6))
@@ -53,13 +53,16 @@ const spelledOut = (text: string): string =>
       (_, month, year) => ` ${inFull[(Number(month) + 2) % 12]} ${year}, `,
     )
 
-/** A dash joins two months unless it joins two days, as in `1-15`, or a month and its year, as in `พ.ย.-69`. */
+/**
+ * Whether the text between two month names makes them a range. A dash does, unless it joins two days (`1-15`) or a
+ * month and its year (`พ.ย.-69`).
+ */
 const joinsMonths = (between: string): boolean =>
   between.replace(/(?<!\d)(?:[0-2]?\d|3[01]) ?- ?\d|-(?:\d{4}|[4-9]\d)/g, '').includes('-')
 
 /**
- * The months that a cell names, such as `พ.ย. 69 - ม.ค. 70` or `ไตรมาส 2`, in the order of a fiscal year. None if a
- * part of it would be misread: an exception, an unknown quarter, a range beyond the year's end.
+ * Parses the months in a cell, such as `พ.ย. 69 - ม.ค. 70` or `ไตรมาส 2`, in fiscal year order. Returns an empty list
+ * if part of the text could be misread: an exception, an unknown quarter, or a range past the end of the year.
  */
 export function monthsIn(text: string): number[] {
   const names = monthNames()
@@ -74,7 +77,7 @@ export function monthsIn(text: string): number[] {
   return fiscalMonths.filter((_, place) => spans.some(({first, last}) => first <= place && place <= last))
 }
 
-/** Whether a month is written with a year, of either era, that puts it outside this fiscal year. */
+/** Whether the text has a month whose year (Buddhist or Common Era) puts it outside this fiscal year. */
 function namesOtherYear(text: string, fiscalYear: number): boolean {
   const names = monthNames()
   const dated = new RegExp(`(${names.join('|')})(?:คม|ยน|พันธ์)?[ -]?(?:พศ ?)?(\\d{4}|[4-9]\\d)`, 'g')
@@ -107,7 +110,10 @@ const {agencyId, what, kind, personDays, objective} = itemFields
 const budget = field.money({zero: true}, {optional: true})
 const itemRow = rowSchema({agencyId, what, kind, personDays, objective, budget})
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Builds the definition of the spreadsheet import for an annual plan's items.
+ * @throws Refusal not-found, forbidden
+ */
 export async function planItemsIntake({db}: Deps, {ability}: Caller, about: About) {
   const {id, unitId, fiscalYear} = await plans.require(db, ability, String(about.plan), 'draft')
   const columns = [...(await agencyColumn(db)), ...ownColumns]
@@ -126,14 +132,17 @@ export async function planItemsIntake({db}: Deps, {ability}: Caller, about: Abou
 const keyOf = (agency: string, name: string) => `${agency} ${unspaced(name)}`
 const unknown = {budgetSource: null, budget: null, disbursed: null, contract: null, lastAuditedOn: null, detail: null}
 
-/** Several people in one cell, perhaps numbered, and with their part in the team in brackets. */
+/** Splits a cell into people's names, dropping any numbering and team roles in brackets. */
 const namesIn = (cell = ''): string[] =>
   cell
     .replace(/\([^()\d๐-๙]*\)/g, ',')
     .split(/[\n,;/]|และ|(?:^| )[\d๐-๙]{1,2}[.)]| (?=นาย|นาง|น\.ส\.|ว่าที่)/)
     .flatMap((name) => name.trim() || [])
 
-/** `outside` names whoever is not exactly one of the auditors. */
+/**
+ * Returns a function that resolves the names in a cell to auditor IDs. In its result, `outside` is a message listing
+ * the names that do not match exactly one auditor.
+ */
 async function teamFinder({db, ability}: Tx, {rows}: Table) {
   const auditors = new Set((await visibleAuditors(db, ability)).map(({id}) => id))
   const called = await officialsCalled(

@@ -1,4 +1,4 @@
-// The parts of a plan from paper in which a copying error can be corrected, each with its form.
+// Lists the parts of a plan recorded from paper in which a typing error can be corrected, each with a link to its form.
 import type {Translate} from '#core'
 import type {PaperAct} from '#services/from-paper'
 import {editionsOf, longTermPlanById} from '../planning/long-term-plan/long-term-audit-plan.store.ts'

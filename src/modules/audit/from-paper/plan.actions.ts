@@ -1,4 +1,5 @@
-// An annual plan that the governor approved on paper before it was typed, and the risk assessment it was based on.
+// Records an annual plan that the governor approved on paper before it was entered in Mukda, and the risk assessment on
+// which it was based.
 
 import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
@@ -26,7 +27,7 @@ async function assessmentFor(tx: Tx, {unitId, fiscalYear}: AnnualAuditPlanTable)
   return orNotFound(await lockedAssessment(tx.db, unitId, fiscalYear))
 }
 
-/** Null opens the assessment again. */
+/** Sets the date on which the plan's risk assessment was finalised. Null reopens the assessment. */
 async function setAssessedOn(tx: Tx, plan: AnnualAuditPlanTable, completedOn: Day | null): Promise<void> {
   const after = {fiscalYear: plan.fiscalYear, ...(completedOn && {day: completedOn})}
   const changes = {completedOn, completedByName: null}
@@ -35,7 +36,10 @@ async function setAssessedOn(tx: Tx, plan: AnnualAuditPlanTable, completedOn: Da
   })
 }
 
-/** The risks are frozen only if all have their scores, so that those on the paper can still be typed. */
+/**
+ * Records the date of a risk assessment made on paper. The assessment is frozen only if every area has a score, so that
+ * missing scores can still be entered.
+ */
 async function recordRisks(tx: Tx, deps: Deps, plan: AnnualAuditPlanTable, partId: string, input: PlanApproval) {
   const {completedOn, things, assessed} = await assessmentFor(tx, plan)
   const {riskAssessedOn: doneOn} = input
@@ -55,7 +59,10 @@ export async function requireItems(db: Reader, {id, planId}: PlanEditionTable): 
   if ((await itemsOf(db, id)).length === 0) throw conflict('auditPaper.problem.noItems', {remedy})
 }
 
-/** @throws Refusal conflict: no draft, changed meanwhile, or empty; invalid */
+/**
+ * Records that a draft annual plan was approved on paper, and optionally that it was published.
+ * @throws Refusal conflict: the plan is not a draft, has changed meanwhile, or has no items; invalid
+ */
 export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: PlanApproval): Promise<void> {
   const {plan, edition} = await draftOf(tx, id, 'propose')
   await requireItems(tx.db, edition)
@@ -70,7 +77,10 @@ export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: 
   if (publishedOn !== null && publishedLetter !== null) await publishPlan(tx, id, {publishedOn, publishedLetter})
 }
 
-/** The plan and its editions, if the entry is about the latest. @throws Refusal conflict */
+/**
+ * Locks the plan of a paper entry and loads its editions.
+ * @throws Refusal conflict: the entry is not about the latest edition
+ */
 async function latestFor(tx: Tx, {subjectId, partId}: PaperRecordTable) {
   const plan = await plans.locked(tx, subjectId, null)
   const [edition, ...earlier] = await editionsOfPlans(tx.db, [subjectId])
@@ -114,7 +124,8 @@ export const planApproved: PaperAct = {
     await plans.update(tx, plan, approval)
     await correctEarlierApproval(tx, deps, entry, facts)
   },
-  // Engagements stay: the plan may be withdrawn to be typed anew, and then recorded again.
+  // The plan's engagements are kept, because the approval may be withdrawn only to re-enter the plan and record the
+  // approval again.
   async withdraw(tx, entry, reason) {
     const {plan, edition, earlier} = await latestFor(tx, entry)
     await withdrawPlanDecision(tx, plan.id, {state: 'draft', reason})

@@ -1,4 +1,5 @@
-// An audit that was finished and reported on paper. Only the scan is its report, so no request or document is made.
+// Records an audit that was finished and reported on paper. The scan is its only report, so no approval request or
+// document is created.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {approvalPower} from '#services/approvals'
@@ -20,7 +21,10 @@ const steps = [
   ['follow-up', 'doneOn', 'reportSubmittedOn'],
 ] as const
 
-/** @throws Refusal conflict: it was begun or worked out here; invalid, with all days at once */
+/**
+ * Records the dates of an audit reported on paper, and moves the engagement to follow-up.
+ * @throws Refusal conflict: the audit was started or carried out in Mukda; invalid, with all date errors together
+ */
 export async function recordReported(tx: Tx, deps: Deps, id: string, input: Versioned<typeof reportedFields>) {
   const row = await engagementFor(tx, id, 'lead', input.version)
   const file = await readEngagementFile(tx.db, row, tx.today)

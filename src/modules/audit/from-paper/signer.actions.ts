@@ -1,4 +1,5 @@
-// Names that audit records store themselves: who approved a programme on paper, and who ordered an item of the plan.
+// Checks and records the signer names that audit records store in their own columns: who approved a work programme on
+// paper, and who ordered a plan item.
 import {type Deps, hasRole, type Tx} from '#core'
 import {officePower} from '#services/approvals'
 import {noteSignature, type PaperAct, withdrawSignatures} from '#services/from-paper'
@@ -9,7 +10,10 @@ import type {PlanItemTable} from '../tables.ts'
 
 type Owner = {id: string; unitId: string}
 
-/** An auditor of the unit approves it, or the governor above them. Its head may record that she did so herself. */
+/**
+ * The approval of a work programme on paper, by one of the unit's auditors or by the governor. The chief audit
+ * executive may record their own approval.
+ */
 export const programmeApproved: PaperAct = {
   label: 'engagement.state.programme-approved',
   subject: 'Engagement',
@@ -29,7 +33,10 @@ export const programmeApproved: PaperAct = {
   },
 }
 
-/** It takes the place of the one noted before. @throws Refusal invalid at `signer` */
+/**
+ * Records who approved a work programme on paper, replacing any earlier signature.
+ * @throws Refusal invalid at `signer`
+ */
 export async function noteProgrammeApproval(tx: Tx, deps: Deps, {id, unitId}: Owner, signer: string, doneOn: Day) {
   const on = {subjectId: id, unitId}
   await withdrawSignatures(tx, on)
@@ -45,7 +52,11 @@ export const auditOrdered: PaperAct = {
 
 type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>
 
-/** An earlier name stays listed, since an earlier edition may still bear it. @throws Refusal invalid at `orderedBy` */
+/**
+ * Records who ordered an audit in the plan. Earlier signatures are kept, because an earlier edition may still name
+ * their signers.
+ * @throws Refusal invalid at `orderedBy`
+ */
 export async function noteAuditOrder(tx: Tx, deps: Deps, {id, unitId}: Owner, order: Order, before?: Order) {
   const {orderedBy: signer, orderedOn, orderLetter} = order
   if (signer === null || (signer === before?.orderedBy && orderedOn === before.orderedOn)) return

@@ -1,4 +1,4 @@
-// Passes an auditor's work on, by the actions of its own forms.
+// Hands an auditor's work over to a successor, by calling the same actions as the ordinary forms.
 
 import type {Tx} from '#core'
 import {conflict, invalid, Refusal} from '#lib'
@@ -28,14 +28,17 @@ import {
   tortsInChargeOf,
 } from './handover.store.ts'
 
-/** @throws Refusal conflict: it is finished, or somebody else's by now */
+/**
+ * Returns the work item with this ID from the items still assigned to the auditor.
+ * @throws Refusal conflict: the item has been finished or reassigned
+ */
 function stillHis<R extends {id: string}>(rows: readonly R[], id: string): R {
   const row = rows.find((each) => each.id === id)
   if (!row) throw conflict('refusal.changed')
   return row
 }
 
-/** `id` is the engagement's. */
+/** Ends an auditor's membership of an engagement team and adds the successor, if any. `id` is the engagement's ID. */
 export async function passPlace(tx: Tx, {id, from, to, day, reason}: Passing): Promise<void> {
   const engagement = await engagementFor(tx, id, 'lead', null)
   const places = async () => (await teamFrom(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
@@ -46,7 +49,8 @@ export async function passPlace(tx: Tx, {id, from, to, day, reason}: Passing): P
   await endDeparted(tx, engagement, addDays(day, -1), before)
   for (const place of await places()) {
     const event = {unitId: engagement.unitId, before: {auditor: from.name}, reason}
-    // he may have worked on the day he joined, but not in a place that has yet to begin
+    // A membership that has started keeps at least its first day, because the auditor may have worked on that day. A
+    // future membership is deleted.
     const toDay = place.fromDay < day ? addDays(day, -1) : place.fromDay
     if (place.fromDay >= day && place.fromDay > tx.today) await members.remove(tx, place, 'member-withdrawn', event)
     else await removeMember(tx, id, place.id, {toDay, reason, version: place.version})
@@ -63,7 +67,10 @@ async function makeLead(tx: Tx, id: string, officialId: string, day: Day): Promi
   if (place.role !== 'lead') await changeLead(tx, id, place.id, place, latest(day, place.fromDay))
 }
 
-/** The successor stays as a member if he was one before, is among the `planned` auditors, or still has work there. */
+/**
+ * Undoes the handover of a team membership. The successor remains a member if they were one before, are among the
+ * `planned` auditors, or still have work in the engagement.
+ */
 export async function returnPlace(tx: Tx, passing: Passing, planned: readonly string[] = []): Promise<void> {
   const {id, from, to, reason} = passing
   const team = Map.groupBy(await membersOf(tx.db, id), ({officialId}) => officialId)
@@ -78,13 +85,17 @@ export async function returnPlace(tx: Tx, passing: Passing, planned: readonly st
   const isStandIn = taken[0]?.fromDay === passing.day && !planned.includes(to.officialId)
   const goes = isStandIn && !work.some(({engagementId}) => engagementId === id)
   const hasBegun = place.fromDay < day
-  // before the lead changes, or he would be on record as a member for that day
+  // Removes the successor before changing the lead. Otherwise the successor would be recorded as an ordinary member for
+  // that day.
   if (goes && hasBegun) await removeMember(tx, id, place.id, {toDay: addDays(day, -1), reason, version: place.version})
   if (place.role === 'lead') await makeLead(tx, id, from.officialId, day)
   if (goes && !hasBegun) await passPlace(tx, {...passing, from: to, to: null, day})
 }
 
-/** What speaks against the days themselves stood in the schedule before. The successor's own clashes refuse them. */
+/**
+ * Hands the rest of a schedule slot over to the successor. Warnings about the dates are accepted, because the dates
+ * were already scheduled. A clash in the successor's own schedule rejects the handover.
+ */
 export async function passSlot(tx: Tx, {id, from, to, day, reason}: Passing): Promise<void> {
   stillHis(await slotsFrom(tx.db, from.officialId, day), id)
   const slot = await slots.locked(tx, id, null)
@@ -123,7 +134,10 @@ export async function passDraftItem(tx: Tx, {id, from, to, day}: Passing): Promi
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** The approved plan stays as it was signed. Its audit is opened with the planned team, the successor in his place. */
+/**
+ * Hands over an item of the approved plan without changing the signed plan. The item's engagement is opened with the
+ * planned team, in which the successor replaces the departing auditor.
+ */
 export async function passPlannedItem(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
   const item = stillHis(await plannedItemsOf(tx.db, from.officialId, day), id)
   const engagementId = item.engagementId ?? (await openPlanned(tx, item.lineageId))
@@ -133,7 +147,7 @@ export async function passPlannedItem(tx: Tx, {id, from, to, day}: Passing): Pro
       await assignMember(tx, engagementId, {officialId, role, fromDay: day})
       role = 'member'
     } catch (error) {
-      // a colleague who has left or is barred since the plan was signed is left out
+      // Skips a planned colleague who has left or been barred since the plan was signed.
       if (officialId === to?.officialId || !(error instanceof Refusal) || error.kind !== 'invalid') throw error
     }
 }

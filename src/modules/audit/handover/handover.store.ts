@@ -1,4 +1,4 @@
-// What rests with an auditor. Nothing here checks a permission.
+// Queries for the work that is assigned to an auditor. They do not check permissions.
 import type {Reader} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {working} from '../planning/schedule/schedule.store.ts'
@@ -25,7 +25,10 @@ export const placesOf = (db: Reader, officialId: string) =>
     .select('member.role')
     .where('member.officialId', '=', officialId)
 
-/** A place that was ended on its first day is over too. */
+/**
+ * Lists an auditor's team memberships that last until `day` or later. A membership that was ended on its first day is
+ * excluded.
+ */
 export const placesFrom = (db: Reader, officialId: string, day: Day) =>
   placesOf(db, officialId)
     .where((eb) =>
@@ -86,7 +89,10 @@ const itemsNaming = (db: Reader, officialId: string, day?: Day) =>
 export const draftItemsOf = (db: Reader, officialId: string, day: Day) =>
   itemsNaming(db, officialId, day).where('edition.state', '=', 'draft').execute()
 
-/** Of every edition, because the plan may have been amended since an item was passed. */
+/**
+ * Lists the plan items that name the auditor and have an active engagement. Searches every edition, because the plan
+ * may have been amended since the handover.
+ */
 export const openedItemsOf = (db: Reader, officialId: string) =>
   itemsNaming(db, officialId)
     .innerJoin('engagement', (join) =>
@@ -96,7 +102,7 @@ export const openedItemsOf = (db: Reader, officialId: string) =>
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
     .execute()
 
-/** Items of the plan in force that have no team yet, and were not cancelled. */
+/** Lists the items of the approved plan that name the auditor, have no team yet and were not cancelled. */
 export const plannedItemsOf = (db: Reader, officialId: string, day: Day) =>
   itemsNaming(db, officialId, day)
     .leftJoin('engagement', (join) =>

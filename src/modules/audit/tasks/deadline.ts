@@ -1,7 +1,10 @@
 import {plainDeadline} from '#services/calendar'
 import type {Task} from '#services/tasks'
 
-/** An auditor's task in his calendar. A task that may be of an unannounced audit neither names the audit nor links to it. */
+/**
+ * Converts an auditor's task to a calendar entry. A task that may concern an unannounced audit neither names the audit
+ * nor links to it.
+ */
 export function auditDeadline(task: Task) {
   const {label, about, isAboutPublic} = task
   if (label.key === 'myWork.reply') return {label: {key: 'calendar.audit.reply'}}

@@ -1,4 +1,4 @@
-// What is an auditor's own. No query needs the answer of another, so that all of them go out together.
+// Queries for an auditor's own tasks. They are independent of each other, so they can run concurrently.
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
@@ -13,7 +13,7 @@ type Member = Pick<Me, 'officialId' | 'today'>
 
 const over = ['closed', 'cancelled'] as const
 
-/** The teams he is on, or will join. */
+/** Builds a query for the engagements whose team the auditor is on or will join. */
 const teams = (db: Reader, {officialId, today}: Member) =>
   db
     .selectFrom('engagementMember')
@@ -51,7 +51,10 @@ const led = cachedQuery(
   },
 )
 
-/** With the first and the last day that the schedule gives each. The head of the unit also gets all that have a last day. */
+/**
+ * Lists the open engagements that the auditor leads, each with its first and last scheduled day. The chief audit
+ * executive also gets all special audits that have a due date.
+ */
 export const engagementsLed = ({db, ability, officialId, today}: Omit<Me, 'accountId'>) =>
   led(db, {
     rows: visible(ability, 'work', 'Engagement', 'engagement'),
@@ -60,7 +63,7 @@ export const engagementsLed = ({db, ability, officialId, today}: Omit<Me, 'accou
     today,
   })
 
-/** Without a working paper, or with one that is not signed. */
+/** Builds a query for audit procedures that have no working paper yet, or an unsigned one. */
 export const unfinishedProcedures = (db: Reader) =>
   db
     .selectFrom('auditProcedure')
@@ -132,7 +135,10 @@ const leftBehind = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; 
     .orderBy('work.id')
 })
 
-/** Engagements whose lead, coming days or unfinished procedures rest with somebody who has left the unit. */
+/**
+ * Lists the engagements whose lead role, future slots or unfinished procedures are assigned to someone who has left the
+ * unit.
+ */
 export const engagementsLeftBehind = ({db, ability, today}: Me) =>
   leftBehind(db, {rows: visible(ability, 'lead', 'Engagement', 'work'), today})
 
@@ -155,7 +161,7 @@ const unclearedNotes = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .orderBy('reviewNote.id'),
 )
 
-/** Review notes that are not cleared, in engagements that go on. */
+/** Lists the uncleared review notes of open engagements. */
 export const openNotes = ({db, ability}: Me) =>
   unclearedNotes(db, {rows: visible(ability, 'read', 'WorkingPaper', 'workingPaper')})
 
@@ -198,8 +204,9 @@ const latestAnswers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /**
- * The latest answers to open findings. An objection waits for the auditors' reply; an agreement only until it is
- * followed up or has gone to the governor. Not narrowed to his teams: that would walk all their closed findings too.
+ * Lists the agencies' latest responses to open findings that need the auditors' attention. An objection is listed until
+ * the auditors reply, and an agreement only until it is followed up or reported to the governor. The query does not
+ * filter by the auditor's teams, because that would also scan their closed findings.
  */
 export const answersThatCame = ({db, ability}: Me) =>
   latestAnswers(db, {rows: visible(ability, 'follow-up', 'Finding', 'finding')})
@@ -229,7 +236,10 @@ const proposedEditions = cachedQuery(
       .orderBy('findingEdition.id'),
 )
 
-/** Proposed editions of findings: all for the head of the unit, and for others those they might be the second person of. */
+/**
+ * Lists the proposed amendments and withdrawals of findings. The chief audit executive gets all, and other auditors
+ * those that they could confirm as the second person.
+ */
 export const editionsProposed = ({db, ability, accountId}: Me) =>
   proposedEditions(db, {
     rows: visible(ability, 'draft', 'Finding', 'finding'),

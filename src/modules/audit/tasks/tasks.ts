@@ -1,4 +1,4 @@
-// An auditor's tasks on the first page.
+// An auditor's tasks on the Today page.
 
 import {can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
@@ -37,7 +37,10 @@ export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => 
 
 const message = (key: string, values: Record<string, string> = {}) => ({key: `myWork.${key}`, values})
 
-/** Its day is that of its state: the first in the schedule, the last, or the end of the agency's time to answer. */
+/**
+ * Builds the tasks for engagements that the auditor leads. Depending on the status, the due date is the first scheduled
+ * day, the last scheduled day, or the agency's response deadline.
+ */
 async function engagements(me: Me): Promise<Task[]> {
   return (await engagementsLed(me)).flatMap(({id, title, state, firstDay, lastDay, responseDueOn, ...row}) => {
     const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
@@ -50,7 +53,8 @@ async function engagements(me: Me): Promise<Task[]> {
       dueOn,
       isAboutPublic: row.notifiedOn !== null,
     }
-    // The lead has a step of his own only if it has a day, or if the report is to be written. Answers are the agency's work.
+    // The lead auditor needs to act only if the stage has a due date or the report must be written. The response stage
+    // is the agency's work until it is overdue.
     const step = dueOn === null ? (state === 'draft-report' ? 'report' : null) : stage
     const hasStep = step !== null && (step !== 'response' || (dueOn !== null && dueOn < me.today))
     const led: Task = {...task, ...(step && {verb: message(`step.${step}`)}), ...(!hasStep && {kind: 'standing'})}
@@ -88,8 +92,8 @@ async function procedures(me: Me): Promise<Task[]> {
 }
 
 /**
- * A note waits for those who wrote the paper; its answer, for whoever wrote the note.
- * Once the paper's writers have left, for the rest of the team.
+ * Builds the tasks for review notes. An unanswered note goes to the working paper's authors, or to the rest of the team
+ * if they have left. An answered note goes to the reviewer who wrote it.
  */
 async function notes(me: Me): Promise<Task[]> {
   const open = await openNotes(me)
@@ -112,7 +116,10 @@ async function notes(me: Me): Promise<Task[]> {
   })
 }
 
-/** Tells by its engagement whether a finding is his. One of another body has none, and is everybody's. */
+/**
+ * Returns a function that checks whether the auditor is on an engagement's team. It returns true for null, because a
+ * finding without an engagement concerns every auditor.
+ */
 async function findingsOf(me: Me): Promise<(engagementId: string | null) => boolean> {
   const teams = await teamsOf(me)
   return (id) => id === null || teams.some(({engagementId}) => engagementId === id)
@@ -144,7 +151,7 @@ async function editions(me: Me): Promise<Task[]> {
   }))
 }
 
-/** The whole unit owes them. */
+/** Builds the tasks for replies owed to other audit bodies. Every auditor in the unit gets them. */
 async function replies(me: Me): Promise<Task[]> {
   return (await repliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
     label: message('reply'),
@@ -156,8 +163,9 @@ async function replies(me: Me): Promise<Task[]> {
 }
 
 /**
- * A case is for the auditor in charge; one without, for the team of its finding, or for all where it has none. The head
- * of the unit also sees those that nobody has taken, that are overdue, or whose auditor is impaired or has left.
+ * Builds the tasks for tort cases. A case goes to its auditor in charge. An unopened case goes to its finding's team,
+ * or to all auditors if the finding has no engagement. The chief audit executive also gets cases that are unassigned or
+ * overdue, or whose auditor is impaired or has left.
  */
 async function torts(me: Me): Promise<Task[]> {
   const [open, onTeam] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), findingsOf(me)])

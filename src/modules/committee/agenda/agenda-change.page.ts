@@ -7,7 +7,10 @@ import {editionOf} from '../pack/read-pack.ts'
 import {unseenChanges} from './agenda-change.store.ts'
 import {changeMessage, changePath} from './agenda-change.ts'
 
-/** The changes that a member has not acknowledged; null if there are none, or none to the item whose page this is. */
+/**
+ * Builds the notice of agenda changes that a member has not acknowledged. Returns null if there are none, or if
+ * `itemId` is given and none concerns that item.
+ */
 export async function changesNotice(deps: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader, itemId?: string) {
   if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null
   const changes = await unseenChanges(deps.db, ability, actor.accountId, row.id)

@@ -15,7 +15,7 @@ const unseen = (db: Reader, readable: SqlCondition, accountId: string) =>
     .where(readable)
     .orderBy('agendaChange.id')
 
-/** Changes to the items of a called meeting that he may read and has not acknowledged, the oldest first. */
+/** Lists the changes to a called meeting's agenda that the user may read and has not acknowledged, oldest first. */
 export const unseenChanges = (db: Reader, ability: Ability, accountId: string, meetingId: string) =>
   unseen(db, visible(ability, 'read', itemSubject, 'agendaItem'), accountId)
     .where('meeting.id', '=', meetingId)
@@ -31,7 +31,7 @@ const ahead = cachedQuery((db: Reader, {readable, answers, accountId, today}: Ah
     .where(answers),
 )
 
-/** The same of all coming meetings in which he has a seat. */
+/** Lists the unacknowledged agenda changes of all upcoming meetings in which the user has a seat. */
 export const unseenChangesAhead = (db: Reader, ability: Ability, accountId: string, today: string) =>
   ahead(db, {
     readable: visible(ability, 'read', itemSubject, 'agendaItem'),

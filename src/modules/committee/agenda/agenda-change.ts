@@ -1,4 +1,4 @@
-// What changed in an agenda after the notice, as members are told of it until they say that they have seen it.
+// Changes made to an agenda after the meeting notice. Members are shown each change until they acknowledge it.
 import type {Tx} from '#core'
 import {forbidden, type Message} from '#lib'
 import type {ReadTasks} from '#services/tasks'
@@ -15,10 +15,10 @@ export const changeMessage = ({kind, titleBefore, titleAfter}: AgendaChangeTable
 
 export const changePath = ({itemId, meetingId}: AgendaChangeTable): string => itemPath({id: itemId, meetingId})
 
-/** One line on Today for each changed item, with its latest change. */
+/** Builds one task on the Today page for each changed agenda item, describing its latest change. */
 export const changeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const changes = await unseenChangesAhead(db, ability, actor.accountId, clock.today())
-  // the papers of an item that he has not seen yet are no news of their own
+  // New attachments to an item that the member has not seen yet are reported as the new item.
   const toldAs = (change: AgendaChangeTable) =>
     change.kind === 'papers' && changes.some(({itemId, kind}) => itemId === change.itemId && kind === 'added')
       ? 'added'
@@ -34,7 +34,10 @@ export const changeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   }))
 }
 
-/** Changes after `upTo` came while he was reading, and stay new. */
+/**
+ * Marks a meeting's agenda changes as seen, up to the change with the ID `upTo`. Later changes were not on the member's
+ * page, and stay unread.
+ */
 export async function acknowledgeChanges(tx: Tx, meetingId: string, upTo: string): Promise<void> {
   const {accountId} = tx.actor
   await meetings.lockForUpdate(tx, meetingId, 'answer', null)

@@ -13,14 +13,20 @@ import {namesTyped} from './agenda-item.ts'
 import {findRecusals} from './recusal-finding.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
-/** The meeting whose agenda is to change. @throws Refusal conflict: the meeting is over */
+/**
+ * Locks a meeting for a change to its agenda.
+ * @throws Refusal conflict: the meeting is over
+ */
 export async function agendaOf(tx: Tx, meetingId: string): Promise<MeetingTable> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   if (isOver(meeting)) throw conflict('meeting.problem.over')
   return meeting
 }
 
-/** The item, locked for this change. @throws Refusal not-found, forbidden; conflict: somebody else changed it */
+/**
+ * Locks an agenda item for editing.
+ * @throws Refusal not-found, forbidden; conflict: the item has changed meanwhile
+ */
 export async function editableItem(tx: Tx, meetingId: string, id: string, version: number | null) {
   const row = await items.lockForUpdate(tx, id, 'edit', null)
   if (row.meetingId !== meetingId) throw notFound()
@@ -36,7 +42,7 @@ async function waitingItem(tx: Tx, meetingId: string, id: string, version: numbe
 
 type Change = Pick<AgendaChangeTable, 'kind' | 'titleBefore' | 'titleAfter'>
 
-/** Tells members who already have the agenda what has changed. */
+/** Records a change to an agenda item, so that members who already have the agenda are notified. */
 export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, change: Change) =>
   insertChange(tx.db, {
     ...change,
@@ -47,7 +53,10 @@ export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, cha
     recordedByName: tx.actor.name,
   })
 
-/** @throws Refusal invalid at `parties`: several officials have this name */
+/**
+ * Parses the names of the people whom an item concerns, and matches them to officials.
+ * @throws Refusal invalid at `parties`: several officials have the same name
+ */
 export async function readParties(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
   const typed = namesTyped(text)
   if (typed.length === 0) return []
@@ -72,17 +81,23 @@ const assertKind = (meeting: MeetingTable, kind: string, {kind: wanted}: ItemInp
     throw invalidField('kind', 'agenda.problem.notItsKind')
 }
 
-/** A disciplinary case that its department sent as secret stays one. */
+/** Asserts that an item which a department submitted as a secret disciplinary case keeps its type and stays secret. */
 function assertSecret({kind, secrecy}: ItemInput): void {
   const wrong = [...(kind === 'serious-discipline' ? [] : ['kind']), ...(secrecy === 'open' ? ['secrecy'] : [])]
   if (wrong.length > 0) throw invalid(wrong.map((field) => ({field, message: {key: 'agenda.problem.staysSecret'}})))
 }
 
-/** Puts a matter last in its part of the agenda. @returns its id @throws Refusal conflict: the meeting is over */
+/**
+ * Adds an item at the end of its part of the agenda.
+ * @returns the item's ID
+ * @throws Refusal conflict: the meeting is over
+ */
 export const addItem = async (tx: Tx, meetingId: string, input: ItemInput): Promise<string> =>
   addItemTo(tx, await agendaOf(tx, meetingId), input)
 
-/** Puts a matter last in its part of the agenda. The caller has locked the meeting and checked its state. */
+/**
+ * Adds an item at the end of its part of the agenda. The caller must have locked the meeting and checked its status.
+ */
 export async function addItemTo(tx: Tx, meeting: MeetingTable, input: ItemInput): Promise<string> {
   const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
@@ -93,7 +108,10 @@ export async function addItemTo(tx: Tx, meeting: MeetingTable, input: ItemInput)
 
 type NewItem = Pick<AgendaItemTable, 'part' | 'title'> & Partial<AgendaItemTable>
 
-/** Adds a matter with the people it concerns, who are then recused. @returns its id */
+/**
+ * Adds an agenda item with the people whom it concerns, and recuses members with a conflict of interest.
+ * @returns the item's ID
+ */
 export async function putOnAgenda(
   tx: Tx,
   meeting: MeetingTable,
@@ -105,7 +123,10 @@ export async function putOnAgenda(
   return row.id
 }
 
-/** Puts an item last in its part. Members who already have the agenda see it at once and are told. */
+/**
+ * Inserts an item at the end of its part of the agenda. Members who already have the agenda see it at once and are
+ * notified.
+ */
 export async function insertItem(
   tx: Tx,
   meeting: MeetingTable,
@@ -119,7 +140,8 @@ export async function insertItem(
   const {secrecy = 'open'} = input
   const row = {...input, secrecy, meetingId, committeeId, unitId, place, toldOn, state: 'waiting'} as const
   const concerned = people.length > 0 ? {after: {parties: namesOf(people)}} : {}
-  // whoever may change the agenda may add to it, also a chair who keeps only one of its items
+  // No item permission is checked: anyone who may edit the meeting may add an item, including a chair who manages only
+  // one item.
   const item = await items.locked(tx, await items.add(tx, null, row, verb, concerned), null)
   await setParties(tx.db, item.id, people)
   if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title})
@@ -158,7 +180,10 @@ export async function changeItem(
   await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
 }
 
-/** @throws Refusal conflict: members already know the items by their numbers */
+/**
+ * Moves an item up or down within its part of a draft agenda.
+ * @throws Refusal conflict: the notice has been sent, so the item numbers are fixed
+ */
 export async function moveItem(tx: Tx, meetingId: string, id: string, to: 'up' | 'down'): Promise<void> {
   const meeting = await agendaOf(tx, meetingId)
   if (meeting.state !== 'draft') throw conflict('agenda.problem.numbersTold')
@@ -183,7 +208,7 @@ export async function withdrawItem(
   await withdraw(tx, row, reason)
 }
 
-/** Takes an item off the agenda. Members who have the agenda are told. */
+/** Marks an agenda item as withdrawn, and notifies members who already have the agenda. */
 export async function withdraw(tx: Tx, item: AgendaItemTable, reason?: string): Promise<void> {
   const {title, toldOn} = item
   await items.change(tx, item, {state: 'withdrawn'}, 'withdrawn', {before: {title}, ...(reason && {reason})})

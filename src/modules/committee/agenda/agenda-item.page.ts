@@ -19,8 +19,7 @@ import {goToPageForm, itemPages, type PageLabels} from './pack-page.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable, KeeperRecusalTable} from './tables.ts'
 
-// The way through an agenda, item by item.
-
+/** Builds the navigation between agenda items: the list of items, and links to the previous and next item. */
 function turningOf({row, items, numbers}: Sitting, current: AgendaItemTable, t: Translate) {
   const all = items
     .filter(({id, state}) => state !== 'withdrawn' || id === current.id)
@@ -44,7 +43,7 @@ export type ItemRead = DecisionRead & {
   /** The reader's own note, which nobody else sees. */
   note: string | null
   papers: readonly ShownEnclosure[]
-  /** Where the minutes are that this item is to confirm. */
+  /** The link to the minutes that this item confirms, if any. */
   minutes: string | null
   pageLabels: PageLabels
   changes: ChangesNotice
@@ -54,7 +53,7 @@ export type ItemRead = DecisionRead & {
   keepers: readonly KeeperRecusalTable[]
   leaders: readonly {leaderId: string; officialId: string}[]
   from: {href: string; number: number; year: number; openedAt: string | null} | null
-  /** From the department that brought the matter. */
+  /** Panels supplied by the department that submitted the item. */
   brought: Panel[]
   panels: Panel[]
   history: History
@@ -130,7 +129,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     note: {text: read.note, edit: `${path}/note`, print: `${meetingPath(row.id)}/notes`},
     papers: papers.map((paper) => ({
       ...paper,
-      // showing a paper is recorded as a download, which the secretary's every visit should not be
+      // Attachments start collapsed for the secretary, because displaying one is recorded as a download.
       isOpen: !canEdit,
       replace: editsPapers ? `${path}/papers/${paper.id}/replacement` : null,
       removal: editsPapers ? removalOf(paper) : null,
@@ -161,7 +160,7 @@ function explainMissingProposal({sitting, item, papers}: ItemRead, t: Translate)
   }
 }
 
-/** The people it concerns and the members who must leave. Only the secretary sees this. */
+/** Builds the card with the people whom the item concerns and the recused members. Only the secretary sees it. */
 function concernedOf({sitting, item, parties, keepers, leaders}: ItemRead, {t}: PersonalReader) {
   const own = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const deals = !isOver(sitting.row) && (item.state === 'waiting' || item.state === 'open')

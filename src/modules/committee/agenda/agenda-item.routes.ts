@@ -76,7 +76,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       return origin ? {back: origin.location, hidden: [{name: 'from', value: origin.name}]} : {}
     },
     async run(tx, {id: meetingId}, {files, fileTitles, ...input}, {ctx}) {
-      // The proceedings can still get a forgotten item after the meeting has ended.
+      // A forgotten item can be added from the proceedings page even after the meeting has ended.
       const id =
         originOf(ctx, meetingId)?.name === 'proceedings'
           ? await addItemTo(tx, (await lockProceedings(tx, meetingId)).row, input)
@@ -178,7 +178,7 @@ export function declarationRoutes(router: Routes, deps: Deps): void {
   const path = declarationPath({meetingId: ':id', id: ':item'})
   const form = formGroup(router, deps, {
     messages: 'declaredInterest',
-    // he who has declared an interest no longer sees the item
+    // Loads only the meeting, because a member who has declared an interest can no longer see the item.
     load: async (ctx) => ({row: await meetingOf(ctx, deps)}),
     above: ({row}, t) => meetingCrumbs(row, t),
   })

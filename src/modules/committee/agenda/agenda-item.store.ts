@@ -7,7 +7,7 @@ import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import {itemSubject} from './agenda-item.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
-/** Whoever reads the item may read its history, but these fields are for whoever keeps it. */
+/** Fields in an item's history that only its editors may see. The rest of the history is visible to all its readers. */
 const forKeepers = new Set(['discussion', 'parties', 'copies'])
 
 export const items = entity('agendaItem', {
@@ -25,16 +25,16 @@ export const items = entity('agendaItem', {
     },
   },
   unlogged: [
-    // the events' types tell its state and their times the hours
+    // The events' types and timestamps already record the status and these times.
     'state',
     'openedAt',
     'closedAt',
     'toldOn',
-    // told by the meeting's event
+    // The meeting's event records the presiding member.
     'presiderId',
-    // told by name
+    // The event records the absentees by name instead.
     'absentees',
-    // where it came from does not change, and its place is only meant for the agenda
+    // An item's origin never changes, and its position matters only for the agenda's layout.
     'meetingId',
     'committeeId',
     'place',
@@ -42,7 +42,7 @@ export const items = entity('agendaItem', {
     'sourceSubject',
     'sourceId',
     'carriedFrom',
-    // notes are saved while they are typed, and the resolution has events of its own
+    // Discussion notes are saved continuously during typing, and the resolution has its own events.
     'discussion',
     'resolution',
   ],
@@ -73,13 +73,13 @@ export const visibleItem = (
 export const itemPlaces = (db: Reader, meetingId: string) =>
   inOrder(db, meetingId).select(['id', 'part', 'place', 'state', 'toldOn', 'closedAt']).execute()
 
-/** All items whoever asks, for changes that affect the whole meeting. */
+/** Lists all items of a meeting without a permission check, for changes that affect the whole meeting. */
 export const allItems = (db: Reader, meetingId: string): Promise<AgendaItemTable[]> =>
   inOrder(db, meetingId).selectAll().execute()
 
 /**
- * Shows the agenda to the members from the notice on. Items carried over from a meeting that was called off before its
- * notice are shown too, because their papers are still needed.
+ * Makes a meeting's items visible to members when the notice is sent. The items from which they were carried over
+ * become visible too, even if that meeting was cancelled before its notice, because their attachments are still needed.
  */
 export async function markItemsAnnounced(db: Writer, meetingId: string, toldOn: string): Promise<void> {
   const known = await db
@@ -175,7 +175,9 @@ export const visibleItemIds = (db: Reader, ability: Ability) =>
     .select('agendaItem.id')
     .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
 
-/** What became of each of the committee's items that confirm minutes. */
+/**
+ * Lists the committee's agenda items that confirm minutes, each with its status and whether its resolution was carried.
+ */
 export const confirmationItems = (db: Reader, committeeId: string) =>
   db
     .selectFrom('agendaItem')

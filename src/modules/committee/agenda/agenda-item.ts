@@ -12,13 +12,16 @@ export const readEnclosuresJob = 'committee.read-enclosures'
 export const itemPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${meetingPath(meetingId)}/items/${id}`
 
-/** Messages `agenda.part.<part>`. */
+/** The five parts of an agenda. Their labels are the messages `agenda.part.<part>`. */
 export const parts = ['1', '2', '3', '4', '5'] as const
 
-/** The classes of the Regulation on Official Secrets (SB-08). Messages `agenda.secrecy.<secrecy>`. */
+/**
+ * The secrecy levels of the Regulation on Official Secrets (SB-08). Their labels are the messages
+ * `agenda.secrecy.<secrecy>`.
+ */
 export const secrecies = ['open', 'secret', 'very-secret', 'top-secret'] as const
 
-/** Kinds of matter that have a model resolution. The kind of committee says which of them it may deal with. */
+/** The types of agenda item that have a model resolution. Each type of committee may deal with only some of them. */
 export const itemKinds = [
   'guideline',
   'serious-discipline',
@@ -66,13 +69,16 @@ const gapsOf = ({enclosureGaps}: WithGaps): number[] => readJson<number[]>(enclo
 const enclosurePlace = (item: WithGaps, at: number) =>
   gapsOf(item).reduce((place, gap) => (gap <= place ? place + 1 : place), at + 1)
 
-/** The second enclosure of item 4.1 is `4.1-2`, and stays so if the first is withdrawn after the invitation. */
+/**
+ * Formats an enclosure's number, such as `4.1-2` for the second enclosure of item 4.1. The number does not change if an
+ * earlier enclosure is withdrawn after the meeting notice.
+ */
 export const enclosureNumber = (item: WithGaps, itemNumber: string, at: number): string =>
   `${itemNumber}-${enclosurePlace(item, at)}`
 
 export const gapsWithout = (item: WithGaps, at: number): string =>
   JSON.stringify([...gapsOf(item), enclosurePlace(item, at)].sort((a, b) => a - b))
 
-/** One name on each line. */
+/** Splits text with one name per line into a list of distinct names. */
 export const namesTyped = (text: string | null): string[] =>
   [...new Set((text ?? '').split('\n').map((line) => line.trim()))].filter(Boolean)

@@ -20,8 +20,9 @@ import {enclosureSource} from './agenda-search.store.ts'
 import {laterItems, leaveEnclosureGap} from './papers.store.ts'
 
 /**
- * Attaches papers to an item, and to the one that waits if it was carried over. Papers of a secret item are encrypted.
- * @returns the ids of the item's new files
+ * Attaches files to an agenda item, and to any pending item to which it was carried over. The files of a secret item
+ * are encrypted.
+ * @returns the IDs of the item's new files
  * @throws Refusal invalid at `files`
  */
 export async function addAttachments(
@@ -42,14 +43,16 @@ export async function addAttachments(
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
     for (const {name, title = null, bytes} of uploads)
       ids.push(await storeFile(tx, {name, title, bytes, ...owner, field: 'files', kinds: allFileKinds, ...sealing}))
-    // a new item was announced just now
+    // A new item has just been announced, so its files need no separate notification.
     if (item.toldOn !== null && !isNew)
       await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
   return ids.slice(0, uploads.length)
 }
 
-/** Corrects the titles of an item's papers, each named by its id as `key`. Members are told once. */
+/**
+ * Changes the titles of an item's attachments. Each `key` is a file ID. Members get one notification for all changes.
+ */
 export async function retitleAttachments(
   tx: Tx,
   keys: Keys,
@@ -62,14 +65,17 @@ export async function retitleAttachments(
   for (const {key, title} of titles)
     if (await retitleFile(tx, keys, key, title)) changed.push({subject: 'File', subjectId: key})
   if (changed.length === 0) return
-  // a new version, so that a form opened earlier does not bring the old titles back
+  // Increments the item's version, so that a form opened earlier cannot restore the old titles.
   await items.update(tx, row, {})
   await enclosureSource.index?.follow(tx, changed)
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperRetitled', titleBefore: row.title, titleAfter: row.title})
 }
 
-/** Puts a corrected paper in the place of one, which stays as its earlier version. @returns the new file's id */
+/**
+ * Replaces an attachment with a corrected file, and keeps the old file as an earlier version.
+ * @returns the new file's ID
+ */
 export async function replaceAttachment(
   tx: Tx,
   keys: Keys,
@@ -81,12 +87,12 @@ export async function replaceAttachment(
   const old = await fileById(tx.db, file)
   if (old?.subject !== itemSubject || old.subjectId !== id) throw notFound()
   if (old.replacedBy) throw conflict('pack.problem.replaced')
-  // the later item has copies of its own, which would stay uncorrected
+  // Not allowed after a carry-over, because the later item's own copy of the file would stay uncorrected.
   if ((await laterItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
   const fileId = await replaceFile(tx, old, {
     name,
-    // members know it by the title on the agenda
+    // After the notice, the file keeps the title that members saw on the agenda.
     title: row.toldOn === null ? typedTitle(keys, old) : fileTitle({keys}, old),
     bytes,
     field: 'file',
@@ -99,8 +105,8 @@ export async function replaceAttachment(
 }
 
 /**
- * Withdraws a paper with its earlier versions, and tells members who may have read it. An earlier version can be withdrawn
- * alone, of which nobody is told.
+ * Removes an attachment with its earlier versions, and notifies members who already have the agenda. An earlier version
+ * can be removed on its own, without a notification.
  */
 export async function removeAttachment(
   tx: Tx,
@@ -113,7 +119,7 @@ export async function removeAttachment(
   await leaveEnclosureGap(tx.db, id, file)
   for (const each of [attachment, ...earlierVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
-  // the name of an encrypted paper is stored nowhere in plain text
+  // The name of an encrypted file must never be stored in plain text.
   const titleBefore = attachment.sealed ? null : (attachment.title ?? attachment.name)
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})

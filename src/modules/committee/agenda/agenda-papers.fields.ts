@@ -1,4 +1,4 @@
-// The fields that attach papers and give them titles.
+// The form fields for uploading an agenda item's attachments and entering their titles.
 import type {Problem} from '#lib'
 import {field, type Input} from '#web'
 
@@ -12,7 +12,10 @@ type TitledFiles = Input<typeof titledFileFields>
 
 const linesOf = (text: string | null = null) => text?.split(/\n+/) ?? []
 
-/** With a line too few, a title could land on the wrong file. */
+/**
+ * Validates the attachments' titles. There must be one line per file or none at all, because a missing line could give
+ * a title to the wrong file.
+ */
 export function titleProblems({files = [], fileTitles}: Partial<TitledFiles>): Problem[] {
   const titles = linesOf(fileTitles)
   const line = titles.find(({length}) => length > maxTitle)?.slice(0, 30)
@@ -25,7 +28,7 @@ export function titleProblems({files = [], fileTitles}: Partial<TitledFiles>): P
 export const withTitles = ({files, fileTitles}: TitledFiles) =>
   files.map((file, at) => ({...file, title: linesOf(fileTitles)[at] ?? null}))
 
-/** `names`: those of the files, by their ids. */
+/** Builds one title field for each attachment. `names` maps file IDs to file names. */
 export function titleRows(names: ReadonlyMap<string, string>) {
   const keys = [...names.keys()]
   return field.rows({

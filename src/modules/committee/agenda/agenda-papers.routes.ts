@@ -14,7 +14,9 @@ import {titledFileFields, titleProblems, titleRows, withTitles} from './agenda-p
 import {readEnclosures} from './enclosure.ts'
 import {editableItemOf, itemForms, itemRoute, titleAsLead} from './item-reading.ts'
 
-/** The message travels in a cookie. The item's page names each of these files too. */
+/**
+ * Limits the list of file names in a flash message, which is stored in a cookie. The item's page lists all the files.
+ */
 const longestNames = 300
 const patienceMs = 10_000
 
@@ -46,7 +48,7 @@ export function paperRoutes(router: Routes, deps: Deps): void {
       Object.fromEntries(files.map((file) => [field.rowField('title', file.id), fileTitle(deps, file)])),
     version: ({item}) => item.version,
     run(tx, {row, item}, {titles}, {version, ctx}) {
-      // a file that was attached after the form was opened keeps its title
+      // A file that was attached after the form was opened keeps its title.
       const sent = titles.filter(({key}) => field.rowField('title', key) in ctx.state.body)
       return retitleAttachments(tx, deps.keys, {meetingId: row.id, id: item.id, version}, sent)
     },
@@ -92,7 +94,10 @@ export function paperRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Reads the new files, and names those that the secretary must look at. What takes longer is finished meanwhile. */
+/**
+ * Processes newly uploaded files for the meeting pack, and returns a warning that names those the secretary must check.
+ * Processing that exceeds the wait limit continues in the background.
+ */
 export async function notJoined(
   deps: Deps,
   caller: Caller,

@@ -1,4 +1,4 @@
-// What the search finds of agendas: items by title and text, enclosures by name and text.
+// The search sources for agendas: items by title and text, and enclosures by name and text.
 import {type Ability, canSome, type Reader, translator, visible} from '#core'
 import {plainTitle, searchKey} from '#services/files'
 import {indexed, type Source} from '#services/search'
@@ -37,7 +37,10 @@ export const itemSource = indexed({
   show: (row) => ({href: itemPath(row), title: row.title, under: nameOf(row)}),
 })
 
-/** The first page with most of the words, or -1. A word that runs over counts for the page on which it begins. */
+/**
+ * Returns the index of the first page that contains the most search terms, or -1. A term that spans two pages counts
+ * for the first.
+ */
 function pageWith(pages: readonly string[], words: readonly string[]): number {
   const keys = pages.map(searchKey)
   const begins = (word: string, at: number) =>
@@ -46,7 +49,10 @@ function pageWith(pages: readonly string[], words: readonly string[]): number {
   return counts.indexOf(Math.max(1, ...counts))
 }
 
-/** Name, title and text are searched where the file has them, so that nothing of them is left when it is encrypted or deleted. */
+/**
+ * The search source for enclosures. It searches the text stored with the file instead of a copy in the index, so
+ * nothing remains when the file is encrypted or deleted.
+ */
 const enclosures = indexed({
   kind: 'enclosures',
   part: 18,
@@ -77,7 +83,7 @@ const enclosures = indexed({
     under: `${nameOf(row)} · ${row.title}`,
   }),
   async locate(db, row, {words, lang}) {
-    // earlier versions stored the text without the ends of its pages
+    // Older versions of Mukda stored the text without page breaks.
     const pages = row.text?.includes('\f') ? row.text.split('\f') : []
     const at = pageWith(pages, words)
     if (at < 0) return {}

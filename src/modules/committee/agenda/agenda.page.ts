@@ -59,7 +59,7 @@ function rowOf(file: MeetingFile, item: AgendaItemTable, canEdit: boolean, {t}: 
   }
 }
 
-/** The first item of its part has nowhere to go up, the last nowhere to go down. */
+/** Lists the directions in which an item can move within its part of the agenda. */
 function moveDirections({items}: MeetingFile, {id, part}: AgendaItemTable): ('up' | 'down')[] {
   const beside = items.filter((item) => item.part === part && item.state !== 'withdrawn')
   return [...(beside.at(0)?.id === id ? [] : ['up' as const]), ...(beside.at(-1)?.id === id ? [] : ['down' as const])]

@@ -15,14 +15,15 @@ import {copyRecusals} from './recusal-finding.ts'
 
 /** Adds these items to the agenda, along with the people they concern and the members recused from them. */
 export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly AgendaItemTable[]): Promise<void> {
-  // unconfirmed minutes get a new item on every agenda
+  // Items that confirm minutes are not carried over, because every agenda gets new items for unconfirmed minutes.
   const left = all.filter(({sourceSubject}) => sourceSubject !== meetingSubject)
   if (left.length === 0) return
   const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
   const parties = await partiesOf(tx.db, idsOf(left))
   for (const item of left) {
     const {title, kind, background, proposal, secrecy, sourceSubject, sourceId} = item
-    // only what a meeting has left over is a matter arising; one that never began hands on its agenda
+    // An item left over from a meeting that took place goes to part 3 (matters arising). An item from a meeting that
+    // never began keeps its part.
     const part = (await meetingById(tx.db, item.meetingId))?.openedAt ? 3 : item.part
     const matter = {title, kind, background, proposal, secrecy, sourceSubject, sourceId, part, carriedFrom: item.id}
     const own = parties.filter(({itemId}) => itemId === item.id)
@@ -35,8 +36,9 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly Age
 }
 
 /**
- * Copies the private notes and moves the questions. Both are read only through their item, so whoever is recused from it
- * gets neither. They have no events, which would show who has made notes. @returns whether there were any
+ * Copies private notes and moves questions to a carried-over item. Both are accessed only through the item, so recused
+ * members see neither. No events are recorded, because they would reveal who made notes.
+ * @returns whether anything was copied or moved
  */
 export async function carryNotesAndQuestions(tx: Tx, fromId: string, itemId: string, which: 'open' | 'all') {
   const missing = await notesMissingOn(tx.db, fromId, itemId)

@@ -1,5 +1,5 @@
-// The agenda item by which a meeting confirms the minutes of an earlier one. It follows what other meetings do in the
-// meantime; members who already have the agenda are told.
+// The agenda items by which a meeting confirms the minutes of earlier meetings. They are updated when those meetings
+// change, and members who already have the agenda are notified.
 
 import type {Tx} from '#core'
 import {comingMeetings, meetingBefore, meetingById, meetingsNotBegun} from '../meeting/meeting.store.ts'
@@ -22,7 +22,8 @@ export async function addConfirmations(tx: Tx, meeting: MeetingTable): Promise<v
   for (const earlier of pastMeetings.filter(({minutesState}) => minutesState !== 'confirmed')) {
     const own = all.filter(({sourceId}) => sourceId === earlier.id)
     if (own.some((it) => it.carried === 1 || (it.meetingId === meeting.id && it.state === 'waiting'))) continue
-    // minutes that are kept outside the program are never recorded as confirmed
+    // Minutes kept outside Mukda are never marked as confirmed, so their confirmation is inferred from earlier agenda
+    // items.
     const isSettled =
       own.length === 0 ? isFromPaper(earlier) : own.some(({state}) => ['noted', 'withdrawn'].includes(state))
     if (earlier.minutesState || !isSettled || earlier === pastMeetings.at(-1))
@@ -30,12 +31,12 @@ export async function addConfirmations(tx: Tx, meeting: MeetingTable): Promise<v
   }
 }
 
-/** Puts the minutes of a meeting that has just ended, and those it left unconfirmed, on the agendas to come. */
+/** After a meeting ends, adds its minutes and all other unconfirmed minutes to the agendas of upcoming meetings. */
 export async function confirmLater(tx: Tx, ended: MeetingTable): Promise<void> {
   for (const meeting of await comingMeetings(tx.db, ended)) await addConfirmations(tx, meeting)
 }
 
-/** Items that are still to confirm a meeting's minutes follow its corrected number. */
+/** Updates the titles of pending items that confirm a meeting's minutes, after that meeting's number is corrected. */
 export async function renumberConfirmations(tx: Tx, earlier: MeetingTable, number: number): Promise<void> {
   const title = titleOf({...earlier, number})
   for (const item of await pendingItemsAbout(tx.db, meetingSubject, earlier.id)) {
@@ -45,7 +46,7 @@ export async function renumberConfirmations(tx: Tx, earlier: MeetingTable, numbe
   }
 }
 
-/** Takes minutes that have been confirmed off the agendas of meetings to come. */
+/** Withdraws the items that confirm a meeting's minutes from upcoming agendas, once the minutes are confirmed. */
 export async function confirmNoMore(tx: Tx, earlier: MeetingTable): Promise<void> {
   for (const meeting of await comingMeetings(tx.db, earlier))
     for (const item of await allItems(tx.db, meeting.id))
@@ -54,8 +55,8 @@ export async function confirmNoMore(tx: Tx, earlier: MeetingTable): Promise<void
 }
 
 /**
- * After a meeting from paper was recorded, corrected or withdrawn, each agenda to come confirms the meeting from paper
- * that is now the last before it, and no other such.
+ * Updates upcoming agendas after a meeting was recorded from paper, corrected or withdrawn. An agenda confirms the
+ * minutes of a paper meeting only if that is the most recent meeting before it.
  */
 export async function confirmInstead(tx: Tx, {committeeId}: MeetingTable): Promise<void> {
   for (const meeting of await meetingsNotBegun(tx.db, committeeId)) {

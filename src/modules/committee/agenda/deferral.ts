@@ -1,4 +1,4 @@
-// What an item brings from the meetings that deferred it.
+// The discussion notes and questions that an agenda item inherits from the meetings that deferred it.
 import {type Ability, can, type Reader, type Translate} from '#core'
 import {isLessSecret} from '../follow-up/follow-up.ts'
 import {meetingById} from '../meeting/meeting.store.ts'
@@ -8,7 +8,10 @@ import type {AgendaItemTable} from '../tables.ts'
 import {itemSubject} from './agenda-item.ts'
 import {earlierItems, laterItems} from './papers.store.ts'
 
-/** The oldest first. `isShared`: members have the notes in their minutes, and this item is secret enough for them. */
+/**
+ * Lists the meetings that deferred an item, oldest first. `isShared` means that members may see that meeting's
+ * discussion notes: its minutes were sent, and the item is at least as secret now as it was then.
+ */
 export async function deferralsOf(db: Reader, item: AgendaItemTable, t: Translate) {
   const deferrals = []
   for (const earlier of (await earlierItems(db, item)).reverse()) {
@@ -38,7 +41,10 @@ export async function earlierNotesOf(
     .map(({earlier, label}) => ({label, text: earlier.discussion}))
 }
 
-/** Those that came with the item, and so are older than it. They stay the same when answered or carried over again. */
+/**
+ * Lists the members' questions that were carried over with an item, which are those older than the item. The list does
+ * not change when they are answered or carried over again.
+ */
 export async function carriedQuestions(db: Reader, item: AgendaItemTable): Promise<string[]> {
   if (item.carriedFrom === null) return []
   const holders = [item, ...(await laterItems(db, item.id))]

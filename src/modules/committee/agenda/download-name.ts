@@ -1,4 +1,4 @@
-// The names under which a meeting's papers are downloaded.
+// The file names under which a meeting's documents are downloaded.
 import {extname} from 'node:path'
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
@@ -11,10 +11,15 @@ import {itemPlaces} from './agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject} from './agenda-item.ts'
 import {itemById} from './papers.store.ts'
 
-/** A slash, as in 1/2570, would be taken for a folder. */
+/**
+ * Converts text to a file name. Slashes, as in 1/2570, become hyphens so that they are not read as folder separators.
+ */
 export const asFileName = (text: string): string => tidyName(text.replace(/[/\\]/g, '-'))
 
-/** Names a secret paper by class and meeting. The committee is left out, since that of an inquiry may name the accused. */
+/**
+ * Builds a neutral title for a secret document from its secrecy level and meeting. The committee's name is omitted,
+ * because an inquiry committee's name may identify the accused.
+ */
 export function secretTitleOf(
   what: string,
   mark: string | null,
@@ -24,8 +29,8 @@ export function secretTitleOf(
 }
 
 /**
- * Twelve files named เอกสาร.pdf can then be told apart, and sort as the agenda does. A folder of downloads is no secret
- * place, so a secret file is named after its class and meeting instead.
+ * Returns an enclosure's download name, prefixed with its number so that files with the same name differ and sort in
+ * agenda order. A secret file is named by secrecy level and meeting instead, because a downloads folder is not secure.
  */
 export async function numberedName(db: Reader, file: FileTable, name: string): Promise<string> {
   const item = await itemById(db, file.subjectId)
@@ -34,12 +39,13 @@ export async function numberedName(db: Reader, file: FileTable, name: string): P
   const place = placeOf(item, await filesOfRecord(db, itemSubject, file.subjectId), file, itemNumber ?? 'ถอน')
   if (secrecy === 'open' && !file.sealed) return itemNumber ? `${place} ${name}` : name
   const meeting = orNotFound(await meetingById(db, meetingId))
-  // the file of an open item is encrypted if the matter is, or was, secret at another time
+  // A non-secret item's file is encrypted if the item is or was secret at another meeting. Its name then shows no
+  // secrecy level.
   const mark = secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${secrecy}`)
   return asFileName(secretTitleOf(place, mark, meeting) + extname(name))
 }
 
-/** `4.1-2`, and `4.1-2 ฉบับเดิม 1` for the first version that it replaced. */
+/** Formats an enclosure's number, such as `4.1-2`, or `4.1-2 ฉบับเดิม 1` for its first replaced version. */
 function placeOf(item: AgendaItemTable, files: readonly FileTable[], file: FileTable, itemNumber: string): string {
   const at = currentFiles(files).findIndex((each) =>
     [each, ...earlierVersions(files, each)].some(({id}) => id === file.id),

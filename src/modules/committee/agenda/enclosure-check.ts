@@ -1,4 +1,5 @@
-// Tells the secretary before she invites, and the administrator, what has become of enclosures.
+// Reports problems with enclosures: to the secretary before the meeting notice is sent, and to the administrator as a
+// health check.
 import type {Ability, Deps, Translate} from '#core'
 import {missingOfficeParts} from '#lib/pdf'
 import {currentFiles, fileName, filesOfRecords, isConverted, renditionsOf} from '#services/files'
@@ -18,13 +19,16 @@ export async function unsentMinutes({db}: Deps, items: readonly AgendaItemTable[
   for (const id of items.flatMap((item) => confirmedBy(item) ?? [])) {
     const meeting = await meetingById(db, id)
     if (!meeting || isFromPaper(meeting) || (await sentDocument(db, id))) continue
-    // minutes that were not begun have no page yet
+    // Links to the meeting, because minutes that have not been started have no page.
     links.push({text: t('pack.unsentMinutes', {number: meeting.number, year: meeting.year}), href: meetingPath(id)})
   }
   return links
 }
 
-/** Links to unsent minutes, and to enclosures that were converted or have no pages in the pack; null without any. */
+/**
+ * Builds a warning with links to unsent minutes, and to enclosures that were converted or are missing from the meeting
+ * pack. Returns null if there are none.
+ */
 export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: string, t: Translate) {
   const numbers = itemNumbers(await itemPlaces(deps.db, meetingId))
   const readable = (await visibleItems(deps.db, ability, meetingId)).filter(({state}) => state !== 'withdrawn')
@@ -49,7 +53,10 @@ export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: 
 const packages =
   'libreoffice-writer libreoffice-calc libreoffice-impress fonts-thai-tlwg fonts-liberation fonts-crosextra-carlito'
 
-/** An office may do without LibreOffice, so its lack is a fault only once a file waits for it. */
+/**
+ * Checks that LibreOffice is installed. It is optional, so its absence is a fault only when an enclosure is waiting for
+ * conversion.
+ */
 export const libreOfficeCheck: HealthCheck = async ({db, config}) => {
   if (!config.libreOffice) return {ok: true, message: {key: 'health.libreoffice.off'}}
   const missing = await missingOfficeParts(config.libreOffice)

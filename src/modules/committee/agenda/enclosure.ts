@@ -1,4 +1,4 @@
-// An item's enclosures: the pages and text that are read from them.
+// Extracts the pages and text of an agenda item's enclosures.
 import type {Caller, Deps, Recorded, Tx} from '#core'
 import {type FileTable, renderAgain, renderFiles} from '#services/files'
 import {planJob} from '#services/jobs'
@@ -8,7 +8,10 @@ import {readEnclosuresJob} from './agenda-item.ts'
 import {enclosureSource} from './agenda-search.store.ts'
 import {itemById, unreadEnclosures} from './papers.store.ts'
 
-/** The renditions of these enclosures. Those that were not read yet are read now, and entered into the search. */
+/**
+ * Returns the renditions (pages and text) of these enclosures. Unprocessed files are rendered now and added to the
+ * search index.
+ */
 export const readEnclosures = (
   deps: Deps,
   caller: Caller,
@@ -27,7 +30,10 @@ async function stored(tx: Tx, file: FileTable, isChanged: boolean): Promise<void
 
 export const readAgain = (deps: Deps, caller: Caller, file: FileTable) => renderAgain(deps, caller, file, {stored})
 
-/** A listener, so that enclosures are read by whichever way they came to an item. */
+/**
+ * Schedules the job that renders new enclosures. This is an event listener, so that it covers every way in which an
+ * item gets files.
+ */
 export async function planReading({db}: Tx, events: readonly Recorded[]): Promise<void> {
   const brings = /^files\.file\.attached$|\.(added|carried-over)$/
   const itemIds = events.flatMap(({type, subjectId}) => (brings.test(type) ? subjectId : []))

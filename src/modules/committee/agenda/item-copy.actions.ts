@@ -13,7 +13,8 @@ import {recusalsOf} from './recusal.store.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 /**
- * Gives each of these members a copy with the next number. The meeting is locked so that no number is given twice.
+ * Issues a numbered copy of a secret item's documents to each of these members. The meeting is locked, so that no
+ * number is used twice.
  * @throws Refusal conflict: the item is not secret, or the meeting is over; invalid at `memberIds`, `givenOn`
  */
 export async function giveCopies(tx: Tx, meetingId: string, itemId: string, input: GivingInput): Promise<void> {
@@ -32,7 +33,10 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, inpu
   await registerPaperCopies(tx, item, members, input.givenOn)
 }
 
-/** The item's meeting must be locked, and the members able to read the item. */
+/**
+ * Registers a numbered printed copy for each member. The caller must lock the meeting and check that the members may
+ * read the item.
+ */
 export async function registerPaperCopies(tx: Tx, item: AgendaItemTable, members: readonly Seat[], givenOn: string) {
   const {id: itemId, meetingId} = item
   const last = (await copiesOf(tx.db, itemId)).at(-1)?.number ?? 0
@@ -54,7 +58,11 @@ export async function registerPaperCopies(tx: Tx, item: AgendaItemTable, members
   })
 }
 
-/** Enters the copy in the pack of a member, who must be able to read the item. @returns its number */
+/**
+ * Registers the copy of a secret item in a member's downloaded meeting pack, unless it is already registered. The
+ * caller must check that the member may read the item.
+ * @returns the copy's number
+ */
 export async function registerElectronicCopy(tx: Tx, item: AgendaItemTable, member: {id: string; name: string}) {
   const {id: itemId, meetingId} = item
   await meetings.locked(tx, meetingId, null)
@@ -70,7 +78,8 @@ export async function registerElectronicCopy(tx: Tx, item: AgendaItemTable, memb
 }
 
 /**
- * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was given
+ * Records that members have returned their copies of a secret item's documents.
+ * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was issued
  */
 export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, input: ReturnInput): Promise<void> {
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
@@ -88,7 +97,10 @@ export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, 
   })
 }
 
-/** Corrects the days of a copy, or removes one that was never handed over. @throws Refusal invalid at its days */
+/**
+ * Corrects a copy's issue and return dates, or deletes a copy that was never issued.
+ * @throws Refusal invalid at `givenOn` or `returnedOn`
+ */
 export async function correctItemCopy(tx: Tx, {id, itemId, meetingId}: ItemCopyTable, input: CopyCorrection) {
   const {givenOn, returnedOn, reason} = input
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)

@@ -2,7 +2,10 @@ import {type Ability, type Reader, visible, type Writer, withEvents} from '#core
 import {itemSubject} from './agenda-item.ts'
 import type {ItemCopyTable} from './tables.ts'
 
-/** Events name a copy under `copies`, which only those who keep the item read. */
+/**
+ * The numbered copies of secret items. Events identify a copy in the field `copies`, which only the item's editors can
+ * see.
+ */
 export const itemCopies = withEvents('itemCopy', {
   subject: itemSubject,
   of: 'itemId',
@@ -22,11 +25,11 @@ export const insertCopies = (db: Writer, rows: ItemCopyTable[]) => db.insertInto
 export const returnCopies = (db: Writer, ids: readonly string[], returnedOn: string) =>
   db.updateTable('itemCopy').set({returnedOn}).where('id', 'in', ids).execute()
 
-/** When an item is carried over, the copies still with members go with it. */
+/** Moves an item's registered copies to the item to which it was carried over. */
 export const moveCopies = (db: Writer, fromItemId: string, to: {id: string; meetingId: string}) =>
   db.updateTable('itemCopy').set({itemId: to.id, meetingId: to.meetingId}).where('itemId', '=', fromItemId).execute()
 
-/** Copies of a meeting's secret papers that members have not returned, for whoever keeps these items. */
+/** Lists the unreturned printed copies of a meeting's secret items that the user may edit. */
 export const copiesOut = (db: Reader, ability: Ability, meetingId: string) =>
   db
     .selectFrom('itemCopy')

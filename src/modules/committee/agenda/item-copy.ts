@@ -1,4 +1,4 @@
-// Printed copies of secret papers. Each copy is numbered, goes to one member and has to be returned.
+// Printed copies of secret documents. Each copy is numbered, is issued to one member and must be returned.
 import type {AgendaItemTable, RecusalTable} from '../tables.ts'
 import {itemPath} from './agenda-item.ts'
 import {isOut} from './recusal.ts'
@@ -6,7 +6,7 @@ import type {ItemCopyTable} from './tables.ts'
 
 export const copiesPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/copies`
 
-/** Whether it is on paper and still with its member. */
+/** Whether a copy is printed and has not been returned. */
 export const isCopyOut = ({returnedOn, electronic}: ItemCopyTable): boolean => returnedOn === null && !electronic
 
 /** Members who may be given a copy: they are not recused from the item and have no copy yet. */

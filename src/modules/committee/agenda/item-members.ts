@@ -1,4 +1,4 @@
-// Who may act on an item as a member of its committee, and who has a tie to it.
+// Determines which committee members may act on an agenda item, and which may have a conflict of interest.
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {orNotFound} from '#lib'
 import {tiedTo} from '#services/interests'
@@ -15,11 +15,14 @@ import {isOut, personOf} from './recusal.ts'
 
 export type OnAgenda = {row: MeetingTable; item: AgendaItemTable}
 
-/** Members act beforehand: from the notice until the item is dealt with or the meeting is over. */
+/**
+ * Whether members can still act on an item, for example by declaring an interest. They can from the meeting notice
+ * until the item is dealt with or the meeting ends.
+ */
 export const isAhead = ({row, item}: OnAgenda): boolean =>
   (row.state === 'called' || row.state === 'open') && (item.state === 'waiting' || item.state === 'open')
 
-/** The members of the meeting's day who are not recused from the item. */
+/** Lists the committee's members on the meeting date who are not recused from the item. */
 export async function membersFor(db: Reader, {row, item}: OnAgenda): Promise<Seat[]> {
   const out = (await recusalsOf(db, [item.id])).filter(isOut)
   const seats = await seatsOn(db, row.committeeId, row.heldOn)
@@ -34,16 +37,22 @@ export const actingOn = async (
   of: OnAgenda,
 ): Promise<Acting | null> => actingAmong(await membersFor(db, of), actor, can(ability, 'edit', itemSubject, of.item))
 
-/** Locks the meeting, as every change of its agenda does, for somebody who may only read. @throws Refusal not-found */
+/**
+ * Locks the meeting, as every agenda change does, and loads an item. Requires only the permission to read the item.
+ * @throws Refusal not-found
+ */
 export async function readableItem(tx: Tx, {id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>) {
   const row = await meetings.locked(tx, meetingId, null)
   const item = orNotFound(await visibleItem(tx.db, tx.ability, meetingId, id))
   return {row, item}
 }
 
-// Warns whoever keeps an item of members who have a private tie to it. Whether they must leave is for people to judge.
 
-/** A callout, or null. A member is told of himself alone; one whose recusal was dealt with is not named again. */
+/**
+ * Builds a warning about members with a possible conflict of interest in an item, or returns null. The item's editors
+ * see all such members, and a member sees only their own name. Members whose recusal is already recorded are omitted.
+ * The warning does not recuse anyone.
+ */
 export async function tiedMembers(
   deps: Deps,
   sitting: Sitting,

@@ -20,10 +20,10 @@ import {earlierItems, laterItems} from './papers.store.ts'
 const there = () => conflict('agenda.note.changedMeanwhile')
 
 /**
- * Saves the reader's private note; an empty text deletes it. The event belongs to the note, which no page links to, so
- * the item's history does not show who is preparing for it.
- * A page that saves while he types sends the text that it `was`, in place of the version.
- * @throws Refusal not-found; conflict: he changed the note in another window
+ * Saves the user's private note on an agenda item, or deletes it if the text is empty. The event is recorded on the
+ * note, so that the item's history does not reveal who made notes. Autosave sends the previous text as `was` instead of
+ * a version.
+ * @throws Refusal not-found; conflict: the note was changed in another window
  */
 async function writeNote(
   tx: Tx,
@@ -40,7 +40,8 @@ async function writeNote(
     was === undefined ? (row?.version ?? 0) === version : [was, text ?? ''].some((each) => sameText(each, stored))
   if (!isUnchanged) throw there()
   const textSealed = text === null ? null : sealNote(keys, text)
-  // a carried item has the same note on each of its agendas; one that differs is from before notes were carried
+  // A carried-over item has the same note on each of its agendas. A note that differs predates the copying of notes,
+  // and is left unchanged.
   for (const {id} of [...(await earlierItems(tx.db, item)), item, ...(await laterItems(tx.db, itemId))]) {
     const note = await lockedNote(tx.db, id, accountId)
     if (note && id !== itemId && readableNote(keys, note) !== stored) continue
@@ -51,7 +52,7 @@ async function writeNote(
   }
 }
 
-/** A member's own notes on an agenda, to take into the room on paper. */
+/** Builds the printable sheet of a member's private notes on an agenda. */
 async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader) {
   const items = await visibleItems(db, ability, row.id)
   const numbers = itemNumbers(await itemPlaces(db, row.id))

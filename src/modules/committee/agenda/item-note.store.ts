@@ -1,7 +1,10 @@
 import {lockRow, type Reader, type RecordKind, type Writer, withEvents} from '#core'
 import type {ItemNoteTable} from './tables.ts'
 
-/** No one can find out from the trail who is preparing for an item, or how. */
+/**
+ * The record type of private notes. Nobody may read their events, so the audit trail reveals neither their authors nor
+ * their content.
+ */
 export const noteRecord: RecordKind = {label: 'agenda.note.title', readable: () => null, personal: 'item-note'}
 
 export const notes = withEvents('itemNote', {
@@ -28,7 +31,7 @@ export const ownNotes = (db: Reader, meetingId: string, accountId: string): Prom
     .where('itemId', 'in', db.selectFrom('agendaItem').select('id').where('meetingId', '=', meetingId))
     .execute()
 
-/** The notes on one item whose authors have none on the other. */
+/** Lists the notes on item `fromId` whose authors have no note on item `toId`. */
 export const notesMissingOn = (db: Reader, fromId: string, toId: string): Promise<ItemNoteTable[]> =>
   db
     .selectFrom('itemNote')

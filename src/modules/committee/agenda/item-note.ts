@@ -7,7 +7,7 @@ const purpose = 'item_note.text'
 
 export const sealNote = (keys: Pick<Keys, 'field'>, text: string): string => seal(keys, purpose, text)
 
-/** Null if the key that encrypted the note is lost, for example after a restore without keys. */
+/** Decrypts a private note. Returns null if its key is lost, for example after a restore without keys. */
 export function readableNote(keys: Pick<Keys, 'field'>, {textSealed}: ItemNoteTable): string | null {
   try {
     return unseal(keys, purpose, textSealed)

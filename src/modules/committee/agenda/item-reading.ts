@@ -19,19 +19,19 @@ async function withItem(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<MeetingI
   return {row, item}
 }
 
-/** The item of the address, if the reader may see it. */
+/** Loads the meeting and agenda item in the URL, if the user may see them. */
 export const itemOf = async (ctx: Ctx, deps: Deps) => withItem(ctx, deps, await meetingOf(ctx, deps))
 
-/** The same for whoever keeps the meeting. */
+/** Loads the meeting and agenda item in the URL, if the user may edit the meeting. */
 export const editableItemOf = async (ctx: Ctx, deps: Deps) => withItem(ctx, deps, await editableMeetingOf(ctx, deps))
 
-/** The same with what goes on in the room. */
+/** Loads the meeting and agenda item in the URL for editing, with the state of the sitting. */
 export async function itemInRoom(ctx: Ctx, deps: Deps) {
   const {row, item} = await editableItemOf(ctx, deps)
   return {row, item, sitting: await readSitting(deps, row, ctx.state.caller)}
 }
 
-/** The forms below an item. A form's own messages are under `<messages>.<name>`. */
+/** Builds the group of forms under an agenda item's path. A form's messages have the prefix `<messages>.<name>`. */
 export const itemForms = (router: Routes, deps: Deps, messages: string) =>
   formGroup(router, deps, {
     messages,
@@ -42,7 +42,10 @@ export const itemForms = (router: Routes, deps: Deps, messages: string) =>
 
 export const titleAsLead = ({item}: Pick<MeetingItem, 'item'>) => ({lead: item.title})
 
-/** A secretary who enters himself as concerned loses the item at once. He is told so and led to the meeting instead. */
+/**
+ * Redirects to a saved agenda item. A secretary who entered their own name as a party has just lost access to it, and
+ * is redirected to the meeting with an explanation.
+ */
 export async function leadToSavedItem(
   ctx: Ctx,
   deps: Deps,

@@ -3,7 +3,10 @@ import {isFromPaper, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
-/** By the items that confirm minutes, where the reader finds them. Minutes on paper are a scan on their meeting's page. */
+/**
+ * Maps each item that confirms minutes to a link to those minutes. Minutes on paper link to their meeting's page, which
+ * has the scan.
+ */
 export async function minutesLinks(db: Reader, ability: Ability, items: readonly AgendaItemTable[]) {
   const confirming = items.filter(({sourceSubject}) => sourceSubject === meetingSubject)
   if (confirming.length === 0) return new Map<string, string>()

@@ -1,4 +1,5 @@
-// "Please turn to page 42": leads to that page of the pack on its item's page, or says why not.
+// The 'go to page' form of a meeting pack. It redirects to the agenda item that contains the page, or explains why it
+// cannot.
 import type {Ability, Deps, Reader} from '#core'
 import {idsOf, type Message} from '#lib'
 import {filesOfRecords} from '#services/files'
@@ -31,7 +32,10 @@ export function packPageRoutes(router: Routes, deps: Deps): void {
 
 type Sought = {meetingId: string; labels: PageLabels; page: string | null}
 
-/** The page's address, or why it has none. Of a withheld item the reader learns only its number, as from his pack. */
+/**
+ * Returns the address of a page of the meeting pack, or a message that explains why it is unavailable. For a withheld
+ * item the message reveals only the item's number, as the user's pack does.
+ */
 async function findPage(db: Reader, ability: Ability, {meetingId, labels, page}: Sought): Promise<string | Message> {
   if (labels.size === 0) return {key: 'pack.page.unnumbered'}
   if (page === null) return {key: 'pack.page.unreadable'}

@@ -19,7 +19,10 @@ export async function laterItems(db: Reader, id: string): Promise<AgendaItemTabl
   return next ? [next, ...(await laterItems(db, next.id))] : []
 }
 
-/** Whether the item got the papers of the one it was carried over from. Items of earlier versions did not. */
+/**
+ * Whether an item has received the attachments of the item from which it was carried over. Older versions of Mukda did
+ * not copy them.
+ */
 export async function gotEarlierAttachments(db: Reader, id: string): Promise<boolean> {
   const event = await db
     .selectFrom('event')
@@ -31,7 +34,7 @@ export async function gotEarlierAttachments(db: Reader, id: string): Promise<boo
   return event !== undefined
 }
 
-/** Whether the notices of changes to the agenda name a paper that was withdrawn from the item. */
+/** Whether the item's agenda changes still store the name of a withdrawn attachment. */
 export async function hasWithdrawnNames(db: Reader, itemId: string): Promise<boolean> {
   const change = await db
     .selectFrom('agendaChange')
@@ -64,7 +67,7 @@ export const carriedAhead = (db: Reader) =>
     .where('meetingId', 'in', db.selectFrom('meeting').select('id').where('state', 'in', ['draft', 'called', 'open']))
     .execute()
 
-/** The offer that became this item, if the record's attachments were to come with it. */
+/** Finds the proposal from which this item was created, if the proposal included its source record's attachments. */
 export const offerWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
   db
     .selectFrom('agendaOffer')
@@ -74,7 +77,7 @@ export const offerWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
     .where('withFiles', '=', 1)
     .executeTakeFirst()
 
-/** Some enclosures whose pages and text were not read yet: of these items, or of any. */
+/** Lists up to ten enclosures whose pages and text have not been extracted. Searches all items if `itemIds` is null. */
 export const unreadEnclosures = (db: Reader, itemIds: readonly string[] | null) =>
   db
     .selectFrom('file')
@@ -87,7 +90,10 @@ export const unreadEnclosures = (db: Reader, itemIds: readonly string[] | null) 
     .limit(10)
     .execute()
 
-/** The pack of a meeting that is over stays as its members had it. */
+/**
+ * Builds a query for an enclosure whose rendering must be retried. Finished meetings are excluded, so that their packs
+ * stay as members received them.
+ */
 const toReadAgain = (db: Reader) =>
   db
     .selectFrom('meeting')
@@ -110,7 +116,10 @@ export const nextToReadAgain = (db: Reader) =>
 export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
   (await toReadAgain(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length > 0
 
-/** Call it before an enclosure is withdrawn. Members who have the agenda know the others by their numbers. */
+/**
+ * Reserves an enclosure's number, so that the other enclosures keep the numbers that members already have. Call this
+ * before withdrawing the enclosure.
+ */
 export async function leaveEnclosureGap(db: Writer, itemId: string, fileId: string): Promise<void> {
   const item = await itemById(db, itemId)
   const at = currentFiles(await filesOfRecord(db, itemSubject, itemId)).findIndex(({id}) => id === fileId)

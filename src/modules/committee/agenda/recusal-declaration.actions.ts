@@ -1,4 +1,4 @@
-// A member says himself that he has an interest in an item (s.14, s.16), which recuses him at once.
+// A member's own declaration of an interest in an agenda item (s.14, s.16), which recuses the member at once.
 import type {Actor, Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -14,7 +14,10 @@ import {conflictsFound} from './recusal-finding.ts'
 
 type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
 
-/** @throws Refusal not-found; forbidden: he has no seat at this meeting; conflict: the item was dealt with */
+/**
+ * Records a member's declaration of interest and recuses the member from the item.
+ * @throws Refusal not-found; forbidden: the user has no seat at this meeting; conflict: the item has been dealt with
+ */
 export async function declareInterest(tx: Tx, on: Item, {ground, note}: {ground: Ground; note: string | null}) {
   const {row, item} = await readableItem(tx, on)
   const {accountId} = tx.actor
@@ -30,13 +33,17 @@ export async function declareInterest(tx: Tx, on: Item, {ground, note}: {ground:
 export const isDeclaredBy = (recusal: RecusalTable, {accountId}: Actor): boolean =>
   accountId !== null && recusal.declaredBy === accountId
 
-/** Once the meeting has begun, its quorum has been counted without him, and only the secretary readmits him. */
+/**
+ * Whether a member can still retract a declaration of interest. Once the meeting has begun, the quorum has been counted
+ * without the member, and only the secretary can lift the recusal.
+ */
 export const isRetractable = (row: MeetingTable, item: Pick<AgendaItemTable, 'state'>): boolean =>
   row.state === 'called' && item.state === 'waiting'
 
 /**
- * Takes back a declaration that the member made by mistake. It does not readmit him against the records.
- * @throws Refusal not-found: not his own; conflict
+ * Retracts a declaration of interest that the member made by mistake. Fails if the personnel records show a conflict of
+ * interest.
+ * @throws Refusal not-found: the declaration is not the user's own; conflict
  */
 export async function retractDeclaration(tx: Tx, {id, meetingId}: Item, recusalId: string): Promise<void> {
   if (!(await visibleMeeting(tx.db, tx.ability, meetingId))) throw notFound()

@@ -22,7 +22,10 @@ export const conflictsFound = async (
   parties: readonly Concerned[],
 ): Promise<Conflict[]> => (await conflictsAmong(tx, seats, [parties]))[0] ?? []
 
-/** The same for several matters at once. Each matter is given by the people it concerns, and gets its own list. */
+/**
+ * Finds the conflicts of interest for several matters at once. Each element of `matters` lists one matter's parties,
+ * and the result has one list per matter.
+ */
 export async function conflictsAmong(
   tx: {db: Reader; today: Day},
   people: readonly Person[],
@@ -35,8 +38,8 @@ export async function conflictsAmong(
 }
 
 /**
- * Recuses members whom the item now concerns, which also hides the item from them, and readmits those whom it no longer
- * concerns. Recusals that a person recorded are left alone.
+ * Updates an item's automatic recusals. Members and secretaries with a conflict of interest are recused, which hides
+ * the item from them, and recusals that no longer apply are lifted. Manually recorded recusals are unchanged.
  */
 export async function findRecusals(tx: Tx, item: AgendaItemTable, seats: readonly Seat[]): Promise<void> {
   const parties = await partiesOf(tx.db, [item.id])
@@ -44,7 +47,10 @@ export async function findRecusals(tx: Tx, item: AgendaItemTable, seats: readonl
   if (changed.includes(true)) await renewAbilities(tx)
 }
 
-/** @returns whether anybody was recused or readmitted */
+/**
+ * Adds and lifts the automatic recusals of committee members.
+ * @returns whether any recusal changed
+ */
 async function findMembers(
   tx: Tx,
   item: AgendaItemTable,
@@ -53,7 +59,7 @@ async function findMembers(
 ): Promise<boolean> {
   const conflicts = await conflictsFound(tx, seats, parties)
   const known = await recusalsOf(tx.db, [item.id])
-  // a declaration that the member took back himself does not overrule the records
+  // A declaration that the member retracted does not override a conflict found in the records.
   const settles = (row: RecusalTable, ground: string) =>
     row.liftedAt === null || (row.ground === ground && row.declaredBy === null)
   const fresh = conflicts.filter(
@@ -71,7 +77,10 @@ async function findMembers(
   return fresh.length + gone.length > 0
 }
 
-/** Does the same for secretaries without a seat. Another secretary or the chair then keeps the item. */
+/**
+ * Adds and lifts the automatic recusals of secretaries without a seat. Another secretary or the chair manages the item
+ * of a recused secretary.
+ */
 async function findKeepers(
   tx: Tx,
   item: AgendaItemTable,

@@ -6,7 +6,7 @@ import {itemSubject} from './agenda-item.ts'
 import type {Person} from './recusal.ts'
 import type {KeeperRecusalTable} from './tables.ts'
 
-/** The history names who must leave, but not why. */
+/** The members' recusals. An item's history shows who is recused, but not the reason. */
 export const recusals = withEvents('recusal', {
   subject: itemSubject,
   of: 'itemId',
@@ -26,8 +26,8 @@ export const insertRecusals = (db: Writer, rows: RecusalTable[]) => db.insertInt
 const leading = ['บริหาร', 'อำนวยการ']
 
 /**
- * Officials who lead the unit in which one of the others works. Whether that makes them superiors is for people to
- * judge.
+ * Finds those of `officialIds` who hold a management position in the unit of one of `others`. This only suggests that
+ * they are superiors, which a person must judge.
  */
 export async function leadersOf(
   db: Reader,

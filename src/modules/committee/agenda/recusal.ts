@@ -1,5 +1,5 @@
-// Who must leave the room for an item (s.13-16): found in the records, declared by the member, or challenged by
-// another.
+// Recusals from an agenda item (s.13-16). A recusal is found in the personnel records, declared by the member, or
+// results from a challenge.
 import type {Relative} from '#modules/personnel'
 import {isCalled} from '#thai'
 import type {Ground} from '../meeting/procedure.ts'
@@ -10,17 +10,22 @@ import {itemPath} from './agenda-item.ts'
 export const declarationPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${itemPath(item)}/declaration`
 
-/** Recusals entered by hand. The program itself records `found`. */
+/** The types of recusal that a user can enter. Mukda records the type `found` automatically. */
 export const recusalMethods = ['declared', 'challenged'] as const
 
-/** Whether the member must leave: the recusal was not lifted, and the others did not let him stay. */
+/**
+ * Whether a recusal is in effect: it has not been lifted, and the other members did not vote to let the member stay.
+ */
 export const isOut = ({kept, liftedAt}: Pick<RecusalTable, 'kept' | 'liftedAt'>): boolean =>
   kept === 0 && liftedAt === null
 
 /** A member, or a secretary without a seat. */
 export type Person = Pick<Seat, 'id' | 'officialId' | 'accountId' | 'name'>
 
-/** Identifies the person independently of his seat. */
+/**
+ * Returns an ID for a person that stays the same across seats: the official's ID, or else the account's, or else the
+ * seat's.
+ */
 export const personOf = ({officialId, accountId, id}: Omit<Person, 'name'>): string => officialId ?? accountId ?? id
 
 export type Conflict = Pick<RecusalTable, 'memberId' | 'personId'> & {ground: Ground; note: string | null}
@@ -36,8 +41,8 @@ const groundOf = (kinship: string): Ground =>
   kinship === 'spouse' ? 'spouse' : kinship === 'spouses-kin' ? 'in-law' : 'kin'
 
 /**
- * Members whom the matter concerns, or whose relatives it concerns. `relatives`: those in the files of the members and
- * of the parties, because either file may name the other.
+ * Finds the members who are parties to a matter or are related to a party. `relatives` must come from the personnel
+ * files of both members and parties, because either file may name the other person.
  */
 export function conflictsOf(
   seats: readonly Person[],

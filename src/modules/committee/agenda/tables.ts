@@ -12,8 +12,9 @@ declare module '#core' {
 }
 
 /**
- * The enclosure `fileId` is a copy of an answer's file. The row outlasts an enclosure that the secretary withdraws, so
- * that it does not come again. `prefix` begins the copy's name, and says whose answer it is.
+ * Records that the enclosure `fileId` was copied from a file attached to an answer to the committee. The row remains if
+ * the secretary withdraws the enclosure, so that the file is not copied again. `prefix` starts the copy's name and
+ * identifies who answered.
  */
 export type AnswerCopyTable = {fileId: string; itemId: string; originalId: string; prefix: string}
 
@@ -21,8 +22,8 @@ export type AnswerCopyTable = {fileId: string; itemId: string; originalId: strin
 export type ItemNoteTable = {id: string; itemId: string; accountId: string; textSealed: string; version: number}
 
 /**
- * A numbered copy of an item's secret papers, with the member who has it until it is returned. `electronic`:
- * it is part of the pack that he downloaded, and is not expected back.
+ * A numbered copy of a secret item's documents, issued to a member. An `electronic` copy is part of a downloaded
+ * meeting pack and need not be returned.
  */
 export type ItemCopyTable = Recorded & {
   id: string
@@ -36,7 +37,7 @@ export type ItemCopyTable = Recorded & {
   electronic?: 1 | null
 }
 
-/** A secretary without a seat whom an item concerns, so that somebody else must keep it. */
+/** The recusal of a secretary without a seat from an agenda item, which someone else must then manage. */
 export type KeeperRecusalTable = Recorded & {
   id: string
   itemId: string
@@ -47,8 +48,8 @@ export type KeeperRecusalTable = Recorded & {
 }
 
 /**
- * A change that members are told of after the notice. `titleBefore` is the title as they knew it, or the name of a
- * paper that was withdrawn, unless that was encrypted.
+ * A change to an agenda after the meeting notice, of which members are notified. `titleBefore` is the item's previous
+ * title, or the name of a withdrawn attachment unless it was encrypted.
  */
 export type AgendaChangeTable = Recorded & {
   id: string

@@ -1,5 +1,6 @@
-// Papers follow their item: onto the agenda, to the next meeting, and under encryption when it becomes secret.
-// Earlier versions left papers plain when an item became secret, and behind when it was carried over.
+// Keeps attachments in step with their agenda item: copies them when the item is added or carried over, and encrypts
+// them when it becomes secret. An upgrade job repairs data from older versions of Mukda, which neither carried over nor
+// encrypted existing attachments.
 import {type Recorded, type Tx, transact} from '#core'
 import type {Keys} from '#lib'
 import {copyFiles, currentFiles, fileName, filesOfRecord, sealFiles} from '#services/files'
@@ -31,7 +32,7 @@ const ownerOf = ({id, unitId, secrecy}: AgendaItemTable) => ({
   secret: secrecy !== 'open',
 })
 
-/** Encrypts the papers of a secret item, also where they lie with the items that it was carried over from. */
+/** Encrypts a secret item's attachments, including those of the items from which it was carried over. */
 async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
   for (const each of [item, ...(await earlierItems(tx.db, item))]) {
@@ -43,15 +44,16 @@ async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promi
 }
 
 /**
- * Gives a carried item the papers of its matter, once. It looks further back where an earlier item never got them, and
- * leaves out what somebody has attached again by hand. @returns whether there were any to copy
+ * Copies the earlier item's attachments to a carried-over item, once. Looks further back if that item never received
+ * them, and skips files that were attached again manually.
+ * @returns whether any file was copied
  */
 async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<boolean> {
   if (await gotEarlierAttachments(tx.db, item.id)) return false
   const own = await filesOfRecord(tx.db, itemSubject, item.id)
   const signOf = (file: (typeof own)[number]) => `${file.size} ${fileName({keys}, file)}`
   const missing: typeof own = []
-  // the files of answers come from the answers, which may have changed since
+  // Files copied from answers are skipped. They are copied from the answers again, which may have changed.
   const ofAnswers = (await answerCopiesOf(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
   for (const {id} of await earlierItems(tx.db, item)) {
     const attachments = currentFiles(await filesOfRecord(tx.db, itemSubject, id))
@@ -65,7 +67,10 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
   return true
 }
 
-/** What was attached to the record after it was offered stays there, because nobody chose to send it. */
+/**
+ * Copies a proposed record's attachments to its agenda item. Files attached after the proposal are skipped, because
+ * nobody chose to send them.
+ */
 async function bringOfferedFiles(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   const offer = item.sourceId !== null && (await offerWithFiles(tx.db, item))
   if (!offer) return
@@ -80,7 +85,10 @@ const steps: Record<string, (tx: Tx, keys: Keys, item: AgendaItemTable) => Promi
   'committee.agenda-item.changed': sealAttachments,
 }
 
-/** A listener, so that it runs in the same transaction by whichever way an item was added, carried over or changed. */
+/**
+ * Builds the event listener that copies or encrypts an item's attachments. It runs in the same transaction, however the
+ * item was added, carried over or changed.
+ */
 export const followAttachments =
   ({keys}: {keys: Keys}) =>
   async (tx: Tx, events: readonly Recorded[]): Promise<void> => {

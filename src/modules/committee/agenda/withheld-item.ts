@@ -1,5 +1,5 @@
-// Items hidden from a reader who takes no part in them. He learns their numbers and nothing else, so that he does not
-// take his copy of the agenda or of the minutes for the whole.
+// Agenda items that are hidden from a user, for example by a recusal. The user sees only their numbers, which show that
+// their copy of the agenda or minutes is incomplete.
 import {type Ability, can, type Translate} from '#core'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {itemNumbers, itemSubject, type Placed} from './agenda-item.ts'
@@ -8,7 +8,10 @@ export type Withheld = {part: number; number: string}
 
 type Agenda = {row: Pick<MeetingTable, 'committeeId' | 'unitId'>; places: readonly Placed[]; ability: Ability}
 
-/** The items that the reader may not see although he sees others like them. */
+/**
+ * Lists the items that are hidden from the user individually, although the user's role would normally allow reading
+ * them.
+ */
 export function withheldItems(
   {row, places, ability}: Agenda,
   seen: readonly Pick<AgendaItemTable, 'id'>[],

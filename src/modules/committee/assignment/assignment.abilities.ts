@@ -18,14 +18,20 @@ declare module '#core' {
 const ownTasks = 'committee.own-tasks'
 const closedItems = 'committee.closed-items'
 
-/** A person's tasks are a tie, so that Today asks nothing for the many officials who have none. */
+/**
+ * Loads the IDs of a user's own resolution tasks, and of the items closed to them, into their permissions. The Today
+ * page then needs no query for the many officials without tasks.
+ */
 export const assignmentTies: TiesOf = async (db, actor, day) => {
   const own = actor.officialId === null ? [] : await tasksOfOfficial(db, {officialId: actor.officialId, day})
   if (own.length === 0 && !hasRole(actor, ...unitRoles)) return {}
   return {[ownTasks]: own.map(({id}) => id), [closedItems]: await itemsClosedTo(db, actor)}
 }
 
-/** Secret tasks and notices of neglect or corruption go to the head of a unit, not to its contact. */
+/**
+ * Defines who may answer a committee's tasks and letters. Secret tasks and notices of neglect or corruption go to a
+ * unit's head, not to its contact person.
+ */
 export const assignmentAbilities: DefineAbilities = ({allow, forbid, provinces, tied, units}) => {
   const headed = {ownerUnitId: {$in: units(...headRoles)}}
   const served = {ownerUnitId: {$in: units('auditee-contact')}}

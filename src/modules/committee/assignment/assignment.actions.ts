@@ -10,7 +10,10 @@ import {ownLetter, ownTask} from './assignment.store.ts'
 import {hasOwner, isLetterClosed, isTaskClosed, letterSubject, taskKey, taskSubject} from './assignment.ts'
 import {isSameOwner, type TaskOwner} from './owner.ts'
 
-/** @throws Refusal invalid: a file is not accepted, or is not one of this answer */
+/**
+ * Attaches new files to an answer, and removes those marked as attached by mistake.
+ * @throws Refusal invalid: an upload is not accepted, or a file to remove does not belong to this answer
+ */
 export async function changeFiles(tx: Tx, owner: Parameters<typeof attachAll>[2], {files, wrongScans}: AnswerFiles) {
   await removeScans(tx, owner.subject, owner.subjectId, {wrongScans, reason: 'แนบไฟล์ผิด'})
   await attachAll(tx, files, owner)
@@ -21,8 +24,9 @@ export async function removeFiles(tx: Tx, subject: string, id: string, reason: s
 }
 
 /**
- * The owner says how far a task is. A further answer replaces the last, so it also puts a wrong one right.
- * @throws Refusal not-found; conflict: the secretary has recorded the outcome, or somebody else changed the task
+ * Records the owner's progress report on a task. A new answer replaces the previous one, which also serves to correct
+ * it.
+ * @throws Refusal not-found; conflict: the secretary has recorded the outcome, or the task has changed meanwhile
  */
 export async function answerTask(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, input: TaskAnswer): Promise<void> {
   const task = orNotFound(await ownTask(tx.db, tx.ability, id))
@@ -35,7 +39,10 @@ export async function answerTask(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string,
   await changeFiles(tx, {subject: taskSubject, subjectId: id, unitId: row.unitId, ...sealed}, input)
 }
 
-/** The addressee answers a letter, or corrects his answer, which keeps its day. @throws Refusal not-found; conflict */
+/**
+ * Records or corrects the addressee's answer to an oversight letter. A correction keeps the answer's original date.
+ * @throws Refusal not-found; conflict
+ */
 export async function answerLetter(tx: Tx, id: string, input: LetterAnswer): Promise<void> {
   const letter = orNotFound(await ownLetter(tx.db, tx.ability, id))
   const row = await letters.locked(tx, id, input.version)
@@ -48,11 +55,11 @@ export async function answerLetter(tx: Tx, id: string, input: LetterAnswer): Pro
 
 type NewTask = Pick<ResolutionTaskTable, 'resolutionId' | 'committeeId' | 'unitId' | 'itemId' | 'what' | 'dueOn'>
 
-/** The rows of all who have this task. */
+/** Lists the rows of a task, one for each owner. */
 export const rowsOfTask = async (db: Reader, task: NewTask): Promise<ResolutionTaskTable[]> =>
   (await tasksOf(db, task.resolutionId)).filter((row) => taskKey(row) === taskKey(task))
 
-/** Whoever has the task already does not get it twice. */
+/** Assigns a task to these owners, without creating a second row for an owner who already has it. */
 export async function giveTask(tx: Tx, task: NewTask, owners: readonly TaskOwner[]): Promise<void> {
   const rows = await rowsOfTask(tx.db, task)
   const {resolutionId, committeeId, unitId, itemId, what, dueOn} = task

@@ -6,7 +6,7 @@ import {field, type Input, type Versioned} from '#web'
 import {anyTicked, problemAt} from '#web/fields'
 import {taskFields} from '../resolution/resolution.fields.ts'
 
-/** The files of an answer: new ones, and those that were attached by mistake. */
+/** The fields for attaching files to an answer and removing files attached by mistake. */
 export const answerFiles = {
   files: field.files({label: 'assignment.field.files', accept: acceptedFiles()}),
   wrongScans: field.custom(
@@ -37,7 +37,7 @@ export const letterAnswerFields = {
 }
 export type LetterAnswer = Versioned<typeof letterAnswerFields>
 
-/** A task whose owners are typed, ticked or both. */
+/** The fields of a task with one or more owners, who are entered by name, selected from the agencies, or both. */
 export const sharedTaskFields = {
   what: taskFields.what,
   who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who', optional: true}),

@@ -1,4 +1,5 @@
-// One page for a task or a letter: what is asked, and the answer. Its owner sees nothing else of the committee.
+// The page of one assigned task or oversight letter, with the request and its answer. Being its owner gives no access
+// to the committee's other records.
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {linePath} from '#services/notifications'
@@ -36,7 +37,10 @@ export const letterBadge = ({answeredOn, dueOn}: AssignedLetter, reader: PageRea
 
 export const ownCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'), href: assignmentsPath}]
 
-/** `reached`: the people on whose Today it stands; null unless the reader is its secretary. */
+/**
+ * The user's access to an assignment, and its files. `reached` names the people who see it on their Today page, and is
+ * null unless the user is the secretary.
+ */
 type Standing = {isOwner: boolean; readsRecord: boolean; reached: string[] | null; files: ShownFile[]}
 
 const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
@@ -44,7 +48,7 @@ const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
 
 type Link = {text: string; href: string}
 
-/** Tells the secretary whom Mukda reminds, and otherwise that he must do it. */
+/** Builds the notice that shows the secretary whom Mukda reminds of an assignment, or warns that nobody is reminded. */
 function reachOf(reached: string[], isOwned: boolean, path: string, dueOn: Day | null, links: Link[], t: Translate) {
   if (reached.length === 0) {
     const text = t(isOwned ? 'assignment.reach.noAccount' : 'assignment.reach.noOwner')
@@ -57,7 +61,7 @@ function reachOf(reached: string[], isOwned: boolean, path: string, dueOn: Day |
 
 export type TaskRead = Standing & {task: AssignedTask; resolution: {title: string; text: string} | null}
 
-/** `/assignments/tasks/:id` */
+/** Builds the page of an assigned task, `/assignments/tasks/:id`. */
 export function taskPage({task, resolution, isOwner, readsRecord, reached, files}: TaskRead, reader: PageReader) {
   const {t} = reader
   const {id, who, number, year, doneOn, outcome, answeredOn, answeredByName} = task
@@ -108,7 +112,7 @@ export function taskPage({task, resolution, isOwner, readsRecord, reached, files
 
 export type LetterRead = Standing & {letter: AssignedLetter & LetterDocument}
 
-/** `/assignments/letters/:id` */
+/** Builds the page of an oversight letter and its answer, `/assignments/letters/:id`. */
 export function letterPage({letter, isOwner, readsRecord, reached, files}: LetterRead, reader: PageReader) {
   const {t} = reader
   const {id, projectName, answeredOn, answeredByName, answerLetter} = letter

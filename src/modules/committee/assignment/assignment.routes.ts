@@ -53,7 +53,10 @@ import {
 
 type Person = {accountId: string | null; name: string}
 
-/** Each is asked with his own permissions, because a secret or a recusal may keep it from him. */
+/**
+ * Lists the names of the people who can see an assignment. `find` runs with each person's own permissions, because
+ * secrecy or a recusal may hide the assignment.
+ */
 async function whoFinds(deps: Deps, people: readonly Person[], find: (ability: Ability) => Promise<unknown>) {
   const names: string[] = []
   for (const {accountId, name} of people) {
@@ -71,7 +74,10 @@ async function reachedByTask(deps: Deps, {id, ownerUnitId, ownerOfficialId}: Ass
   return whoFinds(deps, people, (ability) => ownTask(deps.db, ability, id))
 }
 
-/** An owner reads the resolution only if it is open and about nobody in particular. */
+/**
+ * Loads the resolution behind a task. An owner without committee access gets it only if the item is not secret and
+ * concerns no particular person.
+ */
 async function resolutionFor({db}: Deps, task: AssignedTask, readsRecord: boolean, t: Translate) {
   const item = await itemById(db, task.itemId)
   const isGeneral = item.secrecy === 'open' && !isDiscreet(item) && (await partiesOf(db, [item.id])).length === 0
@@ -79,7 +85,10 @@ async function resolutionFor({db}: Deps, task: AssignedTask, readsRecord: boolea
   return {title: item.title, text: decidedIn(await resolutionText(db, task.resolutionId), t)}
 }
 
-/** @throws Refusal not-found */
+/**
+ * Loads the data of a task's page, for its owner or a reader of its resolution.
+ * @throws Refusal not-found
+ */
 async function readTask(deps: Deps, ability: Ability, id: string, t: Translate): Promise<TaskRead> {
   const {db} = deps
   const own = await ownTask(db, ability, id)
@@ -96,7 +105,10 @@ async function readTask(deps: Deps, ability: Ability, id: string, t: Translate):
   }
 }
 
-/** @throws Refusal not-found */
+/**
+ * Loads the data of an oversight letter's page, for its addressee or a reader of its project.
+ * @throws Refusal not-found
+ */
 async function readLetter(deps: Deps, ability: Ability, id: string, t: Translate): Promise<LetterRead> {
   const own = await ownLetter(deps.db, ability, id)
   const inProject = await visibleLetter(deps.db, ability, id)
@@ -181,7 +193,10 @@ async function owned<Row>(ctx: Ctx, {db}: Deps, find: Find<Row>): Promise<Row> {
   return orNotFound(await find(db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
-/** Those that are done stay in the list, so that their answer can be found and corrected. */
+/**
+ * Lists the user's tasks and letters, open ones first. Completed assignments are included, so that their answers can be
+ * corrected.
+ */
 async function ownAssignments({db}: Deps, reader: PageReader) {
   const {ability, t} = reader
   const tasks = (await ownTasks(db, ability, most)).map((task) => ({

@@ -29,8 +29,9 @@ const reachOf = (ability: Ability): Reach => ({
 })
 
 /**
- * The tasks that reach their owner. Those of a docket or an inquiry do not, because only its own people are admitted to
- * it; nor do secret ones from paper, which repeat the resolution, while who was recused is not recorded.
+ * Builds a query for the tasks that the user may answer. It excludes tasks from a complaint case or inquiry, which only
+ * authorised people may access. It also excludes secret tasks recorded from paper, because they repeat the resolution
+ * and that meeting's recusals are unknown.
  */
 const ownedTasks = (db: Reader, {owned, secret, heard}: Reach) =>
   allTasks(db)
@@ -52,7 +53,7 @@ const withFacts = (query: ReturnType<typeof allTasks>) =>
     .select(['agendaItem.secrecy', 'agendaItem.meetingId', 'committee.name as committeeName'])
     .select(['meeting.number', 'meeting.year', 'meeting.heldOn'])
 
-/** With where it was given, whoever asks. */
+/** Finds a task with its committee and meeting. Does not check permissions. */
 export const taskById = (db: Reader, id: string) =>
   withFacts(allTasks(db)).where('resolutionTask.id', '=', id).executeTakeFirst()
 
@@ -71,7 +72,7 @@ export const ownTask = (db: Reader, ability: Ability, id: string): Promise<Assig
     .where('resolutionTask.id', '=', id)
     .executeTakeFirst()
 
-/** The open ones first, then the latest. */
+/** Lists the tasks that the user may answer: open tasks first, then newest first. */
 export const ownTasks = (db: Reader, ability: Ability, most: number): Promise<AssignedTask[]> =>
   withFacts(ownedTasks(db, reachOf(ability)))
     .orderBy(sql`case when resolution_task.done_on is null then 0 else 1 end`)
@@ -108,7 +109,7 @@ export const ownLetter = (db: Reader, ability: Ability, id: string) =>
 
 export type AssignedLetter = NonNullable<Awaited<ReturnType<typeof ownLetter>>>
 
-/** For whoever reads its project. */
+/** Finds an oversight letter if the user may read its project. */
 export const visibleLetter = (db: Reader, ability: Ability, id: string): Promise<AssignedLetter | undefined> =>
   lettersWhere(db, ofProjects(ability, 'read')).where('oversightLetter.id', '=', id).executeTakeFirst()
 
@@ -126,7 +127,7 @@ const unanswered = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 export const ownOpenLetters = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
   unanswered(db, {rows: addressed(ability)})
 
-/** The unanswered letters of the projects that a secretary keeps. */
+/** Lists the unanswered letters of the oversight projects that the user may edit. */
 export const awaitedLetters = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
   unanswered(db, {rows: ofProjects(ability, 'edit')})
 
@@ -138,7 +139,10 @@ export const accountsOfOfficial = (db: Reader, officialId: string) =>
     .where('closedAt', 'is', null)
     .execute()
 
-/** Only the files of answers belong to these records; what else happens is in the history of resolution or project. */
+/**
+ * The record types of tasks and oversight letters. They exist only to own the answers' files. All other events are in
+ * the history of the resolution or project.
+ */
 export const assignmentRecords: Record<string, RecordKind> = {
   [taskSubject]: {
     label: 'assignment.task',

@@ -1,4 +1,5 @@
-// What waits on Today. Notifications read the same, so an owner is also reminded before and after the last day.
+// Committee assignments as tasks on the Today page. Notifications use the same tasks, so an owner is also reminded
+// before and after the due date.
 import {canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import {
@@ -36,7 +37,10 @@ const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn,
   secret: visitId !== null,
 })
 
-/** The secretary sees the late letters, because their addressee may have no account. Late tasks are counted apart. */
+/**
+ * Lists the user's open tasks and unanswered letters. A secretary also gets overdue letters, because their addressee
+ * may have no account. The secretary's overdue resolution tasks are counted elsewhere.
+ */
 export const assignmentTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const [tasks, letters, awaited] = await Promise.all([
     canSome(ability, 'answer', taskSubject) ? ownOpenTasks(db, ability) : [],

@@ -1,4 +1,5 @@
-// What a committee asks of a unit or a person: the task of a resolution, or the answer to a letter of oversight.
+// An assignment is what a committee asks of a unit or person: to carry out a resolution's task, or to answer an
+// oversight letter.
 import type {Role} from '#core'
 import type {OversightLetterTable} from '../oversight/tables.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
@@ -11,7 +12,7 @@ export const assignedTaskPath = (id: string): string => `${assignmentsPath}/task
 export const assignedLetterPath = (id: string): string => `${assignmentsPath}/letters/${id}`
 
 export const headRoles = ['unit-head', 'head-of-office'] as const satisfies Role[]
-/** Those who answer for a unit. */
+/** The roles that may answer an assignment on behalf of a unit. */
 export const unitRoles = [...headRoles, 'auditee-contact'] as const satisfies Role[]
 
 export type Owner = Pick<ResolutionTaskTable, 'ownerUnitId' | 'ownerOfficialId'>
@@ -19,14 +20,14 @@ export type Owner = Pick<ResolutionTaskTable, 'ownerUnitId' | 'ownerOfficialId'>
 export const hasOwner = ({ownerUnitId, ownerOfficialId}: Owner): boolean =>
   ownerUnitId !== null || ownerOfficialId !== null
 
-/** What the secretary recorded from a letter is not the owner's to change. */
+/** Whether the secretary has recorded the task's completion, after which the owner cannot change the answer. */
 export const isTaskClosed = (task: Pick<ResolutionTaskTable, 'doneOn' | 'answeredByName'>): boolean =>
   task.doneOn !== null && task.answeredByName === null
 
 export const isLetterClosed = (letter: Pick<OversightLetterTable, 'answeredOn' | 'answeredByName'>): boolean =>
   letter.answeredOn !== null && letter.answeredByName === null
 
-/** The beginning of a long text, on one line. */
+/** Collapses text to one line, and truncates it with an ellipsis at `maxLength` characters. */
 export function shortened(text: string, most = 120): string {
   const line = text.replace(/\s+/g, ' ')
   return line.length > most ? `${line.slice(0, most - 1).toWellFormed()}…` : line
@@ -34,13 +35,16 @@ export function shortened(text: string, most = 120): string {
 
 type Request = Pick<ResolutionTaskTable, 'resolutionId' | 'what' | 'dueOn'>
 
-/** A task for several has a row for each owner, who answers for himself. Rows that ask the same are one task. */
+/**
+ * Returns the key that groups the rows of one task. A task has one row per owner, because each owner answers
+ * separately.
+ */
 export const taskKey = ({resolutionId, what, dueOn}: Request): string => `${resolutionId} ${dueOn} ${what}`
 
 export const ownerNames = (rows: readonly Pick<ResolutionTaskTable, 'who' | 'groupName'>[]): string[] => [
   ...new Set(rows.map(({who, groupName}) => groupName ?? who)),
 ]
 
-/** Each task once: its first row, in which `who` names all its owners, and their `rows`. */
+/** Groups rows into tasks. Each task is its first row, with all owners' names in `who` and all its rows in `rows`. */
 export const groupedTasks = <Row extends ResolutionTaskTable>(all: readonly Row[]) =>
   [...Map.groupBy(all, taskKey).values()].map((rows) => ({...rows[0]!, who: ownerNames(rows).join(', '), rows}))

@@ -1,11 +1,11 @@
-// Finds the unit or the official behind the name that a task was given to.
+// Resolves the owner name entered for a task to a unit or an official.
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import {directoryOn, officialsCalled, provinceOfUnit, unitsFor, unitVocabularies} from '#modules/personnel'
 import {problemAt} from '#web/fields'
 import {hasOwner, type Owner, ownerNames} from './assignment.ts'
 
-/** The open units in the province of this one, without the province itself. */
+/** Lists the open units in the same province as `unitId`, except the province itself. */
 export async function unitsAround(db: Reader, unitId: string) {
   const provinceId = await provinceOfUnit(db, unitId)
   const directory = await directoryOn(db)
@@ -14,12 +14,18 @@ export async function unitsAround(db: Reader, unitId: string) {
   )
 }
 
-/** `problems`: several officials have the name. Paper cannot be asked which was meant, so there it has no owner. */
+/**
+ * A resolved owner name. `problems` reports that several officials have that name. A task recorded from paper then
+ * stays without a linked owner, because the ambiguity cannot be resolved.
+ */
 type Found = {owner: Owner & {who: string}; problems: Problem[]}
 
 type FindOwner = (who: string) => Promise<Found>
 
-/** Names are read as in tables, so abbreviations count. A name that is not known stays text, as for an outside body. */
+/**
+ * Returns a function that resolves one name to a unit or official. Abbreviations are accepted, as in spreadsheet
+ * imports. An unknown name, such as an outside body's, stays plain text.
+ */
 export async function ownerFinder(db: Reader, unitId: string): Promise<FindOwner> {
   const provinceId = await provinceOfUnit(db, unitId)
   const units = [...(await directoryOn(db)).values()].filter((unit) => unit.provinceId === provinceId)
@@ -40,14 +46,14 @@ export async function ownerFinder(db: Reader, unitId: string): Promise<FindOwner
 const offices = ['provincial-office', 'agency']
 const agencyKinds = [...offices, 'district-office']
 
-/** The words by which a resolution names all units of some kinds. */
+/** Maps group phrases, such as ทุกอำเภอ ('all districts'), to the unit types that they cover. */
 const groups = new Map([
   ['ทุกส่วนราชการ', offices],
   ['ทุกอำเภอ', ['district-office']],
   ['ทุกหน่วยงาน', agencyKinds],
 ])
 
-/** How a letter to a group is addressed. */
+/** Maps each group phrase, such as ทุกอำเภอ ('all districts'), to the addressee line of a letter to that group. */
 export const groupHeads = new Map([
   ['ทุกส่วนราชการ', 'หัวหน้าส่วนราชการทุกส่วนราชการ'],
   ['ทุกอำเภอ', 'นายอำเภอทุกอำเภอ'],
@@ -65,8 +71,9 @@ type FoundOwners = {owners: TaskOwner[]; problems: Problem[]}
 export type FindOwners = (who: string | null, agencies?: readonly string[]) => Promise<FoundOwners>
 
 /**
- * Reads one name, a group, or a list of them, and the ids of ticked agencies. The `current` owners of a task keep their
- * names, because a unit may have been renamed, closed or added to a group since.
+ * Returns a function that resolves a task's owners from text (a name, a group or a list) and from selected agency IDs.
+ * The `current` owners are matched by their stored names, because a unit may since have been renamed, closed or added
+ * to a group.
  */
 export async function ownersFinder(
   db: Reader,
@@ -90,9 +97,13 @@ export async function ownersFinder(
     return {owners: [{...owner, groupName: null}], problems}
   }
 
-  /** The name of an outside body may hold a comma, so a list is only what names somebody known. */
+  /**
+   * Splits text into owners. The text counts as a list only if one of its parts is a known name, because an outside
+   * body's name may contain a comma.
+   */
   async function listed(who: string): Promise<FoundOwners[]> {
-    // the correction of a task for several lists their names, which must come apart as they were
+    // The correction form joins the current owners' names, so these are matched first and split exactly as they were
+    // joined.
     const names = current.length > 1 ? ownerNames(current) : []
     const first = names.find((name) => who.startsWith(`${name}, `))
     if (first) return [await named(first), ...(await listed(who.slice(first.length + 2)))]
@@ -109,14 +120,15 @@ export async function ownersFinder(
     const ticked = units.filter(({id}) => agencies.includes(id))
     if (ticked.length < new Set(agencies).size) problems.push(problemAt('agencies', 'form.choiceUnknown'))
     const all = [...found.flatMap((each) => each.owners), ...ofUnits(ticked, null)]
-    // whoever is named twice belongs to the largest group, whose name must go if he is taken out
+    // An owner who is named twice is assigned to the largest group, because that group's name must be dropped if the
+    // owner is removed.
     const sizeOf = ({groupName}: TaskOwner) => groups.get(groupName ?? '')?.length ?? 0
     all.sort((a, b) => sizeOf(b) - sizeOf(a))
     return {owners: all.filter((one) => all.find((other) => isSameOwner(one, other)) === one), problems}
   }
 }
 
-/** `who` offers the groups and units while it is typed, and `agencies` are ticked. */
+/** Builds the widgets for a task's owners: suggestions of groups and units for `who`, and checkboxes for `agencies`. */
 export async function ownerWidget(db: Reader, unitId: string) {
   const units = await unitsAround(db, unitId)
   const agencies = units.filter(({kind}) => agencyKinds.includes(kind))

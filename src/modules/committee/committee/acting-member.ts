@@ -1,4 +1,5 @@
-// In whose name a form is sent: a member acts for himself, and the secretary for any member who gave him a paper.
+// Determines on whose behalf a form is submitted. Members act for themselves, and the secretary can act for any member
+// who submitted something on paper.
 import type {Actor} from '#core'
 import {forbidden, idsOf, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
@@ -7,22 +8,29 @@ import {choice} from '#web/fields'
 
 type Member = {id: string; name: string; accountId: string | null; counts: boolean}
 
-/** The members for whom a form may be sent. `isSecretary`: the sender chooses among them. */
+/** The members on whose behalf the user may submit a form. If `isSecretary`, the user chooses one of them. */
 export type Acting = {members: readonly Member[]; isSecretary: boolean}
 
-/** Null if the reader is neither their secretary nor one of them. */
+/** Returns the members on whose behalf the user may act, or null if the user is neither the secretary nor a member. */
 export function actingAmong(seats: readonly Member[], {accountId}: Actor, isSecretary: boolean): Acting | null {
   const members = seats.filter((seat) => seat.counts && (isSecretary || (accountId && seat.accountId === accountId)))
   return isSecretary || members.length > 0 ? {members, isSecretary} : null
 }
 
-/** @throws Refusal forbidden */
+/**
+ * Asserts that the user may act for a member.
+ * @throws Refusal forbidden
+ */
 export function requireActing(acting: Acting | null): Acting {
   if (!acting) throw forbidden()
   return acting
 }
 
-/** A member's own form names nobody, so he cannot act for another. @throws Refusal forbidden; invalid at `memberId` */
+/**
+ * Returns the member on whose behalf a form was submitted. Only the secretary's `memberId` is used, so a member cannot
+ * act for another.
+ * @throws Refusal forbidden; invalid at `memberId`
+ */
 export function memberActing(acting: Acting | null, memberId: string | null): Member {
   const {members, isSecretary} = requireActing(acting)
   const member = isSecretary ? members.find(({id}) => id === memberId) : members[0]
@@ -33,7 +41,7 @@ export function memberActing(acting: Acting | null, memberId: string | null): Me
 export const memberField = field.omissible(field.reference({label: 'memberActs.member'}))
 export const paperDayField = field.omissible(field.actDay({label: 'memberActs.paperDay'}))
 
-/** The choice of a member for `adapt`; only the secretary has it. */
+/** Builds the field in which the secretary chooses a member, for a form's `adapt`. Returns null for other users. */
 export const memberChoice = ({members, isSecretary}: Acting) =>
   isSecretary
     ? field.custom(

@@ -4,12 +4,15 @@ import type {Power, Typing} from '#services/from-paper'
 import type {Day} from '#thai'
 import {membersOn} from './member.store.ts'
 
-/** Without the chair the members choose one of themselves, and a governor often sends a deputy. */
+/**
+ * Defines who may have chaired a meeting: any member, the governor or a deputy governor. Members elect one of their
+ * number if the chair is absent, and a governor often sends a deputy.
+ */
 export const chairPower = (typing: Typing, committeeIds: string[], unitId: string | null): Power => ({
   async holders(day) {
     const {db, clock} = typing
     const seats = await membersOn(db, committeeIds, day)
-    // the list of members begins after that day, so it cannot say who presided
+    // The recorded membership starts after that date, so it cannot show who presided.
     if (seats.length === 0 && (await membersOn(db, committeeIds, clock.today())).length > 0) return []
     const members = seats
       .flatMap((seat) => (seat.counted ? [seat, seat.standIn ?? []].flat() : []))
@@ -19,12 +22,18 @@ export const chairPower = (typing: Typing, committeeIds: string[], unitId: strin
   },
 })
 
-/** Who sits in the first of these capacities that is filled on a day. Among several nobody is guessed. */
+/**
+ * Returns the name of the member in the first of these capacities that is filled on `day`. Returns null if several
+ * members have that capacity.
+ */
 export async function seatedName(db: Reader, committeeId: string, capacities: string[], day: Day) {
   const byCapacity = Map.groupBy(await membersOn(db, [committeeId], day), ({capacity}) => capacity)
   const seats = capacities.map((capacity) => byCapacity.get(capacity)).find(Boolean) ?? []
   return seats.length === 1 ? (seats[0]?.name ?? null) : null
 }
 
-/** Beside a กรรมการและเลขานุการ, other secretaries only assist. */
+/**
+ * The capacities that identify a committee's secretary, in order of preference. If there is a member-secretary
+ * (กรรมการและเลขานุการ), other secretaries only assist.
+ */
 export const secretaries = ['member-secretary', 'secretary']

@@ -4,13 +4,14 @@ import table from '#rules/parameters/committee-kinds.json' with {type: 'json'}
 import type {Day, Lang} from '#thai'
 
 /**
- * `most` is null if there is no limit. A secretary has a seat but counts neither as a member nor towards the quorum.
+ * The minimum (`least`) and maximum (`most`, null if unlimited) number of seats in one capacity. A secretary has a
+ * seat, but counts neither as a member nor towards the quorum.
  */
 type Seat = {capacity: string; least: number; most: number | null}
 
 /**
- * The requirements of a kind from a day on. `certainty` is `office` if they come from the letter that set the committee
- * up.
+ * The requirements for a type of committee during a period. `certainty` is `office` if they come from the letter that
+ * established the committee.
  */
 export type KindVersion = {
   from: Day
@@ -18,7 +19,7 @@ export type KindVersion = {
   seats: Seat[]
   expertFields: string[]
   termYears: number | null
-  /** The rules on renewing a term and filling a vacancy apply to it. */
+  /** Whether the rules on renewing terms and filling vacancies apply to this type of committee. */
   termRules: boolean
   noticeDays: number
   recallDays: number
@@ -38,7 +39,8 @@ export const kindName = (kind: string, lang: Lang): string =>
   kinds.find((each) => each.kind === kind)?.name[lang] ?? kind
 
 /**
- * The requirements in force on a day; before the first version, those of the first. @throws Error for an unknown kind
+ * Returns the requirements for a type of committee on a date. A date before the first version gets that version.
+ * @throws Error for an unknown type
  */
 export function kindOn(kind: string, day: Day): KindVersion {
   const versions = kinds.find((each) => each.kind === kind)?.versions ?? []

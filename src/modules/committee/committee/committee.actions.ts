@@ -42,7 +42,11 @@ export async function editableCommittee(tx: Tx, id: string): Promise<CommitteeTa
   return row
 }
 
-/** @returns its id @throws Refusal invalid at `unitId`: the actor does not keep the committees of this office */
+/**
+ * Creates a committee.
+ * @returns the committee's ID
+ * @throws Refusal invalid at `unitId`: the user does not manage this office's committees
+ */
 export const establishCommittee = (tx: Tx, input: NewCommittee): Promise<string> =>
   committees.add(tx, 'edit', input, 'established')
 
@@ -53,8 +57,8 @@ export async function changeCommittee(tx: Tx, id: string, {version, ...changes}:
 }
 
 /**
- * Closes a committee from a day on and ends its members' access. Its records stay. @throws Refusal invalid at
- * `closedOn`
+ * Closes a committee from a date and ends its members' access. Its records are kept.
+ * @throws Refusal invalid at `closedOn`
  */
 export async function closeCommittee(tx: Tx, id: string, {closedOn, reason, version}: CommitteeClosure): Promise<void> {
   const row = await editableCommittee(tx, id)
@@ -66,7 +70,10 @@ export async function closeCommittee(tx: Tx, id: string, {closedOn, reason, vers
   await settleAccess(tx, {...row, closedOn})
 }
 
-/** Takes back a closure that was entered by mistake. @throws Refusal conflict */
+/**
+ * Undoes a committee's closure that was entered by mistake.
+ * @throws Refusal conflict
+ */
 export async function reopenCommittee(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const row = await committees.lockForUpdate(tx, id, 'edit', version)
   if (row.closedOn === null) throw conflict('committee.problem.notClosed')

@@ -12,7 +12,7 @@ import {seatingOf, sitsOn} from './member.ts'
 import {type CommitteeRead, vacant} from './read-committee.ts'
 import type {Forewarning, SeatCount} from './standing.ts'
 
-/** `day`: the day whose members are shown. `typed` and `problem`: what the reader entered, and why it was refused. */
+/** The date for which the page shows the members. `typed` is the user's input, and `problem` its validation error. */
 export type DayParams = {
   day: Day
   typed: string
@@ -26,7 +26,7 @@ type Around = {
   history: History
 }
 
-/** `/committees/:id`, as the committee stands today or stood on another day. */
+/** Builds the page of a committee, `/committees/:id`, as of today or another date. */
 export function committeePage(
   read: CommitteeRead,
   {asked: params, office, panels, history}: Around,
@@ -94,7 +94,7 @@ export function committeePage(
   }
 }
 
-/** What the law sets for this kind besides the number of seats, such as days of notice and lengths of terms. */
+/** Describes the legal requirements for the committee's terms, renewals and vacancies. */
 function lawOf({kind: {termYears}, law}: CommitteeRead, day: Day, {t}: PageReader): string[] {
   return [
     ...(termYears === null ? [] : [t('committee.law.term', {years: termYears})]),
@@ -155,7 +155,7 @@ function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, 
       label: t('committee.memberMenu', {name: member.name ?? seat.name}),
       items: [
         {label: t('committee.form.memberChange.title'), href: `${own}/change`, icon: 'pencil'},
-        // an ex officio seat has no term
+        // No renewal is offered for a seat without a term, such as an ex officio seat.
         ...(seat.toDay === null
           ? []
           : [{label: t('committee.form.renewal.title'), href: `${own}/renewal`, icon: 'history'}]),
@@ -169,7 +169,10 @@ function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, 
   }
 }
 
-/** A former or future member. `keeps`: the committee's address, for its secretary. `isVacant`: he has left, and has no successor. */
+/**
+ * Builds the row of a former or future member. `keeps` is the committee's path if the user may edit it. `isVacant`
+ * means that the member has left and has no successor.
+ */
 const stayOf = (
   seat: CommitteeMemberTable & {hasDeparted?: true},
   keeps: string | null,
@@ -186,7 +189,7 @@ const stayOf = (
   withdraw: keeps && `${keeps}/members/${seat.id}/withdrawal`,
 })
 
-/** What has to be done, by which day, and where to do it. */
+/** Builds the warning about a vacancy or an ending term, with its deadline and, for a vacancy, a link to fill it. */
 function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageReader) {
   const tone = warning.dueOn !== null && warning.dueOn < today ? 'danger' : 'attention'
   const until = warning.dueOn === null ? '' : t('committee.warning.until', {day: warning.dueOn})
@@ -208,7 +211,7 @@ function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageR
 const pathOf = ({kind, closed, text}: CommitteeFilter): string =>
   withQuery(committeesPath, {q: text, kind, closed: closed ? 'yes' : null})
 
-/** `/committees` */
+/** Builds the list of committees, `/committees`. */
 export function committeesPage(read: readonly CommitteeRead[], filter: CommitteeFilter, reader: PageReader) {
   const {ability, lang, t} = reader
   const title = t('committee.many')

@@ -97,12 +97,12 @@ async function loadCommittees(ctx: Ctx, deps: Deps) {
   return committeesPage(found, filter, reader)
 }
 
-/** The committee of the address, if the reader may see it. */
+/** Loads the committee whose ID is in the URL, if the user may see it. */
 export async function committeeOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   return orNotFound(await committees.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-/** The same, but only for readers who may change it. */
+/** Loads the committee whose ID is in the URL, if the user may edit it. */
 export async function loadEditableCommittee(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   const row = await committeeOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'edit', 'Committee', row)) throw forbidden()
@@ -133,7 +133,7 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'committee/committee/show', committeePage(committee, around, reader))
 }
 
-/** The offices whose committees the reader keeps. */
+/** Lists the offices whose committees the user may manage. */
 async function editableOffices(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'edit', 'Committee')) throw forbidden()

@@ -13,7 +13,7 @@ import {committeeResolvingForm} from './resolving-forms.ts'
 import {lastTerm, termLaw, termsInRow, termYears, vacanciesOn} from './standing.ts'
 import {successionOccurrences} from './successions.ts'
 
-/** The kinds that the rules know. Kinds without a law of their own are `other`. */
+/** The committee types that the compliance rules distinguish. Types without their own law count as `other`. */
 const evaluatedKinds = ['ocsc-subcommittee', 'good-governance', 'ethics', 'audit', 'fact-finding', 'other'] as const
 const chairRoles = ['governor', 'inspector', 'other'] as const
 const expertFields = ['human-resources', 'management', 'law'] as const
@@ -99,7 +99,7 @@ const most = (numbers: readonly number[]): number => Math.max(0, ...numbers)
 
 const kindOf = (kind: string) => evaluatedKinds.find((each) => each === kind) ?? 'other'
 
-/** The slowest appointment of the running term. Only an office's own rules read these facts. */
+/** Finds the vacancy of the current term that took longest to fill. Only office-defined rules use these facts. */
 function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {
   const refills = seats.flatMap(({replacesId, fromDay}) => {
     const {endedOn, toDay} = seats.find(({id}) => id === replacesId) ?? {}
@@ -112,7 +112,7 @@ function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {
   return refills.sort((one, other) => other.slowestRefillDays - one.slowestRefillDays)[0]
 }
 
-/** The facts of one committee on a day. Those that were not recorded are left out. */
+/** Builds the compliance facts about one committee on a date, omitting facts that were not recorded. */
 export function factsOf(
   {kind}: Pick<CommitteeTable, 'kind'>,
   seats: readonly CommitteeMemberTable[],
@@ -156,11 +156,14 @@ export function factsOf(
       ? {executiveMembersFromLocalCouncils: councils.filter(({localExecutive}) => localExecutive === 1).length}
       : {}),
   }
-  // until its first member is entered, nothing is known of who sits on it
+  // The composition is unknown until the first member is entered.
   return {...standing, ...(seats.length > 0 && composition)}
 }
 
-/** A closed committee of these kinds keeps its results. Its composition is judged as on its last day. */
+/**
+ * The committee types that keep their compliance results after closure. Their composition is then checked as of their
+ * last day.
+ */
 const kindsWithRules = ['ocsc-subcommittee', 'good-governance']
 
 const lapsedComposition = Object.fromEntries(
@@ -211,7 +214,7 @@ export const committeeRuleSubject: RuleSubject = {
       }
     })
   },
-  // a seat ends when its holder goes
+  // A change to an official triggers a new check, because a seat ends when its holder leaves.
   touchedBy: {hears: ['Official'], ids: async (db) => idsOf(await allCommittees(db))},
   mend: committeeResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', 'Committee', record),

@@ -2,14 +2,14 @@ import {type Ability, cachedQuery, can, entity, matches, type Reader, type SqlCo
 import type {CommitteeTable} from '../tables.ts'
 import {committeePath} from './committee.ts'
 
-/** Whoever may read a committee may also read the history of its members. */
+/** The committee entity. Anyone who may read a committee may also read the history of its members. */
 export const committees = entity('committee', {
   subject: 'Committee',
   event: 'committee.committee',
   name: 'name',
   page: {label: 'committee.one', table: 'committee', href: committeePath},
   as: {kind: 'committeeKind'},
-  // the event's reason
+  // The event already stores this value as its reason.
   unlogged: ['closedReason'],
 })
 
@@ -37,10 +37,10 @@ export async function editableCommittees(db: Reader, ability: Ability): Promise<
   return rows.filter((row) => can(ability, 'edit', 'Committee', row))
 }
 
-/** All committees that are not closed, whoever asks: for the check of rules and the nightly job. */
+/** Lists all open committees without a permission check, for compliance checks and the nightly job. */
 export const openCommittees = (db: Reader): Promise<CommitteeTable[]> =>
   db.selectFrom('committee').selectAll().where('closedOn', 'is', null).orderBy('id').execute()
 
-/** All committees, because one that is closed now was open on an earlier day. */
+/** Lists all committees, including closed ones, which a check of a past date needs. */
 export const allCommittees = (db: Reader): Promise<CommitteeTable[]> =>
   db.selectFrom('committee').selectAll().orderBy('id').execute()

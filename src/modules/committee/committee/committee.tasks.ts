@@ -3,7 +3,7 @@ import {editableCommittees} from './committee.store.ts'
 import {committeePath, committeesPath, replacementPath} from './committee.ts'
 import {warningsOf} from './read-committee.ts'
 
-/** Tells a secretary of vacant seats and of terms about to end. */
+/** Builds the secretary's task for vacant seats and terms that are about to end. */
 export const committeeTasks: ReadTasks = async (deps, {ability}) => {
   const today = deps.clock.today()
   const warnings = await warningsOf(deps, await editableCommittees(deps.db, ability), today)

@@ -1,15 +1,18 @@
-// A committee kept by an office. Its kind says what the law requires of it.
+// A committee managed by an office. Its type determines its legal requirements.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import type {CommitteeTable} from '../tables.ts'
 
-/** Job that runs every night, because terms begin and posts change hands without anybody entering it here. */
+/**
+ * The name of the nightly job that updates members' access, because terms begin and positions change holders without
+ * any edit to the committee.
+ */
 export const followSeatsJob = 'committee.follow-seats'
 
 export const committeesPath = '/committees'
 export const committeePath = (id: string): string => `${committeesPath}/${id}`
 
-/** The form that fills a vacant seat. `path` is the address of the committee. */
+/** Returns the path of the form that fills a vacant seat. `path` is the committee's path. */
 export const replacementPath = (path: string, seat: {id: string; capacity: string}): string =>
   `${path}/members/new?capacity=${seat.capacity}&replacesId=${seat.id}`
 
@@ -19,14 +22,14 @@ export const committeeCrumbs = ({id, name}: CommitteeTable, t: Translate) => [
 ]
 
 /**
- * The name as it follows a Thai word. An abbreviation is set apart by a space: ประธาน อ.ก.พ.จังหวัด, but
- * ประธานคณะกรรมการ.
+ * Prepares a committee's name for appending to a Thai word. An abbreviation gets a leading space (ประธาน
+ * อ.ก.พ.จังหวัด), and a full name does not (ประธานคณะกรรมการ).
  */
 export const afterWord = (name: string): string => (/^[ก-ฮ]\./.test(name) ? ` ${name}` : name)
 
-/** The responsible unit at the foot of a committee's letters. */
+/** Returns the name of a committee's secretariat, which is printed at the foot of its letters. */
 export const secretariatOf = (committeeName: string): string => `ฝ่ายเลขานุการ${afterWord(committeeName)}`
 
-/** `closedOn` is the first day on which the committee no longer exists. */
+/** Whether a committee has not been closed by `day`. `closedOn` is the first day on which it no longer exists. */
 export const standsOn = ({closedOn}: Pick<CommitteeTable, 'closedOn'>, day: Day): boolean =>
   closedOn === null || closedOn > day

@@ -1,4 +1,5 @@
-// Gives the members of a committee access to it. The grant follows the seat, and an ex officio seat follows its post.
+// Grants and revokes members' access to their committee. Access goes to each seat's holder, which for an ex officio
+// seat is the current holder of the position.
 
 import {type Recorded, type Tx, transact} from '#core'
 import {endGrantsOverRecord, grantOverRecord} from '#services/accounts'
@@ -37,7 +38,7 @@ export async function settleAccess(tx: Tx, committee: CommitteeTable): Promise<s
   for (const seat of seats) {
     const accountId = wanted.get(seat.id) ?? null
     const grantId = grants.get(accountId ?? '') ?? null
-    // a member from outside keeps the account that was entered for him
+    // An external member's seat keeps the account that was entered for it.
     const isNamed = seatingOf(seat).way === 'person'
     if (grantId === seat.grantId) continue
     await setAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
@@ -46,7 +47,10 @@ export async function settleAccess(tx: Tx, committee: CommitteeTable): Promise<s
   return moved
 }
 
-/** The account of each member who should have access. Nobody can grant it to himself. */
+/**
+ * Maps each seat to the account that should have access. The current user is excluded, because nobody may grant access
+ * to themselves.
+ */
 async function readersOf(tx: Tx, committee: CommitteeTable): Promise<Map<string, string>> {
   if (!standsOn(committee, tx.today)) return new Map()
   const seated = (await membersOn(tx.db, [committee.id], tx.today)).filter(({counted}) => counted)
@@ -77,7 +81,10 @@ export const followSeats: JobRunner = async (deps, {caller, signal}) => {
   return {changed}
 }
 
-/** A member who has gone does not read on until the night. It takes a job, because HR may not change his access. */
+/**
+ * Schedules an immediate update of access when a member's personnel record changes, so that a departed member does not
+ * keep access until the nightly run. A job is needed, because HR users may not change committee access.
+ */
 export async function hearOfficials(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const seated = new Set((await officialsWithAccess(tx.db)).map(({officialId}) => officialId))
   if (events.some(({subjectId}) => seated.has(subjectId)))

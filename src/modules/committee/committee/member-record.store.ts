@@ -16,23 +16,26 @@ export const members = withEvents('committeeMember', {
   as: {name: 'member', capacity: 'seatCapacity', fields: 'expertIn'},
   lists: ['fields'],
   unlogged: [
-    // the name says who or which post it is, and his access has events of its own
+    // The logged name already identifies the person or position, and access changes have their own events.
     'positionId',
     'office',
     'officialId',
     'grantId',
-    // told as the predecessor's name, the last day and the event's reason
+    // The event records these as the predecessor's name, the last day and its reason.
     'replacesId',
     'endedOn',
     'endedReason',
   ],
 })
 
-/** Leaves `version` alone, because nobody has to see this change before making another. */
+/**
+ * Stores a seat's account and role assignment. It does not increment `version`, because this change need not invalidate
+ * an open form.
+ */
 export const setAccess = (db: Writer, id: string, access: Pick<CommitteeMemberTable, 'accountId' | 'grantId'>) =>
   db.updateTable('committeeMember').set(access).where('id', '=', id).execute()
 
-/** The accounts among these that are open. */
+/** Returns those of the given account IDs whose accounts are not closed. */
 export async function openAmong(db: Reader, accountIds: readonly string[]): Promise<Set<string>> {
   if (accountIds.length === 0) return new Set()
   const rows = await db
@@ -83,7 +86,7 @@ export const officialsToSeat = (db: Reader, ability: Ability, text: string, limi
     .limit(sql.lit(limit))
     .execute()
 
-/** Officials who hold no post of the register of posts, found by part of their title. */
+/** Searches by position title for eligible officials whose position is not in the position register. */
 export const unnumberedToSeat = (db: Reader, ability: Ability, text: string, limit: number) =>
   seatable(db, ability)
     .where('official.positionId', 'is', null)
@@ -102,7 +105,7 @@ export async function accountNameOf(db: Reader, accountId: string | null): Promi
   return row?.accountName ?? null
 }
 
-/** The official who heads the agency of this name, found by his type of post; null if there is none. */
+/** Returns the ID of the official who heads the named agency, identified by a managerial position, or null. */
 export async function headOfAgency(db: Reader, agency: string): Promise<string | null> {
   const row = await db
     .selectFrom('official')
@@ -145,7 +148,10 @@ export const seatsEverHeld = (db: Reader, {officialId, accountId}: Holder) =>
     .select(['seat.id as seatId', 'seat.capacity'])
     .where((is) => is('seat.officialId', '=', officialId).or('seat.accountId', '=', accountId ?? ''))
 
-/** The seats that somebody has by name and that have no successor, also those that his departure has vacated. */
+/**
+ * Lists the seats to hand over when someone leaves: those held by name and without a successor, including seats that
+ * the departure has already vacated.
+ */
 export const seatsToPass = (db: Reader, holder: Holder, day: Day) =>
   seatsEverHeld(db, holder)
     .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')

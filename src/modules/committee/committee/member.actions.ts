@@ -30,14 +30,18 @@ const nobody: Who = {
   ministry: null,
 }
 
-/** @throws Refusal invalid at the field that names the person */
+/**
+ * Resolves the form's input to the official, position or external person that fills the seat.
+ * @throws Refusal invalid at the field that identifies the holder
+ */
 async function whoIs(tx: Tx, {way}: Seating, input: NewMember): Promise<Who> {
   if (way === 'official') return officialAt(tx, 'officialId', input.officialId)
   if (way === 'person') return {...nobody, ...(await named(tx, input))}
   const office = seatedOffice(input.positionId)
   if (office) return {...nobody, ...office}
   const post = await postAllowed(tx.db, tx.ability, 'seat', input.positionId ?? '')
-  // somebody whose post is not in the register of posts is offered by name
+  // The value can also be an official's ID, because the form lists people by name if their position is not in the
+  // position register.
   return post ? {...nobody, positionId: post.id, name: post.title} : officialAt(tx, 'positionId', input.positionId)
 }
 
@@ -47,7 +51,10 @@ async function officialAt(tx: Tx, field: string, id: string | null | undefined):
   return {...nobody, officialId: official.id, name: fullName(official), ministry: official.ministry}
 }
 
-/** A member from outside, with the account he signs in with, if any. @throws Refusal invalid at `accountName` */
+/**
+ * Resolves an external member and their sign-in account, if any.
+ * @throws Refusal invalid at `accountName`
+ */
 async function named(tx: Tx, {name, post = null, inspector, accountName}: Partial<NewMember>) {
   const accountId = accountName ? await accountIdOf(tx.db, accountName.toLowerCase()) : null
   if (accountName && accountId === null) throw invalidField('accountName', 'committee.problem.noAccount')
@@ -66,9 +73,9 @@ const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
   (seat.officialId !== null || seat.positionId !== null || seat.name === who.name)
 
 /**
- * Gives somebody a seat from a day on. If no last day is given, a successor serves the rest of his predecessor's term,
- * and anybody else the full term set by law.
- * @throws Refusal invalid at the field: an unknown person, already a member, or a seat that is taken
+ * Appoints someone to a seat from a date. Without an end date, a successor serves the rest of the predecessor's term,
+ * and anyone else the full term set by law.
+ * @throws Refusal invalid: the person is unknown or already a member, or the seat is occupied
  */
 export async function nameMember(tx: Tx, id: string, seating: Seating, input: NewMember): Promise<void> {
   const committee = await editableCommittee(tx, id)
@@ -100,7 +107,9 @@ export async function nameMember(tx: Tx, id: string, seating: Seating, input: Ne
   await settleAccess(tx, committee)
 }
 
-/** Only people have terms. An ex officio seat lasts as long as the committee. */
+/**
+ * Returns the default end date of a member's term. Returns null for a seat without a term, such as an ex officio seat.
+ */
 function lastDayOf(
   {kind}: CommitteeTable,
   {way, capacity}: Seating,
@@ -112,12 +121,15 @@ function lastDayOf(
   return before?.toDay && before.toDay >= from ? before.toDay : termEnd(from, termYears)
 }
 
-/** Ends the predecessor's membership if he was still holding over. */
+/** Ends the predecessor's membership on the successor's start date, unless it ended earlier. */
 async function followed(tx: Tx, seat: CommitteeMemberTable, on: Day): Promise<void> {
   if (seat.endedOn === null || seat.endedOn > on) await members.update(tx, seat, {endedOn: on})
 }
 
-/** @throws Refusal not-found; conflict when somebody else has changed it */
+/**
+ * Locks a seat and checks its version.
+ * @throws Refusal not-found; conflict: the seat has changed meanwhile
+ */
 async function seatSeen(tx: Tx, committeeId: string, id: string, version: number): Promise<CommitteeMemberTable> {
   const seat = await members.locked(tx, id, null, {committeeId})
   requireNotWithdrawn(seat)
@@ -125,14 +137,20 @@ async function seatSeen(tx: Tx, committeeId: string, id: string, version: number
   return seat
 }
 
-/** The same for a seat whose holder is still a member. @throws Refusal conflict when his membership has ended */
+/**
+ * Locks a seat whose membership has not been ended.
+ * @throws Refusal conflict: the membership has been ended
+ */
 async function standingSeat(tx: Tx, committeeId: string, id: string, version: number) {
   const seat = await seatSeen(tx, committeeId, id, version)
   if (seat.endedOn !== null) throw conflict('committee.problem.endedAlready')
   return seat
 }
 
-/** An end without a reason was set by the succession alone, so that end follows the successor's corrected first day. */
+/**
+ * Moves the predecessor's end date to the successor's corrected start date. This applies only to an end without a
+ * reason, which the succession set automatically.
+ */
 async function movePredecessorsEnd(tx: Tx, seat: CommitteeMemberTable, fromDay: Day): Promise<void> {
   if (seat.replacesId === null || seat.fromDay === fromDay) return
   const predecessor = await members.locked(tx, seat.replacesId, null)
@@ -180,9 +198,9 @@ export async function renewMember(tx: Tx, id: string, seatId: string, input: Ter
 }
 
 /**
- * Ends a membership after a day; votes and signatures stay. A wrong day can be corrected in the same way until the
- * member has a successor.
- * @throws Refusal invalid at `lastDay`; conflict when he has a successor
+ * Ends a membership after `lastDay`, keeping the member's votes and signatures. Calling this again corrects the date,
+ * until the member has a successor.
+ * @throws Refusal invalid at `lastDay`; conflict: the member has a successor
  */
 export async function endMember(
   tx: Tx,
@@ -205,8 +223,9 @@ function requireNotWithdrawn({fromDay, endedOn}: CommitteeMemberTable): void {
 }
 
 /**
- * The row stays, so that a recusal still bars the person if he is seated anew, and a secret copy is still asked back.
- * @throws Refusal conflict: a quorum has counted him
+ * Withdraws a membership that was entered by mistake. The row is kept, so that recusals still apply if the person is
+ * appointed again, and secret copies must still be returned.
+ * @throws Refusal conflict: the member has attended a meeting
  */
 export const memberWithdrawal = members.withdrawal({
   parent: editableCommittee,
@@ -217,7 +236,7 @@ export const memberWithdrawal = members.withdrawal({
     const seats = await seatsOf(tx.db, [committee.id])
     const predecessor = seats.find((each) => each.id === seat.replacesId)
     const successor = seats.find(({replacesId}) => replacesId === seat.id)
-    // an end without a reason was set by the succession alone
+    // Restores the predecessor's membership if this succession ended it automatically, which leaves no reason.
     if (predecessor?.endedReason === null) await members.update(tx, predecessor, {endedOn: seat.endedOn})
     if (successor) await members.update(tx, successor, {replacesId: seat.replacesId})
     await dropRepliesOf(tx.db, seat.id)
@@ -227,7 +246,11 @@ export const memberWithdrawal = members.withdrawal({
   },
 })
 
-/** @throws Refusal conflict: it has not ended, the seat was filled since, or he has another */
+/**
+ * Undoes the end of a membership.
+ * @throws Refusal conflict: the membership has not ended, the seat has been filled since, or the person has another
+ * seat
+ */
 export const endWithdrawal = members.withdrawal({
   parent: editableCommittee,
   guard: (_, seat) => requireNotWithdrawn(seat),

@@ -1,4 +1,5 @@
-// The fields of a member's forms. They depend on how he is named, on his capacity and on the kind of committee.
+// The fields of a committee member's forms. They depend on how the seat is filled, on its capacity and on the type of
+// committee.
 import type {Day} from '#thai'
 import {field, type Input, type Versioned} from '#web'
 import {choices, problemAt} from '#web/fields'
@@ -29,7 +30,10 @@ const detailFields = {
   ),
 }
 
-/** Leaves out the details that this seat does not have. The personnel register knows the ministry of an official. */
+/**
+ * Adapts the detail fields to a seat, hiding those that do not apply. An official's ministry is optional, because the
+ * personnel register supplies it.
+ */
 export function detailsFor({way, capacity}: Seating, {expertFields}: KindVersion) {
   const isExpert = capacity === 'expert' && expertFields.length > 0
   const ministry = way === 'person' ? field.text(255, {label: 'committee.ministry'}) : detailFields.ministry
@@ -57,7 +61,10 @@ export const newMemberFields = {
 }
 export type NewMember = Partial<Input<typeof newMemberFields>> & Input<typeof termFields> & {replacesId: string | null}
 
-/** A change cannot replace the person. Only the name of somebody from outside can be corrected. */
+/**
+ * The fields for editing a membership. They cannot replace the person, although an external member's name can be
+ * corrected.
+ */
 export const memberChangeFields = {...detailFields, ...termFields}
 export type MemberChange = Versioned<typeof memberChangeFields>
 

@@ -34,14 +34,20 @@ import {seatsOf} from './member.store.ts'
 import {memberSources, type Seating, seatedOffices, seatingIn, seatingOf} from './member.ts'
 import {accountNameOf, officialsToSeat, officialToSeat, unnumberedToSeat} from './member-record.store.ts'
 
-// Giving somebody a seat takes two steps: first the capacity and the person, then the details this requires.
 
-/** `capacity`, `q` and `replacesId` are as the address or the refused form has them. */
+/**
+ * The state of the two-step form that appoints a member. The first step asks for the capacity and how the seat is
+ * filled, and the second for the person and details. `capacity`, `q` and `replacesId` come from the query string or the
+ * rejected form.
+ */
 type Naming = {committee: CommitteeTable; kind: KindVersion; capacity: unknown; q: string; replacesId: string}
 
 const newMemberPath = ({id}: CommitteeTable) => `${committeePath(id)}/members/new`
 
-/** Asks for the capacity and the person: an official, whoever holds a post, or somebody from outside. */
+/**
+ * Builds the first step, which asks for the capacity and whether the seat goes to an official, a position's holder or
+ * an external person.
+ */
 function seatingPage({committee, kind: {seats}, capacity, replacesId}: Naming, t: Translate) {
   const capacities = seats.map((seat) => ({value: seat.capacity, label: t(`committee.capacity.${seat.capacity}`)}))
   const sourceOptions = memberSources.map((source) => ({
@@ -65,7 +71,7 @@ function seatingPage({committee, kind: {seats}, capacity, replacesId}: Naming, t
   }
 }
 
-/** What the second step has beside its fields. */
+/** Builds the lead text, hidden inputs and search box of the form's second step. */
 function namingHead({committee, q, replacesId}: Naming, {way, capacity}: Seating, t: Translate) {
   const seating = [
     {name: 'way', value: way},
@@ -81,8 +87,7 @@ function namingHead({committee, q, replacesId}: Naming, {way, capacity}: Seating
   }
 }
 
-// Who or which post is offered for a seat.
-
+/** The maximum number of officials or positions that a search offers for a seat. */
 const offered = 20
 const maxUnits = 5
 
@@ -98,8 +103,9 @@ async function officialsOffered(db: Reader, ability: Ability, q: string): Promis
 type Seeker = {ability: Ability; today: Day; t: Translate}
 
 /**
- * Posts by part of their title or number, and heads by their unit's name. Without a text, the governor, the Chief and
- * the deputies. A seat cannot follow a post that is not in the register of posts, so its holder is offered by name.
+ * Searches the positions for an ex officio seat by title or number, and unit heads by their unit's name. An empty
+ * search offers the governor, the Chief of the Provincial Office and the deputy governors. If a position is not in the
+ * position register, its holder is offered by name instead.
  */
 async function postsOffered(db: Reader, {ability, today, t}: Seeker, unitId: string, q: string) {
   const holders = async (office: Parameters<typeof officeHolders>[1]['office'], id = unitId) =>
@@ -163,7 +169,7 @@ export function memberRoutes(router: Routes, deps: Deps): void {
       return record.seating ? {...(await page()), ...namingHead(record, record.seating, t)} : seatingPage(record, t)
     },
     check(input, {seating}) {
-      // without the first step, the other fields mean nothing
+      // The other fields cannot be validated without the first step's choices.
       requireSeating(seating)
       return checkTerm(input)
     },
@@ -244,7 +250,10 @@ function seatRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** `seating` is null at the first step. `search` runs only when the form is shown. */
+/**
+ * Loads the context of the appointment form. `seating` is null at the first step, and `search` runs only when the form
+ * is shown.
+ */
 async function naming(ctx: Ctx, deps: Deps) {
   const committee = await loadEditableCommittee(ctx, deps)
   const kind = kindOn(committee.kind, deps.clock.today())
@@ -260,7 +269,7 @@ function requireSeating(seating: Seating | null): Seating {
   return seating
 }
 
-/** Those whom the new member may succeed. */
+/** Lists the members whom the new member can succeed: those in the same capacity without a successor. */
 async function formerMembers({db}: Deps, {id}: CommitteeTable, seating: Seating | null) {
   const seats = await seatsOf(db, [id])
   const followed = new Set(seats.flatMap(({replacesId}) => replacesId ?? []))

@@ -1,4 +1,4 @@
-// Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
+// Resolves who sits on committees on a date: members appointed by name, and the position holders of ex officio seats.
 
 import {sql} from 'kysely'
 import {cached, cachedQuery, inBatches, type Reader} from '#core'
@@ -10,9 +10,9 @@ import type {CommitteeMemberTable} from '../tables.ts'
 import {bySeat, counts, officeCapacities, seatedOffice, sitsOn} from './member.ts'
 
 /**
- * A seat on a day. `name`: null if the post is vacant and nobody acts in it. `counted`: he is a member with a vote,
- * which a secretary is not. `accountId`: null if he has no account. `standIn`: who acts for the holder of the post
- * while that one is away.
+ * A seat with its holder on a date. `name` is null if the position is vacant and nobody acts in it. `counted` is true
+ * for a voting member, and false for a secretary. `accountId` is null for a holder without an account. `standIn` acts
+ * for the position's holder during an absence.
  */
 export type Seated = {
   id: string
@@ -29,7 +29,10 @@ export type Seated = {
 
 type Person = {name: string; officialId: string | null; accountId: string | null}
 
-/** `hasDeparted`: `endedOn` is not stored, but the day on which the register has him leave the service or his office. */
+/**
+ * A seat with its province. If `hasDeparted`, `endedOn` is not the stored value but the date on which the holder left
+ * the service or office, according to the personnel register.
+ */
 type SeatRow = CommitteeMemberTable & {provinceId: string; hasDeparted?: true}
 
 const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
@@ -42,7 +45,10 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
     .where('committeeMember.committeeId', 'in', ids),
 )
 
-/** A seat that was entered by mistake ends on its first day. It is listed only until its access has been ended. */
+/**
+ * Whether a seat was withdrawn as a mistake (it ends on its first day) and its access has been revoked. Such seats are
+ * not listed.
+ */
 const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
 
 function untilDeparture(seat: SeatRow, day: Day | null): SeatRow {
@@ -74,7 +80,7 @@ export const membersOn = cached(async (db, committeeIds: readonly string[], day:
   return seatedOn(db, seats, day)
 })
 
-/** The same for seats that were already read. */
+/** Resolves the holders of already loaded seats on a date. */
 export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Seated[]> {
   const posts = await postsOnDay(db, [...new Set(seats.flatMap(({positionId}) => positionId ?? []))], day)
   const provinceIds = [...new Set(seats.flatMap(({office, provinceId}) => (office === 'governor' ? provinceId : [])))]
@@ -99,7 +105,7 @@ export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day):
   return seats.map((seat) => {
     const {id, committeeId, capacity} = seat
     const holder = holderOf(seat, {posts, governors, offices, acting, people})
-    // somebody with two seats, one of them by his post, is one member with one vote
+    // A person with two seats, such as a personal and an ex officio seat, counts as one member with one vote.
     const person = `${committeeId} ${holder.officialId ?? holder.accountId ?? id}`
     const isMember = counts(capacity) && holder.name !== null && !counted.has(person)
     if (isMember) counted.add(person)
@@ -147,7 +153,10 @@ function holderOf(seat: SeatRow, {posts, governors, offices, acting, people}: Kn
 /** The ids of the official who holds an office, and of the one who acts in it. */
 type InOffice = {holder: string | undefined; actor: string | undefined}
 
-/** By office and province. The personnel register knows them also if they have no account. */
+/**
+ * Loads the holder and acting holder of the seats' offices, keyed by office and province. They come from the personnel
+ * register, so they need no account.
+ */
 async function officesOn(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Map<string, InOffice>> {
   const found = new Map<string, InOffice>()
   for (const seat of seats) {
@@ -163,7 +172,7 @@ async function officesOn(db: Reader, seats: readonly SeatRow[], day: Day): Promi
   return found
 }
 
-/** The governor's account, by province. Of two, it is the one who came later. */
+/** Loads the governor's account ID for each province. If two accounts have the role, the later assignment wins. */
 async function governorsOn(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (provinceIds.length === 0) return new Map()
   const rows = (await grantsHeldOn(db, 'governor', day)).sort((a, b) => a.fromDay.localeCompare(b.fromDay))

@@ -4,7 +4,10 @@ import type {Day} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 import type {KindVersion} from './committee-kind.ts'
 
-/** In the order in which members are listed. Messages `committee.capacity.<capacity>`. */
+/**
+ * The capacities in which someone can sit on a committee, in display order. Their labels are the messages
+ * `committee.capacity.<capacity>`.
+ */
 const capacities = [
   'chair',
   'vice-chair',
@@ -21,13 +24,19 @@ const capacities = [
 ] as const
 type Capacity = (typeof capacities)[number]
 
-/** A secretary has a seat but is not a member. */
+/** Whether a capacity counts as membership. A secretary has a seat but is not a member. */
 export const counts = (capacity: string): boolean => capacity !== 'secretary'
 
-/** Seats that an official has because of his office. An expert, say, sits in person and stays when he retires. */
+/**
+ * The capacities whose seat ends when the official leaves office. Other members, such as experts, sit in a personal
+ * capacity and remain after retirement.
+ */
 export const officeCapacities = ['chair', 'vice-chair', 'elected', 'member', 'member-secretary', 'secretary']
 
-/** Whether somebody held the seat on a day. After the end of his term he holds over until his membership is ended. */
+/**
+ * Whether a seat was occupied on a date. A member remains in the seat after the term expires, until the membership is
+ * ended.
+ */
 export const sitsOn = ({fromDay, endedOn}: Pick<CommitteeMemberTable, 'fromDay' | 'endedOn'>, day: Day): boolean =>
   fromDay <= day && (endedOn === null || endedOn > day)
 
@@ -38,14 +47,17 @@ export const bySeat = (
   b: Pick<CommitteeMemberTable, 'capacity' | 'fromDay' | 'id'>,
 ): number => placeOf(a.capacity) - placeOf(b.capacity) || a.fromDay.localeCompare(b.fromDay) || (a.id < b.id ? -1 : 1)
 
-/** An official in the register, whoever holds a post, or a person from outside given by name. */
+/**
+ * The ways to fill a seat: with an official from the register, with the holder of a position, or with an external
+ * person.
+ */
 export const memberSources = ['official', 'post', 'person'] as const
 export type MemberSource = (typeof memberSources)[number]
 
-/** Stands among the posts for whoever is governor. */
+/** The value that represents the governor in the list of positions for an ex officio seat. */
 export const governorPost = 'governor'
 
-/** Offices with one holder in a province. They stand among the posts, whether or not they have a number. */
+/** The offices with one holder per province. They are offered for ex officio seats even without a position number. */
 export const seatedOffices = [
   {office: governorPost, name: 'ผู้ว่าราชการจังหวัด'},
   {office: 'head-of-office', name: 'หัวหน้าสำนักงานจังหวัด'},
@@ -56,14 +68,14 @@ export const seatedOffice = (value: string | null | undefined) => seatedOffices.
 /** How a seat is filled. */
 export type Seating = {way: MemberSource; capacity: string}
 
-/** Null until both the way and the capacity are known. */
+/** Parses how a seat is filled and its capacity from form input. Returns null unless both are valid. */
 export function seatingIn(input: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): Seating | null {
   const source = memberSources.find((each) => each === input.way)
   const seat = seats.find(({capacity}) => capacity === input.capacity)
   return source && seat ? {way: source, capacity: seat.capacity} : null
 }
 
-/** How the person was named when he was given the seat. */
+/** Derives from a stored seat how it was filled: with an official, a position or an external person. */
 export const seatingOf = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Seating => ({
   capacity,
   way: officialId !== null ? 'official' : positionId !== null || seatedOffice(office) ? 'post' : 'person',

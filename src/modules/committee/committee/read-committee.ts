@@ -1,4 +1,4 @@
-// Reads what the pages show of committees, for many at once.
+// Loads the seats, members and warnings that pages show, for many committees at once.
 
 import type {Deps} from '#core'
 import {idsOf} from '#lib'
@@ -14,7 +14,7 @@ export type CommitteeRead = {
   kind: KindVersion
   law: TermLaw | null
   seats: CommitteeMemberTable[]
-  /** The seats with their holders on that day. */
+  /** The seats with their holders on the requested date. */
   members: Seated[]
   counts: SeatCount[]
   warnings: Forewarning[]
@@ -41,7 +41,7 @@ export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[]
   })
 }
 
-/** Only their warnings, for which it does not matter who holds a seat. */
+/** Lists the vacancy and term warnings of these committees, without resolving who holds each seat. */
 export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], day: Day) {
   const ids = idsOf(rows)
   const [seats, terms] = await Promise.all([seatsOf(deps.db, ids), termLaw(deps)])
@@ -52,7 +52,10 @@ export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], da
   })
 }
 
-/** The number of people missing: those below the kind's minimum or the vacated seats, whichever is more. */
+/**
+ * Counts a committee's missing members: the shortfall against its legal minimum, or the vacancies that must be filled,
+ * whichever is greater.
+ */
 export const vacant = ({counts, warnings}: Pick<CommitteeRead, 'counts' | 'warnings'>): number =>
   Math.max(
     counts.reduce((sum, {least, have}) => sum + Math.max(0, least - have), 0),

@@ -1,4 +1,4 @@
-// Finds the form that resolves a result about the members of a committee.
+// Finds the form that resolves a compliance result about a committee's members.
 import {rowById} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import type {CommitteeMemberTable as Seat} from '../tables.ts'
@@ -16,7 +16,7 @@ const appointmentForm = (committeeId: string, capacity: string) =>
 const successorForm = (seat: Seat | undefined) =>
   seat && `${appointmentForm(seat.committeeId, seat.capacity)}&replacesId=${seat.id}`
 
-/** A membership that has ended cannot be changed. */
+/** Returns the path of the form that changes or ends a membership, or undefined if the membership has already ended. */
 const seatForm = (seat: Seat | undefined, form: 'change' | 'end') =>
   seat?.endedOn === null ? `${committeePath(seat.committeeId)}/members/${seat.id}/${form}` : undefined
 

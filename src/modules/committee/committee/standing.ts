@@ -1,5 +1,4 @@
-// How a committee stands on a day: which seats are vacant, whose term has ended, and by when the law wants this
-// settled.
+// The status of a committee's seats on a date: vacancies, expired terms, and the legal deadlines for filling them.
 
 import type {Deps} from '#core'
 import {deadlines} from '#modules/compliance'
@@ -17,7 +16,8 @@ export type SeatTerm = Pick<
 export const termEnd = (fromDay: Day, years: number): Day => addDays(addMonths(fromDay, years * 12), -1)
 
 /**
- * The length of a term in years. A month begun counts as a whole one, so a term counted from the next day is no longer.
+ * Returns the length of a term in years, rounded up to whole months. A term that ends on its anniversary has the same
+ * length as one that ends the day before.
  */
 export function termYears({fromDay, toDay}: Pick<SeatTerm, 'fromDay' | 'toDay'>): number {
   let months = 0
@@ -44,8 +44,8 @@ export function vacanciesOn(seats: readonly SeatTerm[], day: Day): Vacancy[] {
 }
 
 /**
- * When the last term ended, and when the last of its members was succeeded; `renewedOn` is null while somebody holds
- * over.
+ * Returns when the last term ended and when the last of its members was replaced. `renewedOn` is null while a member
+ * still serves beyond that term.
  */
 export function lastTerm(seats: readonly SeatTerm[], day: Day): {endedOn: Day | null; renewedOn: Day | null} {
   const past = seats.filter(({toDay}) => toDay !== null && toDay < day)
@@ -72,12 +72,15 @@ export function termsInRow(seat: SeatTerm, seats: readonly SeatTerm[]): number {
   return before ? 1 + termsInRow(before, seats) : 1
 }
 
-/** Something to be settled. `dueOn`: the last day that the law allows, null if it sets none. */
+/**
+ * A warning about a vacancy or the end of a term. `dueOn` is the legal deadline for the new appointment, or null if
+ * there is none.
+ */
 export type Forewarning =
   | {about: 'vacancy'; seat: SeatTerm; since: Day; dueOn: Day | null; optional: boolean}
   | {about: 'term-ends' | 'term-ended'; seats: SeatTerm[]; on: Day; dueOn: Day | null}
 
-/** How early the end of a term is announced. */
+/** How many months before the end of a term the warning appears. */
 const aheadMonths = 4
 
 export const renewalRule = 'civil-service/subcommittee-renewed-in-60-days'
@@ -92,7 +95,10 @@ export const termLaw = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw
   deadlines(deps, deps.db, {renewal: renewalRule, vacancy: vacancyRule}, numbers)
 export type TermLaw = Awaited<ReturnType<typeof termLaw>>
 
-/** A seat without a term whose holder has gone, until the secretary fills it or records its end. */
+/**
+ * Warns of a seat without a term whose holder has left according to the personnel register. The warning remains until
+ * the secretary fills the seat or records its end.
+ */
 function vacatedUnnoticed(seat: SeatTerm, seats: readonly SeatTerm[], day: Day): Forewarning[] {
   const {id, capacity, toDay, endedOn: since, hasDeparted} = seat
   if (!hasDeparted || toDay !== null || since === null || since > day) return []
@@ -129,13 +135,16 @@ export type SeatCount = {
   state: 'full' | 'short' | 'over'
 }
 
-/** Compares the number of members in each capacity with what the law requires. A capacity that it has no more is over. */
+/**
+ * Compares the number of members in each capacity with the legal requirement. A capacity that the committee's type no
+ * longer has gets the status `over`.
+ */
 export function composition(capacities: readonly string[], kind: KindVersion): SeatCount[] {
   const count = (capacity: string) => capacities.filter((each) => each === capacity).length
   const former = [...new Set(capacities)].filter((each) => !kind.seats.some(({capacity}) => capacity === each))
   return [...kind.seats, ...former.map((capacity) => ({capacity, least: 0, most: 0}))].map(
     ({capacity, least, most}) => {
-      // one who is member and secretary fills a gap among either
+      // A member-secretary can make up a shortfall of members or of secretaries.
       const both = ['member', 'secretary'].includes(capacity) ? count('member-secretary') : 0
       const have = Math.max(count(capacity), Math.min(least, count(capacity) + both))
       return {

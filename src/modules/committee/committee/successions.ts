@@ -45,7 +45,10 @@ export function renewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day | n
 /** `closedOn` is null unless the committee was closed by `day`. */
 type Context = {day: Day; closedOn: Day | null; law: TermLaw}
 
-/** The occurrences of the two rules. A committee that is closed before a deadline no longer owes the appointment. */
+/**
+ * Lists the occurrences of the vacancy rule and the renewal rule. A committee that is closed before a deadline need not
+ * make the appointment.
+ */
 export function successionOccurrences(
   seats: readonly Seat[],
   {day, closedOn, law}: Context,

@@ -30,7 +30,10 @@ import {confirmedMinutesOf, isCitedInOrder, replaceBallots, replaceStays} from '
 import {isWithin, movedInto} from './correction.ts'
 import {recountConflicts} from './item-correction.actions.ts'
 
-/** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
+/**
+ * Locks an ended meeting for correction, and returns it with its recorded start and end times.
+ * @throws Refusal conflict: the meeting has not ended, or its minutes are confirmed
+ */
 async function endedMeeting(tx: Tx, id: string) {
   const read = await roomOf(tx, id)
   const {openedAt, endedAt, state} = read.row
@@ -40,8 +43,8 @@ async function endedMeeting(tx: Tx, id: string) {
 }
 
 /**
- * Corrects when the meeting began and ended, and who came. @throws Refusal conflict; invalid at `ended`, or at `came`:
- * without them there was no quorum
+ * Corrects a meeting's start and end times, attendance and presiding member.
+ * @throws Refusal conflict; invalid at `ended`, or at `came` if the attendees do not form a quorum
  */
 export const recordCorrection = meetings.correction({
   action: 'edit',
@@ -49,7 +52,7 @@ export const recordCorrection = meetings.correction({
     const {opened, ended, came, stayed, reason} = input
     const {row, room, was} = await endedMeeting(tx, id)
     if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
-    // the form has no seconds, and an hour that it leaves as it was keeps them
+    // The form has no seconds, so an unchanged time keeps its stored seconds.
     const typed = (hour: string, at: string) =>
       bangkokMinute(at) === bangkokMinute(bangkokInstant(row.heldOn, hour)) ? at : bangkokInstant(row.heldOn, hour)
     const is = {from: typed(opened, was.from), to: typed(ended, was.to)}
@@ -71,7 +74,7 @@ export const recordCorrection = meetings.correction({
       ...attendance.flatMap((it) => [it.arrivedAt, it.leftAt]),
       ...all.flatMap((it) => [it.openedAt, it.closedAt]),
     ]
-    // the minutes print when people left, so the hours stay wherever they can be true
+    // The minutes show when people left, so recorded times are kept if they all fit within the corrected start and end.
     const fits = moments.every((at) => !isWithin(at, was) || isWithin(at, is))
     const moved = (at: string) => (fits && isWithin(at, was) ? at : movedInto(at, was, is))
     const stays = attendance.map((stay) => ({
@@ -113,7 +116,8 @@ export const recordCorrection = meetings.correction({
       reason,
     })
     if (!isRealTime(row, row.endedAt)) await noteAddedPart(tx, id)
-    // a counted vote is left to the secretary, who alone knows how these members voted
+    // Only decisions by assent get the new attendance automatically. The secretary corrects counted votes, because only
+    // the secretary knows how the members voted.
     const sitting = await readSitting(tx, row, tx)
     for (const item of sitting.items) {
       const vote = sitting.resolutions.find(({itemId, way}) => itemId === item.id && way === 'assent')
@@ -137,7 +141,10 @@ const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; t
 
 type CorrectedVote = Omit<VoteCorrection, 'reason'> & {reason: string | undefined}
 
-/** Corrects how an item was decided. @throws Refusal conflict; invalid: the votes do not add up */
+/**
+ * Corrects the vote and the resolution's text for an agenda item.
+ * @throws Refusal conflict; invalid: the votes do not add up
+ */
 export async function correctVote(tx: Tx, id: string, itemId: string, input: CorrectedVote): Promise<void> {
   const room = await readSitting(tx, (await roomOf(tx, id)).row, tx)
   await assertUnconfirmed(tx, id)
@@ -153,7 +160,7 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Cor
   const {tally} = counted
   const vote = {
     way: input.way,
-    // attendance or recusals may have been corrected since
+    // Recounted, because attendance or recusals may have been corrected since the vote.
     present: present.length,
     entitled: quorumIn(room, recusals).entitled,
     votesFor: tally.for,
@@ -174,7 +181,10 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Cor
   await shelveResolution(tx.db, resolution.resolvedOn, [input.text, input.instead ?? ''])
 }
 
-/** Letters that were issued keep the old number. @throws Refusal conflict; invalid at `number` */
+/**
+ * Corrects a meeting's number. Letters that were already issued keep the old number.
+ * @throws Refusal conflict; invalid at `number`
+ */
 export const numberCorrection = meetings.correction({
   action: 'edit',
   async apply(tx, row, {number, reason}: NumberInput, {deps}) {
@@ -191,7 +201,10 @@ export const numberCorrection = meetings.correction({
   },
 })
 
-/** The minutes do not list the controls, so the controls can be corrected after the confirmation. */
+/**
+ * Corrects the controls recorded for an electronic meeting. This is allowed after the minutes are confirmed, because
+ * they do not list the controls.
+ */
 export const controlsCorrection = meetings.correction({
   action: 'edit',
   guard(_, {electronic}) {
@@ -201,11 +214,14 @@ export const controlsCorrection = meetings.correction({
     meetings.change(tx, row, {electronicControls: JSON.stringify(controls)}, 'changed', {reason}),
 })
 
-// Withdraws a resolution that was typed on the wrong item.
 
 type Decided = {row: MeetingTable; item: AgendaItemTable; resolution: ResolutionTable}
 
-/** @throws Refusal conflict: another record rests on the resolution, or the item could not be dealt with again */
+/**
+ * Asserts that a resolution can be withdrawn.
+ * @throws Refusal conflict: another record depends on the resolution, or the meeting is not open, so the item could not
+ * be decided again
+ */
 export async function requireWithdrawable(db: Reader, decided: Decided): Promise<void> {
   await requireUnused(db, decided)
   const {row} = decided
@@ -213,16 +229,24 @@ export async function requireWithdrawable(db: Reader, decided: Decided): Promise
   if (row.state !== 'open') throw conflict('correction.problem.meetingFirst', {remedy})
 }
 
-/** @throws Refusal conflict: another record rests on the resolution */
+/**
+ * Asserts that a resolution has not taken effect or been cited elsewhere.
+ * @throws Refusal conflict: the resolution is from paper, or another record depends on it
+ */
 export async function requireUnused(db: Reader, {item, resolution}: Omit<Decided, 'row'>): Promise<void> {
   if (resolution.way === 'minutes') throw conflict('pastMeeting.problem.onPaper')
-  // a docket has copied the resolution into a step, which follows only a correction
+  // A complaint case copies the resolution into one of its steps, and that copy follows corrections but not a
+  // withdrawal.
   if (item.sourceSubject === 'DocketStep' || (item.sourceId && (await confirmedMinutesOf(db, item.sourceId))))
     throw conflict('correction.problem.tookEffect')
   if (await isCitedInOrder(db, resolution.id)) throw conflict('correction.problem.cited')
 }
 
-/** The item waits again, so that the right one can be opened. @throws Refusal not-found; conflict */
+/**
+ * Withdraws a resolution that was entered on the wrong item. The item returns to `waiting`, so that the correct item
+ * can be opened.
+ * @throws Refusal not-found; conflict
+ */
 export async function withdrawVote(tx: Tx, meetingId: string, itemId: string, reason: string, version: number) {
   const {row} = await roomOf(tx, meetingId)
   const item = await editableItem(tx, meetingId, itemId, version)

@@ -30,7 +30,7 @@ export type ControlsInput = Input<typeof controlsFields>
 export const voteCorrectionFields = {...countFields, text: textField, instead: insteadField, reason}
 export type VoteCorrection = Versioned<typeof voteCorrectionFields>
 
-/** Any of the recusals with these ids. */
+/** Builds the checkboxes for selecting recusals that were recorded by mistake. */
 export const wrongRecusals = (ids: readonly string[]) =>
   field.custom({kind: 'checkboxes', label: 'correction.item.recusals', optional: true}, choices(ids))
 

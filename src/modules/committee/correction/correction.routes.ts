@@ -41,7 +41,10 @@ import {endingWithdrawal, reopenItem, requireItemReopenable, requireReopenable} 
 
 const hourOf = (instant: string | null) => instant && bangkokMinute(instant).slice(11)
 
-/** A resolution from paper has no vote, and its form does not open. */
+/**
+ * Returns a resolution's voting method. A resolution from paper has none, and gets `assent` as a placeholder because
+ * its form never opens.
+ */
 const methodOf = ({way}: ResolutionTable) => (way === 'minutes' ? 'assent' : way)
 
 export function correctionRoutes(router: Routes, deps: Deps): void {
@@ -169,7 +172,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     run: (tx, {row, item}, {reason}, {version}) => withdrawVote(tx, row.id, item.id, reason, version),
     redirect: (_, {row}) => roomPath(row.id),
   })
-  // a vote is corrected in the way in which it was taken
+  // A vote is corrected with the same voting method by which it was taken.
   itemForm('vote', {
     path: votePath({meetingId: ':id', id: ':item'}),
     load: (ctx) => decidedItem(ctx, deps),
@@ -196,7 +199,10 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
+/**
+ * Asserts that a meeting's record can be corrected.
+ * @throws Refusal conflict: the meeting is from paper or has not ended, or its minutes are confirmed
+ */
 async function requireCorrectable(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<void> {
   const {id, state} = row
   if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
@@ -207,7 +213,10 @@ async function requireCorrectable(ctx: Ctx, deps: Deps, row: MeetingRow): Promis
 const requireUnconfirmed = ({state}: Ctx, {db}: Deps, meetingId: string) =>
   assertUnconfirmed({db, ability: state.caller.ability}, meetingId)
 
-/** How many items wait on the committee's other agendas. No titles, because the reader may be barred from some. */
+/**
+ * Counts the waiting items on the committee's other upcoming agendas. Titles are omitted, because the user may be
+ * recused from some items.
+ */
 async function otherAgendas(db: Reader, row: MeetingRow, t: Translate) {
   const others = (await meetingsNotBegun(db, row.committeeId)).filter(({id}) => id !== row.id)
   return Promise.all(

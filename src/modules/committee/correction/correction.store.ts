@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import type {Choice} from '../resolution/vote.ts'
 import type {AttendanceTable} from '../tables.ts'
 
-/** Replaces all stays in the room during a meeting. */
+/** Replaces all attendance rows of a meeting. */
 export async function replaceStays(db: Writer, meetingId: string, stays: readonly AttendanceTable[]): Promise<void> {
   await db.deleteFrom('attendance').where('meetingId', '=', meetingId).execute()
   if (stays.length > 0)
@@ -13,7 +13,7 @@ export async function replaceStays(db: Writer, meetingId: string, stays: readonl
       .execute()
 }
 
-/** Replaces the votes by name, but keeps the reasons of those whose vote is the same. */
+/** Replaces a resolution's individual ballots, keeping the stated reason of each member whose vote is unchanged. */
 export async function replaceBallots(db: Writer, resolutionId: string, choices: ReadonlyMap<string, Choice | null>) {
   const before = await db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).execute()
   const reasonOf = (id: string) =>
@@ -25,11 +25,14 @@ export async function replaceBallots(db: Writer, resolutionId: string, choices: 
   if (rows.length > 0) await db.insertInto('ballot').values(rows).execute()
 }
 
-/** There are several if one was withdrawn and the item was carried over again. */
+/**
+ * Lists the items to which an item was carried over. There can be several, if one was withdrawn and the item was
+ * carried over again.
+ */
 export const carriedOnFrom = (db: Reader, itemId: string) =>
   db.selectFrom('agendaItem').select(['id', 'meetingId']).where('carriedFrom', '=', itemId).orderBy('id').execute()
 
-/** The meeting that repeats a failed one. */
+/** Finds the reconvened meeting that replaces a meeting which failed to reach a quorum. */
 export const recallOf = (db: Reader, failedId: string) =>
   db
     .selectFrom('meeting')

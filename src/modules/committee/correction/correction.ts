@@ -1,4 +1,4 @@
-// What was recorded in the room can be corrected until the minutes are confirmed.
+// What was recorded during a meeting can be corrected until its minutes are confirmed.
 import {itemPath} from '../agenda/agenda-item.ts'
 import {isFromPaper, isOver, meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
@@ -6,7 +6,7 @@ import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 export const recordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
 export const votePath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/vote`
 
-/** It was opened and closed in the room. */
+/** Whether an agenda item was opened and closed during the meeting. */
 export const wasDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean => openedAt !== null && closedAt !== null
 
 export const wasClosedWithoutVote = ({state}: AgendaItemTable): boolean => state === 'noted' || state === 'deferred'
@@ -18,7 +18,8 @@ type Span = {from: string; to: string}
 export const isWithin = (at: string | null, {from, to}: Span): boolean => at !== null && at > from && at < to
 
 /**
- * Moves a moment of the meeting as it was recorded into the meeting as it really was, so that everything keeps its order.
+ * Maps a time proportionally from the meeting's recorded period (`was`) to its corrected period (`is`), so that events
+ * keep their order.
  */
 export function movedInto(at: string, was: Span, is: Span): string {
   const from = Date.parse(was.from)

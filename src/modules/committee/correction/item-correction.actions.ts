@@ -1,4 +1,5 @@
-// Corrects an item that the meeting has dealt with. A new name recuses nobody, because the minutes say who took part.
+// Corrects an agenda item that the meeting has dealt with. Adding a party recuses nobody automatically, because the
+// minutes must show who actually took part.
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -22,11 +23,14 @@ import type {AgendaItemTable} from '../tables.ts'
 import type {ItemCorrection} from './correction.fields.ts'
 import {wasDealtWith} from './correction.ts'
 
-// A member left the room for an item, and nobody typed it before the item was closed.
-
+/** A recusal that took place at the meeting, but was not entered before the item was closed. */
 type LateRecusal = {memberId: string; ground: string; reason: string}
 
-/** The caller has locked the meeting and renews the abilities. @throws Refusal invalid at `recusedId` */
+/**
+ * Records a recusal after the item was closed, and recounts the vote. The caller must lock the meeting and refresh the
+ * cached permissions.
+ * @throws Refusal invalid at `recusedId`
+ */
 async function recuseLate(tx: Tx, room: Room, item: AgendaItemTable, {memberId, ground, reason}: LateRecusal) {
   const seat = room.seats.find(({id, counts}) => counts && id === memberId)
   if (!seat) throw invalidField('recusedId', 'form.choiceUnknown')
@@ -52,7 +56,10 @@ export async function recuseFromLaterItems(tx: Tx, item: AgendaItemTable): Promi
   }
 }
 
-/** A quorum that is lost by it is not refused: it is what happened, and the rules report it. */
+/**
+ * Recounts an item's vote without a recused member. A resulting loss of quorum is accepted, because it reflects what
+ * happened, and the compliance rules report it.
+ */
 async function countWithout(tx: Tx, room: Room, item: AgendaItemTable, {id, name}: Seat, reason: string) {
   const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
   if (!resolution) return
@@ -87,7 +94,10 @@ export async function recountConflicts(tx: Tx, room: Room, item: AgendaItemTable
     await resolutions.change(tx, resolution, {conflicted}, 'corrected', reason ? {reason} : {})
 }
 
-/** @throws Refusal conflict; invalid at `parties`, or at `recusalIds`: the item is about that member */
+/**
+ * Corrects the text, parties and recusals of an item that the meeting has dealt with.
+ * @throws Refusal conflict; invalid at `parties`, or at `recusalIds` if the recused member is a party to the item
+ */
 export async function correctItem(tx: Tx, meetingId: string, id: string, input: ItemCorrection): Promise<void> {
   const {title, background, proposal, recusedId, ground, reason} = input
   const {room} = await roomOf(tx, meetingId)
@@ -95,7 +105,8 @@ export async function correctItem(tx: Tx, meetingId: string, id: string, input: 
   const item = await editableItem(tx, meetingId, id, input.version)
   if (!wasDealtWith(item)) throw conflict('correction.problem.notDealtWith')
   const stored = await partiesOf(tx.db, [id])
-  // untouched names keep their officials, who may have been renamed or have namesakes
+  // Unchanged names keep their links to officials, who may since have been renamed or may share a name with someone
+  // else.
   const isUntouched = sameText(stored.map(({name}) => name).join('\n'), input.parties ?? '')
   const people = isUntouched ? stored : await readParties(tx, item.unitId, input.parties)
   const concerned = isUntouched ? {} : {before: {parties: namesOf(stored)}, after: {parties: namesOf(people)}}

@@ -5,7 +5,10 @@ import {readSitting} from '../meeting/meeting-file.ts'
 import {ballotsOfMany} from '../minutes/minutes.store.ts'
 import {tookPart} from '../room/sitting.ts'
 
-/** The items whose votes do not fit who was in the room. Only their numbers, because the reader may be barred from some. */
+/**
+ * Finds the items whose votes do not match the attendance. Returns only IDs and numbers, because the user may be
+ * recused from some items.
+ */
 export async function mismatchedVotes(deps: Deps, db: Reader, meetingId: string) {
   const ability = await deps.abilityOf(system, db)
   const row = orNotFound(await visibleMeeting(db, ability, meetingId))

@@ -1,4 +1,4 @@
-// Takes back the closing of an item, and the end, failure or cancellation of a meeting.
+// Undoes the closing of an agenda item, and the end, failure or cancellation of a meeting.
 import type {Reasoned, Tx} from '#core'
 import {conflict} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -20,18 +20,27 @@ import {isReopenable, wasClosedWithoutVote} from './correction.ts'
 
 type Reopening = {reason: string; version: number}
 
-/** @throws Refusal conflict */
+/**
+ * Asserts that a meeting is over and was not recorded from paper.
+ * @throws Refusal conflict
+ */
 export function requireReopenable(row: MeetingTable): void {
   if (!isReopenable(row)) throw conflict('correction.problem.notOver')
 }
 
-/** @throws Refusal conflict */
+/**
+ * Asserts that an item was closed without a vote and that its meeting is still open.
+ * @throws Refusal conflict
+ */
 export function requireItemReopenable({row, item}: {row: MeetingTable; item: AgendaItemTable}): void {
   if (!wasClosedWithoutVote(item)) throw conflict('correction.problem.notClosed')
   if (row.state !== 'open') throw conflict('correction.problem.meetingFirst')
 }
 
-/** Makes it the open item again. @throws Refusal conflict */
+/**
+ * Reopens a noted or deferred item, making it the item under discussion.
+ * @throws Refusal conflict
+ */
 export async function reopenItem(tx: Tx, meetingId: string, id: string, {reason, version}: Reopening): Promise<void> {
   const {row, room} = await roomOf(tx, meetingId)
   const item = await editableItem(tx, meetingId, id, version)
@@ -42,7 +51,10 @@ export async function reopenItem(tx: Tx, meetingId: string, id: string, {reason,
   await carryBack(tx, item, room.seats, reason)
 }
 
-/** Puts a meeting, its room and its undecided items back as they were before it was over. @throws Refusal conflict */
+/**
+ * Undoes a meeting's end, failure or cancellation, restoring its attendance and undecided items.
+ * @throws Refusal conflict
+ */
 export const endingWithdrawal = meetings.withdrawal({
   action: 'edit',
   async apply(tx, {id}, {reason}: Reasoned, {deps}) {
@@ -54,7 +66,7 @@ export const endingWithdrawal = meetings.withdrawal({
     await meetings.change(tx, row, {state, endedAt: null, endedReason: null}, 'reopened', {reason})
     for (const stay of room.stays) if (stay.leftAt === row.endedAt) await stays.update(tx, stay, {leftAt: null})
     for (const item of await allItems(tx.db, id)) {
-      // what the meeting itself deferred stays so
+      // Items that the meeting deliberately deferred stay deferred.
       if (item.state !== 'deferred' || (item.openedAt !== null && item.closedAt !== row.endedAt)) continue
       await items.change(tx, item, {state: 'waiting', openedAt: null, closedAt: null}, 'reopened', {reason})
       await carryBack(tx, item, room.seats, reason)
@@ -70,7 +82,8 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
   const recall = await recallOf(db, row.id)
   if (recall) throw refused('correction.problem.recalled', recall)
   if (row.state !== 'cancelled') return
-  // it would meet with the smaller quorum
+  // A reconvened meeting has a smaller quorum, so it can be restored only while the original meeting still counts as
+  // failed.
   if (row.recallOf && (await meetingById(db, row.recallOf))?.state !== 'failed')
     throw conflict('correction.problem.nothingToRepeat')
   const {closedOn} = await committeeOf(db, row.committeeId)
@@ -78,8 +91,9 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
 }
 
 /**
- * Undoes `carryOver`. The later item is withdrawn and unlinked, not deleted, because members know their agenda by its
- * numbers. @throws Refusal conflict: a later meeting has taken the item up, or has ended
+ * Undoes `carryOverAgendaItems` for one item. The later item is withdrawn and unlinked instead of deleted, so that the
+ * item numbers which members have stay valid.
+ * @throws Refusal conflict: a later meeting has opened the item, or has ended
  */
 export async function carryBack(tx: Tx, item: AgendaItemTable, seats: readonly Seat[], reason?: string) {
   for (const {id, meetingId} of await carriedOnFrom(tx.db, item.id)) {
@@ -94,7 +108,7 @@ export async function carryBack(tx: Tx, item: AgendaItemTable, seats: readonly S
     await items.update(tx, await items.locked(tx, id, null), {carriedFrom: null})
     await moveCopies(tx.db, id, item)
     await carryNotesAndQuestions(tx, id, item.id, 'all')
-    // whoever was barred through the later item stays barred
+    // Copies the later item's parties and recusals back, so that everyone recused from it stays recused.
     const people = await partiesOf(tx.db, [id])
     const before = {parties: namesOf(await partiesOf(tx.db, [item.id]))}
     if (before.parties !== namesOf(people)) {

@@ -1,4 +1,5 @@
-// The files of answers are enclosures of the item that follows them up, and follow the answers until its meeting begins.
+// Copies the files attached to answers (to tasks and oversight letters) to their follow-up agenda item as enclosures.
+// The copies are kept up to date until the meeting begins.
 import type {Tx} from '#core'
 import {idsOf, type Keys} from '#lib'
 import {copyFiles, type FileTable, fileName, filesOfRecord, filesOfRecords, removeFile} from '#services/files'
@@ -21,7 +22,7 @@ import {isDiscreet} from './follow-up.ts'
 
 type AnswerFile = {file: FileTable; prefix: string}
 
-/** What the owners attached, and the scans of answers on paper. */
+/** Lists the answer files for a follow-up item: the owners' attachments and the scans of answers on paper. */
 async function answerFilesOf({db}: Tx, {sourceSubject, sourceId}: AgendaItemTable): Promise<AnswerFile[]> {
   if (sourceId === null) return []
   if (sourceSubject === letterSubject)
@@ -36,13 +37,13 @@ async function answerFilesOf({db}: Tx, {sourceSubject, sourceId}: AgendaItemTabl
   ]
   return answered.flatMap(({id, who}) => {
     const scans = entries.filter(({partId}) => partId === id).flatMap(scansOf)
-    // a file's name loses what stands before a slash
+    // Slashes are replaced, because everything before a slash is stripped from a file name.
     const prefix = shortened(who, 70).replace(/[/\\]/g, '-')
     return files.filter((file) => file.subjectId === id || scans.includes(file.id)).map((file) => ({file, prefix}))
   })
 }
 
-/** Members who have the agenda are told, as when the secretary changes its papers. */
+/** Notifies members who already have the agenda that a waiting item's attachments changed. */
 async function announce(tx: Tx, item: AgendaItemTable, kind: 'papers' | 'paperWithdrawn', titleBefore: string | null) {
   if (item.toldOn !== null && item.state === 'waiting')
     await recordAgendaChange(tx, item, {kind, titleBefore, titleAfter: item.title})
@@ -55,7 +56,7 @@ async function removeOutdated(tx: Tx, item: AgendaItemTable, answers: readonly A
     if (!copy || answers.some(({file, prefix}) => file.id === copy.originalId && prefix === copy.prefix)) continue
     await leaveEnclosureGap(tx.db, item.id, id)
     await removeFile(tx, id)
-    // the secretary's own version stays in its place
+    // If the secretary replaced this copy, the replacement remains as the enclosure.
     if (replacedBy) continue
     await deleteAnswerCopy(tx.db, id)
     await announce(tx, item, 'paperWithdrawn', sealed || item.secrecy !== 'open' ? null : name)

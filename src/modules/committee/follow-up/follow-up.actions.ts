@@ -1,4 +1,4 @@
-// Keeps the agendas to come in step with a committee's tasks and letters.
+// Keeps the follow-up items on upcoming agendas in step with a committee's tasks and oversight letters.
 import type {Tx} from '#core'
 import {renewAbilities} from '#services/accounts'
 import type {Day} from '#thai'
@@ -23,7 +23,9 @@ import {
 } from './follow-up.store.ts'
 import {followUpTitle, isLessSecret, letterWording, redrawn, resolutionWording} from './follow-up.ts'
 
-/** `origin`: the item that was decided; null for a letter. */
+/**
+ * The resolution or letter that a follow-up item reports on. `origin` is the decided agenda item, or null for a letter.
+ */
 type Source = {
   id: string
   origin: AgendaItemTable | null
@@ -31,7 +33,7 @@ type Source = {
   wording(meetsOn: Day): {title: string; background: string}
 }
 
-/** All that is open, and what the items with these sources are about. */
+/** Loads the resolutions with open tasks, the unanswered letters, and any other sources whose IDs are in `ids`. */
 async function sourcesOf({db}: Tx, committeeId: string, ids: readonly string[]): Promise<Source[]> {
   const resolutions = await followedResolutions(db, committeeId, ids)
   const itemIds = resolutions.map(({itemId}) => itemId)
@@ -59,24 +61,27 @@ async function sourcesOf({db}: Tx, committeeId: string, ids: readonly string[]):
   return [...ofResolutions, ...ofLetters]
 }
 
-/** Puts what is open on the next agenda, and renews the follow-ups of all meetings that have not begun. */
+/**
+ * Adds follow-up items for open tasks and unanswered letters to the next agenda, and updates the follow-up items of all
+ * meetings that have not begun.
+ */
 export async function followUp(tx: Tx, committeeId: string): Promise<void> {
   const coming = (await meetingsNotBegun(tx.db, committeeId)).sort((a, b) => a.heldOn.localeCompare(b.heldOn))
   if (coming.length === 0) return
-  // two answers at once must not both add the same item
+  // Locks the meetings, so that two concurrent answers cannot add the same item twice.
   for (const {id} of coming) await meetings.locked(tx, id, null)
   const pending = await pendingFollowUps(tx.db, committeeId)
   const sourceIds = pending.flatMap(({sourceId}) => sourceId ?? [])
   const sources = await sourcesOf(tx, committeeId, sourceIds)
   const next = coming.find(({heldOn}) => heldOn >= tx.today)
-  // a meeting under way deals with these first, or defers them to the next
+  // Follow-ups pending in a meeting in progress are not added again: that meeting deals with them or defers them.
   const inRoom = pending.filter((it) => it.meetingState === 'open' && ['waiting', 'open'].includes(it.state))
   for (const meeting of coming) {
     const own = pending.filter(({meetingId}) => meetingId === meeting.id)
     const waiting = own.filter(({state}) => state === 'waiting')
     for (const item of waiting) {
       const source = sources.find(({id}) => id === item.sourceId)
-      // one that was carried over brings its papers, so it replaces one that was here before
+      // Of two items for the same source the later is kept, because it was carried over with its attachments.
       const latest = waiting.findLast(({sourceId}) => sourceId === item.sourceId) ?? item
       if (latest !== item) await carryNotesAndQuestions(tx, item.id, latest.id, 'all')
       await (source && latest === item ? renew(tx, meeting, item, source) : drop(tx, item))
@@ -85,12 +90,15 @@ export async function followUp(tx: Tx, committeeId: string): Promise<void> {
     const present = [...inRoom, ...own.filter((item) => !isDropped(item))].map(({sourceId}) => sourceId)
     const missing = sources.filter(({id, isOpen}) => isOpen && !present.includes(id))
     for (const source of missing) await add(tx, meeting, source)
-    // whoever is barred from an item is barred from its follow-ups
+    // Refreshes permissions, because a recusal from an item also applies to its follow-ups.
     if (missing.some(({origin}) => origin !== null)) await renewAbilities(tx)
   }
 }
 
-/** It is emptied, unlike an item that the secretary withdraws, which does not come back to that agenda. */
+/**
+ * Withdraws an obsolete follow-up item and clears its background. The empty background distinguishes it from an item
+ * that the secretary withdrew, which is never added to that agenda again.
+ */
 async function drop(tx: Tx, {id}: AgendaItemTable): Promise<void> {
   await items.change(tx, await items.locked(tx, id, null), {background: null})
   await withdraw(tx, await items.locked(tx, id, null))
@@ -120,7 +128,10 @@ async function renew(tx: Tx, meeting: MeetingTable, item: AgendaItemTable, {orig
   if (origin) await keepRecusals(tx, meeting, origin, item)
 }
 
-/** The follow-up concerns the same people, so members who have joined since are recused too. */
+/**
+ * Copies an item's parties and recusals to its follow-up. Members who have joined since are also recused if they have a
+ * conflict of interest.
+ */
 async function keepRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItemTable, item: AgendaItemTable) {
   const parties = await partiesOf(tx.db, [origin.id])
   if (parties.length === 0 && (await recusalsOf(tx.db, [origin.id])).length === 0) return
@@ -135,7 +146,10 @@ async function keepRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItemTab
   await copyRecusals(tx, origin, item, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
 }
 
-/** Passes a corrected title on to later agendas, unless the secretary has given another or a meeting has dealt with it. */
+/**
+ * Copies an item's corrected title to its carried-over and follow-up items, except those that the secretary has renamed
+ * or a meeting has dealt with.
+ */
 export async function retitleLater(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
   for (const {id} of await successorsOf(tx.db, earlier.id)) {
     const item = await items.locked(tx, id, null)

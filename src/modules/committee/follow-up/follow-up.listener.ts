@@ -1,4 +1,5 @@
-// A listener, so that agendas and owners follow in the same transaction, by whichever way a task or a letter changed.
+// Updates follow-up agenda items and task owners' permissions when a task or letter changes. As an event listener, it
+// runs in the same transaction for every kind of change.
 import type {Deps, Recorded, Tx} from '#core'
 import {invalidField} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -37,7 +38,7 @@ export const followUpChanges =
     const withAnswers = new Set([
       ...committeeIds,
       ...changed.filter(isFollowUp).map(({committeeId}) => committeeId),
-      // the scan of an answer on paper was corrected
+      // A file event on a resolution means that the scan of an answer on paper was corrected.
       ...(await committeesOf(db, 'resolution', idsOf(ofFile))),
     ])
     for (const id of withAnswers) await encloseAnswers(tx, keys, id)
@@ -53,12 +54,15 @@ export const followUpChanges =
     for (const {id, itemId, unitId} of tasks)
       if (decided.some((item) => item.id === itemId && item.secrecy !== 'open'))
         await sealFiles(tx, keys, {subject: taskSubject, subjectId: id, unitId})
-    // whose a task is, and whom its item concerns, is part of people's abilities
+    // Cached permissions depend on who owns a task and on whom its item concerns.
     if (tasks.length + carried.length + idsOf(ofOwner).length > 0) await renewAbilities(tx)
     await tx.flush()
   }
 
-/** @throws Refusal invalid at `secrecy`: a follow-up was made less secret than the item that it follows */
+/**
+ * Asserts that a follow-up item is at least as secret as the item that it follows up.
+ * @throws Refusal invalid at `secrecy`
+ */
 async function assertAsSecret({db}: Tx, {sourceSubject, sourceId, secrecy}: AgendaItemTable): Promise<void> {
   const [origin] = sourceSubject === itemSubject && sourceId ? await itemsWithIds(db, [sourceId]) : []
   if (origin && isLessSecret(secrecy, origin.secrecy)) throw invalidField('secrecy', 'matterArising.staysSecret')

@@ -26,7 +26,7 @@ export const pendingFollowUps = (db: Reader, committeeId: string) =>
     .orderBy('agendaItem.id')
     .execute()
 
-/** The resolutions that have an open task or are those of these items, the oldest first. */
+/** Lists the resolutions that have an open task or belong to one of these items, oldest first. */
 export function followedResolutions(db: Reader, committeeId: string, itemIds: readonly string[]) {
   const open = db
     .selectFrom('resolutionTask')
@@ -70,7 +70,7 @@ export const tasksOfItems = (db: Reader, itemIds: readonly string[]) =>
     .orderBy('resolutionTask.id')
     .execute()
 
-/** The follow-ups of a committee's meetings that have not begun, or never did. */
+/** Lists the follow-up items of a committee's meetings that have not been opened, including cancelled meetings. */
 export const unheardFollowUps = (db: Reader, committeeId: string) =>
   db
     .selectFrom('meeting')
@@ -82,7 +82,10 @@ export const unheardFollowUps = (db: Reader, committeeId: string) =>
     .orderBy('agendaItem.id')
     .execute()
 
-/** On all follow-ups of this source. `currentId` is null if the secretary has withdrawn or replaced the copy. */
+/**
+ * Lists the answer files copied to any follow-up item of this source. `currentId` is null if the secretary has
+ * withdrawn or replaced the copy.
+ */
 export const answerCopiesOf = (db: Reader, sourceId: string) =>
   db
     .selectFrom('agendaItem')
@@ -98,7 +101,7 @@ export const insertAnswerCopy = (db: Writer, row: AnswerCopyTable) => db.insertI
 export const deleteAnswerCopy = (db: Writer, fileId: string) =>
   db.deleteFrom('answerCopy').where('fileId', '=', fileId).execute()
 
-/** The copies of a deferred item, and the follow-ups of a decided one. */
+/** Lists the items that continue an agenda item: its carried-over copies and its follow-ups. */
 export const successorsOf = (db: Reader, id: string) =>
   db
     .selectFrom('agendaItem')

@@ -1,4 +1,5 @@
-// The item in part 3, เรื่องสืบเนื่อง, that tells how far the tasks of a resolution or the answer to a letter are.
+// A follow-up item, in part 3 of the agenda (เรื่องสืบเนื่อง, matters arising), reports the progress of a resolution's
+// tasks or the answer to an oversight letter.
 import {translator} from '#core'
 import type {Day} from '#thai'
 import {itemSubject, secrecies} from '../agenda/agenda-item.ts'
@@ -9,7 +10,7 @@ import type {LetterWithDocument} from '../oversight/letter.ts'
 import {decidedIn, type Wording} from '../resolution/decided.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 
-/** A follow-up's source is the item that was decided, or the letter. */
+/** The record types that a follow-up item can report on: a decided agenda item, or an oversight letter. */
 export const followedSubjects = [itemSubject, letterSubject]
 
 export const isFollowUp = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
@@ -18,8 +19,9 @@ export const isFollowUp = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject
 const plainSources = [...followedSubjects, meetingSubject, 'Finding', 'Agreement', 'Order']
 
 /**
- * Dockets and the public's matters bar people from their own items and hide or destroy what those say, so nothing of
- * them is copied. A source that is not listed as plain is treated the same.
+ * Whether an item comes from a confidential source, so that its text must not be copied. Complaint cases and public
+ * petitions restrict access to their items, and hide or destroy their text. Any source not in `nonConfidentialSources`
+ * is treated as confidential.
  */
 export const isDiscreet = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
   sourceSubject !== null && !plainSources.includes(sourceSubject)
@@ -35,17 +37,25 @@ const opening = 'เรื่องเดิม: '
 const closing = 'สรุปผลการติดตาม: '
 const drawnLines = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
 
-/** The forms of an item take 20,000 characters, and the secretary needs room for his own. */
+/**
+ * Limits the generated background. The item's form accepts 20,000 characters, and the secretary needs room to add text.
+ */
 const mostLength = 15_000
 
 const backgroundOf = (lines: readonly string[], summary: string): string =>
   `${opening}${lines.join('\n').slice(0, mostLength).toWellFormed()}\n${closing}${summary}`
 
-/** Renews the drawn lines. What the secretary wrote around them, or in their place, stays. */
+/**
+ * Replaces the generated lines in a follow-up item's background. Text that the secretary wrote around them, or instead
+ * of them, is kept.
+ */
 export const redrawn = (background: string | null, drawn: string): string | null =>
   background?.replace(drawnLines, () => drawn) ?? null
 
-/** Late means before the day of the meeting, so that the words are still true when it is held. */
+/**
+ * Formats a due date. It counts as overdue if it falls before the meeting date, so that the text is still true at the
+ * meeting.
+ */
 const dueText = (dueOn: Day | null, meetsOn: Day): string =>
   dueOn === null ? '' : ` ${thai(dueOn < meetsOn ? 'dueBefore' : 'due', {day: dueOn})}`
 
@@ -55,9 +65,9 @@ function resultText({doneOn, outcome, answeredOn}: ResolutionTaskTable, maxLengt
   return outcome && answeredOn ? thai('underway', {day: answeredOn, answer}) : thai('noReport')
 }
 
-/** Each task once, with one line for all its owners who say the same, or nothing. */
+/** Formats each task with its results. Owners with the same answer, or with no answer, share one line. */
 function taskLines(tasks: readonly ResolutionTaskTable[], meetsOn: Day, text: string): string[] {
-  // many answers share the room, so that the last is not cut off
+  // The length limit is divided among the answers, so that the last answer is not cut off.
   const maxLength = Math.min(1500, Math.ceil(6000 / tasks.filter(({outcome}) => outcome !== null).length))
   return groupedTasks(tasks).flatMap(({who, what, dueOn, rows}) => {
     const due = rows.every(({doneOn}) => doneOn) ? '' : dueText(dueOn, meetsOn)
@@ -70,7 +80,7 @@ function taskLines(tasks: readonly ResolutionTaskTable[], meetsOn: Day, text: st
 
 export type Followed = {
   item: AgendaItemTable
-  /** As on its agenda: `4.2`. */
+  /** The item's number on its original agenda, such as `4.2`. */
   itemNumber: string
   meeting: {number: number; year: number; heldOn: Day}
   resolution: Wording

@@ -1,4 +1,4 @@
-// The members of a committee from a table, all or none.
+// Imports a committee's members from a spreadsheet, either all rows or none.
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, type Problem} from '#lib'
 import {cleanCell, type TableForm, type TableRow, vocabularyOf} from '#lib/tables'
@@ -21,7 +21,10 @@ const longest = 255
 
 export const mostMembers = 100
 
-/** Orders name a seat after the body: ประธานกรรมการ, อนุกรรมการและเลขานุการ. */
+/**
+ * The words for a committee that appointment orders combine with a capacity, as in ประธานกรรมการ or
+ * อนุกรรมการและเลขานุการ.
+ */
 const bodies = ['กรรมการ', 'อนุกรรมการ', 'คณะกรรมการ', 'คณะอนุกรรมการ', 'คณะทำงาน', 'ผู้ทำงาน']
 const memberAnd = (seat: string) => bodies.flatMap((body) => [`${body}และ${seat}`, `${body}/${seat}`])
 const memberSecretaries = [...memberAnd('เลขานุการ'), ...memberAnd('เลขาฯ')]
@@ -68,7 +71,10 @@ export function membersForm(kind: KindVersion): TableForm {
 
 type Named = Partial<NewMember> & {way: MemberSource}
 
-/** An office by its title, an official by his name, and anybody else as a person from outside. Null for namesakes. */
+/**
+ * Resolves a name in the sheet to an office, an official, or else an external person. Returns null if several officials
+ * have that name.
+ */
 async function whoIn(tx: Tx, {unitId}: CommitteeTable, written: string): Promise<Named | null> {
   const office = seatedOffices.find(({name}) => written.startsWith(name))
   if (office) return {way: 'post', positionId: office.office, name: office.name}
@@ -78,7 +84,10 @@ async function whoIn(tx: Tx, {unitId}: CommitteeTable, written: string): Promise
   return official ? {way: 'official', officialId: official.id} : {way: 'person', name: written}
 }
 
-/** @throws Refusal invalid at a field of the table */
+/**
+ * Validates one row and appoints its member, unless the person already has a seat.
+ * @throws Refusal invalid at a column of the sheet
+ */
 async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: TableRow): Promise<Checked<MemberSource>> {
   const {name = '', capacity = '', fields: expertise = '', post, ministry} = values
   const fromDay = values.fromDay || committee.establishedOn || ''
@@ -105,7 +114,7 @@ async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: Tab
   if (seat && way === 'official' && !seat.officialId) return {skipped: problemAt('name', 'committee.import.asOutsider')}
   if (seat && seat.capacity !== capacity) return {skipped: problemAt('name', 'committee.import.otherSeat')}
   if (seat) {
-    // only what this kind of seat takes from a table
+    // Compares only the columns that the import stores for this type of seat.
     const own = {
       post: way === 'person' ? post : null,
       ministry: capacity === 'elected' ? ministry : null,
@@ -125,7 +134,10 @@ async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: Tab
   }
 }
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Builds the definition of the spreadsheet import for a committee's members.
+ * @throws Refusal not-found, forbidden
+ */
 export async function membersIntake({db, clock}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {id, unitId, kind} = await committees.require(db, ability, String(about.committee), 'edit')
   const form = membersForm(kindOn(kind, clock.today()))

@@ -1,4 +1,5 @@
-// A meeting that was held before anybody typed it. Its minutes stay on paper; its resolutions are copied from them.
+// Records a meeting that was held before it was entered in Mukda. Its minutes stay on paper, and its resolutions are
+// copied from them.
 import {can, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
@@ -28,7 +29,11 @@ function dayProblems({establishedOn, closedOn}: CommitteeTable, day: Day, today:
 
 type PastMeeting = Omit<Paper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'> & {secret: boolean}
 
-/** The caller has locked the committee and may edit it. @throws Refusal invalid at `doneOn` and `number` */
+/**
+ * Adds an ended meeting that is recorded from paper. The caller must lock the committee and check the permission to
+ * edit it.
+ * @throws Refusal invalid at `doneOn` and `number`
+ */
 export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, input: PastMeeting) {
   const {id: committeeId, unitId} = committee
   const {number, doneOn: heldOn, startsAt, place} = input
@@ -50,7 +55,11 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
   return row
 }
 
-/** @returns its id @throws Refusal invalid */
+/**
+ * Records a past meeting and its resolutions from the paper minutes.
+ * @returns the meeting's ID
+ * @throws Refusal invalid
+ */
 export async function recordPastMeeting(tx: Tx, deps: Deps, input: PastMeetingInput): Promise<string> {
   const committee = await lockedCommittee(tx.db, input.committeeId)
   if (!committee || !can(tx.ability, 'edit', 'Committee', committee))
@@ -61,7 +70,10 @@ export async function recordPastMeeting(tx: Tx, deps: Deps, input: PastMeetingIn
   return meeting.id
 }
 
-/** @throws Refusal conflict: the meeting was not recorded from paper */
+/**
+ * Asserts that a meeting was recorded from paper.
+ * @throws Refusal conflict
+ */
 export function requireFromPaper(row: MeetingTable): void {
   if (!isFromPaper(row)) throw conflict('pastMeeting.problem.notFromPaper')
 }
@@ -79,8 +91,8 @@ export const placeCorrection = meetings.correction({
 })
 
 /**
- * Deletes a meeting that was entered by mistake, so that its number is free again. The trail keeps what stood in it.
- * @throws Refusal conflict: something rests on it
+ * Deletes a past meeting that was entered by mistake, which frees its number. The audit trail keeps its content.
+ * @throws Refusal conflict: a later meeting has confirmed its minutes, or another record refers to it
  */
 export const pastMeetingWithdrawal = meetings.withdrawal({
   action: 'edit',
@@ -98,7 +110,10 @@ export const pastMeetingWithdrawal = meetings.withdrawal({
   },
 })
 
-/** @throws Refusal invalid at `paperNumber` unless it is a number with the year of the meeting */
+/**
+ * Parses the meeting number from text such as `3/2570`.
+ * @throws Refusal invalid at `paperNumber`: the format is wrong, or the year is not the meeting's
+ */
 function numberIn(paperNumber: string | null, year: number): number {
   const [, number, written] = /^([1-9]\d{0,2}) ?\/ ?(\d{4})$/.exec(arabicDigits(paperNumber ?? '')) ?? []
   if (Number(written) !== year) throw invalidField('paperNumber', 'pastMeeting.problem.number', {year})

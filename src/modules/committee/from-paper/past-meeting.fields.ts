@@ -18,7 +18,7 @@ const followUpFields = {
 export const pastResolutionFields = {...wordingFields, ...followUpFields}
 export type PastResolution = Input<typeof pastResolutionFields>
 
-/** Further resolutions are added on the meeting's page. */
+/** The keys of the form's ten resolution rows. Further resolutions can be added on the meeting's page. */
 export const resolutionKeys = Array.from({length: 10}, (_, at) => String(at + 1))
 
 export const pastHourAndPlace = {
@@ -47,7 +47,7 @@ export const pastMeetingFields = {
   secret: field.checkbox({help: true}),
   resolutions: field.rows({
     keys: resolutionKeys,
-    // a row that is left empty is no resolution
+    // The title and text are parsed as optional, so that a row can be left empty.
     fieldsOf: () => ({
       title: field.parsedBy(wordingFields.title, optionalText(240)),
       text: field.parsedBy(wordingFields.text, optionalText(20_000)),
@@ -59,7 +59,10 @@ export type PastMeetingInput = Input<typeof pastMeetingFields>
 
 type FollowUp = {who?: string | null | undefined; dueOn?: Day | null | undefined}
 
-/** `suffix` ends the names of the fields in a row of resolutions. */
+/**
+ * Validates the owner and due date of a resolution's task. `suffix` is appended to the field names to identify the
+ * form's row.
+ */
 export const followUpProblems = ({who, dueOn}: FollowUp, heldOn: Day | undefined, suffix = '') => [
   ...(dueOn && who === null ? [problemAt(`who${suffix}`, 'pastMeeting.problem.whose')] : []),
   ...(dueOn && heldOn && dueOn < heldOn

@@ -1,4 +1,4 @@
-// The forms that record a past meeting from its minutes, put it right, and import past resolutions.
+// The forms that record a past meeting from its minutes, correct it, and import past resolutions.
 import {canSome, type Deps} from '#core'
 import {forbidden, idsOf} from '#lib'
 import {signerWidget} from '#services/from-paper'
@@ -48,7 +48,10 @@ import {setSecrecy} from './secrecy.actions.ts'
 const one = meetingPath(':id')
 const openItems = (ids: readonly string[]) => field.custom({kind: 'checkboxes', optional: true}, choices(ids))
 
-/** Register before the routes of a single meeting, whose `:id` would match the first address too. */
+/**
+ * Registers the forms for past meetings. Call this before registering the routes of a single meeting, whose `:id` would
+ * also match the address of the first form.
+ */
 export function pastMeetingRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'pastMeeting'})('new', {
     path: pastMeetingPath,
@@ -145,7 +148,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The fields of the meeting, and those of each resolution. Empty rows after the first are folded away. */
+/** Splits the form into the meeting's fields and one row per resolution. Empty rows after the first are collapsed. */
 function foldedRows({list}: FormModel) {
   const rows = resolutionKeys.map((key, at) => {
     const own = list.filter(({name}) => name.endsWith(`-${key}`))

@@ -2,11 +2,11 @@ import type {Reader, Writer} from '#core'
 import type {Day} from '#thai'
 import {meetingSubject} from '../meeting/meeting.ts'
 
-/** All resolutions of a meeting, whoever asks. */
+/** Lists all resolutions of a meeting without a permission check. */
 export const resolutionsTakenAt = (db: Reader, meetingId: string) =>
   db.selectFrom('resolution').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
 
-/** The days on which later meetings resolved to confirm the minutes of these, by the earlier meeting. */
+/** Maps each of these meetings' IDs to the date on which a later meeting confirmed its minutes. */
 export async function confirmationDays(db: Reader, meetingIds: readonly string[]): Promise<Map<string | null, Day>> {
   if (meetingIds.length === 0) return new Map()
   const rows = await db

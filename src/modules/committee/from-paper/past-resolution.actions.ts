@@ -1,4 +1,4 @@
-// Resolutions that are copied from minutes on paper. How the members voted is not recorded.
+// Adds, corrects and removes resolutions that are copied from paper minutes. How the members voted is not recorded.
 
 import type {Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
@@ -35,7 +35,10 @@ const uncounted = {
   carried: 1,
 } as const
 
-/** Adds it with its item, and with a task if somebody is to carry it out. The caller has locked the meeting. */
+/**
+ * Records a resolution from paper minutes with its agenda item, and with a task if a responsible party is named. The
+ * caller must have locked the meeting.
+ */
 export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text, who, dueOn}: PastResolution) {
   const {id: meetingId, committeeId, unitId, heldOn} = meeting
   const place = Math.max(0, ...(await allItems(tx.db, meetingId)).map((item) => item.place)) + 1
@@ -53,7 +56,10 @@ export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text
   return {id: resolutionId, itemId}
 }
 
-/** @throws Refusal conflict: a letter has told of it */
+/**
+ * Removes a resolution with its tasks and their attachments.
+ * @throws Refusal conflict: a notice of the resolution already exists
+ */
 export async function removeWithTasks(tx: Tx, resolution: ResolutionTable, reason = ''): Promise<void> {
   const {id} = resolution
   if ((await lettersOf(tx.db, id)).length > 0) throw conflict('pastMeeting.problem.told')
@@ -64,11 +70,14 @@ export async function removeWithTasks(tx: Tx, resolution: ResolutionTable, reaso
     await tasks.remove(tx, task, 'task-removed', {reason})
   }
   await resolutions.remove(tx, resolution, 'removed', {reason})
-  // the listener cannot find the committee of a resolution that is gone
+  // The follow-up runs here, because the event listener cannot find the committee of a removed resolution.
   await followUp(tx, resolution.committeeId)
 }
 
-/** A copied resolution goes with its item. @throws Refusal conflict */
+/**
+ * Removes a resolution that was copied from paper minutes, together with its agenda item.
+ * @throws Refusal conflict
+ */
 export async function removeResolution(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
   const {itemId} = resolution
   await removeWithTasks(tx, resolution, reason)
@@ -87,7 +96,7 @@ export async function correctCopy(tx: Tx, meeting: MeetingTable, itemId: string,
   await items.change(tx, item, {title, resolution: text}, 'changed', {reason})
   await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})
   await shelveResolution(tx.db, meeting.heldOn, [text, title])
-  // a task that only repeats the resolution follows its wording
+  // A task whose text only repeats the resolution gets the corrected wording too.
   const before = await tasksOf(tx.db, resolution.id)
   for (const task of before)
     if (task.what === resolution.text && task.what !== text)

@@ -1,4 +1,5 @@
-// Open resolutions from a table, all or none. Their meetings are recorded from paper, unless they are already.
+// Imports outstanding resolutions from a spreadsheet, either all rows or none. A meeting that is not recorded yet is
+// added as a meeting from paper.
 
 import type {Caller, Deps, Tx} from '#core'
 import {invalidField} from '#lib'
@@ -30,7 +31,10 @@ const resolutionRow = rowSchema(resolutionRowFields, checkResolutionRow)
 
 const unrecorded = {startsAt: '', place: null, signer: null, scans: [], secret: false}
 
-/** @throws Refusal invalid at `number` or `doneOn` */
+/**
+ * Finds and locks the meeting that an imported row names, or adds it as a meeting from paper.
+ * @throws Refusal invalid at `number` or `doneOn`
+ */
 async function meetingOfRow(tx: Tx, deps: Deps, committee: CommitteeTable, row: ResolutionRow): Promise<MeetingTable> {
   const {doneOn} = row
   const number = Number.parseInt(row.number, 10)
@@ -42,7 +46,11 @@ async function meetingOfRow(tx: Tx, deps: Deps, committee: CommitteeTable, row: 
   return meeting
 }
 
-/** Rows with the same matter and wording are tasks of one resolution. @returns its id @throws Refusal invalid */
+/**
+ * Imports one row as a task of a resolution. Rows with the same title and wording belong to one resolution.
+ * @returns the ID of the resolution
+ * @throws Refusal invalid
+ */
 async function addRow(
   tx: Tx,
   meeting: MeetingTable,
@@ -66,7 +74,10 @@ async function addRow(
   return {data: id, outside: problems[0]?.message ?? {key: 'pastMeeting.problem.noOwner', values: {name}}}
 }
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Builds the handler that imports a committee's outstanding resolutions from a spreadsheet.
+ * @throws Refusal not-found, forbidden
+ */
 export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {id, unitId} = await committees.require(deps.db, ability, String(about.committee), 'edit')
   return {

@@ -1,4 +1,4 @@
-// The table of resolutions that are still to be carried out: one row for each task.
+// The spreadsheet format for importing resolutions that are still to be carried out, with one row for each task.
 import {z} from 'zod'
 import type {TableForm} from '#lib/tables'
 import {arabicDigits} from '#thai'

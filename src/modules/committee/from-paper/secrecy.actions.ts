@@ -1,4 +1,4 @@
-// Marks a meeting from paper as holding secret matters, or takes the mark off.
+// Sets or clears the flag that says a meeting recorded from paper includes secret matters.
 import type {Deps, Tx} from '#core'
 import {renewAbilities} from '#services/accounts'
 import {sealFiles} from '#services/files'
@@ -7,7 +7,10 @@ import {meetings} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {lockedPastMeeting} from './past-meeting.actions.ts'
 
-/** `openIds`: the items that members may read all the same. */
+/**
+ * The input that changes a meeting's secrecy. `openIds` lists the agenda items that members may read even if the
+ * meeting is secret.
+ */
 type Secrecy = {secret: boolean; openIds: readonly string[]; reason: string; version: number}
 
 export async function setSecrecy(tx: Tx, {keys}: Deps, id: string, {secret, openIds, reason, version}: Secrecy) {
@@ -15,7 +18,7 @@ export async function setSecrecy(tx: Tx, {keys}: Deps, id: string, {secret, open
   await meetings.change(tx, row, {secret: secret ? 1 : null}, 'changed', {reason})
   for (const item of await allItems(tx.db, id)) {
     const secrecy = secret && !openIds.includes(item.id) ? 'secret' : 'open'
-    // without the reason, which may speak of another item
+    // The item's event omits the reason, because the reason may mention another item.
     if (secrecy !== item.secrecy) await items.change(tx, item, {secrecy})
   }
   if (secret) await sealFiles(tx, keys, {subject: meetingSubject, subjectId: id, unitId: row.unitId})

@@ -1,4 +1,5 @@
-// An agenda that members already have is a further edition once an item is added, changed or withdrawn.
+// Archives a new version of an agenda that was already sent to members, whenever an item is added, changed or
+// withdrawn.
 
 import type {Deps, Recorded, Tx} from '#core'
 import {archiveIssued} from '#services/documents'

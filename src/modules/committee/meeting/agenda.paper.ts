@@ -1,4 +1,4 @@
-// ระเบียบวาระการประชุม: the agenda as an A4 paper, in the five parts used by every office (SB-02, SB-04).
+// The agenda (ระเบียบวาระการประชุม) as an A4 document, in the five parts that every office uses (SB-02, SB-04).
 
 import {type Reader, translator} from '#core'
 import {type DocumentTemplate, type Named, unarchivedIn, withheld} from '#services/documents'
@@ -14,8 +14,7 @@ import {meetingPath} from './meeting.ts'
 
 const thai = translator('th')
 
-/** The heading that names a meeting on its papers. */
-/** Where a meeting is held, as its documents say it. The link is never printed. */
+/** Formats a meeting's venue for its documents. The link of an electronic meeting is never printed. */
 export const placeOfMeeting = ({place, electronic}: Pick<MeetingRow, 'place' | 'electronic'>): string =>
   [place && `ณ ${place}`, electronic === 1 && thai('meeting.online')].filter(Boolean).join(' และ')
 
@@ -27,7 +26,7 @@ export const documentHead = (
   where: placeOfMeeting(row),
 })
 
-/** The mark of the most secret item on the paper (SB-08); null if all items are open. */
+/** Returns the label of the highest secrecy level among the agenda items (SB-08), or null if all items are open. */
 export function secrecyMark(items: readonly Pick<AgendaItemTable, 'secrecy' | 'state'>[]): string | null {
   const listed = items.filter(({state}) => state !== 'withdrawn')
   const most = secrecies.findLast((each) => listed.some(({secrecy}) => secrecy === each)) ?? 'open'
@@ -35,8 +34,8 @@ export function secrecyMark(items: readonly Pick<AgendaItemTable, 'secrecy' | 's
 }
 
 /**
- * Everybody called to the meeting gets this paper, so secret items are only numbered: they go out as enclosures. An item
- * is withheld from whoever takes no part in it.
+ * The template of the agenda. Everyone invited receives it, so secret items appear only by number and are sent as
+ * separate enclosures. An item is hidden from a reader who takes no part in it.
  */
 export const agenda: DocumentTemplate = {
   name: 'agenda',
@@ -84,7 +83,10 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: 
   }
 }
 
-/** Names are not archived, because they are encrypted if their item becomes secret later. */
+/**
+ * The prefix of the placeholders for file names in an archived agenda. File names are not archived, because they are
+ * encrypted if their item becomes secret later.
+ */
 const namePassage = 'name of '
 const defaultTitlePassage = (fileId: string) => `${namePassage}${fileId} as title`
 
@@ -93,19 +95,22 @@ const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, fi
     .filter(({subjectId}) => subjectId === id)
     .map((file, at) => {
       const label = `เอกสารประกอบ ${enclosureNumber({enclosureGaps}, number, at)} `
-      // a typed title can be corrected, so it is archived as the item's is
+      // A title that a user entered can be corrected later, so it is archived like the item's own title.
       if (file.title && !file.sealed) return withheld(id, label + file.title)
       return withheld(id, label) + withheld(defaultTitlePassage(file.id), '')
     })
 
-/** What the agenda shows to somebody who may read these items. */
+/**
+ * Loads the options for showing an archived agenda to a reader of the given items: which passages are visible, and the
+ * file names to fill in.
+ */
 export async function agendaReading(db: Reader, itemIds: ReadonlySet<string>) {
   const files = (await filesOfRecords(db, itemSubject, [...itemIds])).filter(({sealed}) => !sealed)
   return {
     may: (what: string) => itemIds.has(what) || what.startsWith(namePassage),
     fill: Object.fromEntries(
       files.flatMap(({id, name}) => [
-        // agendas from before there were titles
+        // Agendas archived before enclosures had titles use this placeholder.
         [namePassage + id, name],
         [defaultTitlePassage(id), plainTitle({name})],
       ]),
@@ -118,7 +123,7 @@ const factsOf = ({background, proposal}: AgendaItemTable) => ({
   proposal: proposal === null ? null : afterLabel('ข้อเสนอ', proposal),
 })
 
-/** @see factsOf */
+/** Returns an item's background and proposal, marked as visible only to users who may read the item. */
 const withheldFacts = (item: AgendaItemTable) => {
   const {background, proposal} = factsOf(item)
   return {background: background && withheld(item.id, background), proposal: proposal && withheld(item.id, proposal)}
@@ -126,7 +131,10 @@ const withheldFacts = (item: AgendaItemTable) => {
 
 type Enclosed = {row: MeetingRow; item: AgendaItemTable; number: string; copies: readonly ItemCopyTable[]}
 
-/** The papers of one secret item, a numbered copy for each member who has been given one. */
+/**
+ * Builds the printable enclosure of one secret agenda item, with a numbered copy for each member to whom a copy was
+ * issued.
+ */
 export function enclosureSheet({row, item, number, copies}: Enclosed) {
   return {
     ...documentHead(row),

@@ -2,7 +2,10 @@ import type {Module} from '#core'
 import {meetingEntries} from './meeting.calendar.ts'
 import {meetingsPath} from './meeting.ts'
 
-/** The meetings to which the reader was called, told as his calendar tells them. */
+/**
+ * Lists the week's meetings to which the user is invited, for the Monday briefing. The labels are those of the user's
+ * calendar.
+ */
 export const briefingNews: NonNullable<Module['briefing']> = async (deps, caller, week) => {
   const items = (await meetingEntries(deps, caller, week))
     .filter(({status}) => status === undefined)

@@ -1,4 +1,5 @@
-// หนังสือเชิญประชุม: the letter that calls the members to a meeting, or tells them that it is postponed.
+// The meeting notice (หนังสือเชิญประชุม): the letter that invites members to a meeting, or notifies them of its
+// postponement.
 
 import type {Deps, Tx} from '#core'
 import {invalidField, orNotFound} from '#lib'
@@ -87,7 +88,7 @@ function invitationBody(row: MeetingRow) {
   })
 }
 
-/** The letter's sentence has its own 'because' before the typed reason. */
+/** Removes a leading Thai 'because' from a reason, since the letter's sentence already contains that word. */
 const withoutBecause = (reason: string): string => reason.replace(/^(เนื่องจาก|เนื่องด้วย|เพราะว่า|เพราะ)\s*/, '')
 
 function invitationSheet(row: MeetingRow, office: string, secrecy: string | null, document: DocumentBody) {
@@ -97,7 +98,7 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
     title: `${row.postponedFrom === null ? 'ขอเชิญประชุม' : 'ขอเลื่อนการประชุม'}${committee} ${nth}`,
     crumbs: [],
     back: meetingPath(row.id),
-    // it encloses the papers of secret items
+    // The letter carries a secrecy mark if it encloses the documents of secret items.
     secrecy,
     letter: row.noticeLetter,
     office,
@@ -114,8 +115,8 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
 }
 
 /**
- * A meeting called again for want of a quorum needs only a third of the members, but only if this letter says so
- * (MT-02).
+ * Whether the meeting is reconvened after lacking a quorum. Such a meeting needs only a third of the members, but only
+ * if the invitation says so (MT-02).
  */
 const isRecalled = (row: MeetingRow): boolean => recalledOf(row.state === 'draft' ? {...row, recallStated: 1} : row)
 

@@ -1,4 +1,4 @@
-// Somebody who was called to a meeting and has no seat on its day any more is told that he need not come.
+// The release email, which notifies an invited member whose seat ends before the meeting that they need not attend.
 import {type Deps, type Reader, translator} from '#core'
 import {deliveriesOf, dispatchPath, type Outgoing} from '#services/dispatch'
 import {hasMail} from '#services/mail'
@@ -19,7 +19,10 @@ type Leaver = {name: string; accountId: string | null}
 
 const mailsOf = (db: Reader, id: string) => deliveriesOf(db, {subject: meetingSubject, id})
 
-/** Those who had a seat when the notice went out, or were mailed the invitation, and have none on the meeting's day. */
+/**
+ * Lists the people who had a seat when the notice was sent, or were emailed the invitation, but have no seat on the
+ * meeting's date.
+ */
 export async function leaversOf(db: Reader, {id, committeeId, noticeSentOn, heldOn}: MeetingRow): Promise<Leaver[]> {
   if (noticeSentOn === null) return []
   const seats = await seatsOn(db, committeeId, heldOn)
@@ -29,7 +32,7 @@ export async function leaversOf(db: Reader, {id, committeeId, noticeSentOn, held
   const mailed = (await mailsOf(db, id)).flatMap(({paper, state, accountId, recipient: name}) =>
     paper === 'invitation' && state !== 'withdrawn' && accountId !== null ? [{name, accountId}] : [],
   )
-  // a member without an open account is known in his next term, and in a mail, only by his name
+  // A member without an active account can be matched to a later term, or to an email, only by name.
   const gone = [...called, ...mailed].filter(
     ({name, accountId}) => !seats.some((seat) => seat.name === name || (accountId && seat.accountId === accountId)),
   )
@@ -37,8 +40,9 @@ export async function leaversOf(db: Reader, {id, committeeId, noticeSentOn, held
 }
 
 /**
- * The meeting's entry for a mail. A calendar obeys only a higher sequence than it has, and the meeting's version does
- * not change with a seat. So each release counts two: one for itself, one for an invitation that may follow it.
+ * Builds the meeting's calendar entry for an email. Calendar apps accept an update only if its sequence number is
+ * higher, and the meeting's version does not change when a seat does. So each release email adds two: one for itself,
+ * and one for an invitation that may follow.
  */
 export async function mailedEntry(db: Reader, id: string) {
   const entry = await meetingEntry(db, id)
@@ -46,7 +50,10 @@ export async function mailedEntry(db: Reader, id: string) {
   return entry && {...entry, sequence: (entry.sequence ?? 0) + 2 * releases}
 }
 
-/** It holds no more than the calendar entry that he has already, so it needs no permission of his. */
+/**
+ * Builds the email that tells former members they need not attend, or null if there are none. It contains no more than
+ * the calendar entry they already have, so their permissions are not checked.
+ */
 export async function releaseOf({db}: Deps, row: MeetingRow): Promise<Outgoing | null> {
   if (row.state !== 'called' && row.state !== 'cancelled') return null
   const leavers = await leaversOf(db, row)
@@ -75,7 +82,10 @@ export async function releaseOf({db}: Deps, row: MeetingRow): Promise<Outgoing |
   }
 }
 
-/** Asks the secretary to send the release, or the invitation again if a seat's end was taken back after it. */
+/**
+ * Lists tasks that ask the secretary to tell a former member not to attend, or to resend the invitation if that
+ * member's seat was restored afterwards.
+ */
 export const leaverTasks: ReadTasks = async (deps, {ability}) => {
   if (!hasMail(deps)) return []
   const mails = await mailsOfComingMeetings(deps.db, ability, deps.clock.today())

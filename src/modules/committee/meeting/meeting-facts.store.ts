@@ -1,8 +1,11 @@
-// The facts about meetings that the rules look at, read for many meetings at once.
+// Batch queries for the facts about meetings that the compliance rules check.
 import {sql} from 'kysely'
 import {type Batch, inBatches, type Reader, type Recorded, readBatch} from '#core'
 
-/** Meetings that were held, with their committee, their minutes and the day of the failed meeting that they repeat. */
+/**
+ * Lists meetings that were held, with their committee and minutes. A reconvened meeting also has the date of the
+ * meeting that lacked a quorum.
+ */
 export function heldMeetings(db: Reader, which: Batch) {
   const query = db
     .selectFrom('meeting')
@@ -25,7 +28,7 @@ export function heldMeetings(db: Reader, which: Batch) {
 
 export type HeldMeeting = Awaited<ReturnType<typeof heldMeetings>>[number]
 
-/** The days on which these committees met or are to meet, the earliest first. */
+/** Lists the dates of the given committees' past and planned meetings, earliest first. */
 export const daysOfMeetings = (db: Reader, committeeIds: string[]) =>
   committeeIds.length === 0
     ? Promise.resolve([])
@@ -55,7 +58,8 @@ export async function accountedFor(db: Reader, meetingIds: string[]): Promise<Ma
       .innerJoin('committeeMember', 'committeeMember.id', 'meetingReply.memberId')
       .innerJoin('meeting', 'meeting.id', 'meetingReply.meetingId')
       .select(['meetingReply.meetingId', 'meetingReply.memberId'])
-      // the excuse of somebody whose seat ended before the meeting accounts for no member
+      // Ignore the excuse of a person whose seat ended before the meeting, because that person no longer counts as a
+      // member.
       .where((where) =>
         where('committeeMember.endedOn', 'is', null).or('committeeMember.endedOn', '>', where.ref('meeting.heldOn')),
       )
@@ -74,7 +78,10 @@ const datings = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ende
   (verb) => `committee.meeting.${verb}`,
 )
 
-/** Meetings whose facts change when their minutes or the following meeting change. */
+/**
+ * Returns the IDs of the meetings whose compliance facts the events affect, by changing their minutes or the following
+ * meeting.
+ */
 export async function meetingsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
   const idsOf = (found: readonly Recorded[]) => [...new Set(found.map(({subjectId}) => subjectId))]
   const minutes = idsOf(events.filter(({subject}) => subject === 'Minutes'))

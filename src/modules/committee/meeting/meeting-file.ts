@@ -1,4 +1,4 @@
-// What the pages of a meeting show, as far as this reader may see it, in a fixed number of queries.
+// Loads the data for a meeting's pages, limited to what the user may see, in a fixed number of queries.
 
 import type {Deps, Reader} from '#core'
 import {currentFiles, filesOfRecords, fileTitle, shownFile} from '#services/files'
@@ -17,7 +17,10 @@ import {seatsOn} from './seat.store.ts'
 
 export type MeetingFile = Awaited<ReturnType<typeof readMeeting>>
 
-/** What is going on in the room. Every page that follows a meeting asks for it again every few seconds. */
+/**
+ * Loads the live state of a meeting: items, attendance, recusals and resolutions. Pages that follow a meeting poll it
+ * every few seconds.
+ */
 export async function readSitting({db}: {db: Reader}, row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>) {
   const items = await visibleItems(db, ability, row.id)
   const ids = items.map(({id}) => id)

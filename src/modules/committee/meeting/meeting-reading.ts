@@ -5,7 +5,7 @@ import {type Ctx, idParam, type Option, type PersonalReader} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
-/** The meeting of the address, if the reader may see it. */
+/** Loads the meeting whose ID is in the URL. Throws not-found unless the user may see it. */
 export async function meetingOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
   return orNotFound(await visibleMeeting(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
@@ -13,7 +13,7 @@ export async function meetingOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<Meeti
 export const mayEdit = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>
   can(ability, 'edit', meetingSubject, row)
 
-/** The same, but only for whoever keeps the meeting. */
+/** Loads the meeting whose ID is in the URL, and requires permission to edit it. */
 export async function editableMeetingOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
   const row = await meetingOf(ctx, deps)
   if (!mayEdit(row, ctx.state.caller)) throw forbidden()

@@ -19,7 +19,9 @@ export const electronicColumns = ({
   link: electronic ? (link ?? null) : null,
 })
 
-/** A link means that the meeting is electronic. Without this check, the link would be dropped unnoticed. */
+/**
+ * Rejects a link on a meeting that is not marked as electronic. Without this check, the link would be dropped silently.
+ */
 export const linkProblems = ({electronic, link}: Pick<MeetingInput, 'electronic' | 'link'>): Problem[] =>
   link && !electronic ? [{field: 'link', message: {key: 'meeting.problem.linkNotElectronic'}}] : []
 
@@ -34,9 +36,9 @@ export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 
   place === null && !electronic ? [{field: 'place', message: {key: 'meeting.problem.noPlace'}}] : []
 
 /**
- * Plans a meeting, with the next number of its year unless one is given. Its agenda begins with the minutes to be
- * confirmed and the items left undecided. The date may have passed, if the meeting is typed afterwards.
- * @returns its id
+ * Plans a meeting, with the next number of its year unless a number is given. The agenda starts with the minutes to
+ * confirm and the items left undecided. The date may be in the past, for a meeting that is entered afterwards.
+ * @returns the ID of the meeting
  */
 export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<string> {
   const committee = input.committeeId === null ? undefined : await lockedCommittee(tx.db, input.committeeId)
@@ -74,7 +76,8 @@ async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
 }
 
 /**
- * Possible until the members are called. Afterwards the meeting can only be postponed or called off, and they are told.
+ * Changes a draft meeting's number, date or place. Once the notice is sent, the meeting must be postponed or cancelled
+ * instead, and the members are notified.
  */
 export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {version: number}): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
@@ -82,7 +85,7 @@ export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {v
   const problems = [...placeProblems(input), ...linkProblems(input)]
   const year = meetingYearOf(input.heldOn)
   const typed = input.number ?? row.number
-  // the old number belongs to the old year
+  // A meeting that moves to another year gets that year's next number, unless the user entered a new number.
   const number =
     year !== row.year && typed === row.number ? (await lastNumber(tx.db, row.committeeId, year)) + 1 : typed
   const other = await meetingNumbered(tx.db, row.committeeId, year, number)
@@ -94,7 +97,7 @@ export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {v
 
 type MeetingValues = {reason: string; version: number}
 
-/** Calls a meeting off before it begins. Its items wait for the next one. */
+/** Cancels a meeting that has not begun. Its agenda items wait for the next meeting. */
 export async function cancelMeeting(tx: Tx, id: string, {reason, version}: MeetingValues): Promise<MeetingTable> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', version)
   if (isOver(row)) throw conflict('meeting.problem.over')

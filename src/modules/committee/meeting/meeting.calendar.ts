@@ -1,4 +1,5 @@
-// Meetings as calendars show them: never with their agenda, and those of an inquiry with nothing but their time.
+// Calendar entries for meetings. An entry never includes the agenda, and the entry of an inquiry committee shows only
+// the date and time.
 import {type Caller, can, canSome, type Deps, type Reader} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
@@ -21,13 +22,16 @@ function entryOf(row: MeetingRow): CalendarEntry {
   }
   if (isInquiry(row)) return entry
   entry.label = {key: 'calendar.meeting.label', values: {committee, number, year}}
-  // the place of an electronic meeting may be the link and the code that let anybody in
+  // The place of an electronic meeting is hidden, because it may contain the link and passcode that admit anyone.
   if (row.electronic === 1) entry.place = {key: 'calendar.meeting.electronic'}
   else if (row.place) entry.place = {key: 'calendar.meeting.place', values: {place: row.place}}
   return entry
 }
 
-/** A member whose seat ends before the meeting still reads it until then, but is no longer expected. */
+/**
+ * Whether the user is no longer expected at the meeting, because their seat ends before its date. They can still read
+ * the meeting until the seat ends.
+ */
 async function isReleased(db: Reader, {ability, actor}: Caller, row: MeetingRow): Promise<boolean> {
   if (row.state !== 'called' || can(ability, 'edit', meetingSubject, row)) return false
   return !(await seatsOn(db, row.committeeId, row.heldOn)).some(({accountId}) => accountId === actor.accountId)
@@ -43,7 +47,7 @@ export async function meetingEntries({db}: Deps, caller: Caller, days: Days): Pr
   return entries
 }
 
-/** For the committee's own mail to those it calls. */
+/** Loads a meeting's calendar entry without a permission check, for the committee's own emails to invitees. */
 export async function meetingEntry(db: Reader, id: string): Promise<CalendarEntry | undefined> {
   const row = await meetingById(db, id)
   return row && entryOf(row)

@@ -81,7 +81,10 @@ const ifMannerElectronic = {field: 'manner', is: ['electronic']}
 export const noticeCorrectionFields = {
   heldOn: field.actDay({usualWithin: 180}),
   ...hourAndPlace,
-  /** A program that leaves this out changes neither the manner of meeting, nor its controls or link. */
+  /**
+   * Whether the meeting is in a room or electronic. If an API client omits this field, the manner, controls and link
+   * all stay unchanged.
+   */
   manner: field.radios(['room', 'electronic'], 'meeting.manner', {optional: true}),
   controls: field.custom(
     {...meetingFields.controls.widget, shownIf: ifMannerElectronic},

@@ -1,5 +1,5 @@
-// The invitation, its postponement or cancellation, and the minutes by mail: without the items that are secret, and
-// without those in which a recipient takes no part.
+// Emails a meeting's invitation, postponement, cancellation and minutes. Each email omits secret items, and items in
+// which its recipient takes no part.
 
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import type {Content, Dispatching, Outgoing} from '#services/dispatch'
@@ -37,7 +37,10 @@ export const meetingMail: Dispatching = {
 
 type MeetingDocument = Omit<Outgoing, 'unitId' | 'back' | 'recipients'>
 
-/** An address outside may be any member's: it gets what the sender reads, and nobody had to leave the room for. */
+/**
+ * Returns the IDs of the non-secret items that a recipient may receive. An external address (`reader` is null) could
+ * belong to any member, so it gets only items that the sender may read and from which no member is excluded.
+ */
 async function openItems(db: Reader, row: MeetingRow, sender: Ability, reader: Ability | null): Promise<Set<string>> {
   const items = (await visibleItems(db, reader ?? sender, row.id)).filter(({secrecy}) => secrecy === 'open')
   const open = new Set(items.map((item) => item.id))
@@ -73,7 +76,7 @@ async function invitationOf(deps: Deps, row: MeetingRow, sender: Ability): Promi
   return {name: 'invitation', label, edition, over, help, contentFor}
 }
 
-/** They go out twice: for the members' remarks, and as they were confirmed. */
+/** Builds the email of the minutes. Minutes are sent twice: first for the members' comments, then as confirmed. */
 async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<MeetingDocument | null> {
   const {db} = deps
   const minutes = await visibleMinutes(db, sender, row.id)

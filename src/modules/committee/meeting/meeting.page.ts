@@ -22,11 +22,13 @@ import {nowOf} from './now.page.ts'
 import {press} from './press.ts'
 import type {Seat} from './seat.store.ts'
 
-// The stages of a meeting, from its preparation to its confirmed minutes.
-
+/** The stages of a meeting, from its preparation to its confirmed minutes. */
 const path = ['draft', 'called', 'open', 'ended', 'confirmed']
 
-/** @param minutes null unless they are open to the reader */
+/**
+ * Builds the progress indicator of a meeting.
+ * @param minutes null unless the user may read the minutes
+ */
 function meetingStages(
   {state, noticeSentOn, heldOn}: Pick<MeetingTable, 'state' | 'noticeSentOn' | 'heldOn'>,
   minutes: MinutesTable | null,
@@ -45,13 +47,13 @@ function meetingStages(
 
 type MeetingPageData = {
   file: MeetingFile
-  /** Null until the meeting is over and its minutes are open to the reader. */
+  /** The meeting's minutes, or null until the meeting is over and the user may read them. */
   minutes: MinutesTable | null
   /** Earlier minutes that items of this meeting were to confirm. */
   unconfirmed: readonly MinutesTable[]
   /** Copies of secret papers that were not returned after the meeting. */
   out: readonly CopyOut[]
-  /** Links to the minutes that the pack lacks. */
+  /** Links to earlier minutes that are missing from the meeting pack. */
   unsent: {text: string; href: string}[]
   unseen: ChangesNotice
   panels: Panel[]
@@ -74,7 +76,7 @@ export function meetingPage(
   const isPast = isFromPaper(row)
   const wasInRoom = row.state === 'ended' && !isPast
   const came = new Set(file.stays.map(({memberId}) => memberId))
-  // after the meeting only the reasons for absence are still recorded
+  // After the meeting, only reasons for absence can still be recorded.
   const asksFor = ({id, counts}: Seat) => canEdit && counts && (isCalled || (wasInRoom && !came.has(id)))
   const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
   const begins = canEdit && wasInRoom && minutes === null
@@ -173,7 +175,7 @@ function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalRea
   return []
 }
 
-/** The secretary's next step. */
+/** Returns the page's main button, which leads to the secretary's next step. */
 function mainAction(row: MeetingFile['row'], path: string, {today, t}: PersonalReader) {
   const {id, state} = row
   if (isFromPaper(row))
@@ -231,7 +233,10 @@ function menuOf(
   ]
 }
 
-/** A member accepts at one press; each other answer opens the form with that answer chosen. */
+/**
+ * Builds a member's reply buttons. Accepting takes one click, and each other answer opens the form with that answer
+ * selected.
+ */
 function replyOf(
   seat: Seat,
   replies: readonly MeetingReplyTable[],

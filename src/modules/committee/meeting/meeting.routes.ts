@@ -68,7 +68,10 @@ function requireDraft({state}: MeetingRow): void {
   if (state !== 'draft') throw conflict('meeting.problem.calledAlready')
 }
 
-/** The committees whose meetings this reader plans, and the failed meeting that is to be repeated, if any. */
+/**
+ * Loads the committees for which the user may plan a meeting, and the meeting to reconvene after it lacked a quorum, if
+ * any.
+ */
 async function planning(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'edit', meetingSubject)) throw forbidden()
@@ -78,7 +81,10 @@ async function planning(ctx: Ctx, {db}: Deps) {
   return {committees, recall, lastDay: recall && lastRecallDay(recall.heldOn, lawOf(recall))}
 }
 
-/** A date that has passed may be mistyped, or may be that of a meeting which the secretary types afterwards. */
+/**
+ * Asks the user to confirm a date in the past. The date may be a typing error, or belong to a meeting that the
+ * secretary enters afterwards.
+ */
 const pastDayQuestions = ({clock}: Deps, day: string) =>
   day < clock.today() ? [{key: 'meeting.problem.heldAlready', values: {day}}] : []
 
@@ -92,7 +98,7 @@ function newMeetingRoutes(router: Routes, deps: Deps): void {
     values({committees, recall, lastDay}, ctx) {
       const only = committees.length === 1 ? committees[0]?.id : null
       const committeeId = recall?.committeeId ?? idIn(ctx.query.committee) ?? only
-      // no number is offered, because it depends on the year of a day that is not typed yet
+      // No meeting number is suggested, because the number depends on the year of a date that is not entered yet.
       return {committeeId, startsAt: '09:30', heldOn: lastDay, place: recall?.place, recallOf: recall?.id}
     },
     page: ({recall, lastDay}, t) => ({
@@ -190,7 +196,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/correction`,
     ...correctionForm(deps, noticeCorrection),
     fields: noticeCorrectionFields,
-    // only programs leave these out
+    // The page requires these fields. Only API clients may omit them.
     widgets: () => ({letter: {optional: false}, sentOn: {optional: false}, manner: {optional: false}}),
     values: (row) => ({
       ...row,
@@ -214,7 +220,10 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** A member replies for himself, the secretariat for anybody. */
+/**
+ * Loads the meeting and the seat that a reply is for. A member may reply only for their own seat, and the secretariat
+ * for any seat.
+ */
 async function meetingWithSeat(ctx: Ctx, deps: Deps) {
   const {caller} = ctx.state
   const row = await meetingOf(ctx, deps)
@@ -261,7 +270,7 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
     asked: params,
     rows: rows.slice(0, meetingsAtOnce),
     more: rows.length > meetingsAtOnce,
-    // only the first page of the list shows the coming meetings
+    // Only the first page of the list shows the upcoming meetings.
     next: params.before || list.rows ? [] : await nextMeetings(deps.db, ability, today, 3),
     committees: await committeesFor(deps.db, ability, 'read'),
     years: await meetingYears(deps.db, ability),
@@ -296,7 +305,10 @@ async function showNow(ctx: Ctx, deps: Deps): Promise<void> {
   else show(ctx, deps, 'committee/meeting/now', page)
 }
 
-/** A member prints his own copy. The secretary's is handed to everybody. */
+/**
+ * Shows the printable agenda. A member's copy has the items that the member may read. The secretary's copy is handed to
+ * everyone, so it omits restricted items.
+ */
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await meetingOf(ctx, deps)
   const reader = readerOf(ctx, deps)

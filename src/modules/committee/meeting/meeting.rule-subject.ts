@@ -70,7 +70,10 @@ export const meetingFacts: Subject = {
   terms: meetingTerms,
 }
 
-/** The other parts of form 11 are drawn from records without which a meeting cannot be held. */
+/**
+ * Lists the required parts of the minutes (form 11) that are missing. The form's other parts are not checked, because a
+ * meeting cannot be held without the records that supply them.
+ */
 const partsMissing = (row: HeldMeeting): string[] => [
   ...(row.place === null && row.electronic === 0 ? ['place'] : []),
   ...(isRealTime(row, row.openedAt) ? [] : ['start-time']),
@@ -78,7 +81,10 @@ const partsMissing = (row: HeldMeeting): string[] => [
   ...(row.takenBy === null ? ['taken-by'] : []),
 ]
 
-/** Minutes of earlier releases have no date. Their timestamps can prove only that they were complete in time. */
+/**
+ * Returns the date on which the minutes were complete. Minutes from earlier Mukda releases have no such date, so their
+ * timestamps are used, but only if they prove completion by the due date.
+ */
 function completionDate({completedOn, minutesBegunAt, lastReplyAt}: HeldMeeting, dueOn: Day | null): Day | undefined {
   if (completedOn !== null) return completedOn
   const typedOn = [minutesBegunAt, lastReplyAt]
@@ -97,7 +103,7 @@ function controlsOf({electronic, electronicControls: controls}: HeldMeeting) {
   }
 }
 
-/** Meetings that were held, as the rules look at them. */
+/** Supplies the compliance rules with facts about meetings that were held. */
 export const meetingRuleSubject: RuleSubject = {
   subject: meetingFacts,
   record: meetingSubject,
@@ -128,7 +134,8 @@ export const meetingRuleSubject: RuleSubject = {
         nextMeetingPlannedOn: later[0]?.heldOn ?? null,
       }
       const confirmedOn = row.confirmedOn ?? confirmed.get(row.id) ?? null
-      // whether the next meeting confirmed them is not recorded if it is from paper, or was held before they were typed
+      // Confirmation of the minutes is unknown if the next meeting was recorded from paper, or was held before these
+      // paper minutes were entered.
       const isUnrecorded = next && (isFromPaper(next) || (isFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
       const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}
       if (isFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}

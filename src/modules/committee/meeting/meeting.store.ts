@@ -16,11 +16,14 @@ import {
 import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
 import {meetingPath, meetingSubject} from './meeting.ts'
 
-/** The scans of minutes with secret matters are encrypted. They and the history are for whoever keeps the meeting. */
+/**
+ * The secrecy rules of a meeting with secret matters. Its scanned minutes are encrypted, and only users who may edit
+ * the meeting can read the scans and the history.
+ */
 const meetingSecrecy: Pick<RecordKind, 'isSecret' | 'readable'> = {
   async isSecret({db}, id) {
     const row = await db.selectFrom('meeting').select('secret').where('id', '=', id).executeTakeFirst()
-    // one that was withdrawn stays in lists, and only its last event says what it was
+    // A withdrawn meeting still appears in lists, and only its removal event says whether it was secret.
     const known =
       row ??
       (await historyOf(db, meetingSubject, id)).find(({type}) => type.endsWith('meeting.removed'))?.payload?.before
@@ -40,7 +43,10 @@ const meetingSecrecy: Pick<RecordKind, 'isSecret' | 'readable'> = {
 
 export type MeetingRow = MeetingTable & {committeeName: string; committeeKind: string; failedOn: string | null}
 
-/** Whoever may read a meeting may also read its history and its papers, unless these hold secret matters. */
+/**
+ * The meeting entity. A user who may read a meeting may also read its history and attachments, unless the meeting has
+ * secret matters.
+ */
 export const meetings = entity('meeting', {
   subject: meetingSubject,
   event: 'committee.meeting',
@@ -57,16 +63,16 @@ export const meetings = entity('meeting', {
   lists: ['electronicControls'],
   unlogged: [
     'committeeId',
-    // the events' types tell the state, and their reasons why
+    // The event's type already gives the status, and the event's reason gives the cause.
     'state',
     'postponeReason',
     'endedReason',
-    // told as the day before, by name, and when the record is corrected
+    // Events record these in another form: as the previous date, as a name, or as a correction of the record.
     'postponedFrom',
     'recallOf',
     'presiderId',
     'hours',
-    // it may hold a passcode
+    // The link may contain a passcode.
     'link',
     'members',
     'present',
@@ -78,7 +84,7 @@ export const replies = withEvents('meetingReply', {
   of: 'meetingId',
   event: 'committee.meeting',
   own: ['recordedAt', 'recordedByName'],
-  // told by name
+  // The event records the member's name instead.
   unlogged: ['memberId'],
 })
 
@@ -104,12 +110,12 @@ export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof listed>['execu
 export const meetingsAtOnce = 30
 
 /**
- * Filters of the list; a missing one selects everything. `day` and `id` are those of the last meeting on the page
- * before.
+ * The filters of the meeting list, all optional. `day` and `id` are the paging cursor: the date and ID of the last
+ * meeting on the previous page.
  */
 type Wanted = {committeeId?: string; year?: number; day?: string; id?: string; limit?: number}
 
-/** The latest first. */
+/** Lists one page of the meetings that the user may read, latest first. */
 export function visibleMeetings(
   db: Reader,
   ability: Ability,
@@ -149,7 +155,7 @@ export const meetingsBetween = (
     .where('meeting.heldOn', '<=', days.to)
     .execute()
 
-/** For the committee's own letters, whoever reads them. */
+/** Finds a meeting without a permission check, for drawing up the committee's own letters. */
 export const meetingById = (db: Reader, id: string): Promise<MeetingRow | undefined> =>
   withCommittee(db).where('meeting.id', '=', id).executeTakeFirst()
 
@@ -173,7 +179,7 @@ export async function meetingYears(db: Reader, ability: Ability): Promise<number
 
 export type CommitteeRef = Pick<CommitteeTable, 'id' | 'unitId' | 'name' | 'kind' | 'closedOn'>
 
-/** The committees whose records this reader may read or keep. */
+/** Lists the committees that the user may read or edit, according to `action`. */
 export const committeesFor = (db: Reader, ability: Ability, action: 'read' | 'edit'): Promise<CommitteeRef[]> =>
   db
     .selectFrom('committee')
@@ -218,7 +224,10 @@ export const meetingBefore = (db: Reader, committeeId: string, day: string): Pro
     .limit(sql.lit(1))
     .executeTakeFirst()
 
-/** The committee's next meeting that has not begun. An earlier meeting that is not typed yet follows no held meeting. */
+/**
+ * Finds the committee's next meeting that has not begun. If the given meeting was held, meetings with an earlier date
+ * are skipped, because they are only waiting to be entered.
+ */
 export const meetingAfter = (
   db: Reader,
   {committeeId, id, heldOn, openedAt}: MeetingTable,
@@ -244,7 +253,7 @@ export const meetingsNotBegun = (db: Reader, committeeId: string): Promise<Meeti
     .orderBy('id')
     .execute()
 
-/** The committee's meetings on or after the day of this one that have not begun. */
+/** Lists the committee's other meetings that have not begun and are dated on or after the given meeting. */
 export const comingMeetings = async (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
   (await meetingsNotBegun(db, committeeId)).filter((each) => each.id !== id && each.heldOn >= heldOn)
 

@@ -7,8 +7,8 @@ import {seatsOn} from './seat.store.ts'
 const looksAt = 5
 
 /**
- * A member is asked to answer a notice, and then led to the meeting and its papers until it is over; a secretary sees
- * it coming, and is led to the room on its day.
+ * Lists the user's tasks for upcoming meetings. A member is asked to reply to the notice, and then gets a link to the
+ * meeting until it is over. A secretary sees the upcoming meeting, and gets a link to the meeting room on its date.
  */
 export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
@@ -39,7 +39,8 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
     const reply = replies.find(({memberId}) => memberId === own?.id)
     const asks = own?.counts && row.state === 'called' && !reply
     const coming = reply && reply.answer !== 'attends' ? 'declined' : 'next'
-    // only a postponement or a correction changes a called meeting, if just by an hour
+    // After the notice is sent, only a postponement or a correction raises the meeting's version. So the version
+    // identifies each rescheduling, even one by an hour.
     const latest = String(row.version).padStart(6, '0')
     tasks.push({
       label: {key: `meeting.tile.${asks ? 'answer' : coming}`},

@@ -1,4 +1,4 @@
-// A committee's meeting: its states and the days set by law.
+// The paths, statuses and legal deadlines of a committee's meeting.
 import {z} from 'zod'
 import {addDays, bangkokDay, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
 import type {KindVersion} from '../committee/committee-kind.ts'
@@ -33,12 +33,12 @@ export const meetingTones = {
 } as const satisfies Record<MeetingState, string>
 
 /**
- * What the law requires of a meeting held through electronic media (EM-01, EM-02). Messages
+ * The controls that the law requires of an electronic meeting (EM-01, EM-02). Their labels are the messages
  * `meeting.control.<control>`.
  */
 export const electronicControls = ['identity', 'voting', 'minutes', 'recording', 'traffic', 'no-procurement'] as const
 
-/** A time of day as people write it. */
+/** Parses a required time of day, in the formats that people usually type. */
 export const hour = z
   .string('form.unreadable')
   .nullish()
@@ -62,22 +62,22 @@ export const optionalHour = z.union(
 
 export const answers = ['attends', 'cannot', 'substitute'] as const
 
-/** Meetings are numbered within the calendar year, here in the Buddhist Era. */
+/** Returns the Buddhist Era calendar year of a date. Meetings are numbered within that year. */
 export const meetingYearOf = (day: Day): number => yearOf(day) + buddhistOffset
 
-/** The last day on which a written notice is in time (s.80). */
+/** Returns the last date on which the written notice of a meeting may be sent (s.80). */
 export const lastNoticeDay = (heldOn: Day, {noticeDays}: Pick<KindVersion, 'noticeDays'>): Day =>
   addDays(heldOn, -noticeDays)
 
-/** The last day on which a meeting that failed can be repeated with the smaller quorum (s.79). */
+/** Returns the last date on which a meeting that lacked a quorum can be reconvened with the reduced quorum (s.79). */
 export const lastRecallDay = (failedOn: Day, {recallDays}: Pick<KindVersion, 'recallDays'>): Day =>
   addDays(failedOn, recallDays)
 
 type Recall = Pick<MeetingTable, 'heldOn' | 'recallStated'> & {failedOn: Day | null}
 
 /**
- * Whether a third of the members is a quorum: the meeting repeats a failed one in time, the notice said so, and the
- * committee does not decide disputes.
+ * Whether a third of the members is a quorum. That is so if the meeting was reconvened in time after lacking a quorum,
+ * the notice said so, and the committee does not decide disputes.
  */
 export const isRecalled = (
   {heldOn, recallStated, failedOn}: Recall,
@@ -92,13 +92,21 @@ export const isRecalled = (
 export const isOver = ({state}: Pick<MeetingTable, 'state'>): boolean =>
   state === 'ended' || state === 'failed' || state === 'cancelled'
 
-/** A meeting that was recorded from its minutes: no notice of it was recorded, and its room was never opened. */
+/**
+ * Whether the meeting was recorded from paper minutes: it has ended, but has no notice and was never opened in Mukda.
+ */
 export const isFromPaper = (row: Pick<MeetingTable, 'state' | 'noticeSentOn' | 'openedAt'>): boolean =>
   row.state === 'ended' && row.noticeSentOn === null && row.openedAt === null
 
-/** Such a committee is often named after the accused, so only the time of its meeting leaves the program. */
+/**
+ * Whether the committee is a fact-finding committee. Such a committee is often named after the accused, so emails and
+ * calendars show only the time of its meetings.
+ */
 export const isInquiry = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'
 
-/** Whether the minutes can print an instant. What was typed on another day is not the time at which it happened. */
+/**
+ * Whether a timestamp is the actual time of an event, so that the minutes may print it. The timestamp of an entry made
+ * on another day is not.
+ */
 export const isRealTime = ({hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>, at: string | null): boolean =>
   at !== null && hours !== 'typed-later' && bangkokDay(at) === bangkokDay(openedAt ?? at)

@@ -1,4 +1,5 @@
-// The members' part of a meeting's page: a member's own declarations, and for the secretary whom to expect.
+// The panels about members on a meeting's page: a member's own declarations of interest, and the expected attendance
+// for the secretary.
 import {type Caller, type Deps, type Translate, translator} from '#core'
 import {dispatchPath} from '#services/dispatch'
 import {hasMail} from '#services/mail'
@@ -27,7 +28,10 @@ export const memberPanels: PanelsFor = async (deps, caller, {subject, id}, lang)
   ]
 }
 
-/** It names the item by its number alone, because he may no longer read it. */
+/**
+ * Builds the panel of the user's own declarations of interest. Items appear only by number, because a recused member
+ * may no longer read them.
+ */
 async function declarationPanels({db}: Deps, {actor}: Caller, row: MeetingRow, t: Translate): Promise<Panel[]> {
   const places = await itemPlaces(db, row.id)
   const numbers = itemNumbers(places)
@@ -52,7 +56,10 @@ async function declarationPanels({db}: Deps, {actor}: Caller, row: MeetingRow, t
   return declarations.length === 0 ? [] : [{view: 'committee/meeting/_declarations', model: {declarations}}]
 }
 
-/** Counts the answers of those who have a seat on the day. Who has not answered is neither coming nor absent. */
+/**
+ * Builds the panel of expected attendance from the replies of the members on the meeting's date. A member who has not
+ * replied counts as neither attending nor absent.
+ */
 async function expectedPanel(deps: Deps, {ability}: Caller, row: MeetingRow, t: Translate): Promise<Panel> {
   const {db} = deps
   const seats = (await seatsOn(db, row.committeeId, row.heldOn)).filter(({counts}) => counts)

@@ -1,4 +1,4 @@
-// Calling the members to a meeting, moving it to another day, and their answers.
+// Sends and corrects the notice of a meeting, postpones the meeting, and records the members' replies.
 
 import {can, type Deps, differs, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
@@ -18,8 +18,8 @@ import {isOver, lastNoticeDay, meetingRecord, meetingSubject, meetingYearOf} fro
 import {seatsOn} from './seat.store.ts'
 
 /**
- * Records that the written notice went to every member, which also shows them the agenda.
- * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
+ * Records that the written notice was sent to every member, which also lets the members see the agenda.
+ * @throws Refusal invalid: the notice is dated in the future, or later than the law allows with no reason for urgency
  */
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeInput & OriginalInput): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
@@ -45,7 +45,7 @@ export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeIn
 
 type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
 
-/** What is wrong with a notice for a meeting on this day. */
+/** Validates the date of a meeting notice, and checks that the committee has members on the meeting's date. */
 async function noticeProblems(
   tx: Tx,
   {committeeId, heldOn}: Pick<MeetingTable, 'committeeId' | 'heldOn'>,
@@ -67,10 +67,10 @@ async function noticeProblems(
 }
 
 /**
- * Moves a meeting to which the members were called to another day or hour, with a notice of its own. The agenda, its
- * papers and whoever must leave for an item stay. The members' answers do not: they were given for the old day.
- * @throws Refusal conflict: not called yet, under way or over; invalid: the notice comes later than the law allows
- *   without a reason why it is urgent
+ * Moves a meeting whose notice was sent to another date or time, with a new notice. The agenda, its documents and the
+ * recusals remain. The members' replies are deleted, because they were for the old date.
+ * @throws Refusal conflict: no notice was sent yet, or the meeting is under way or over; invalid: the notice is later
+ * than the law allows with no reason for urgency
  */
 export async function postponeMeeting(
   tx: Tx,
@@ -82,7 +82,7 @@ export async function postponeMeeting(
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
   const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = input
-  // A postponement can be typed after its new date, but its letter cannot have gone out after that date.
+  // A postponement can be entered after the new meeting date, but its letter cannot have been sent after that date.
   if (heldOn < tx.today && heldOn < sentOn) throw invalidField('heldOn', 'meeting.problem.past')
   const problems = [
     ...placeProblems({place, electronic: row.electronic === 1}),
@@ -104,7 +104,7 @@ export async function postponeMeeting(
   await attachOriginal(tx, deps, {kind: invitation.name, subjectId: id, record: meetingRecord(row)}, input)
 }
 
-/** Drops the members' answers, and issues the invitation and the agenda anew. */
+/** Deletes the members' replies, and issues the invitation and the agenda again. */
 export async function callAgain(
   tx: Tx,
   deps: Deps,
@@ -112,9 +112,9 @@ export async function callAgain(
   issued: {on: string; reason: string},
 ) {
   await dropReplies(tx.db, id)
-  // whoever came on the day that was given up is not present on the new one
+  // Attendance that was recorded on the old date does not count for the new date.
   if (heldOn > tx.today) await dropStays(tx.db, id)
-  // somebody else may be a member on the new day
+  // Recusals are checked again, because the committee may have other members on the new date.
   const seats = await seatsOn(tx.db, committeeId, heldOn)
   for (const item of await allItems(tx.db, id)) if (item.state === 'waiting') await findRecusals(tx, item, seats)
   await archiveIssued(tx, deps, invitation, id, issued)
@@ -122,10 +122,10 @@ export async function callAgain(
 }
 
 /**
- * Changes the day, hour, place, manner or link of a called meeting, or the number or day of its notice, which must still be in
- * time.
- * @returns whether the meeting has moved. Then the members are asked to answer again, which is how they are told.
- * @throws Refusal conflict: not called, or nothing differs; invalid
+ * Corrects a meeting whose notice was sent: its date, time, place, manner or link, or the notice's number or date. The
+ * notice must still be in time.
+ * @returns whether the meeting has moved. If so, the members are notified by a request to reply again.
+ * @throws Refusal conflict: the meeting's status is not `called`, or nothing changed; invalid
  */
 export const noticeCorrection = meetings.correction({
   action: 'edit',
@@ -177,7 +177,9 @@ export const noticeCorrection = meetings.correction({
   },
 })
 
-/** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */
+/**
+ * Records whether a member will attend. Members reply for themselves, or the secretary enters a reply on their behalf.
+ */
 export async function replyToNotice(tx: Tx, id: string, memberId: string, input: ReplyInput): Promise<void> {
   const seen = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
   const row = await meetings.locked(tx, id, null)
@@ -186,7 +188,8 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, input:
   const own = seat.accountId !== null && seat.accountId === tx.actor.accountId
   const canEdit = can(tx.ability, 'edit', meetingSubject, row)
   if (!canEdit && !(own && can(tx.ability, 'answer', meetingSubject, row))) throw forbidden()
-  // the reason for an absence is often known only afterwards
+  // The secretary may still record a reply after the meeting, because the reason for an absence is often known only
+  // then.
   if (row.state !== 'called' && !(canEdit && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
   const {substitutes} = kindOn(seen.committeeKind, row.heldOn)
   const problems: Problem[] = []

@@ -1,4 +1,4 @@
-// What is going on in the room, for members who follow it on their own screens.
+// The live page of a meeting, for members who follow the meeting on their own screens.
 import {type PersonalReader, pageHead} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
@@ -15,14 +15,14 @@ export const itemBadge = (state: keyof typeof itemTones, t: PersonalReader['t'])
   label: t(`agenda.state.${state}`),
 })
 
-/** A sentence that tells how an item was decided; null if it was not. */
+/** Returns a sentence that says how an agenda item was decided, or null if it has no resolution. */
 export function outcomeOf({resolutions}: Pick<Sitting, 'resolutions'>, itemId: string, t: PersonalReader['t']) {
   const found = resolutions.find((each) => each.itemId === itemId)
   if (!found) return null
   return hasCount(found) ? countIn(found, t) : t(`resolution.outcome.${found.way}`)
 }
 
-/** Leads to minutes that this item confirmed but whose confirmation is not recorded yet. */
+/** Returns the path of the minutes that this item resolved to confirm, if their confirmation is not recorded yet. */
 export function confirmationOf(
   {resolutions}: Pick<Sitting, 'resolutions'>,
   {id, sourceId}: AgendaItemTable,
@@ -37,7 +37,7 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
   const {row, items, numbers, recusals} = sitting
   const open = items.find(({state}) => state === 'open')
   const current = items.find(({id}) => id === sitting.currentId)
-  // he may not know who else has left the room for it, so he gets no count
+  // A user who cannot see the open item gets no quorum count, because the count would reveal other members' recusals.
   const isWithheld = sitting.isItemOpen && !open
   const waits = isWithheld
     ? t('room.withoutYou', {number: numbers.get(sitting.currentId ?? '') ?? ''})

@@ -1,8 +1,9 @@
-// When a committee may sit and how it decides: Administrative Procedure Act B.E. 2539, sections 13-16 and 79-83 (MT-01
+// The quorum and voting rules of a committee: Administrative Procedure Act B.E. 2539, sections 13-16 and 79-83 (MT-01
 // to MT-09).
 
 /**
- * The least number of members that must be there: half of those entitled, or a third when a meeting is repeated (s.79).
+ * Returns the minimum number of members who must be present: half of those entitled to take part, or a third at a
+ * reconvened meeting (s.79).
  */
 const quorumOf = (members: number, {recalled = false} = {}): number => Math.ceil(members / (recalled ? 3 : 2))
 
@@ -11,7 +12,7 @@ export type Sitting = {
   members: readonly string[]
   /** Everybody in the room at this moment. */
   present: ReadonlySet<string>
-  /** Members who had to leave for this item, without those whom the others let stay. */
+  /** The members who are recused from this item, except those whom the other members voted to let stay. */
   recused: ReadonlySet<string>
   recalled?: boolean
 }
@@ -45,8 +46,8 @@ export const staysAfterChallenge = (votesFor: number, unchallenged: number): boo
   unchallenged > 0 && votesFor * 3 >= unchallenged * 2
 
 /**
- * Why a member may not take part: the grounds of section 13, and `other` for the serious causes of section 16. Messages
- * `meeting.ground.<ground>`.
+ * The reasons why a member may not take part: the grounds of section 13, and `other` for the serious causes of section
+ * 16. Their labels are the messages `meeting.ground.<ground>`.
  */
 export const grounds = [
   'party',

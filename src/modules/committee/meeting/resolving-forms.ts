@@ -1,4 +1,4 @@
-// Finds the form that resolves a result about a meeting or its minutes.
+// Finds the form on which a user can fix an unmet compliance rule about a meeting or its minutes.
 import {can, type Reader} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {laterMeetings} from '../minutes/minutes.store.ts'
@@ -23,7 +23,10 @@ async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): P
   return absent ? `${meetingPath(id)}/members/${absent.id}/reply` : proceedingsPath(id)
 }
 
-/** The page of the minutes has the button that sends a draft. */
+/**
+ * Finds the next step towards confirming the minutes. For a draft that is the page of the minutes, which has the button
+ * to send them.
+ */
 async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<ResolvingForm> {
   const {id, minutesState} = meeting
   if (minutesState === null) return completionPath(id)

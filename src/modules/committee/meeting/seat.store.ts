@@ -1,4 +1,4 @@
-// Who has a seat on the committee on the day of a meeting, and who was mailed about it.
+// Queries for who has a seat on a committee on a meeting's date, and who was emailed about the meeting.
 
 import {type Ability, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {formerOfficialNames} from '#modules/personnel'
@@ -7,15 +7,19 @@ import {type Seated, seatedOn, seatsOf} from '../committee/member.store.ts'
 import {sitsOn} from '../committee/member.ts'
 import {meetingSubject} from './meeting.ts'
 
-/** `counts`: he votes and counts towards the quorum, which a secretary does not. */
+/**
+ * An occupied seat on a committee. `counts` is true if its holder votes and counts towards the quorum, which a
+ * secretary does not.
+ */
 export type Seat = Pick<Seated, 'id' | 'committeeId' | 'capacity' | 'post' | 'officialId' | 'accountId'> & {
   name: string
   counts: boolean
 }
 
 /**
- * The chair comes first and secretaries last. Vacant seats are left out.
- * @param there the seats of those who came to the meeting; they were members, whatever was recorded of them afterwards
+ * Lists a committee's occupied seats on a date, with the chair first and secretaries last.
+ * @param attendedSeatIds the seats of the people who attended, who count as members whatever was recorded about them
+ * later
  */
 export const seatsOn = cached(readSeats)
 
@@ -26,7 +30,7 @@ async function readSeats(db: Reader, committeeId: string, day: Day, there: reado
     all.filter((seat) => sitsOn(seat, day) || there.includes(seat.id)),
     day,
   )
-  // somebody came, so the seat was lost only later on that day
+  // If a vacant seat has attendance, it was vacated only later that day, so its holder of the day before is used.
   const vacated = all.filter(({id}) => there.includes(id) && seats.some((seat) => seat.id === id && seat.name === null))
   const earlier = vacated.length > 0 ? await seatedOn(db, vacated, addDays(day, -1)) : []
   const then = seats.map((seat) => earlier.find(({id}) => id === seat.id) ?? seat)
@@ -67,6 +71,6 @@ const mailsAhead = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; 
     .orderBy('dispatch.id'),
 )
 
-/** What was mailed to open accounts about the coming meetings that this reader keeps, the oldest first. */
+/** Lists the emails to active accounts about upcoming meetings that the user may edit, oldest first. */
 export const mailsOfComingMeetings = (db: Reader, ability: Ability, today: Day) =>
   mailsAhead(db, {rows: visible(ability, 'edit', meetingSubject, 'meeting'), today})

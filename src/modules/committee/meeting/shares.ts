@@ -1,7 +1,7 @@
-// Terms that the rules of meetings and resolutions may compute.
+// The calculated terms that compliance rules about meetings and resolutions can use.
 import type {Term} from '#core/rules'
 
-/** The fewest people who make up this share, at least one: half of seven is four. */
+/** Calculates a fraction of a number of people, rounded up and at least one. For example, half of seven is four. */
 const shareOf: Term = {
   gives: 'int',
   params: {

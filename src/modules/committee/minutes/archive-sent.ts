@@ -1,4 +1,5 @@
-// Minutes that were sent before the program kept what was sent are kept as they are now.
+// A backfill job that stores the current text of minutes which were sent before Mukda began to store the text on
+// sending.
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'

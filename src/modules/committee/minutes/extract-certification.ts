@@ -12,14 +12,17 @@ import {decidesPenalty} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {extractPath} from './minutes.paper.ts'
 
-/** `partyId` is the party whom the reader has chosen as the accused. */
+/**
+ * An extract of the minutes that is to be certified. `partyId` is the party whom the user has chosen as the accused.
+ */
 type Extract = {item: AgendaItemTable; committeeName: string; resolution: string[]; partyId: string | undefined}
 
 /** Returns the case that an extract names, who certifies it, and notes on what prevents its certification. */
 export async function certificationOf(db: Reader, extract: Extract, {ability, today, t}: PageReader) {
   const {item, committeeName, resolution, partyId} = extract
   const parties = await partiesOf(db, [item.id])
-  // A docket's item has a title that tells nothing. Its parties also include other accused and barred members.
+  // The title of a disciplinary item does not name the accused. Its parties can include other accused and excluded
+  // members, so the user may have to choose.
   const candidates = decidesPenalty(item) && can(ability, 'edit', itemSubject, item) ? parties : []
   const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
   const obstacles = [

@@ -30,15 +30,14 @@ import {
 } from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 
-// What the minutes say of the sitting as a whole: who was there and when, who presided, and the order of the items.
 
 const thai = translator('th')
 const unrecorded = '(ไม่ได้บันทึก)'
 
-/** As official papers write the time: 09.30 น. */
+/** Formats a timestamp as official documents write the time: 09.30 น. */
 const hourOf = (instant: string): string => `${bangkokMinute(instant).slice(11).replace(':', '.')} น.`
 
-/** Whoever sat in this seat: the member, or his substitute. */
+/** Returns the name of the person who attended for a seat: the member or a substitute. */
 function sitterOf({stays}: Room, {id, name}: Seat): string {
   const own = stays.filter(({memberId}) => memberId === id)
   return (
@@ -79,7 +78,7 @@ function courseOf(file: MeetingFile, guests: string | null) {
   }
   const hour = (at: string | null) => (at && isRealTime(row, at) ? hourOf(at) : unrecorded)
   const taken = inOrderTaken(items)
-  // The order in which items were typed on a later day is not the order in which they were taken.
+  // If the items were entered on a later day, their timestamps do not show the order in which they were discussed.
   const isReordered =
     row.hours !== 'typed-later' && items.filter(({openedAt}) => openedAt).some((item, at) => item !== taken[at])
   return {
@@ -104,7 +103,7 @@ const minutesItemSchema = z.object({
 })
 export type MinutesItem = z.infer<typeof minutesItemSchema>
 
-/** The content of the paper. Items are kept apart so that those hidden from a reader can be left out. */
+/** The content of the minutes. Items are stored separately, so that those hidden from a reader can be left out. */
 const minutesDocumentSchema = z.object({
   title: z.string(),
   number: z.string(),
@@ -114,7 +113,10 @@ const minutesDocumentSchema = z.object({
   absent: z.array(z.string()),
   attending: z.array(z.string()),
   begins: z.string(),
-  /** Who presided, the quorum and the order taken. Older minutes lack it. */
+  /**
+   * Lines that state who presided, the quorum, and the order in which items were discussed. Older minutes lack this
+   * field.
+   */
   course: z.array(z.string()).optional(),
   opening: z.string().nullable(),
   parts: z.array(z.object({heading: z.string(), items: z.array(minutesItemSchema)})),
@@ -150,7 +152,10 @@ export function drawMinutes(recorded: Recorded): MinutesDocument {
 
 type Head = Pick<MinutesTable, 'opening' | 'closing' | 'takenBy' | 'checkedBy'>
 
-/** What the secretary writes around the items. */
+/**
+ * Picks the parts of the minutes that surround the agenda items: the opening, the closing, and who took and checked the
+ * minutes.
+ */
 export const headOfMinutes = ({opening, closing, takenBy, checkedBy}: Head) => ({
   opening,
   closing,
@@ -163,13 +168,13 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
   const {id: itemId, state, openedAt, closedAt} = item
   const {endedAt} = file.row
   const number = file.numbers.get(itemId)
-  // its title may be what should never have stood on the agenda
+  // The title of a withdrawn item is omitted, because it may be something that should never have been on the agenda.
   if (state === 'withdrawn') return {itemId, title: `${number} (ถอนเรื่อง)`, paragraphs: [], resolution: []}
   const room = roomDuring(file, {...item, closedAt: closedAt ?? endedAt})
   const recusals = file.recusals.filter((each) => openedAt !== null && each.itemId === itemId && each.liftedAt === null)
   const quorum = quorumIn(room, recusals)
   const vote = file.resolutions.find((each) => each.itemId === itemId)
-  // the end of the meeting, or the loss of its quorum, defers an item without any resolution
+  // An item that is deferred only because the meeting ended or lost its quorum gets no resolution text.
   const isPutOff = state === 'deferred' && openedAt !== null && closedAt !== endedAt && quorum.holds
   const withoutVote = state === 'noted' ? [notedWording] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
   const resolution = vote ? resolutionOf(vote, room, recorded) : withoutVote
@@ -185,7 +190,9 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
   return {itemId, title: `${number} ${item.title}`, paragraphs: paragraphs.flatMap((each) => each || []), resolution}
 }
 
-/** Who of those that came took no part in an item, and who presided if that was somebody else. */
+/**
+ * Returns the lines that say which attendees took no part in an item, and who presided over it if the presider changed.
+ */
 function peopleAt(item: AgendaItemTable, room: Room, recusals: RecusalTable[], file: MeetingFile) {
   const there = takingPart(room, recusals)
   const seat = presiderDuring(there, item, file.row)
@@ -217,7 +224,8 @@ function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recor
       : `ลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${countIn(vote, thai)}`,
     ...[...byChoice].map(([choice, own]) => `${choice}: ${own.map(name).join(', ')}`),
   ]
-  // a corrected count can turn a dissenter into one of the majority
+  // A corrected count can put a dissenter in the majority, so a reason is called a dissent only if its vote is in the
+  // minority.
   const says = ({choice}: BallotTable) => (choice === minorityOf(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
   return [
     ...decidedLines(vote, isNoting(vote) ? [] : count, thai),
@@ -232,7 +240,7 @@ function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recor
 
 export const hashOfMinutes = (document: string): string => createHash('sha256').update(document).digest('hex')
 
-/** The minutes as they were confirmed, without the items that this reader may not see. */
+/** Parses the stored text of sent or confirmed minutes, leaving out the items that the user may not read. */
 export function confirmedMinutes(document: string, readable: ReadonlySet<string>): MinutesDocument {
   const stored = readMinutesDocument(document)
   return {
@@ -242,7 +250,10 @@ export function confirmedMinutes(document: string, readable: ReadonlySet<string>
   }
 }
 
-/** A reader's copy, which marks secret items and says in their places which are withheld from him. */
+/**
+ * Builds a user's copy of the minutes. Secret items are marked, and a note replaces the items that are withheld from
+ * the user.
+ */
 export function copyFor(document: MinutesDocument, file: Pick<MeetingFile, 'withheld' | 'items' | 'numbers'>) {
   const placeOf = (number = '') => Number(number.split('.')[1])
   const copies = document.parts.map((part, at) => {

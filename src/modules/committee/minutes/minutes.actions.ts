@@ -1,4 +1,4 @@
-// The fields of the forms of minutes, and the steps that minutes go through.
+// The form fields and actions of minutes, from drafting to confirmation.
 import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator} from '#core'
 import {conflict, forbidden, idsOf, invalidField, notFound, orNotFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -56,13 +56,19 @@ export const confirmationFields = {
 }
 type ConfirmationInput = Versioned<typeof confirmationFields>
 
-/** @throws Refusal conflict: the meeting has not ended, or its minutes are on paper */
+/**
+ * Checks that minutes can be written for the meeting.
+ * @throws Refusal conflict: the meeting has not ended, or its minutes are on paper
+ */
 export function requireMinutesOwed(meeting: MeetingTable): void {
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   if (isFromPaper(meeting)) throw conflict('pastMeeting.problem.onPaper')
 }
 
-/** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */
+/**
+ * Creates the draft minutes of a meeting.
+ * @throws Refusal conflict: the meeting has not ended, or its minutes already exist
+ */
 export async function beginMinutes(tx: Tx, meetingId: string, completedOn = tx.today): Promise<void> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   requireMinutesOwed(meeting)
@@ -147,7 +153,7 @@ async function assertVotesFit({db}: Tx, deps: Deps, meetingId: string): Promise<
   if (numbers) throw refused('minutes.problem.mismatched', {numbers})
 }
 
-/** Opens the minutes to the members for reading and remarks, and keeps their text as it is sent. */
+/** Lets the members read and comment on the minutes, and stores the text as it was sent. */
 export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promise<void> {
   const {meeting, row} = await editableMinutes(tx, meetingId, null)
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
@@ -157,7 +163,11 @@ export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promis
   await allMinutes.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')
 }
 
-/** @throws Refusal forbidden: not a member; conflict: not a member on that day, or the minutes take no remarks now */
+/**
+ * Adds a member's remark on the minutes or on one of their items.
+ * @throws Refusal forbidden: the user is not a member; conflict: the user was not a member on the meeting's date, or
+ * the minutes are not open for remarks
+ */
 export async function commentOnMinutes(tx: Tx, meetingId: string, {itemId, text}: CommentInput): Promise<void> {
   const seen = await visibleMinutes(tx.db, tx.ability, meetingId)
   const meeting = await visibleMeeting(tx.db, tx.ability, meetingId)
@@ -173,7 +183,10 @@ export async function commentOnMinutes(tx: Tx, meetingId: string, {itemId, text}
   await remarks.add(tx, {minutesId: row.id, memberId: member.id, itemId, text}, 'remarked', {unitId: row.unitId})
 }
 
-/** A member takes back his own remark, with its answer. @throws Refusal forbidden; conflict: they are confirmed */
+/**
+ * Withdraws the user's own remark on the minutes, together with its answer.
+ * @throws Refusal forbidden; conflict: the minutes are confirmed
+ */
 export async function withdrawRemark(tx: Tx, {id, minutesId, accountId}: Comment, reason: string): Promise<void> {
   if (accountId !== tx.actor.accountId) throw forbidden()
   const row = await allMinutes.locked(tx, minutesId, null)
@@ -184,7 +197,10 @@ export async function withdrawRemark(tx: Tx, {id, minutesId, accountId}: Comment
   await remarks.remove(tx, remark, 'remark-withdrawn', {...historyOf(remark), unitId: row.unitId, before, reason})
 }
 
-/** The words of a remark on an item go into the item's history, which a recused member does not read. */
+/**
+ * Chooses the record whose history gets a remark's text. A remark on an item goes into the item's history, which a
+ * recused member cannot read.
+ */
 const historyOf = ({itemId}: Pick<Comment, 'itemId'>) =>
   itemId === null ? {} : {subject: itemSubject, subjectId: itemId}
 
@@ -230,17 +246,18 @@ export async function confirmMinutes(
   await allMinutes.change(tx, row, confirmed, 'confirmed')
   await confirmNoMore(tx, meeting)
   await deleteDrafts(tx.db, {meetingId})
-  // a chair who kept items of this meeting in place of the secretary keeps them no longer
+  // A chair who could edit this meeting's items in place of the secretary loses that permission now.
   await renewAbilities(tx)
 }
 
-/** `answers`: to members' remarks, by the remark's id. */
+/** A meeting's resolution on earlier minutes. `answers` holds the answers to members' remarks, keyed by remark ID. */
 type Resolved = {meetingId: string; itemId: string; corrected: boolean; answers: ReadonlyMap<string, string>}
 
 /**
- * Records the confirmation of the minutes that a meeting has just resolved, and what it answered to remarks on them. Minutes that the meeting corrected, or that
- * were never sent to the members, stay open, because they can no longer be changed once they are confirmed.
- * @returns the state of the minutes; null if the resolution confirms none
+ * Confirms the minutes that a meeting has just resolved to confirm, and records its answers to the remarks. Minutes
+ * that the meeting corrected, or that were never sent to the members, stay open, because confirmed minutes cannot be
+ * changed.
+ * @returns the status of the minutes, or null if the resolution confirms none
  */
 export async function confirmAsResolved(
   tx: Tx,
@@ -260,7 +277,7 @@ export async function confirmAsResolved(
   return 'confirmed'
 }
 
-/** Draws the minutes with all items, including those hidden from whoever records the confirmation. */
+/** Builds the minutes with all items, including those hidden from the current user. */
 export async function wholeMinutes({db, today}: Pick<Tx, 'db' | 'today'>, deps: Deps, minutes: MinutesTable) {
   const ability = await deps.abilityOf(system, db)
   const meeting = orNotFound(await visibleMeeting(db, ability, minutes.meetingId))

@@ -17,7 +17,7 @@ export type MinutesRead = {
   minutes: MinutesTable
   document: MinutesCopy
   comments: Comment[]
-  /** Whether a later meeting was held that could have confirmed them, and the next one that is planned. */
+  /** Whether a later meeting was held that could have confirmed the minutes. */
   confirmable: boolean
   next: MeetingTable | null
   mismatched: {ids: string[]; numbers: string} | null
@@ -109,7 +109,10 @@ function voteNotices({mismatched, document, meeting}: MinutesRead, t: PersonalRe
   return [{tone: 'attention', title: null, text: t('minutes.problem.mismatched', {numbers: mismatched.numbers}), items}]
 }
 
-/** Says what comes next while no later meeting could have confirmed the minutes. */
+/**
+ * Builds the notice that sent minutes await a later meeting to confirm them, with a link to that meeting or to the form
+ * that plans it.
+ */
 function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: PersonalReader['t']) {
   if (minutes.state !== 'sent' || confirmable) return []
   const planned = next && {
@@ -120,7 +123,7 @@ function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: PersonalRea
   return [{tone: 'info', title: t('minutes.awaits.title'), text: t('minutes.awaits.text'), items: [planned ?? plan]}]
 }
 
-/** Suggests the Regulation's own terms where others were typed. */
+/** Suggests the terms of the Regulation on Correspondence where the minutes use other terms. */
 function wordingNotices(document: MinutesDocument, t: PersonalReader['t']) {
   const typed = itemsOf(document).flatMap(({paragraphs, resolution}) => [...paragraphs, ...resolution])
   const found = wordingsToMend([document.opening, document.closing, ...typed])

@@ -25,7 +25,7 @@ export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, l
   ]
 }
 
-/** Only for readers to whom the minutes are open. */
+/** Builds the panel that links a resolution to its extract of the minutes, if the user may read the minutes. */
 async function extractPanel(db: Deps['db'], ability: Ability, id: string): Promise<Panel[]> {
   const resolution = await resolutions.one(db, ability, id)
   if (!resolution || !(await visibleMinutes(db, ability, resolution.meetingId))) return []

@@ -7,7 +7,10 @@ import {lastConfirmation} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
 import type {MinutesDocument} from './minutes-document.ts'
 
-/** Confirmed minutes bear the seal of the trail that covers their confirmation. */
+/**
+ * Returns the audit trail seal that covers the confirmation of the minutes, for printing on them. Unconfirmed minutes
+ * have none.
+ */
 export async function sealOfMinutes(deps: Deps, {id, state}: MinutesTable) {
   const confirmation = state === 'confirmed' && (await lastConfirmation(deps.db, id))
   return confirmation ? sealImprint(deps, confirmation.id) : null
@@ -19,13 +22,12 @@ const confirmationSentence = ({confirmedOn}: MinutesTable): string =>
     ? `ที่ประชุมรับรองรายงานการประชุมนี้แล้วเมื่อวันที่ ${formatDay(confirmedOn, 'th', 'long')}`
     : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้'
 
-/** What the print of the minutes needs in order to mark a draft. */
+/** Returns the draft flag and the confirmation sentence for the printed minutes. */
 export const confirmationStatus = (minutes: MinutesTable) => ({
   isDraft: minutes.state !== 'confirmed',
   confirmation: confirmationSentence(minutes),
 })
 
-// รายงานการประชุมเฉพาะเรื่อง: an extract of the minutes about one item, for those whom it concerns.
 
 const thai = translator('th')
 
@@ -34,7 +36,10 @@ export const extractPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meeti
 
 type Extracted = {item: AgendaItemTable; minutes: MinutesTable; document: MinutesDocument}
 
-/** Null if the minutes do not contain the item. */
+/**
+ * Builds the extract of the minutes about one item (รายงานการประชุมเฉพาะเรื่อง), for the people it concerns. Returns
+ * null if the minutes do not contain the item.
+ */
 export function extractSheet({item, minutes, document}: Extracted) {
   const part = document.parts.find(({items}) => items.some(({itemId}) => itemId === item.id))
   const payload = part?.items.find(({itemId}) => itemId === item.id)

@@ -111,7 +111,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     fields: commentFields,
     async widgets(_, __, ctx) {
       const {minutes, document} = await readMinutes(ctx, deps)
-      // not in `load`, so that a remark that comes too late is told so by the action
+      // The permission is checked here and not in `load`, so that the action can explain why a late remark is rejected.
       if (!can(ctx.state.caller.ability, 'comment', minutesSubject, minutes)) throw forbidden()
       return {itemId: {options: itemsOf(document).map(({itemId, title}) => ({value: itemId, label: title}))}}
     },
@@ -175,7 +175,10 @@ async function withMinutes(ctx: Ctx, deps: Deps, meeting: MeetingRow) {
   return {meeting, minutes}
 }
 
-/** The minutes as this reader may see them: the stored text once they were sent, before that drawn from the records. */
+/**
+ * Loads the minutes as the user may see them. Sent minutes use their stored text, and a draft is built from the
+ * meeting's records.
+ */
 async function readMinutes(ctx: Ctx, deps: Deps) {
   const {meeting, minutes} = await withMinutes(ctx, deps, await meetingOf(ctx, deps))
   const file = await readMeeting(deps, meeting, readerOf(ctx, deps))
@@ -213,7 +216,7 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {meeting, minutes, document, items} = await readMinutes(ctx, deps)
-  // the title names the file; the number comes first, because long names are cut
+  // The title becomes the file name. The meeting number comes first, because long file names are truncated.
   const title = document.title.replace(/^รายงานการประชุม\s*/, `รายงานการประชุม ${document.number} `)
   const shown = {...document, ...confirmationStatus(minutes), heading: document.title, title}
   const secrecy = secrecyMark(items)

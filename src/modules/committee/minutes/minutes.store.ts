@@ -14,11 +14,14 @@ export const allMinutes = entity('minutes', {
   name: minutesNames,
   page: {label: 'minutes.one', messages: 'minutes', table: 'minutes'},
   as: {sentOn: 'day', documentHash: 'contentHash'},
-  // the event's type tells the state, and the document is the whole of the minutes
+  // The event's type already gives the status, and `document` is the entire text of the minutes.
   unlogged: ['meetingId', 'committeeId', 'state', 'document'],
 })
 
-/** Somebody who reads the history of the minutes may be barred from the item that a remark is about. */
+/**
+ * Members' remarks on minutes. Their events record no field values, because a reader of the minutes' history may be
+ * excluded from the item that a remark concerns.
+ */
 export const remarks = withEvents('minutesComment', {
   subject: minutesSubject,
   of: 'minutesId',
@@ -29,17 +32,20 @@ export const remarks = withEvents('minutesComment', {
 export const visibleMinutes = (db: Reader, ability: Ability, meetingId: string): Promise<MinutesTable | undefined> =>
   allMinutes.all(db, ability).where('meetingId', '=', meetingId).executeTakeFirst()
 
-/** The minutes of a meeting, whoever asks. */
+/** Finds the minutes of a meeting, without a permission check. */
 export const minutesOfMeeting = (db: Reader, meetingId: string): Promise<MinutesTable | undefined> =>
   db.selectFrom('minutes').selectAll().where('meetingId', '=', meetingId).executeTakeFirst()
 
-/** The text of a meeting's minutes whoever asks, once they were sent to the members. */
+/**
+ * Returns the stored text of a meeting's minutes, without a permission check, or null if they were not sent to the
+ * members yet.
+ */
 export async function sentDocument(db: Reader, meetingId: string): Promise<string | null> {
   const sent = db.selectFrom('minutes').select('document').where('state', '<>', 'draft')
   return (await sent.where('meetingId', '=', meetingId).executeTakeFirst())?.document ?? null
 }
 
-/** Unconfirmed minutes that these agenda items are about, if the reader keeps them. */
+/** Lists the unconfirmed minutes that these agenda items are about and that the user may edit. */
 export async function minutesToConfirm(
   db: Reader,
   ability: Ability,
@@ -151,7 +157,7 @@ export const unansweredRemarks = (db: Reader, minutesId: string): Promise<Remark
     .orderBy('minutesComment.id')
     .execute()
 
-/** The same, without those about items hidden from this reader. */
+/** Lists the unanswered remarks on the minutes, except those about items that the user may not read. */
 export async function remarksToAnswer(db: Reader, ability: Ability, minutesId: string): Promise<Remark[]> {
   const waiting = await unansweredRemarks(db, minutesId)
   const about = waiting.flatMap(({itemId}) => itemId ?? [])
@@ -161,7 +167,7 @@ export async function remarksToAnswer(db: Reader, ability: Ability, minutesId: s
   return waiting.filter(({itemId}) => itemId === null || ids.has(itemId))
 }
 
-/** Votes by name, and dissents with their reasons (s.83). */
+/** Lists the ballots of the given resolutions: roll-call votes, and dissents with their reasons (s.83). */
 export const ballotsOfMany = (db: Reader, resolutionIds: readonly string[]): Promise<BallotTable[]> =>
   resolutionIds.length === 0
     ? Promise.resolve([])
@@ -172,7 +178,10 @@ export const tasksOfMany = (db: Reader, resolutionIds: readonly string[]): Promi
     ? Promise.resolve([])
     : db.selectFrom('resolutionTask').selectAll().where('resolutionId', 'in', resolutionIds).orderBy('id').execute()
 
-/** Later meetings that can have confirmed these minutes: not one whose item about them was lost or is undecided. */
+/**
+ * Lists the later meetings that could have confirmed this meeting's minutes. A meeting is left out if its item about
+ * the minutes was voted down or is undecided.
+ */
 export async function laterMeetings(db: Reader, {committeeId, heldOn, id}: MeetingTable) {
   const items = (await confirmationItems(db, committeeId)).filter(
     (it) => it.sourceId === id && it.state !== 'withdrawn',

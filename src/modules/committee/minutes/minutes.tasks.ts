@@ -3,7 +3,7 @@ import {seatsOn} from '../meeting/seat.store.ts'
 import {minutesUnanswered, minutesUnremarked} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
 
-/** Tells the secretary of remarks on minutes until he has answered them. */
+/** Gives the secretary a task for minutes that have unanswered remarks. */
 export const remarksToAnswer: ReadTasks = async ({db}, {ability}) => {
   return (await minutesUnanswered(db, ability)).map(({meetingId, ...values}) => ({
     label: {key: 'minutes.remarkTile'},
@@ -12,13 +12,13 @@ export const remarksToAnswer: ReadTasks = async ({db}, {ability}) => {
   }))
 }
 
-/** Asks a member to look over minutes that were sent to him, until he has made a remark. */
+/** Gives a member a task to review sent minutes, until the member has made a remark. */
 export const minutesToRead: ReadTasks = async ({db}, {ability, actor}) => {
   const {accountId} = actor
   const waiting = await minutesUnremarked(db, ability, accountId)
   const seats = await Promise.all(waiting.map(({committeeId, heldOn}) => seatsOn(db, committeeId, heldOn)))
   return waiting.flatMap(({meetingId, committeeId: _, heldOn: __, ...values}, at) => {
-    // only members of that day may remark
+    // Only people who were members on the meeting's date may make remarks.
     if (!seats[at]?.some((seat) => seat.accountId === accountId)) return []
     return [{label: {key: 'minutes.tile'}, about: {key: 'meeting.named', values}, href: minutesPath(meetingId)}]
   })

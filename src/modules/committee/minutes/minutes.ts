@@ -15,7 +15,7 @@ export const minutesTones = {
 /** The remark of a member who looked the minutes over and has no corrections. */
 export const nothingToCorrect = 'ไม่มีข้อแก้ไข'
 
-/** Terms that the Regulation on Correspondence does not use, each with the one it does (SB-02). */
+/** Pairs of a non-standard term and the term that the Regulation on Correspondence uses instead (SB-02). */
 const wordings: readonly [RegExp, string][] = [
   [/บันทึกการประชุม/g, 'รายงานการประชุม'],
   [/เปิดประชุมเวลา/g, 'เริ่มประชุมเวลา'],
@@ -25,7 +25,7 @@ const wordings: readonly [RegExp, string][] = [
   [/(?<!ระเบียบ)วาระการประชุม/g, 'ระเบียบวาระการประชุม'],
 ]
 
-/** Finds such terms in these texts, each once. */
+/** Finds terms that the Regulation on Correspondence does not use. Each is returned once, with its replacement. */
 export function wordingsToMend(texts: readonly (string | null)[]): {said: string; better: string}[] {
   const all = texts.join('\n')
   return wordings.flatMap(([wrong, better]) => {

@@ -1,4 +1,5 @@
-// Minutes that were sent stay as they were sent, except for items whose own records change until they are confirmed.
+// Updates the stored text of sent, unconfirmed minutes when their source records change. Unaffected items keep the text
+// that was sent.
 import type {Deps, Recorded, Tx, Writer} from '#core'
 import {itemSubject} from '../agenda/agenda-item.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
@@ -6,7 +7,7 @@ import type {MinutesTable} from '../tables.ts'
 import {wholeMinutes} from './minutes.actions.ts'
 import {readMinutesDocument} from './minutes-document.ts'
 
-/** A download, a letter or the answer to a task changes nothing that minutes say. */
+/** Matches the event types that change the text of minutes. Downloads, letters and answers to tasks do not. */
 const corrects =
   /^committee\.[\w-]+\.(changed|edited|noted|recus.+|corrected|dissent.+|task-(given|corrected|removed))$/
 
@@ -29,7 +30,7 @@ export const redrawChanged =
       const parts = sent.parts.map((part) => ({...part, items: part.items.map((item) => changed(item.itemId) ?? item)}))
       const was = (verb: string) => idsOf(verb).includes(minutes.meetingId)
       const {absent} = was('answered') ? now : sent
-      // who was in the room bears on every item
+      // A corrected meeting record rebuilds the whole text, because attendance affects every item.
       const document = JSON.stringify(
         was('record-corrected') ? {...now, title: sent.title} : {...sent, number: now.number, absent, parts},
       )

@@ -1,4 +1,4 @@
-// How a matter is offered to a committee and put on its agenda: the fields and the changes.
+// The form fields and actions that propose a record to a committee (an offer) and put it on an agenda.
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import type {OfferKind} from '#services/agenda-offers'
@@ -33,7 +33,8 @@ type PlacingInput = Versioned<typeof placingFields>
 type Asking = Pick<Caller, 'ability' | 'actor'>
 
 /**
- * Offers that wait for this secretary, without those that concern him or his relatives. Another secretary sees these.
+ * Lists the proposed agenda items that wait for this secretary. Items that concern the secretary or a relative are left
+ * to another secretary.
  */
 export const offersFor = async (of: {db: Reader; today: Day}, {ability, actor}: Asking): Promise<OfferRow[]> =>
   withoutConcerning(of, actor, await waitingOffers(of.db, ability))
@@ -50,7 +51,10 @@ export async function withoutConcerning<Row extends OfferTable>(
   return rows.filter((_, at) => found[at]?.length === 0)
 }
 
-/** The kind of record, if this person may put it before a committee. @throws Refusal not-found */
+/**
+ * Returns the offer definition of a record type, if the user may propose such records to a committee.
+ * @throws Refusal not-found
+ */
 export function kindFor(
   {modules}: Pick<Deps, 'modules'>,
   {ability}: Pick<Caller, 'ability'>,
@@ -62,9 +66,9 @@ export function kindFor(
 }
 
 /**
- * Puts records before a committee, each as a matter of its own.
- * @throws Refusal not-found; invalid at `ids`: he may not offer the record, or the committee has it already; at
- * `committeeId`
+ * Proposes records to a committee, each as a separate agenda item.
+ * @throws Refusal not-found; invalid at `ids`: the user may not propose the record, or the committee already has it;
+ * invalid at `committeeId`
  */
 export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promise<void> {
   const {subject, ids, note} = input
@@ -74,7 +78,7 @@ export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promi
   if (!first || offers.length < ids.length) throw invalidField('ids', 'offer.problem.gone')
   const committee = (await committeesOfProvince(tx.db, first.unitId)).find(({id}) => id === input.committeeId)
   if (!committee) throw invalidField('committeeId', 'form.choiceRequired')
-  // two people offering the same record at once take turns
+  // The lock serialises two users who propose the same record at the same time.
   await lockedCommittee(tx.db, committee.id)
   const before = (await offersOf(tx.db, subject, ids)).filter(
     ({committeeId, state}) => committeeId === committee.id && state === 'waiting',
@@ -112,7 +116,11 @@ export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promi
   }
 }
 
-/** @throws Refusal not-found: no such offer, or it concerns whoever asks; conflict: somebody has dealt with it */
+/**
+ * Locks a waiting offer for the secretary's decision.
+ * @throws Refusal not-found: the offer does not exist, or concerns the user; conflict: someone has already dealt with
+ * it
+ */
 async function editableOffer(tx: Tx, id: string, version: number): Promise<OfferRow> {
   const seen = (await offersFor(tx, tx)).find((row) => row.id === id)
   const row = await allOffers.locked(tx, id, null)
@@ -141,7 +149,7 @@ export async function putOffered(tx: Tx, offer: OfferTable, meeting: MeetingTabl
     background: [background, offer.note].filter((each) => each !== null).join('\n\n') || null,
     proposal,
     secrecy,
-    // a member's proposal has no record on whose page others would learn the resolution
+    // A member's proposal gets no source link, because it has no source record whose page could show the resolution.
     ...(subject !== proposalSubject && {sourceSubject: subject, sourceId: subjectId}),
   }
   const itemId = await putOnAgenda(tx, meeting, matter, concernedIn(offer))

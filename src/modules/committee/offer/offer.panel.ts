@@ -24,7 +24,7 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
   if (!kind) return []
   const items = await itemsFrom(db, ability, subject, id)
   const mayOffer = kind.may(ability) && (await kind.offers(deps, ability, {ids: [id]})).length > 0
-  // an offer that is on an agenda is told by its item, which may be hidden from the reader
+  // A placed offer is shown through its agenda item instead, because the item may be hidden from the user.
   const offers = (await offersOf(db, subject, [id])).filter(({state}) => state !== 'placed')
   if (items.length + offers.length === 0 && !mayOffer) return []
   const model = {
@@ -39,7 +39,10 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
   return [{view: 'committee/offer/_panel', model}]
 }
 
-/** The text of a secret resolution is shown only to readers who may open the item. */
+/**
+ * Builds the panel's row for an agenda item. The text of a secret resolution is shown only to users who may read the
+ * item.
+ */
 function describeItem(item: SourcedItem, ability: Ability, t: Translate) {
   const reads = can(ability, 'read', 'AgendaItem', item)
   const {committeeName: committee, number, year, heldOn, carried, decided} = item
@@ -85,7 +88,7 @@ function describeOffer(
   }
 }
 
-/** Shown to the secretary of a meeting that is not over. */
+/** Builds the panel that counts the offers waiting for an agenda, for the secretary of a meeting that is not over. */
 async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
   const meeting = await visibleMeeting(db, caller.ability, meetingId)
   if (!meeting || isOver(meeting) || !can(caller.ability, 'edit', meetingSubject, meeting)) return []
@@ -107,8 +110,7 @@ export const offerTasks: ReadTasks = async ({db, clock}, caller) => {
   return [{label: {key: 'offer.tile'}, count: offers.length, href: offersPath, kind: 'request', items, ...news}]
 }
 
-// Leads members from their committee and its meetings to their proposals, and from Today to what became of them.
-
+/** Links the pages of a committee and its meetings to the agenda items that members have proposed. */
 export const proposalPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
   const meeting = subject === meetingSubject ? await visibleMeeting(db, ability, id) : undefined
   const committeeId = subject === 'Committee' ? id : meeting && !isOver(meeting) ? meeting.committeeId : null

@@ -62,7 +62,7 @@ type Offering = {
   /** Other kinds of record that this reader may offer. */
   kinds: readonly (readonly [string, OfferKind])[]
   offers: readonly Offer[]
-  /** The record from whose page he came. */
+  /** The ID of the record from whose page the user opened the form. */
   id: string | null
   committees: readonly Pick<CommitteeRef, 'id' | 'name'>[]
 }
@@ -81,7 +81,10 @@ const offeringWidgets = ({kind, offers, committees}: Offering) => ({
   withFiles: kind.sharesFiles ? {} : null,
 })
 
-/** `/meetings/offers/new`: around the form by which other departments put records before a committee. */
+/**
+ * Builds the tabs and empty state of `/meetings/offers/new`, the form on which other departments propose records to a
+ * committee.
+ */
 function offeringHead({subject, kinds, offers, committees}: Offering, t: Translate) {
   return {
     tabsLabel: t('offer.make.title'),
@@ -117,14 +120,15 @@ function departmentForms(router: Routes, deps: Deps): void {
     load(ctx) {
       const kinds = [...offerKinds(deps.modules)].filter(([, kind]) => kind.may(ctx.state.caller.ability))
       if (kinds.length === 0) throw forbidden()
-      // read only when the form is shown
+      // The data is loaded lazily, only when the form is shown.
       return once(() => readOffering(ctx, deps, kinds))
     },
     fields: offerFields,
     widgets: async (offering) => offeringWidgets(await offering()),
     async values(offering) {
       const {id, subject} = await offering()
-      // files that even readers of their record may not open go to a committee only by choice
+      // If a record type hides its files even from its own readers, the user must opt in to share them with the
+      // committee.
       return {ids: [id ?? []].flat(), withFiles: !recordKinds(deps).get(subject)?.hidesFiles}
     },
     async page(offering, t) {
@@ -154,7 +158,10 @@ function departmentForms(router: Routes, deps: Deps): void {
   })
 }
 
-/** An offer that no longer waits is loaded as undefined, because the action tells who sends a form for it why not. */
+/**
+ * Registers the secretary's forms that place or reject an offer. An offer that is no longer waiting loads as undefined,
+ * so that the action can explain why the submission fails.
+ */
 function secretaryForms(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'offer',
@@ -207,7 +214,10 @@ function secretaryForms(router: Routes, deps: Deps): void {
   })
 }
 
-/** @throws Refusal conflict: a refused form is shown again, and somebody has dealt with the offer */
+/**
+ * Returns the offer if it is still waiting.
+ * @throws Refusal conflict: a rejected form is being shown again, and someone has dealt with the offer meanwhile
+ */
 function stillWaiting(offer: OfferRow | undefined): OfferRow {
   if (!offer) throw conflict('offer.problem.dealtWith')
   return offer
@@ -216,7 +226,10 @@ function stillWaiting(offer: OfferRow | undefined): OfferRow {
 const recordPath = (deps: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
   recordKinds(deps).get(subject)?.href?.(subjectId) ?? '/'
 
-/** @throws Refusal not-found: the reader is no secretary of a committee */
+/**
+ * Lists the offers that wait for the current user as secretary.
+ * @throws Refusal not-found: the user is not a committee's secretary
+ */
 function offersOfKeeper({state: {caller}}: Ctx, {db, clock}: Deps): Promise<OfferRow[]> {
   if (!canSome(caller.ability, 'edit', 'Committee')) throw notFound()
   return offersFor({db, today: clock.today()}, caller)
@@ -235,7 +248,7 @@ async function readOffering(ctx: Ctx, deps: Deps, kinds: Offering['kinds']): Pro
   const id = params.id && idPattern.test(params.id) ? params.id : null
   const named = id === null ? [] : await kind.offers(deps, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()
-  // what was ticked stays in a refused form, also if it is not among those offered unasked
+  // Ticked records stay on a form that failed validation, even if they are not in the default list.
   const ids = [sent.ids ?? []].flat().map(String).slice(0, maxOffered)
   const ticked = ids.length === 0 ? [] : await kind.offers(deps, ability, {ids})
   const all = [...named, ...ticked, ...(await kind.offers(deps, ability, {most: maxOffered}))]

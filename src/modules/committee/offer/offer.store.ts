@@ -3,8 +3,8 @@ import {provinceOfUnit} from '#modules/personnel'
 import type {OfferTable} from './tables.ts'
 
 /**
- * The events belong to the offered record, which each of them names, so that its readers learn what became of it. They
- * name the committee; what it was told stays with it.
+ * Writes offers (proposed agenda items). Their events go into the history of the offered record, so that its readers
+ * see the outcome. An event names the committee, but omits the text written for the committee.
  */
 export const allOffers = withEvents('agendaOffer', {
   subject: 'AgendaOffer',
@@ -36,7 +36,7 @@ const unplaced = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   named(db).where('agendaOffer.state', '=', 'waiting').where(rows).orderBy('agendaOffer.id'),
 )
 
-/** Offers waiting for an agenda of the committees that this reader keeps, the oldest first. */
+/** Lists the waiting offers that the user may put on an agenda, oldest first. */
 export const waitingOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
   unplaced(db, {rows: visible(ability, 'place', 'AgendaOffer', 'agendaOffer')})
 

@@ -1,4 +1,5 @@
-// เรื่องที่เสนอเข้าที่ประชุม: records that other departments put before a committee and its secretary takes up.
+// Offers (เรื่องที่เสนอเข้าที่ประชุม): records that other departments propose to a committee, and that its secretary
+// puts on an agenda.
 import type {Module} from '#core'
 import {readJson} from '#lib'
 import type {Concerned, OfferKind} from '#services/agenda-offers'

@@ -25,7 +25,10 @@ export const proposersTo = async (
 export const isProposer = ({accountId}: OfferTable, {actor}: Reading): boolean =>
   accountId !== null && accountId === actor.accountId
 
-/** A name that several officials bear stays a mere name: asking which is meant would show a member the register. */
+/**
+ * Matches typed names to officials. A name that several officials share stays unlinked, because asking which one is
+ * meant would reveal the personnel register to a member.
+ */
 async function peopleNamed(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
   const names = namesTyped(text).map((line) => nameAndPost(line).name)
   const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), names)
@@ -41,7 +44,11 @@ type NewProposal = Pick<OfferTable, 'title' | 'background' | 'proposal' | 'propo
   secret: boolean
 }
 
-/** @returns its id @throws Refusal not-found, forbidden; conflict: the committee is closed; invalid at `memberId` */
+/**
+ * Records a member's proposal for an agenda item.
+ * @returns the ID of the proposal
+ * @throws Refusal not-found, forbidden; conflict: the committee is closed; invalid at `memberId`
+ */
 export async function proposeItem(tx: Tx, committeeId: string, input: NewProposal): Promise<string> {
   const committee = await committees.lockForUpdate(tx, committeeId, 'read', null)
   const {name, accountId} = memberActing(await proposersTo(tx, tx, committee), input.memberId)
@@ -68,7 +75,10 @@ export async function proposeItem(tx: Tx, committeeId: string, input: NewProposa
 const lockedProposal = (tx: Tx, committeeId: string, id: string) =>
   allOffers.locked(tx, id, null, {committeeId, subject: proposalSubject})
 
-/** By the proposer, or by the secretary who entered it wrongly. @throws Refusal not-found; conflict: dealt with */
+/**
+ * Withdraws a waiting proposal. The proposer may do so, and so may a secretary who entered it by mistake.
+ * @throws Refusal not-found; conflict: the proposal was already dealt with
+ */
 export async function withdrawProposal(tx: Tx, committeeId: string, id: string): Promise<void> {
   const offer = await lockedProposal(tx, committeeId, id)
   if (!isProposer(offer, tx) && !(await offersFor(tx, tx)).some((each) => each.id === id)) throw notFound()
@@ -76,7 +86,10 @@ export async function withdrawProposal(tx: Tx, committeeId: string, id: string):
   await allOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: proposalSubject})
 }
 
-/** Takes the outcome off the proposer's first page. @throws Refusal not-found */
+/**
+ * Marks a proposal's outcome as read, which removes it from the proposer's Today page.
+ * @throws Refusal not-found
+ */
 export async function acknowledgeOutcome(tx: Tx, committeeId: string, id: string): Promise<void> {
   const offer = await lockedProposal(tx, committeeId, id)
   if (!isProposer(offer, tx) || offer.state === 'waiting') throw notFound()

@@ -30,7 +30,10 @@ import {proposalsTo} from './proposal.store.ts'
 import {proposalsPath} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
-/** Where the proposal stands now, after any deferrals. Null while the reader may not see that item. */
+/**
+ * Describes the agenda item that now holds the proposal, after any deferrals. Returns null if there is none that the
+ * user may see.
+ */
 async function itemFrom(db: Reader, {itemId}: OfferTable, {ability, t}: PersonalReader) {
   if (itemId === null) return null
   const item = await items.one(db, ability, (await laterItems(db, itemId)).at(-1)?.id ?? itemId)
@@ -44,7 +47,10 @@ async function itemFrom(db: Reader, {itemId}: OfferTable, {ability, t}: Personal
   }
 }
 
-/** `/committees/:id/proposals`: a member's own proposals; for the secretary all that do not concern him. */
+/**
+ * Builds `/committees/:id/proposals`. Members see their own proposals, and secretaries see all except those that
+ * concern themselves.
+ */
 async function proposalsPage(db: Reader, committee: CommitteeTable, reader: PersonalReader) {
   const {t, today} = reader
   const path = proposalsPath(committee.id)
@@ -57,7 +63,7 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Pers
     if (!isOwn && !editable.includes(offer)) continue
     const item = await itemFrom(db, offer, reader)
     const {id, state} = offer
-    // the secretary has been recused from its item
+    // Hide the proposal from a secretary who is recused from its agenda item.
     if (!isOwn && state === 'placed' && !item) continue
     const withdrawal = {
       action: `${path}/${id}/withdrawal`,
@@ -109,7 +115,7 @@ const fields = {
   secret: field.checkbox({optional: true}),
 }
 
-/** The committee of the address, for its members and its secretary. */
+/** Loads the committee in the URL. Throws not-found unless the user is its member or secretary. */
 async function ownCommittee(ctx: Ctx, deps: Deps) {
   const committee = await committeeOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'Committee', committee)) throw notFound()

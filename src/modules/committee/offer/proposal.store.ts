@@ -2,7 +2,10 @@ import {cachedQuery, canSome, type Reader, type RecordKind, visible} from '#core
 import {proposalSubject} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
-/** Its events are for the proposer alone: a secretary whom it concerns must not find it in the trail. */
+/**
+ * The record type of a member's proposal. Only the proposer can read its events, because a secretary whom the proposal
+ * concerns must not find it in the audit trail.
+ */
 export const proposalRecord: RecordKind = {
   label: 'memberProposal.one',
   readable: (db, ability) =>
@@ -14,7 +17,7 @@ export const proposalRecord: RecordKind = {
       : null,
 }
 
-/** All that members proposed to a committee, the latest first. */
+/** Lists all members' proposals to a committee, latest first. */
 export const proposalsTo = (db: Reader, committeeId: string): Promise<OfferTable[]> =>
   db
     .selectFrom('agendaOffer')
@@ -24,7 +27,7 @@ export const proposalsTo = (db: Reader, committeeId: string): Promise<OfferTable
     .orderBy('id', 'desc')
     .execute()
 
-/** A member's proposals that the secretary has dealt with, until he has taken note of it. */
+/** Lists a member's placed or rejected proposals whose outcome the member has not acknowledged yet. */
 export const unseenOutcomes = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   db
     .selectFrom('agendaOffer')

@@ -1,4 +1,5 @@
-// An item that a member proposes. It is an offer without a record behind it, and so is its own subject.
+// An agenda item that a member proposes. It is stored as an offer with no source record, so its `subjectId` is its own
+// ID.
 import {committeePath} from '../committee/committee.ts'
 
 export const proposalSubject = 'MemberProposal'

@@ -1,10 +1,11 @@
-// An order that becomes secret after it was offered to a committee is secret there too.
+// When a personnel order becomes secret after it was proposed to a committee, its offer and agenda items become secret
+// too.
 import type {Recorded, Tx} from '#core'
 import {openOffersOfSecretOrders} from './offer.store.ts'
 import {makeSecret} from './source.actions.ts'
 import {mattersOf} from './source.store.ts'
 
-/** `orderIds`: null for all orders. */
+/** Makes the offers and agenda items of secret orders secret. Pass null as `orderIds` to check all orders. */
 export async function followSecretOrders(tx: Tx, orderIds: string[] | null): Promise<void> {
   for (const {subject, subjectId} of await openOffersOfSecretOrders(tx.db, orderIds))
     for (const matter of await mattersOf(tx.db, subject, [subjectId])) await makeSecret(tx, matter)

@@ -1,4 +1,5 @@
-// What a department does with a secret matter of its own before a committee. Whether the caller may is asked there.
+// Actions by which another module manages its own secret matter before a committee. The calling module checks the
+// permissions.
 import type {Reader, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {Concerned} from '#services/agenda-offers'
@@ -23,10 +24,16 @@ export async function offerSecret(tx: Tx, to: {id: string; unitId: string; name:
   await allOffers.add(tx, {...row, state: 'waiting'}, 'made', {subject: matter.subject, after: {name: to.name}})
 }
 
-/** `out`: when he had to leave the room; `back`: the same of recusals that were lifted. */
+/**
+ * A member or secretary who could see a matter. `keeps` is true for a secretary. `out` is when the current recusal was
+ * recorded, and `back` lists when each lifted recusal was recorded.
+ */
 export type Reached = Person & {keeps: boolean; out: string | null; back: string[]}
 
-/** Everybody whom the matter reaches: the secretaries, and the members of today and of its meetings. */
+/**
+ * Lists everyone who could see the matter: the secretaries, the current members, and the members on the dates of its
+ * meetings.
+ */
 export async function peopleReached({db, today}: {db: Reader; today: Day}, {offer, items}: Matter): Promise<Reached[]> {
   const days = [...new Set([today, ...items.map(({heldOn}) => heldOn)])]
   const seats = (await Promise.all(days.map((day) => seatsOn(db, offer.committeeId, day)))).flat()
@@ -51,7 +58,7 @@ function withMissing(known: readonly Concerned[], people: readonly Concerned[]):
   return all.length > known.length ? all : null
 }
 
-/** Makes these people parties to the matter while it is undecided, so that they and their relatives leave the room. */
+/** Adds people as parties to an undecided matter, so that they and their relatives are recused. */
 export async function addParties(tx: Tx, matter: Matter, people: readonly Concerned[]): Promise<void> {
   const {offer} = matter
   const concerned = offer.state === 'waiting' && withMissing(concernedIn(offer), people)
@@ -66,7 +73,7 @@ export async function addParties(tx: Tx, matter: Matter, people: readonly Concer
   }
 }
 
-/** Makes an offer and its items secret, which encrypts their papers. */
+/** Makes an offer and its agenda items secret, which encrypts their attachments. */
 export async function makeSecret(tx: Tx, {offer, items: placed, strays}: Matter): Promise<void> {
   if (offer.secrecy === 'open')
     await allOffers.change(tx, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
@@ -76,7 +83,7 @@ export async function makeSecret(tx: Tx, {offer, items: placed, strays}: Matter)
   }
 }
 
-/** Takes a matter that needs no decision any more from the secretary, or off the agenda. */
+/** Withdraws a matter that no longer needs a decision, from the secretary's queue or from the agenda. */
 export async function takeBack(tx: Tx, matter: Matter): Promise<void> {
   const {offer} = matter
   if (offer.state === 'waiting')
@@ -85,7 +92,10 @@ export async function takeBack(tx: Tx, matter: Matter): Promise<void> {
     if (state === 'waiting') await withdraw(tx, await items.locked(tx, id, null))
 }
 
-/** Puts a matter that concerns every secretary on an agenda; the chair then keeps it. @throws Refusal conflict, invalid */
+/**
+ * Puts a matter on an agenda without a secretary, because it concerns every secretary. The chair then manages the item.
+ * @throws Refusal conflict, invalid
+ */
 export async function placePastSecretary(tx: Tx, offerId: string, meetingId: string): Promise<void> {
   const offer = await allOffers.locked(tx, offerId, null)
   if (offer.state !== 'waiting') throw conflict('offer.problem.dealtWith')

@@ -1,4 +1,5 @@
-// What became of a department's matters in a committee, whoever asks: that department says who may know of them.
+// Queries for the progress of another module's matters in a committee. The calling module decides who may see the
+// results.
 import {type Ability, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 
@@ -29,7 +30,8 @@ export async function mattersOf(db: Reader, subject: string, ids: readonly strin
       .orderBy('agendaItem.id')
       .execute(),
   ])
-  // an item that was carried over by mistake is withdrawn and unlinked, which does not withdraw the matter
+  // An item that was carried over by mistake is withdrawn and unlinked. Such a stray item does not mean that the matter
+  // is withdrawn.
   const isStray = ({id, state, carriedFrom}: (typeof items)[number]) =>
     state === 'withdrawn' && carriedFrom === null && !offers.some(({itemId}) => itemId === id)
   return offers.map((offer) => {
@@ -40,18 +42,18 @@ export async function mattersOf(db: Reader, subject: string, ids: readonly strin
 
 export type Matter = Awaited<ReturnType<typeof mattersOf>>[number]
 
-/** The item while its papers are before this reader: from the invitation until its meeting is over. */
+/** Finds an agenda item that the user may read, but only from the invitation until the end of its meeting. */
 export const itemBefore = (db: Reader, ability: Ability, subject: string, id: string, today: Day) =>
   itemsWithMeeting(db, subject)
     .where('agendaItem.id', '=', id)
     .where('agendaItem.state', '<>', 'withdrawn')
     .where('meeting.state', 'in', ['called', 'open'])
-    // also if nobody recorded its end
+    // A meeting whose date has passed counts as over, even if no one recorded its end.
     .where('meeting.heldOn', '>=', today)
     .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
     .executeTakeFirst()
 
-/** The open committee of this kind in a province; of several, the oldest. */
+/** Finds a province's open committee of the given type. If there are several, returns the oldest. */
 export const committeeOfProvince = (db: Reader, provinceId: string, kind: string) =>
   db
     .selectFrom('committee')

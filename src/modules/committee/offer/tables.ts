@@ -11,8 +11,8 @@ declare module '#core' {
 export type OfferState = 'waiting' | 'placed' | 'refused' | 'withdrawn'
 
 /**
- * A record of another department that is to come before a committee, summed up for its members. `concerned`: a list of
- * `Concerned` as JSON. `refusal`: why the secretary did not take it up.
+ * Another department's record that is proposed for a committee's agenda, summarised for the members. `concerned` is a
+ * JSON list of `Concerned`. `refusal` is the secretary's reason for rejecting it.
  */
 export type OfferTable = Recorded & {
   id: string
@@ -25,14 +25,17 @@ export type OfferTable = Recorded & {
   background: string | null
   proposal: string | null
   secrecy: string
-  /** 1 if the record's attachments become papers of the item. */
+  /** 1 if the record's attachments become attachments of the agenda item. */
   withFiles: number | null
   concerned: Json<Concerned[]>
   note: string | null
   state: OfferState
   itemId: string | null
   refusal: string | null
-  /** The next four are filled if a member proposed it. `seenAt`: when he took note of what became of it. */
+  /**
+   * This field and the next three are set only for a member's proposal. `seenAt` is when the member acknowledged the
+   * outcome.
+   */
   memberName: string | null
   accountId: string | null
   proposedOn: string | null

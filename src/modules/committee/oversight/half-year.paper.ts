@@ -11,13 +11,16 @@ const thai = translator('th')
 
 export type Half = 1 | 2
 
-/** 1 October to 31 March, 1 April to 30 September. */
+/** Returns the date range of half a fiscal year: 1 October to 31 March, or 1 April to 30 September. */
 function halfOf(year: number, half: Half): {from: Day; to: Day} {
   const middle = addMonths(fiscalYearStart(year), 6)
   return half === 1 ? {from: fiscalYearStart(year), to: addDays(middle, -1)} : {from: middle, to: fiscalYearEnd(year)}
 }
 
-/** `projects`, `visits` and `letters` are those of the whole committee; the report picks those of its half year. */
+/**
+ * The data for a half-yearly report. `projects`, `visits` and `letters` cover all of the committee's work, and the
+ * report picks those of its half year.
+ */
 export type HalfYear = Omit<Plan, 'years' | 'letters'> & {
   letters: readonly LetterWithDocument[]
   half: Half
@@ -31,7 +34,7 @@ export function halfYearSheet({committee, year, half, chair, today, ...all}: Hal
   const {from, to} = halfOf(year, half)
   const within = (day: Day) => day >= from && day <= to
   const visits = all.visits.filter(({visitedOn}) => within(visitedOn)).reverse()
-  // as things stood at the end of the half year, whenever it is printed
+  // Letters and answers are shown as of the end of the half year, whenever the report is printed.
   const sent = all.letters
     .filter(({sentOn}) => sentOn <= to)
     .map((row) => (row.answeredOn && row.answeredOn > to ? {...row, answeredOn: null} : row))

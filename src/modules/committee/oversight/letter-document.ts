@@ -1,9 +1,13 @@
-// The facts of a letter's document that pages and reports show beside its recorded text.
+// Loads details from a letter's archived document (addressee and signer's changes), which pages and reports show beside
+// its recorded text.
 import type {Reader} from '#core'
 import {editionOf, editionsOf, lastModel, originalOf, readArchivedModel} from '#services/documents'
 import {type LetterDocument, letterDocumentKind} from './letter.ts'
 
-/** As on the print page, a corrected edition without an original refers to the last edition that has one. */
+/**
+ * Returns the changes that the signer made by hand. As on the print page, a corrected version with no signed original
+ * uses the last version that has one.
+ */
 async function signerChangesOf(db: Reader, letterId: string): Promise<string | null> {
   for (const {id} of (await editionsOf(db, letterDocumentKind, letterId)).toReversed()) {
     const original = await originalOf(db, id)
@@ -12,7 +16,7 @@ async function signerChangesOf(db: Reader, letterId: string): Promise<string | n
   return null
 }
 
-/** Adds the facts of its archived document to a sent letter. */
+/** Returns a sent letter with the addressee and signer's changes from its archived document. */
 export async function withDocument<Letter extends {id: string}>(
   db: Reader,
   letter: Letter,

@@ -12,7 +12,10 @@ import type {AnswerInput, LetterInput} from './oversight.fields.ts'
 import {visitsOf} from './oversight.store.ts'
 import {projectSubject} from './oversight.ts'
 
-/** Who is to answer. The form has checked that a chosen unit is one of the province. */
+/**
+ * Returns the unit that must answer the letter. The form has already checked that a chosen unit belongs to the
+ * province.
+ */
 const ownerOf = async (tx: Tx, unitId: string, {addressee, ownerUnitId}: LetterInput) => ({
   ownerUnitId: addressee === 'governor' ? await provinceOfUnit(tx.db, unitId) : ownerUnitId,
 })
@@ -21,7 +24,10 @@ type Which = {projectId: string; id: string}
 
 const sentEvent = (visitId: string | null) => (visitId === null ? 'advised' : 'notified')
 
-/** `afterwards` marks a letter that was signed before it was typed, so that its wording may differ from the paper. */
+/**
+ * Archives an issued letter and attaches its signed original. `afterwards` marks a letter that was entered only after
+ * signing, whose wording may differ from the signed copy.
+ */
 async function archiveLetter(
   tx: Tx,
   deps: Deps,
@@ -95,7 +101,10 @@ export async function recordAnswer(tx: Tx, which: Which, input: AnswerInput): Pr
   await changeFiles(tx, {subject: letterSubject, subjectId: row.id, unitId}, input)
 }
 
-/** Takes back an answer with its files, so that the letter waits again. @throws Refusal conflict: it has none */
+/**
+ * Withdraws the answer to a letter with its files, so that the letter awaits an answer again.
+ * @throws Refusal conflict: the letter has no answer
+ */
 export const answerWithdrawal = letters.withdrawal({
   parent: editableProject,
   async apply(tx, row, {reason}: Reasoned, {parent: {unitId}}) {

@@ -62,7 +62,8 @@ type ProjectLetters = {
 }
 
 /**
- * What the law requires after a visit and whether it was done; null if the visit found neither neglect nor corruption.
+ * Describes the legal duty to report what a visit found, and whether it was met. Returns null if the visit found
+ * neither neglect nor corruption.
  */
 export function dutyOf(
   visit: OversightVisitTable,

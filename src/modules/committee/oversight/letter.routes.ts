@@ -138,7 +138,7 @@ async function printLetter(ctx: Ctx, deps: Deps): Promise<void> {
   await showIssued(ctx, deps, oversightLetter, letter.id, options)
 }
 
-/** The unit that the project's agency is, if it is a known one. */
+/** Finds the unit that matches the name of the project's agency, if there is one. */
 async function agencyOf({db}: Deps, {unitId, agency}: OversightProjectTable) {
   const {owner} = await (await ownerFinder(db, unitId))(agency)
   return {ownerUnitId: owner.ownerUnitId}
@@ -149,7 +149,10 @@ async function letterToWrite(ctx: Ctx, deps: Deps) {
   return {...record, units: await unitsAround(deps.db, record.unitId)}
 }
 
-/** The project of the address, with the letter and the visit it is about, for whoever keeps them. */
+/**
+ * Loads the project in the URL, with the letter and the visit that the letter is about. Requires permission to edit the
+ * project.
+ */
 async function projectWithLetter(ctx: Ctx, deps: Deps) {
   const project = await editableProjectOf(ctx, deps)
   const letters = ctx.params.letter ? await lettersAndDraftsOf(deps.db, [project.id]) : []

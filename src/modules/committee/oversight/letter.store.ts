@@ -9,7 +9,7 @@ export const letters = withEvents('oversightLetter', {
   of: 'projectId',
   event: 'committee.oversight',
   as: {ownerUnitId: 'agencyId'},
-  // the event says whether it is about a visit, and who answered
+  // The event itself already says whether the letter is about a visit, and who answered.
   unlogged: ['visitId', 'answeredByName'],
 })
 

@@ -2,7 +2,7 @@
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightVisitTable} from './tables.ts'
 
-/** Neglect or corruption must be reported to one of these two. */
+/** The possible addressees of a letter. Neglect or corruption must be reported to the governor or to the agency. */
 export const addressees = ['governor', 'agency'] as const
 
 /** The number of a letter that is not signed yet. Every query of sent letters must exclude it. */

@@ -22,7 +22,7 @@ export async function chooseProject(tx: Tx, committeeId: string, input: ProjectI
 }
 
 /**
- * Locks a project for a change by whoever keeps it.
+ * Locks a project for a change, and requires permission to edit it.
  * @throws Refusal not-found, forbidden; conflict when its committee is closed
  */
 export async function editableProject(tx: Tx, id: string, version: number | null = null) {
@@ -35,7 +35,7 @@ export async function editableProject(tx: Tx, id: string, version: number | null
 
 export const projectCorrection = projects.correction({
   lock: editableProject,
-  // its `reason` is a column: why the project was chosen
+  // Here `reason` is a column that says why the project was chosen, and not the reason for the correction.
   apply: (tx, row, input: ProjectInput) => projects.change(tx, row, input, 'project-changed'),
 })
 
@@ -96,7 +96,10 @@ export const projectWithdrawal = projects.withdrawal({
   },
 })
 
-/** Removes a picture or paper of a visit. The trail keeps its name. @throws Refusal not-found */
+/**
+ * Removes a picture or document from a visit. The audit trail keeps the file's name.
+ * @throws Refusal not-found
+ */
 export async function removePicture(tx: Tx, projectId: string, visitId: string, fileId: string): Promise<void> {
   await editableProject(tx, projectId)
   const all = await visitsOf(tx.db, tx.ability, [projectId])

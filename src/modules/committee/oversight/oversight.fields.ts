@@ -1,4 +1,4 @@
-// The fields of a watched project, of a visit to it and of a letter about it.
+// The form fields of a project under oversight, and of its site visits and letters.
 
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
@@ -18,7 +18,7 @@ export const projectFields = {
 }
 export type ProjectInput = Input<typeof projectFields>
 
-/** Members are ticked by their names. */
+/** The checkboxes for the members who went on a visit. The values are the members' names. */
 export const membersField = (names: readonly string[]) =>
   field.custom({kind: 'checkboxes', options: plainOptions(names), optional: true}, choices(names))
 

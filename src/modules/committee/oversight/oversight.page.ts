@@ -11,25 +11,25 @@ import {namesIn, planPath, projectPath, projectSubject, visitSubject, yearPath} 
 import {mayTakeBack} from './remark.actions.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
-/** Whether this reader keeps the records of the committee's work. */
+/** Whether the user may edit the committee's oversight records. */
 export const mayEditOversight = ({id, unitId}: CommitteeTable, {ability}: Pick<PageReader, 'ability'>): boolean =>
   can(ability, 'edit', projectSubject, {committeeId: id, unitId})
 
-/** The same, but only while the committee is open. */
+/** Whether the committee is still open and the user may edit its oversight records. */
 const writesNow = (committee: CommitteeTable, reader: PageReader): boolean =>
   committee.closedOn === null && mayEditOversight(committee, reader)
 
 export type Plan = {
   committee: CommitteeTable
   year: number
-  /** The fiscal years that have a plan, and the one shown. */
+  /** The fiscal years that have a plan, plus the year being shown. */
   years: readonly number[]
   projects: readonly OversightProjectTable[]
   visits: readonly OversightVisitTable[]
   letters: readonly OversightLetterTable[]
 }
 
-/** `/committees/:id/oversight` */
+/** Builds `/committees/:id/oversight`, the list of projects in a fiscal year's oversight plan. */
 export function planPage({committee, year, years, projects, visits, letters}: Plan, reader: PageReader) {
   const {t} = reader
   const path = planPath(committee.id)
@@ -116,7 +116,7 @@ const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =
     t,
   )
 
-/** `/oversight/:id` */
+/** Builds `/oversight/:id`, the page of a project with its visits and letters. */
 export function projectPage(read: ProjectRead, reader: PageReader) {
   const {committee, project, visits, letters, drafts, pictures, history} = read
   const {t} = reader
@@ -170,7 +170,10 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
   }
 }
 
-/** @returns what the members added to a visit of this project, for the partial `_remarks` */
+/**
+ * Loads the members' remarks on a project's visits.
+ * @returns a function that builds the model of the `_remarks` partial for one visit
+ */
 export async function remarksShown(deps: Deps, committee: CommitteeTable, projectId: string, reader: PersonalReader) {
   const {t} = reader
   const all = await remarksOf(deps.db, projectId)

@@ -3,7 +3,7 @@ import type {PanelsFor} from '#web'
 import {committees} from '../committee/committee.store.ts'
 import {oversees, planPath, projectSubject} from './oversight.ts'
 
-/** Links the page of a committee of good governance to its work, for readers who may see that. */
+/** Links the page of a good governance committee to its oversight plan, for users who may read the plan. */
 export const oversightPanels: PanelsFor = async ({db}, {ability}, {subject, id}) => {
   if (subject !== 'Committee') return []
   const committee = await committees.one(db, ability, id)

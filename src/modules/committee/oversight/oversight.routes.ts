@@ -56,7 +56,7 @@ const planCrumbs = (committee: CommitteeTable, year: number, t: Translate) => [
   {label: t('oversight.title'), href: yearPath(committee.id, year)},
 ]
 
-/** The forms below a project. */
+/** Creates the form group for the forms under an oversight project's path. */
 export const projectForms = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'oversight',
@@ -119,7 +119,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
       flash,
     })
 
-  // Removes projects, visits, letters, pictures and papers that were added by mistake.
+  // The following forms remove projects, visits, letters and attachments that were added by mistake.
   form('removal', {
     path: `${one}/removal`,
     ...withdrawalForm(deps, projectWithdrawal),
@@ -144,7 +144,10 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The committee of the address, if it is one of good governance and the reader may see its work. */
+/**
+ * Loads the committee in the URL. Throws not-found unless it is a good governance committee whose projects the user may
+ * read.
+ */
 async function overseerOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   const committee = await committeeOf(ctx, deps)
   const {id: committeeId, unitId} = committee
@@ -206,14 +209,14 @@ async function editablePlanOf(ctx: Ctx, deps: Deps) {
   return {committee, year: requestedYear(ctx, deps)}
 }
 
-/** The project of the address, if the reader may see it. */
+/** Loads the project in the URL with its committee. Throws not-found unless the user may read the project. */
 export async function projectWithCommittee(ctx: Ctx, deps: Deps) {
   const project = orNotFound(await visibleProject(deps.db, ctx.state.caller.ability, idParam(ctx)))
   const committee = orNotFound(await committees.one(deps.db, ctx.state.caller.ability, project.committeeId))
   return {project, committee}
 }
 
-/** The same, for the forms of whoever keeps it. */
+/** Loads the project in the URL with its committee, and requires permission to edit the project. */
 export async function editableProjectOf(ctx: Ctx, deps: Deps) {
   const {project, committee} = await projectWithCommittee(ctx, deps)
   if (!mayEditOversight(committee, ctx.state.caller)) throw forbidden()
@@ -242,7 +245,10 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'committee/oversight/show', projectPage(details, reader))
 }
 
-/** `members`: the names of today's members. `visit` is null for a new one. */
+/**
+ * Loads the data of the visit form. `members` holds the names of the current members, and `visit` is null for a new
+ * visit.
+ */
 async function projectWithVisit(ctx: Ctx, deps: Deps) {
   const project = await editableProjectOf(ctx, deps)
   const {visit: id} = ctx.params

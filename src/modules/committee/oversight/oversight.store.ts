@@ -15,11 +15,14 @@ import {draftNumber} from './letter.ts'
 import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
-/** False for a reader of the project who is recused from the follow-up of one of its letters. */
+/**
+ * Whether the user may read the answers to a project's letters. A user who is recused from the follow-up of one of
+ * those letters may not.
+ */
 export const readsAnswers = (ability: Ability, projectId: string): boolean =>
   can(ability, 'follow', projectSubject, {id: projectId})
 
-/** Projects taken out of the plan still have a history. */
+/** The entity of projects under oversight. A project that was removed from the plan keeps its history. */
 export const projects = entity('oversightProject', {
   subject: projectSubject,
   event: 'committee.oversight',
@@ -34,7 +37,7 @@ export const projects = entity('oversightProject', {
       (field) =>
         !['answer', 'answerLetter'].includes(field) || readsAnswers(ability, subjectId),
   },
-  // its committee never changes, and it is removed on the day of the event
+  // A project's committee never changes, and the removal event already has the date of removal.
   unlogged: ['committeeId', 'removedOn'],
 })
 
@@ -92,7 +95,7 @@ export async function visitsOf(
     .execute()
 }
 
-/** A visit has the name of its project. */
+/** Returns the display names of visits, by ID. A visit is named after its project. */
 async function visitNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('oversightVisit')
@@ -105,7 +108,7 @@ async function visitNames(db: Reader, ids: string[]): Promise<Map<string, string
 
 export const oversightRecords: Record<string, RecordKind> = {
   ...projects.record,
-  // files belong to a visit
+  // A visit is a record type of its own, because files are attached to it.
   [visitSubject]: {
     label: 'oversight.visit.one',
     readable: (db, ability) =>
@@ -139,7 +142,7 @@ const countUntold = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .groupBy('oversightVisit.committeeId'),
 )
 
-/** The number of visits whose findings were not reported yet, by committee, for the secretary who has to do it. */
+/** Counts, for each committee, the visits whose findings the user as secretary still has to report. */
 export const untoldByCommittee = async (db: Reader, ability: Ability) =>
   counted(await countUntold(db, {rows: visible(ability, 'edit', 'OversightVisit', 'oversightVisit')}))
 
@@ -149,7 +152,7 @@ declare module '#core' {
   }
 }
 
-/** What one member adds to the record of a visit. `accountId` is his, also if the secretary typed it. */
+/** A member's remark on a site visit. `accountId` is the member's account, even if the secretary entered the remark. */
 export type VisitRemarkTable = Recorded & {
   id: string
   visitId: string
@@ -159,7 +162,10 @@ export type VisitRemarkTable = Recorded & {
   text: string | null
 }
 
-/** Its photos belong to the remark, so that they go when it is taken back. */
+/**
+ * The record type of a remark on a visit. Photos are attached to the remark, so that they are removed when it is
+ * withdrawn.
+ */
 export const remarkSubject = 'VisitRemark'
 
 export const remarks = withEvents('visitRemark', {
@@ -183,6 +189,6 @@ export const remarkRecord: RecordKind = {
       : null,
 }
 
-/** Only for a project that the reader may see. */
+/** Lists the remarks on a project's visits. The caller must check that the user may read the project. */
 export const remarksOf = (db: Reader, projectId: string): Promise<VisitRemarkTable[]> =>
   db.selectFrom('visitRemark').selectAll().where('projectId', '=', projectId).orderBy('id').execute()

@@ -4,7 +4,10 @@ import {fiscalYearOf} from '#thai'
 import {projectsByCommittee, untoldByCommittee} from './oversight.store.ts'
 import {planPath, projectSubject} from './oversight.ts'
 
-/** The number of projects watched this year. A secretary first sees the findings that must be reported. */
+/**
+ * Lists the oversight tasks of the Today page: first the findings that a secretary must report, then the number of
+ * projects under oversight this year.
+ */
 export const oversightTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const year = fiscalYearOf(clock.today())
   const [untold, chosen] = await Promise.all([

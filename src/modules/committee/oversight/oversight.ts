@@ -1,4 +1,5 @@
-// งานของ ก.ธ.จ.: the projects that a committee of good governance watches in a fiscal year, and its visits to them.
+// Project oversight (งานของ ก.ธ.จ.): the projects that a good governance committee oversees in a fiscal year, and its
+// site visits.
 import {committeePath} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 
@@ -10,14 +11,14 @@ export const yearPath = (committeeId: string, year: number): string => `${planPa
 export const oversightPath = '/oversight'
 export const projectPath = (id: string): string => `${oversightPath}/${id}`
 
-/** Only committees of this kind watch projects (GT-01). */
+/** Whether the committee is a good governance committee, the only type that oversees projects (GT-01). */
 export const oversees = ({kind}: Pick<CommitteeTable, 'kind'>): boolean => kind === 'good-governance'
 
-/** Neglect of the law and corruption must be reported (GT-03). */
+/** What a site visit can find. Neglect of the law and corruption must be reported (GT-03). */
 export const findings = ['nothing', 'neglect', 'corruption'] as const
 
 export const namesIn = (visitors: string): string[] => visitors.split('\n')
 
-/** Members first, then other visitors, one on each line. */
+/** Joins the names of the visitors, one on each line, with members first. */
 export const visitorsOf = ({members, others}: {members: readonly string[]; others: string | null}): string =>
   [...new Set([...members, ...(others ?? '').split('\n').map((line) => line.trim())])].filter(Boolean).join('\n')

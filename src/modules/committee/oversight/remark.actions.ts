@@ -13,7 +13,10 @@ import type {OversightVisitTable} from './tables.ts'
 
 type Reading = Pick<Caller, 'ability' | 'actor'>
 
-/** Today's members, and those of the visit's day, whose papers may reach the secretary after their term. */
+/**
+ * Returns the members in whose name the user may add a remark to a visit. Members on the visit's date count as well as
+ * current ones, because their written remarks may reach the secretary after their term.
+ */
 export async function remarkersOn(
   {db, today}: {db: Reader; today: Day},
   {ability, actor}: Reading,
@@ -28,7 +31,10 @@ export async function remarkersOn(
 export const mayTakeBack = ({accountId}: VisitRemarkTable, visit: OversightVisitTable, reader: Reading): boolean =>
   can(reader.ability, 'edit', visitSubject, visit) || (accountId !== null && accountId === reader.actor.accountId)
 
-/** @throws Refusal not-found; conflict: the committee is closed */
+/**
+ * Locks a visit for a change to its remarks.
+ * @throws Refusal not-found; conflict: the committee is closed
+ */
 async function openVisit(tx: Tx, projectId: string, id: string): Promise<OversightVisitTable> {
   const {committeeId} = await projects.lockForUpdate(tx, projectId, 'read', null)
   const visit = await visits.locked(tx, id, null, {projectId})
@@ -38,7 +44,10 @@ async function openVisit(tx: Tx, projectId: string, id: string): Promise<Oversig
 
 type NewRemark = {memberId: string | null; text: string | null; pictures: readonly Upload[]}
 
-/** @throws Refusal not-found, forbidden, conflict; invalid at `memberId` or `pictures` */
+/**
+ * Adds a member's remark and photos to a site visit.
+ * @throws Refusal not-found, forbidden, conflict; invalid at `memberId` or `pictures`
+ */
 export async function addRemark(tx: Tx, projectId: string, visitId: string, {memberId, text, pictures}: NewRemark) {
   const visit = await openVisit(tx, projectId, visitId)
   const {unitId} = visit
@@ -48,7 +57,7 @@ export async function addRemark(tx: Tx, projectId: string, visitId: string, {mem
     await storeFile(tx, {name, bytes, subject: remarkSubject, subjectId: id, unitId, field: 'pictures'})
 }
 
-/** The caller has checked the permission. */
+/** Deletes a remark with its photos. The caller must have checked the permission. */
 export async function dropRemark(tx: Tx, remark: VisitRemarkTable, unitId: string): Promise<void> {
   for (const file of await filesOfRecord(tx.db, remarkSubject, remark.id)) await removeFile(tx, file.id)
   await remarks.remove(tx, remark, 'remark-withdrawn', {unitId})

@@ -9,7 +9,7 @@ declare module '#core' {
   }
 }
 
-/** `agency` and `budgetSource` are as the secretary typed them. `budget` is in satang. */
+/** A project under oversight. `agency` and `budgetSource` are free text, and `budget` is in satang. */
 export type OversightProjectTable = Recorded & {
   id: string
   committeeId: string
@@ -20,12 +20,12 @@ export type OversightProjectTable = Recorded & {
   budgetSource: string | null
   budget: number | null
   reason: string | null
-  /** The day on which it was taken out of the plan, because it was there by mistake. */
+  /** The date on which the project was removed from the plan, because it was added by mistake. */
   removedOn: string | null
   version: number
 }
 
-/** `visitors`: names, one on each line. */
+/** A site visit to a project. `visitors` holds one name on each line. */
 export type OversightVisitTable = Recorded & {
   id: string
   projectId: string
@@ -39,9 +39,10 @@ export type OversightVisitTable = Recorded & {
 }
 
 /**
- * `visitId`: the visit whose findings the letter reports; null for advice. `letter`: its number. `ownerUnitId`: the unit
- * that is to answer, which for the governor is the province. `answeredByName` is null if the secretary typed the answer.
- * A draft has an empty `letter`, and its `sentOn` is the day on which it was first written.
+ * A committee's letter about a project. `visitId` is the visit whose findings it reports, or null for advice. `letter`
+ * is the letter's number. `ownerUnitId` is the unit that must answer, which is the province for a letter to the
+ * governor. `answeredByName` is null if the secretary entered the answer. A draft has an empty `letter`, and its
+ * `sentOn` is the date on which it was first written.
  */
 export type OversightLetterTable = Recorded & {
   id: string

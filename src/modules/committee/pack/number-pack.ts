@@ -13,7 +13,10 @@ import {type PackOrder, readPack} from './read-pack.ts'
 
 export type NumberedPack = Pack & {history: Revision[]}
 
-/** The pack as it is now. It is read again if it was numbered elsewhere meanwhile, perhaps in a later state. */
+/**
+ * Loads the current meeting pack, numbers its pages and stores the numbers. Retries if another request numbered the
+ * pack meanwhile, because that request may have seen newer content.
+ */
 export async function numberPack(
   deps: Deps,
   order: PackOrder,
@@ -26,7 +29,7 @@ export async function numberPack(
     hasWaited = true
     progress(done)
   })
-  // reading enclosures can take a minute, in which the agenda may change
+  // Start again after reading enclosures, because that can take a minute and the agenda may have changed meanwhile.
   if (hasWaited) return numberPack(deps, order)
   const history = await nextHistory(stored, wholeOf(pack))
   const numbered = {...pack, history, edition: history.at(-1)?.edition || pack.edition}
@@ -52,11 +55,12 @@ async function nextHistory(stored: Revision[], pack: Pack): Promise<Revision[]> 
     }))
     return revised(await revised([], {...pack, items: withoutMinutes}), pack)
   }
-  // if the agenda changed before its first edition was numbered, the last draft is all that can have been printed
+  // If the agenda changed before its first edition was numbered, the last draft counts as that edition, because nothing
+  // else can have been printed.
   return revised(pack.edition > 1 ? stored.map((each) => ({...each, edition: 1})) : [], pack)
 }
 
-/** Adds an edition if any section differs from the last one. */
+/** Returns the revision history with a new edition added, if any section differs from the previous edition. */
 async function revised(earlier: Revision[], pack: Pack): Promise<Revision[]> {
   const enclosures = pack.items.flatMap((each) => each.enclosures)
   const successors = new Map(enclosures.flatMap(({id, replaces}) => replaces.map((old) => [old, id] as const)))
@@ -70,7 +74,8 @@ async function revised(earlier: Revision[], pack: Pack): Promise<Revision[]> {
     const labels = reserved.get(id)?.slice(0, pages.get(id)) ?? []
     const blocks = 'blocks' in content ? content.blocks : []
     const text = blocks.map((block) => ({...block, pageOf: reserved.get(block.pageOf ?? '')?.[0]}))
-    // converted again, it may look different on as many pages
+    // A pending reconversion is part of the fingerprint, because the reconverted file may look different with the same
+    // page count.
     const isOldConversion = rendition?.outcome === 'converted' && Boolean(rendition.retryAt)
     const fingerprint = hashOf([id, labels, text, isOldConversion, footer, mark])
     return before.get(id)?.fingerprint === fingerprint ? [] : {sectionId: id, labels, fingerprint, edition}
@@ -83,7 +88,10 @@ async function revised(earlier: Revision[], pack: Pack): Promise<Revision[]> {
 
 const hashOf = (value: unknown): string => hash('sha256', JSON.stringify(value))
 
-/** By the hash of a content. Stored counts would not do: another version of the program may set a text differently. */
+/**
+ * An in-memory cache of page counts, keyed by content hash. The counts are not stored, because another version of Mukda
+ * may lay out a text differently.
+ */
 const counted = new Map<string, Promise<number | undefined>>()
 const maxCounted = 5000
 

@@ -1,4 +1,5 @@
-// A pack under its page numbers: the whole book, or the pages that bring an earlier edition up to date.
+// Lays out a numbered meeting pack for the PDF: either the whole pack, or only the pages that update an earlier
+// edition.
 
 import {translator} from '#core'
 import type {Block, Book} from '#lib/pdf'
@@ -12,13 +13,16 @@ type Numbered = PackSection & {labels: string[]}
 
 const thai = translator('th')
 
-/** A line that names these runs of pages, if there are any. */
+/** Builds a line of text that lists the given page ranges, or nothing if there are none. */
 function pagesLine(key: string, runs: string[][], style: Block['style'] = 'text'): Block[] {
   const ranges = runs.toSorted((a, b) => compareLabels(a[0], b[0])).flatMap((run) => pageRange(run) ?? [])
   return ranges.length > 0 ? [{style, text: thai(key, {pages: ranges.join(', ')})}] : []
 }
 
-/** `lost`: the ids of files that can no longer be read. */
+/**
+ * Builds the PDF layout of a pack, or only of its changes after the edition `since`. `lost` holds the IDs of files that
+ * can no longer be read.
+ */
 export function bookOf(pack: NumberedPack, since: number | undefined, lost: ReadonlySet<string>): Book {
   const all = numberedSections(pack, lost)
   return {
@@ -57,7 +61,8 @@ function changesSince({row, edition, history}: NumberedPack, sections: Numbered[
   const replaced = changed.map(({id, labels}) => labels.slice(0, pagesThen(id)))
   const inserted = changed.map(({id, labels}) => labels.slice(pagesThen(id)))
   const removed = [...then].map(([id, {labels}]) => labels.slice(now.get(id)?.labels.length))
-  // what this reader could read in the earlier edition is not recorded
+  // All sections that this reader lacks are listed, because Mukda does not record what they could read in the earlier
+  // edition.
   const absent = sections.map(({id, isAbsent}) => (isAbsent && now.get(id)?.labels) || [])
   const blocks: Block[] = [
     {style: 'heading', text: thai('pack.paper.sheet.title')},
@@ -71,7 +76,8 @@ function changesSince({row, edition, history}: NumberedPack, sections: Numbered[
   ]
   const pages = sections.map((section): Numbered => {
     const {id, content, labels, bookmark} = section
-    // the contents still name its first page
+    // An unchanged section prints nothing but stays in the list, because the table of contents refers to its first
+    // page.
     if (!changed.includes(section)) return {id, content, labels, instead: []}
     return {...section, ...(bookmark && {bookmark: {...bookmark, nested: false}})}
   })

@@ -1,16 +1,26 @@
-// The minutes to be confirmed, in the order of their own print (`views/committee/minutes/print.hbs`).
+// Lays out the minutes awaiting confirmation inside a meeting pack, in the same order as
+// `views/committee/minutes/print.hbs`.
 import {translator} from '#core'
 import type {Block} from '#lib/pdf'
 import type {MinutesDocument, MinutesItem} from '../minutes/minutes-document.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
-/** `leftOut`: why the item is not in this pack. `apart`: its reader may read it, but gets it by another way. */
+/**
+ * An agenda item in one reader's pack. `leftOut` says why it is omitted: `withheld` if the reader may not read it, or
+ * `apart` if the reader gets it separately.
+ */
 export type ItemForReader = {item: AgendaItemTable; number: string; leftOut: 'withheld' | 'apart' | null}
 
-/** `items`: those of the earlier meeting. `isRestricted`: it is secret, or somebody was recused from it. */
+/**
+ * The earlier minutes in a pack, with the agenda items of that earlier meeting. An item `isRestricted` if it is secret
+ * or someone was recused from it.
+ */
 export type PackMinutes = {document: MinutesDocument; items: (ItemForReader & {isRestricted: boolean})[]}
 
-/** `shown`: the `blocks` as this reader gets them. `restricted`: the one item that the part holds. */
+/**
+ * A run of pages of the minutes. `blocks` is the full text, and `shown` is this reader's version. `restricted` is set
+ * if the part holds a single restricted item.
+ */
 type Part = {key: string; blocks: Block[]; shown: Block[]; restricted?: ItemForReader}
 
 const thai = translator('th')
@@ -41,7 +51,10 @@ const endOf = ({closing, ends, takenBy, checkedBy}: MinutesDocument): Block[] =>
   ...styled('text', `(${takenBy}) ผู้จดรายงานการประชุม`, checkedBy && `(${checkedBy}) ผู้ตรวจรายงานการประชุม`),
 ]
 
-/** A restricted item has pages of its own, so that they can be stamped, returned or left out while the rest stays in place. */
+/**
+ * Splits the minutes into parts. A restricted item gets pages of its own, which can be stamped, returned or left out
+ * without moving the other pages.
+ */
 export function minutesParts({document, items}: PackMinutes): Part[] {
   let part: Part = {key: 'head', blocks: [], shown: []}
   const parts = [part]

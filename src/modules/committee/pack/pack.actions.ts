@@ -1,4 +1,4 @@
-// The secret pages of a pack are a numbered copy in their item's register.
+// Registers the secret pages of a meeting pack as numbered copies in each item's register of confidential copies.
 import {can, type Deps, type Tx, transact, translator} from '#core'
 import {invalidField} from '#lib'
 import type {Book, Stamps} from '#lib/pdf'
@@ -25,7 +25,10 @@ const isSecret = ({secrecy, state}: AgendaItemTable) => secrecy !== 'open' && st
 export const secretItemsIn = (pack: Pack, {sections}: Book): AgendaItemTable[] =>
   itemsIn(pack).filter(({id}) => sections.some(({stamp}) => stamp === id))
 
-/** For each secret item, whose copy it is. A member's first download enters his copy; a secretary without a seat has none. */
+/**
+ * Returns, for each secret item, the stamp that names the copy and its holder. A member's first download registers a
+ * numbered copy. A secretary without a seat gets no number.
+ */
 export async function stampsOf(
   deps: Deps,
   {row, caller, member}: PackOrder,
@@ -46,7 +49,10 @@ export async function stampsOf(
   return stamps
 }
 
-/** Enters a paper copy of each secret item, also in the minutes, that this member may read and has no copy of. */
+/**
+ * Registers a paper copy for a member of each secret item that they may read and hold no copy of. This includes items
+ * in the earlier minutes.
+ */
 export async function givePaperPack(tx: Tx, meetingId: string, memberId: string): Promise<void> {
   const meeting = await agendaOf(tx, meetingId)
   const member = (await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)).find(({id}) => id === memberId)
@@ -65,7 +71,10 @@ export async function givePaperPack(tx: Tx, meetingId: string, memberId: string)
   }
 }
 
-/** Whoever keeps a secret item sees each time that it was taken. */
+/**
+ * Records a pack's download in the history of the meeting and of each secret item, so that the item's secretary sees
+ * every download.
+ */
 export async function recordDownload(tx: Tx, pack: Pack, secret: AgendaItemTable[]): Promise<void> {
   meetings.tell(tx, pack.row, 'pack-downloaded')
   for (const item of secret) items.tell(tx, item, 'pack-downloaded')

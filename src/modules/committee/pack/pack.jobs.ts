@@ -16,7 +16,10 @@ export const numberChangedPack: JobRunner = async (deps, {caller, payload}) => {
   return {}
 }
 
-/** Reads new enclosures first, then those that are due again, and plans its own next run. */
+/**
+ * The job that prepares enclosures for meeting packs. It processes new files first, then files that are due for a
+ * retry, and schedules its own next run.
+ */
 export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
   const begunAt = deps.clock.now()
   while (!signal.aborted) {
@@ -24,7 +27,7 @@ export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
     const next = await nextToReadAgain(deps.db)
     if (files.length > 0) await readEnclosures(deps, caller, files)
     else if (next?.retryAt && next.retryAt <= begunAt) {
-      // members may have printed its old pages, so those get their numbers first
+      // Number the pack before the file is reconverted, because members may have printed its old pages.
       await numberInvited(deps, caller, next.meetingId)
       await readAgain(deps, caller, next)
     } else {

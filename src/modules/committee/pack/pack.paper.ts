@@ -1,5 +1,5 @@
-// What stands in a pack. Every pack of a meeting has the same sections, so its page numbers are the same for all; where the
-// reader may not read a section, something else is printed instead.
+// Builds the sections of a meeting pack. Every reader's pack has the same sections, so page numbers are the same for
+// everyone. A placeholder replaces a section that the reader may not read.
 import {translator} from '#core'
 import type {Block, Section} from '#lib/pdf'
 import type {FileTable, Rendition} from '#services/files'
@@ -11,9 +11,12 @@ import {meetingSubject} from '../meeting/meeting.ts'
 import {minutesSectionId} from './pack.ts'
 import {type ItemForReader, minutesParts, type PackMinutes} from './pack-minutes.paper.ts'
 
-/** `way`: its pages are `joined`, the file is `attached`, or it is only listed, for that reason. */
+/**
+ * A file enclosed with an agenda item. `way` is `joined` if its pages are merged into the PDF, or `attached` if it is a
+ * PDF attachment. Any other value is the reason why the file is only listed.
+ */
 export type PackEnclosure = {
-  /** That of its section, which takes over the page numbers of the files that it `replaces`. */
+  /** The ID of the enclosure's section. The section takes over the page numbers of the files in `replaces`. */
   id: string
   replaces: string[]
   number: string
@@ -23,7 +26,7 @@ export type PackEnclosure = {
   way: 'joined' | 'attached' | 'other' | 'encrypted' | 'broken' | 'too-large'
 }
 
-/** What a deferred item brings. */
+/** The notes and questions that a deferred item carries over from earlier meetings. */
 type Carried = {from: string; notes: {label: string; text: string; isWithheld: boolean}[]; questions: string[]}
 
 export type PackItem = ItemForReader & {
@@ -32,7 +35,9 @@ export type PackItem = ItemForReader & {
   carried: Carried | null
 }
 
-/** `isAbsent`: at most one page stands in its place, and says why. */
+/**
+ * A section of a meeting pack. If `isAbsent` is set, the section is omitted, and at most one placeholder page says why.
+ */
 export type PackSection = Section & {isAbsent?: boolean; rendition?: Rendition}
 
 export type Pack = {row: MeetingRow; edition: number; items: PackItem[]}
@@ -46,19 +51,21 @@ const isOnAgenda = ({item}: PackItem) => item.state !== 'withdrawn'
 export const packTitle = (row: MeetingRow): string =>
   `${t('title')}${afterWord(row.committeeName)} ${documentHead(row).nth}`
 
-/** The enclosures whose bytes go into the book, in the order in which it names them. */
+/**
+ * Lists the enclosures whose content goes into the PDF. The PDF's layout refers to them by their index in this list.
+ */
 export const enclosuresIn = ({items}: Pack): PackEnclosure[] =>
   items.flatMap(({leftOut, enclosures}) =>
     leftOut ? [] : enclosures.filter(({way}) => way === 'joined' || way === 'attached'),
   )
 
-/** The items that the reader gets, with those in the minutes. */
+/** Lists the agenda items in this reader's pack, including the items of the earlier minutes. */
 export const itemsIn = ({items}: Pack) =>
   items
     .flatMap((each): ItemForReader[] => (each.leftOut ? [] : [each, ...(each.minutes?.items ?? [])]))
     .flatMap(({item, leftOut}) => (leftOut ? [] : item))
 
-/** The pack of somebody who may read everything. */
+/** Returns the pack with nothing left out, as for a user who may read everything. */
 export const wholeOf = (pack: Pack): Pack => ({
   ...pack,
   items: pack.items.map(({minutes, ...each}) => ({
@@ -68,7 +75,10 @@ export const wholeOf = (pack: Pack): Pack => ({
   })),
 })
 
-/** `lost`: the ids of files that can no longer be read. */
+/**
+ * Builds a pack's sections: cover, table of contents, items, minutes and enclosures. `lost` holds the IDs of files that
+ * can no longer be read.
+ */
 export function sectionsOf(pack: Pack, lost: ReadonlySet<string>): PackSection[] {
   const included = enclosuresIn(pack)
   const footer = `${pack.row.committeeName} ${documentHead(pack.row).nth}`
@@ -103,7 +113,10 @@ function coverOf(pack: Pack): Section {
   }
 }
 
-/** Contents and bookmarks are no secret pages, so they only number a secret item. */
+/**
+ * Returns an item's label for the table of contents and the bookmarks. Those are not classified, so a secret item's
+ * title is omitted.
+ */
 function entryOf(each: PackItem): string {
   const {item, number, leftOut} = each
   if (leftOut) return `${number} ${t('leftOut')}`

@@ -19,18 +19,25 @@ import {packFilePath, packPath} from './pack.ts'
 import {bookOf} from './pack-edition.paper.ts'
 import {editionOf, type PackOrder} from './read-pack.ts'
 
-// Makes packs. They hold secret pages, so they are never stored: the latest stay in memory for a while, and members who
-// may read the same share the work, apart from their stamps.
-
+/**
+ * A short-lived in-memory cache of assembled packs, which are never stored because they contain secret pages. Members
+ * who may read the same items share one entry, and their stamps are added afterwards.
+ */
 const cache = new Map<string, Promise<BoundBook>>()
 const cachedMs = 5 * 60_000
 
-/** Members who are recused from different items have different books. */
+/**
+ * The number of packs in the cache. One meeting can need several, because members recused from different items get
+ * different packs.
+ */
 const maxCached = 3
 
 let last: Promise<unknown> = Promise.resolve()
 
-/** What the reader may read is decided anew each time; only the binding is cached. @returns the PDF in pieces */
+/**
+ * Builds the PDF of a pack. Permissions are checked on every call, and only the assembled pages are cached.
+ * @returns the PDF in chunks
+ */
 async function makePack(deps: Deps, order: PackOrder, progress = (_done: number) => {}) {
   const pack = await numberPack(deps, order, (done) => progress(done / 2))
   const book = bookOf(pack, order.since, new Set())
@@ -43,7 +50,9 @@ async function makePack(deps: Deps, order: PackOrder, progress = (_done: number)
   return {pack, secret, pieces, size: pieces.reduce((sum, {length}) => sum + length, 0)}
 }
 
-/** One at a time, so that only one pack's files are in memory. */
+/**
+ * Assembles a pack's PDF. Packs are queued and assembled one at a time, so that only one pack's files are in memory.
+ */
 async function bind(read: () => ReturnType<typeof withFiles>, key: string, progress: (done: number) => void) {
   for (const oldest of cache.keys()) if (cache.size >= maxCached) cache.delete(oldest)
   const mine = last.then(async () => {
@@ -77,7 +86,10 @@ type Making = {done: number; ended: Promise<unknown>; size: number | null; error
 const underWay = new Map<string, Making>()
 const patienceMs = 300
 
-/** Begins this pack unless it is under way, and says how far it is. Once its end was told, the next call begins anew. */
+/**
+ * Starts building the pack unless a build is running, and returns the progress. After a call has reported completion or
+ * failure, the next call starts a new build.
+ */
 async function followPack(deps: Deps, order: PackOrder): Promise<{done: number; size: number | null}> {
   const key = [order.row.id, order.caller.actor.accountId, order.member?.id].join()
   const making = underWay.getOrInsertComputed(key, () => {

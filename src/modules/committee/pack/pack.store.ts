@@ -8,7 +8,10 @@ declare module '#core' {
   }
 }
 
-/** A row for each edition in which a section changed; 0 is the draft that was last made. Spaces part the `labels`. */
+/**
+ * A revision of a pack's section, with one row for each edition in which the section changed. Edition 0 is the latest
+ * draft. `labels` holds page numbers separated by spaces.
+ */
 type PackSectionTable = Omit<Revision, 'labels'> & {id: string; meetingId: string; labels: string}
 
 const sectionRows = cachedQuery((db, {meetingId}: {meetingId: string}) =>
@@ -31,13 +34,16 @@ export async function setRevisions(db: Writer, meetingId: string, history: reado
   await insertMany(db, 'packSection', rows)
 }
 
-/** The editions that were numbered, the latest first. Nobody can have printed any other. */
+/** Lists the editions of a pack whose pages were numbered, latest first. Only these editions can have been printed. */
 export async function editionsOf(db: Reader, meetingId: string): Promise<number[]> {
   const own = db.selectFrom('packSection').where('meetingId', '=', meetingId).where('edition', '>', 0)
   return (await own.select('edition').distinct().orderBy('edition', 'desc').execute()).map(({edition}) => edition)
 }
 
-/** The printed page numbers, such as 5 and 5ก, by the id of an item or enclosure, or `minutes-<item id>`. A draft has none yet. */
+/**
+ * Loads the printed page numbers, such as 5 and 5ก, keyed by the ID of an item or enclosure, or by `minutes-<item id>`.
+ * A draft pack has none yet.
+ */
 export async function pageLabelsOf(db: Reader, meetingId: string): Promise<Map<string, string[]>> {
   const printed = [...sectionsAt(await revisionsOf(db, meetingId)).values()]
     .filter(({edition, labels}) => edition > 0 && labels.length > 0)
@@ -46,7 +52,7 @@ export async function pageLabelsOf(db: Reader, meetingId: string): Promise<Map<s
   return new Map([...wholes].map(([id, parts]) => [id, parts.flatMap(({labels}) => labels)]))
 }
 
-/** The called and running meetings of the committees that these records belong to. */
+/** Lists the meetings that are convened or in progress, for the committees to which the given records belong. */
 export function meetingsAffectedBy(db: Reader, ids: readonly string[]) {
   const committees = db
     .selectFrom('meeting')

@@ -2,7 +2,7 @@
 import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
-/** The page that shows how far the reader's pack is. */
+/** The path of the page that shows the progress of building the user's pack. */
 export const packPath = (meetingId: string): string => `${meetingPath(meetingId)}/pack`
 export const packFilePath = (meetingId: string): string => `${packPath(meetingId)}.pdf`
 
@@ -12,13 +12,13 @@ export const numberPackJob = 'committee.number-pack'
 export const confirmedBy = ({sourceSubject, sourceId, state}: AgendaItemTable): string | null =>
   sourceSubject === meetingSubject && state !== 'withdrawn' ? sourceId : null
 
-/** The minutes that an item confirms can be several sections. */
+/** Returns the section ID of one part of the minutes that an item confirms. The minutes can span several sections. */
 export const minutesSectionId = (itemId: string, part: string): string => `minutes-${itemId}/${part}`
 
-/** A pack is made in memory. Enclosures that would take it past this size are only listed. */
+/** The size limit of a pack, which is built in memory. Enclosures that would exceed the limit are only listed. */
 export const packMegabytes = 100
 
-/** "42" or "42–44ก"; null while the pages have no numbers. */
+/** Formats page labels as a range, such as "42" or "42–44ก". Returns null while the pages have no numbers. */
 export function pageRange(labels: readonly string[] = []): string | null {
   return labels.length > 1 ? `${labels[0]}–${labels.at(-1)}` : (labels[0] ?? null)
 }

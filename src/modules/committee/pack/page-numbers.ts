@@ -1,12 +1,12 @@
 // Page numbers as in a loose-leaf book. Their order is 5, 5/1, 5ก, 5ก/1, 5ข … 5ฮ, 5กก, 6, so there is room between any two.
 
-/** Without ฃ and ฅ, which are out of use. */
+/** The Thai consonants that number inserted pages, without the obsolete ฃ and ฅ. */
 const letters = 'กขคฆงจฉชซฌญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรลวศษสหฬอฮ'
 
 const lettersOf = (count: number): string =>
   count === 0 ? '' : lettersOf(Math.floor((count - 1) / letters.length)) + letters.charAt((count - 1) % letters.length)
 
-/** 5ข/1 is [5, 2, 1, 0]. */
+/** Parses a page label into numbers for comparison. For example, 5ข/1 becomes [5, 2, 1, 0]. */
 const levelsOf = (label: string): number[] =>
   label.split('/').flatMap((part) => {
     const places = [...part.replace(/^\d+/, '')].map((letter) => letters.indexOf(letter) + 1)
@@ -38,8 +38,9 @@ function labelBetween(before: string, after: string | undefined): string {
 }
 
 /**
- * Extends `reserved`, all numbers that each section ever had, so that every section has enough for its `pages`; it prints
- * the first of them. A new section follows the one before it in `pages`, and none ever leaves its place.
+ * Reserves enough page labels for each section's page count in `pages`. `reserved` holds all labels that each section
+ * has ever had, and a section prints as many as it needs from the start. A new section follows its predecessor in
+ * `pages`, and existing sections never move.
  */
 export function reserveLabels(reserved: ReadonlyMap<string, string[]>, pages: ReadonlyMap<string, number>) {
   const book = [...reserved].map(([id, labels]) => ({id, labels: [...labels]}))
@@ -50,7 +51,7 @@ export function reserveLabels(reserved: ReadonlyMap<string, string[]>, pages: Re
   for (const [id, count] of pages) {
     const section = book.find((each) => each.id === id) ?? {id, labels: [] as string[]}
     if (!reserved.has(id)) {
-      // once 5ก was taken out, 5ข is plainer than 5/1
+      // Skip inserted pages that were removed: after 5ก is removed, the label 5ข is simpler than 5/1.
       while (isRemovedInsert(book[at + 1])) at += 1
       book.splice(at + 1, 0, section)
     }
@@ -63,10 +64,10 @@ export function reserveLabels(reserved: ReadonlyMap<string, string[]>, pages: Re
   return new Map(book.map(({id, labels}) => [id, labels]))
 }
 
-/** A section from this edition on. One that was taken out has no `labels`. */
+/** The state of a pack's section from the given edition onwards. A removed section has no `labels`. */
 export type Revision = {sectionId: string; labels: string[]; fingerprint: string; edition: number}
 
-/** Each section as it stood in an edition, or stands now. `history` has the oldest first. */
+/** Returns each section's revision as of an edition, by default the latest. `history` must be sorted oldest first. */
 export const sectionsAt = (history: readonly Revision[], edition = Number.POSITIVE_INFINITY) =>
   new Map(history.filter((each) => each.edition <= edition).map((each) => [each.sectionId, each]))
 

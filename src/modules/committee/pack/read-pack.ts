@@ -1,4 +1,4 @@
-// Reads what a pack is made from, and decides what of it this reader gets.
+// Loads the content of a meeting pack, and decides which parts the reader gets.
 import {extname} from 'node:path'
 import {type Caller, type Deps, translator} from '#core'
 import {idsOf} from '#lib'
@@ -32,15 +32,24 @@ import {editionsOf} from './pack.store.ts'
 import {confirmedBy, minutesSectionId, packMegabytes} from './pack.ts'
 import type {PackMinutes} from './pack-minutes.paper.ts'
 
-/** `member`: the secretary prints it for this member. `since`: only what changed after this edition. */
+/**
+ * A request for a meeting pack. `member` is set if the secretary prints the pack for that member. `since` limits the
+ * pack to changes after that edition.
+ */
 export type PackOrder = {row: MeetingRow; caller: Caller; member: Seat | null; since?: number | undefined}
 
-/** Each change that members are told of makes an edition, and so does each further invitation. */
+/**
+ * Returns the pack's edition number as announced to members. Each notified change of the agenda and each further
+ * invitation adds one.
+ */
 async function announcedEdition({db}: Pick<Deps, 'db'>, {id}: MeetingRow): Promise<number> {
   return Math.max(1, await lastEdition(db, invitation.name, id)) + (await changeCount(db, id))
 }
 
-/** Pages also change unannounced, as when minutes are corrected. */
+/**
+ * Returns the pack's current edition number. It can exceed the announced edition, because pages also change without
+ * notice, as when minutes are corrected.
+ */
 export const editionOf = async (deps: Pick<Deps, 'db'>, row: MeetingRow): Promise<number> =>
   Math.max(await announcedEdition(deps, row), ...(await editionsOf(deps.db, row.id)))
 
@@ -51,13 +60,13 @@ async function agendaOf({db}: Deps, row: MeetingRow) {
   const ids = items.flatMap(({id, state}) => (state === 'withdrawn' ? [] : id))
   const versions = await filesOfRecords(db, itemSubject, ids)
   const earlier = await Promise.all(items.flatMap((item) => confirmedBy(item) ?? []).map((id) => meetingById(db, id)))
-  // secret matters cannot be taken out of a scan, so no member reads one that has any
+  // Scanned minutes with secret matters are left out entirely, because a scan cannot be redacted.
   const onPaper = earlier.flatMap((meeting) => (meeting && isFromPaper(meeting) && !meeting.secret ? meeting.id : []))
   const scans = (await filesOfRecords(db, meetingSubject, onPaper)).filter(({sealed}) => !sealed)
   return {items, numbers, versions, files: [...currentFiles(versions), ...scans]}
 }
 
-/** `progress` is called only if enclosures had to be read first. */
+/** Loads the content of a pack for one reader. `progress` is called only if enclosures have to be processed first. */
 export async function readPack(deps: Deps, order: PackOrder, progress: (done: number) => void): Promise<Pack> {
   const {row, caller} = order
   const {items, numbers, versions, files} = await agendaOf(deps, row)
@@ -74,7 +83,7 @@ export async function readPack(deps: Deps, order: PackOrder, progress: (done: nu
         const size = wanted === 'joined' || wanted === 'attached' ? file.size : 0
         const way = size > room ? 'too-large' : wanted
         if (way === wanted) room -= size
-        // a file attached to the PDF opens only with its extension
+        // A PDF attachment needs its file extension in order to open.
         const name = fileTitle(deps, file) + (way === 'attached' ? extname(fileName(deps, file)) : '')
         const id = file.subjectId === item.id ? file.id : minutesSectionId(item.id, file.id)
         const replaces = idsOf(earlierVersions(versions, file))
@@ -99,14 +108,20 @@ export async function readPack(deps: Deps, order: PackOrder, progress: (done: nu
   }
 }
 
-/** An attached file could not bear its reader's name, so secret ones are only listed; so are recordings, for their size. */
+/**
+ * Decides how an enclosure goes into the pack. A secret file that cannot be merged is only listed, because an
+ * attachment cannot be stamped with its reader's name. Recordings are only listed because of their size.
+ */
 function wayOf(item: AgendaItemTable, file: FileTable, {outcome}: Rendition): PackEnclosure['way'] {
   if (outcome === 'encrypted' || outcome === 'broken') return outcome
   if (outcome === 'pdf' || outcome === 'picture' || outcome === 'converted') return 'joined'
   return item.secrecy === 'open' && !/^(audio|video)\//.test(file.mediaType) ? 'attached' : 'other'
 }
 
-/** A draft is in nobody's pack, since the secretary's has the same pages as the members'. */
+/**
+ * Loads the sent minutes of an earlier meeting for the pack. Draft minutes are never included, because the secretary's
+ * pack has the same pages as the members' packs.
+ */
 async function minutesOf(deps: Deps, order: PackOrder, meetingId: string | null): Promise<PackMinutes | null> {
   const document = meetingId && (await sentDocument(deps.db, meetingId))
   if (!meetingId || !document) return null
@@ -116,7 +131,7 @@ async function minutesOf(deps: Deps, order: PackOrder, meetingId: string | null)
   const leftOut = await leftOutOf(deps, order, meetingId, [])
   const items = all.map((item) => {
     const number = numbers.get(item.id) ?? ''
-    // minutes only number a withdrawn item
+    // A withdrawn item needs no restriction, because the minutes show only its number.
     if (item.state === 'withdrawn') return {item, number, leftOut: null, isRestricted: false}
     const isRestricted = item.secrecy !== 'open' || recusals.some(({itemId}) => itemId === item.id)
     return {item, number, leftOut: leftOut(item), isRestricted}
@@ -132,7 +147,7 @@ async function carriedOf(deps: Deps, order: PackOrder, item: AgendaItemTable): P
   for (const {earlier, label, isShared} of deferrals) {
     if (!isShared || !earlier.discussion) continue
     const leftOut = await leftOutOf(deps, order, earlier.meetingId, [])
-    // they stand on the later item's pages, so they need no numbered copy of their own
+    // Earlier notes are printed on the later item's pages, so they need no numbered copy of their own.
     notes.push({label, text: earlier.discussion, isWithheld: leftOut({...earlier, secrecy: 'open'}) !== null})
   }
   return {from: last.from, notes, questions: await carriedQuestions(deps.db, item)}
@@ -147,7 +162,7 @@ async function leftOutOf({db}: Deps, {caller, member}: PackOrder, meetingId: str
     if (!readable.has(id)) return member ? 'apart' : 'withheld'
     const isSealed = secrecy !== 'open' || files.some(({subjectId, sealed}) => subjectId === id && sealed)
     if (caller.actor.token && isSealed) return 'apart'
-    // secret pages go on paper only as a copy that the register expects back
+    // Secret pages are printed for a member only if a paper copy is registered and not yet returned.
     const hasCopy = copies.some(({itemId, memberId}) => itemId === id && memberId === member?.id)
     return member && secrecy !== 'open' && !hasCopy ? 'apart' : null
   }

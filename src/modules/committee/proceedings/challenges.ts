@@ -13,6 +13,6 @@ export const recordedChallenges = ({recusals}: Recorded, itemId: string): Recusa
 export const challengeRows = (recorded: Recorded, itemId: string) =>
   [...recordedChallenges(recorded, itemId), null].map((recusal, index) => ({key: `${itemId}-${index}`, recusal}))
 
-/** The names under which an item's ballots are sent. */
+/** Returns the form field names of all challenge ballots of an item. */
 export const challengeNames = (recorded: Recorded, itemId: string): string[] =>
   challengeRows(recorded, itemId).flatMap(({key}) => challengeFieldNames.map((name) => field.rowField(name, key)))

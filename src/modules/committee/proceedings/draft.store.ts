@@ -10,7 +10,10 @@ declare module '#core' {
   }
 }
 
-/** `values` are the fields that differed from the record, as they were typed. `version` is that of the record from which the typing began. */
+/**
+ * An autosaved draft. `values` holds the raw input of the fields that differ from the record. `version` is the record's
+ * version when editing began.
+ */
 const draftSchema = z.object({
   version: z.number(),
   values: z.record(z.string(), z.union([z.string(), z.array(z.string())])),
@@ -22,7 +25,10 @@ type FieldKey = Pick<Keys, 'field'>
 
 const purpose = 'proceedings_draft.values'
 
-/** Null if there is no draft, or if its key was lost, as after a restore without keys. */
+/**
+ * Loads and decrypts a user's draft. Returns null if there is no draft, or if its key was lost, as after a restore
+ * without keys.
+ */
 export async function readDraft(db: Reader, keys: FieldKey, owner: Owner): Promise<Draft | null> {
   const row = await db
     .selectFrom('proceedingsDraft')
@@ -37,7 +43,7 @@ export async function readDraft(db: Reader, keys: FieldKey, owner: Owner): Promi
   }
 }
 
-/** The caller has locked the meeting. */
+/** Encrypts and stores a user's draft, replacing the previous one. The caller must have locked the meeting. */
 export async function saveDraft(db: Writer, keys: FieldKey, owner: Owner, draft: Draft): Promise<void> {
   await deleteDrafts(db, owner)
   const valuesSealed = seal(keys, purpose, JSON.stringify(draft))

@@ -1,4 +1,5 @@
-// Records what a secretary states about one item. It calls the same actions as the room and its corrections.
+// Records the outcome of one agenda item from the proceedings form. It calls the same actions as the live meeting page
+// and its corrections.
 import {type Deps, differs, type Tx} from '#core'
 import {idsOf} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -25,7 +26,10 @@ import {hasResolution, isTakenUp, recordedOutcome} from './proceedings.ts'
 import {recordedRoom} from './recorded-values.ts'
 import type {StatedItem} from './stated-meeting.ts'
 
-/** `row` is the meeting with its stated hours, and `before` is what was recorded until now. */
+/**
+ * The submitted changes to one item. `row` is the meeting with its submitted times, and `before` is what was recorded
+ * until now.
+ */
 type ItemChange = StatedItem & {
   row: MeetingTable
   before: Proceedings
@@ -33,7 +37,10 @@ type ItemChange = StatedItem & {
   reason: string | undefined
 }
 
-/** @throws Refusal conflict: a letter, an order, a case or a later meeting rests on the recorded outcome */
+/**
+ * Records or corrects an item's outcome, with its recusals, discussion and resolution.
+ * @throws Refusal conflict: a letter, an order, a case or a later meeting depends on the recorded outcome
+ */
 export async function recordItem(tx: Tx, deps: Deps, change: ItemChange): Promise<void> {
   const {item, statement, row, before, reason} = change
   const {outcome} = statement
@@ -61,7 +68,10 @@ export async function recordItem(tx: Tx, deps: Deps, change: ItemChange): Promis
   else await addFirstResolution(tx, deps, {...change, item: updated}, decision)
 }
 
-/** A skipped announcement or confirmation of minutes stays waiting, as it does when a meeting is ended in the room. */
+/**
+ * Returns the item's status for the submitted outcome. A skipped announcement or confirmation of minutes stays waiting,
+ * as it does when a live meeting ends.
+ */
 function stateAfter({item, statement: {outcome}}: ItemChange): ItemState {
   if (hasResolution(outcome)) return 'decided'
   if (outcome === 'noted') return 'noted'
@@ -115,7 +125,8 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
   }
   for (const {id, name} of participants)
     for (const recusal of recorded.filter(({memberId}) => memberId === id)) {
-      // A lifted recusal would excuse the member. An interest that the records show must still count as a breach.
+      // A recusal found from the records is deleted, not lifted. Lifting it would excuse the member, whose
+      // participation must still count as a breach.
       if (recusal.way === 'found') await recusals.remove(tx, recusal, 'recusal-lifted', named(name))
       else await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', named(name))
       hasChanged = true

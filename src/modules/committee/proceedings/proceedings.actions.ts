@@ -23,7 +23,10 @@ import {orderNumbers, proceedingsVersion, recordedRoom} from './recorded-values.
 import {type StatedMeeting, statedMeeting} from './stated-meeting.ts'
 import {problemsOfItem} from './validation.ts'
 
-/** @throws Refusal conflict: the meeting was not called or not held, or its minutes are confirmed */
+/**
+ * Checks that the meeting's proceedings can be recorded or corrected now.
+ * @throws Refusal conflict: no notice was sent, the meeting was not held, or its minutes are confirmed
+ */
 export function requireOpenProceedings({row, minutes, isSecretary}: Proceedings, today: string): void {
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state === 'called' && row.heldOn > today) throw refused('meeting.problem.notToday', {day: row.heldOn})
@@ -43,8 +46,10 @@ export async function lockProceedings(tx: Tx, meetingId: string): Promise<Procee
 }
 
 /**
+ * Saves the proceedings form: times, attendance and the outcome of each item.
  * @returns whether the meeting failed for lack of a quorum
- * @throws Refusal conflict: the record has changed since `version`; invalid: another record rests on a changed outcome
+ * @throws Refusal conflict: the record has changed since `version`; invalid: another record depends on a changed
+ * outcome
  */
 export async function recordProceedings(
   tx: Tx,
@@ -87,8 +92,8 @@ export async function recordProceedings(
 }
 
 /**
- * Fixes who took part in the items that the secretary may not see. Until now that may have followed from times of arrival
- * and departure, which are about to be replaced.
+ * Stores explicitly who took part in the items that the secretary may not see. Until now that may have been derived
+ * from arrival and departure times, which are about to be replaced.
  */
 async function keepOtherItems(tx: Tx, before: Proceedings, {hours}: StatedMeeting): Promise<void> {
   const all = await allItems(tx.db, before.row.id)
@@ -132,7 +137,7 @@ async function recordMeeting(
   if (presider) meetings.tell(tx, row, 'presider-chosen', {after: {name: presider.name}})
 }
 
-/** The reason for an absence is stored with the member's reply to the invitation. */
+/** Stores each absent member's reason in that member's reply to the invitation. */
 async function recordAbsences(tx: Tx, before: Proceedings, members: readonly MemberStatement[]): Promise<void> {
   const {row, seats} = before
   for (const {key: memberId, attendance, absence} of members) {

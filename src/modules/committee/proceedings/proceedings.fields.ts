@@ -1,4 +1,4 @@
-// The fields of the page on which a meeting's proceedings are stated.
+// The fields of the form on which a meeting's proceedings are recorded.
 import type {Translate} from '#core'
 import {idsOf} from '#lib'
 import {field, type Input} from '#web'
@@ -18,7 +18,7 @@ const label = (name: string) => `proceedings.field.${name}`
 const help = (name: string) => `proceedings.help.${name}`
 const hourWidget = (name: string) => ({kind: 'text', label: label(name), width: 'short', max: 20}) as const
 
-/** One of the members who can vote. */
+/** Builds the field that selects who presided, from the voting members. */
 const presiderField = (members: readonly Seat[], name: string) =>
   field.custom(
     {kind: 'select', label: label(name), blank: label(`${name}Usual`), optional: true, options: seatOptions(members)},
@@ -78,7 +78,7 @@ const itemPart = (members: readonly Seat[]) => ({
   presider: presiderField(members, 'itemPresider'),
 })
 
-/** Why a member who attended the meeting took no part in an item: he was out of the room, or recused on a ground. */
+/** The reasons why an attending member took no part in an item: out of the room, or one of the grounds for recusal. */
 const reasonsAway = ['out', ...grounds] as const
 
 const awayPart = (name: string) => ({
@@ -118,7 +118,10 @@ const challengePart = (members: readonly Seat[]) => ({
 
 export const awayKey = (itemId: string, memberId: string): string => `${itemId}-${memberId}`
 
-/** The fields for these seats and items. The meeting and its attendance are left out for a chair who keeps single items. */
+/**
+ * Builds the form's rows for the given seats and items. A chair who records only individual items gets no rows for the
+ * meeting or its attendance.
+ */
 function rowsFor({
   seats,
   editable,
@@ -160,7 +163,10 @@ export type MeetingStatement = ProceedingsInput['meeting'][number]
 export type MemberStatement = ProceedingsInput['members'][number]
 export type ItemStatement = ProceedingsInput['items'][number]
 
-/** A correction needs a reason once the members have the minutes. */
+/**
+ * Builds the fields of the proceedings form for one meeting. A reason for the correction is required once the minutes
+ * were sent to the members.
+ */
 export const fieldsFor = (proceedings: Proceedings) => ({
   ...rowsFor(proceedings),
   reason: proceedings.minutes?.state === 'sent' ? reason : null,

@@ -1,4 +1,4 @@
-// The view model of the page on which a meeting's proceedings are stated.
+// The view model of the form on which a meeting's proceedings are recorded.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {callout, type FormModel, field} from '#web'
@@ -59,7 +59,7 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
     href: itemPath(item),
     penalty: decidesPenalty(item) ? row.penalty : null,
     corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,
-    // Nobody searches among the grounds, and a search box for each member at each item would slow the page.
+    // The lists of recusal grounds need no search box, and one for each member at each item would slow the page.
     away: away.map((each) => ({...each, searchable: false})),
     challenges: challenges.map((each) => ({
       ...each,
@@ -72,7 +72,10 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
   }
 }
 
-/** Every item and member has the same labels, so lists of errors and conflicts add the item's number or the name. */
+/**
+ * Returns the item number or member name to which a field belongs. Lists of errors and conflicts add it, because every
+ * row has the same labels.
+ */
 export function rowLabelOf({editable, numbers, seats}: Proceedings, fieldName: string): string | undefined {
   const item = editable.find(({id}) => fieldName.includes(id))
   if (item) return numbers.get(item.id)

@@ -25,7 +25,7 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
     // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
     for (const name of proceedings.editable.flatMap(({id}) => longTexts.map((text) => field.rowField(text, id))))
       ctx.state.body[name] ??= values[name] ?? ''
-    // A program that does not know the fields of secret ballots leaves those ballots as they are.
+    // An API client that omits the fields of challenge ballots leaves those ballots unchanged.
     for (const name of proceedings.editable.flatMap(({id}) => challengeNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
   }
@@ -33,8 +33,8 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
 }
 
 /**
- * What was changed in the page's fields. A box that is not ticked is not sent, and is stored as empty. A field that was
- * not touched is left out even if it differs from the record, which somebody else may have changed meanwhile.
+ * Returns the fields that the user changed. An unticked checkbox is not sent, and is stored as empty. An untouched
+ * field is left out even if it differs from the record, which someone else may have changed meanwhile.
  */
 function typedValues(ctx: Ctx, {keys}: Deps, {editable, values}: Awaited<ReturnType<typeof load>>): Values {
   const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))

@@ -17,7 +17,7 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
   const unconfirmed = await minutesToConfirm(db, ability, editable)
   return {
     ...sitting,
-    /** The items whose outcome this reader states. */
+    /** The items whose outcome the user may record. */
     editable,
     /** False for a chair who records only the items that concern the secretary. */
     isSecretary: can(ability, 'edit', minutesSubject, {unitId: row.unitId}),
@@ -30,7 +30,7 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
   }
 }
 
-/** Meetings of the past that the reader keeps and whose end is not recorded, the oldest first. */
+/** Lists the past meetings that the user may edit and whose end is not recorded, oldest first. */
 export const unrecordedMeetings = (db: Reader, ability: Ability, today: Day) =>
   unrecorded(db, {rows: visible(ability, 'edit', 'Meeting', 'meeting'), today})
 

@@ -3,7 +3,10 @@ import {isInquiry, meetingPath} from '../meeting/meeting.ts'
 import {unrecordedMeetings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
 
-/** Asks the secretary to record a meeting whose day has passed. Its invitation is recorded first, or it is cancelled. */
+/**
+ * Gives the secretary a task to record each meeting whose date has passed. For a draft meeting, the task is to record
+ * its invitation first or to cancel it.
+ */
 export const proceedingsTasks: ReadTasks = async ({db, clock}, {ability}) =>
   (await unrecordedMeetings(db, ability, clock.today())).map((row) => ({
     label: {key: row.state === 'draft' ? 'proceedings.task.notice' : 'proceedings.task.record'},

@@ -1,5 +1,5 @@
-// The proceedings of a meeting are what its secretary states on one page after the meeting: hours, attendance, and the
-// course and outcome of each item. The same page corrects a meeting that was recorded in the room.
+// The proceedings are what the secretary records on one form after a meeting: times, attendance, and the discussion and
+// outcome of each item. The same form corrects a meeting that was recorded live.
 import type {Day} from '#thai'
 import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
 import {isNoting} from '../resolution/decided.ts'
@@ -13,7 +13,10 @@ export const itemInProceedings = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 
 
 export const attendanceKinds = ['room', 'online', 'absent'] as const
 
-/** `resolved` is without objection, and `voted` by a count. An `unfinished` item was discussed, but not decided. */
+/**
+ * The possible outcomes of an agenda item. `resolved` means decided without objection, `voted` decided by a counted
+ * vote, and `unfinished` discussed but not decided.
+ */
 export const outcomes = ['noted', 'resolved', 'voted', 'deferred', 'unfinished', 'skipped', 'withdrawn'] as const
 export type Outcome = (typeof outcomes)[number]
 
@@ -42,6 +45,6 @@ type MeetingStage = Pick<MeetingTable, 'state' | 'heldOn' | 'noticeSentOn' | 'op
 export const isTypedLater = ({state, heldOn}: MeetingStage, today: Day): boolean =>
   (state === 'called' || state === 'open') && heldOn < today
 
-/** Whether a meeting has reached the stage at which its proceedings can be stated. */
+/** Whether a meeting has reached the stage at which its proceedings can be recorded. */
 export const hasProceedings = (row: MeetingStage, today: Day): boolean =>
   row.state === 'ended' ? !isFromPaper(row) : (row.state === 'called' || row.state === 'open') && row.heldOn <= today

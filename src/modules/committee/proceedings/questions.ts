@@ -1,5 +1,5 @@
-// What the secretary is asked once before the proceedings are recorded. A breach of procedure is recorded as it
-// happened, so it is a question and not an error.
+// The warnings that the secretary must confirm before the proceedings are saved. A breach of procedure is recorded as
+// it happened, so it causes a warning and not an error.
 import type {Reader, Translate} from '#core'
 import type {Message} from '#lib'
 import {type Day, sameText} from '#thai'

@@ -29,7 +29,10 @@ const rowValues = (key: string, values: Record<string, string | number | string[
     ]),
   )
 
-/** A chair or vice-chair presides without being chosen. */
+/**
+ * Returns the presider's seat ID if the members had to choose the presider. Returns null for a chair or vice-chair, who
+ * presides without being chosen.
+ */
 const chosenId = (seat: Seat | null) => (seat && !['chair', 'vice-chair'].includes(seat.capacity) ? seat.id : null)
 
 const meetingPresiderId = (proceedings: Proceedings) =>
@@ -37,7 +40,10 @@ const meetingPresiderId = (proceedings: Proceedings) =>
     ? proceedings.row.presiderId
     : chosenId(openingPresider(proceedings))
 
-/** Times that were clicked on another day than that of the meeting are not shown. */
+/**
+ * Returns the form values of the meeting itself. A time that was recorded on a day other than the meeting's is left
+ * blank.
+ */
 function meetingValues(proceedings: Proceedings): Values {
   const {row, minutes} = proceedings
   const timeOf = (at: string | null) => (at && isRealTime(row, at) ? clockTime(at) : '')
@@ -53,7 +59,10 @@ function meetingValues(proceedings: Proceedings): Values {
   }
 }
 
-/** The hours of a member's late arrival and early departure, as far as they are real. */
+/**
+ * Returns the times of a member's late arrival and early departure. A time is null if its timestamp shows only when it
+ * was entered.
+ */
 export function recordedTimes({row, stays}: Proceedings, memberId: string) {
   const {cameLateAt, leftEarlyAt} = attendanceOf(stays, memberId, row)
   const timeOf = (at: string | null) => (at && row.openedAt && !row.hours && isRealTime(row, at) ? clockTime(at) : null)
@@ -72,7 +81,10 @@ function memberValues(proceedings: Proceedings, {id}: Seat): Values {
   })
 }
 
-/** Each item's number in the order taken. Items that were not taken up keep the number of their place on the agenda. */
+/**
+ * Numbers the items in the order in which they were discussed. An item that was not discussed keeps its position on the
+ * agenda.
+ */
 export function orderNumbers({row, items}: Pick<Proceedings, 'row' | 'items'>): Map<string, number> {
   const agenda = items.filter(({state}) => state !== 'withdrawn')
   const numbers = new Map(agenda.map(({id}, index) => [id, index + 1]))
@@ -135,7 +147,7 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Values {
   return Object.assign(own, ...away, ...challenges)
 }
 
-/** What is recorded of the meeting and of these items. */
+/** Returns the form values for what is already recorded about the meeting and the given items. */
 function recordedValues(proceedings: Proceedings, items: readonly AgendaItemTable[]): Values {
   const order = orderNumbers(proceedings)
   return Object.assign(
@@ -145,7 +157,10 @@ function recordedValues(proceedings: Proceedings, items: readonly AgendaItemTabl
   )
 }
 
-/** Where nothing is recorded, the invitation gives the hour, the replies the attendance, and the agenda the resolution. */
+/**
+ * Returns the initial values of the proceedings form. Where nothing is recorded, the start time defaults from the
+ * invitation, attendance from the replies, and resolutions from the agenda.
+ */
 export function proceedingsValues(proceedings: Proceedings, typistName: string): Values {
   const {row, editable, replies, stays} = proceedings
   const values = recordedValues(proceedings, editable)

@@ -1,5 +1,5 @@
-// Works out the meeting as the secretary states it, before anything is stored. Validation, questions and saving all
-// use this one reading of the form.
+// Derives the meeting's attendance, quorum and votes from the submitted proceedings form, before anything is stored.
+// Validation, warnings and saving all use this one interpretation.
 import {idsOf, newId} from '#lib'
 import {bangkokInstant, bangkokMinute} from '#thai'
 import {isOut} from '../agenda/recusal.ts'
@@ -14,7 +14,10 @@ import {isTakenUp} from './proceedings.ts'
 
 type Hours = {openedAt: string; endedAt: string}
 
-/** The form has no seconds. A time that is left as it was recorded keeps its seconds, and so its order among others. */
+/**
+ * Converts a time on the form to a timestamp. The form has no seconds, so an unchanged time keeps its recorded
+ * timestamp, and with it its order among other events.
+ */
 function instantOf({row}: Proceedings, hour: string, recorded: string | null): string {
   const typed = bangkokInstant(row.heldOn, hour)
   return recorded !== null && bangkokMinute(recorded) === bangkokMinute(typed) ? recorded : typed
@@ -29,7 +32,8 @@ function statedStays(proceedings: Proceedings, member: MemberStatement, {openedA
   const leftAt = left < endedAt ? left : endedAt
   const stay = {meetingId: row.id, memberId: member.key, arrivedAt: arrived < leftAt ? arrived : leftAt, leftAt}
   const substitute = proceedings.allowsSubstitutes ? member.substitute : recorded.substitute
-  // In the room, a member can have taken over from his substitute. The form names only the substitute, so both are kept.
+  // During a live meeting, a member may have taken over from a substitute. The form names only the substitute, so both
+  // attendees are kept.
   const recordedSitters = new Set(stays.filter(({memberId}) => memberId === member.key).map((each) => each.substitute))
   const sitters = recordedSitters.size > 1 && substitute === recorded.substitute ? [...recordedSitters] : [substitute]
   const online = member.attendance === 'online' ? 1 : null
@@ -38,7 +42,10 @@ function statedStays(proceedings: Proceedings, member: MemberStatement, {openedA
 
 export type StatedMeeting = ReturnType<typeof statedMeeting>
 
-/** A chair who states single items gets the hours and the attendance as the secretary has recorded them. */
+/**
+ * Derives the meeting's times, attendance, quorum and items from the form. For a chair who records only individual
+ * items, the times and attendance are those that the secretary recorded.
+ */
 export function statedMeeting(proceedings: Proceedings, input: ProceedingsInput) {
   const {row, seats, recalled} = proceedings
   const [meeting] = input.meeting
@@ -65,13 +72,16 @@ export function statedMeeting(proceedings: Proceedings, input: ProceedingsInput)
         ]
       : []
   })
-  // Too few members came, and those who came dealt with nothing.
+  // The meeting has failed if it lacked a quorum and considered no item.
   const hasFailed =
     row.state === 'called' && !quorum.holds && !items.some(({statement}) => isTakenUp(statement.outcome))
   return {meeting, hours, room, presiderId, quorum, items, hasFailed}
 }
 
-/** A noted item with tasks has a resolution that says so. While the item stays noted, that resolution stays too. */
+/**
+ * Preserves the resolution of an item that is still marked as noted. A noted item with tasks has a "noted" resolution,
+ * to which the tasks belong.
+ */
 function keepingTasks({resolutions}: Proceedings, statement: ItemStatement): ItemStatement {
   const hasNoting = resolutions.some((each) => each.itemId === statement.key && isNoting(each))
   return hasNoting && statement.outcome === 'noted'
@@ -89,7 +99,7 @@ function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItem
   const came = (id: string) => room.stays.some(({memberId}) => memberId === id)
   const reasonAway = (id: string) => setting.away.find(({key}) => key === awayKey(item.id, id))?.away ?? null
   const recorded = proceedings.recusals.filter((each) => each.itemId === item.id && isOut(each))
-  // A recusal hides the item from its member, so it ends only if the member is stated to have taken part.
+  // A recusal hides the item from the member, so it ends only if the form says that the member took part.
   const recused = members.flatMap((seat) => {
     const reason = reasonAway(seat.id)
     const recusal = recorded.find(({memberId}) => memberId === seat.id)
@@ -110,7 +120,7 @@ function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItem
       ...row,
       seat: members.find(({id}) => id === row.challenged),
       unchallenged: members.length - recused.length - 1,
-      /** The recorded ballot, if the row states it unchanged. */
+      /** The stored ballot, if this row repeats it unchanged. */
       recorded: recordedChallenges(proceedings, item.id).find(
         ({memberId, ground, keepVotesFor}) =>
           memberId === row.challenged && ground === row.challengeGround && keepVotesFor === row.keepVotesFor,
@@ -131,7 +141,10 @@ function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItem
   }
 }
 
-/** The vote as the form in the room would send it. In a vote by name, whoever is not ticked voted in favour. */
+/**
+ * Converts an item's fields to the input of the live voting form. In a roll-call vote, members who are not ticked count
+ * as in favour.
+ */
 function voteOf(statement: ItemStatement, participantIds: readonly string[]): VoteInput {
   const {outcome, opponents, abstainers, text, penalty} = statement
   const way = outcome === 'voted' ? (statement.way ?? 'show') : 'assent'

@@ -1,4 +1,4 @@
-// Finds contradictions in what a secretary states about a meeting.
+// Validates the proceedings form of a meeting for contradictions.
 import {idsOf, type Problem, Refusal} from '#lib'
 import {field} from '#web'
 import {problemAt} from '#web/fields'
@@ -12,10 +12,12 @@ import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, isTakenUp} from './proceedings.ts'
 import {type StatedItem, type StatedMeeting, statedMeeting} from './stated-meeting.ts'
 
-/** A field that is wrong in itself is undefined, and has its own error already. */
+/** Whether all fields of a row were parsed. A field that failed parsing is undefined, and already has its own error. */
 const isComplete = (row: object) => !Object.values(row).includes(undefined)
 
-/** The problems of a refusal at the fields of one item. A refusal without a field is shown at the item's outcome. */
+/**
+ * Converts a `Refusal` into errors on one item's fields. A refusal that names no field is shown at the item's outcome.
+ */
 export function problemsOfItem(itemId: string, error: unknown): Problem[] {
   if (!(error instanceof Refusal) || (error.kind !== 'invalid' && error.kind !== 'conflict')) throw error
   const problems = error.problems.length > 0 ? error.problems : [{field: 'outcome', message: error.reason}]
@@ -66,7 +68,10 @@ function voterProblems({item, statement, participants, vote}: StatedItem, procee
   ]
 }
 
-/** A ballot that is recorded already is not judged again, because the member may have left the room after it. */
+/**
+ * Validates the ballots on challenged members. A stored ballot is not validated again, because the member may have left
+ * the room after it.
+ */
 function challengeProblems({item, challenges, participants}: StatedItem, {recusals}: Proceedings): Problem[] {
   return challenges.flatMap(({key, seat, challengeGround, keepVotesFor: votes, unchallenged, recorded}, index) => {
     const at = (name: string, message: string, values = {}) => [problemAt(field.rowField(name, key), message, values)]
@@ -90,7 +95,10 @@ function challengeProblems({item, challenges, participants}: StatedItem, {recusa
   })
 }
 
-/** `hasPresider`: somebody presided when the meeting began. Otherwise that error stands for those of all items. */
+/**
+ * Validates one agenda item. If `hasPresider` is false, the meeting already has an error about its presider, which is
+ * not repeated for each item.
+ */
 function itemProblems(stated: StatedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
   const {item, statement, participants, presider, vote} = stated
   const at = (name: string, key: string) => problemAt(field.rowField(name, item.id), key)
@@ -111,14 +119,15 @@ function itemProblems(stated: StatedItem, proceedings: Proceedings, hasPresider:
   return [...problems, ...voterProblems(stated, proceedings)]
 }
 
-/** Returns every problem that can be found although other fields are wrong. */
+/** Validates the proceedings form, and returns every problem that can be found even while other fields are invalid. */
 export function validateProceedings(input: Partial<ProceedingsInput>, proceedings: Proceedings): Problem[] {
   const {meeting: meetings = [], members = [], items = [], away = [], challenges = []} = input
   const [meeting] = meetings
   const problems = meeting
     ? [...meetingProblems(meeting), ...members.flatMap((each) => memberProblems(each, meeting))]
     : []
-  // Votes are counted among those who attended. The hours do not bear on that, so wrong hours get placeholders.
+  // Checking votes requires complete attendance. It does not require the times, so invalid times are replaced by
+  // placeholders.
   if (members.some(({attendance}) => !attendance)) return problems
   const hasHours = !meeting || (Boolean(meeting.opened) && meeting.ended > meeting.opened)
   const stated = statedMeeting(proceedings, {

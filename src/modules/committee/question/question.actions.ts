@@ -12,14 +12,20 @@ import type {QuestionTable} from './question.ts'
 type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
 type Reading = Pick<Caller, 'ability' | 'actor'>
 
-/** The secretary may enter a question that came on paper also after the meeting. */
+/**
+ * Whether questions can be added to an agenda item. Members ask in advance, but the secretary may enter a written
+ * question even after the meeting.
+ */
 export const takesQuestions = (of: OnAgenda, isSecretary: boolean): boolean =>
   isSecretary ? of.item.toldOn !== null && !isFromPaper(of.row) : isAhead(of)
 
 export const isOwn = ({accountId}: QuestionTable, {actor}: Reading): boolean =>
   accountId !== null && accountId === actor.accountId
 
-/** A member takes his question back until it is answered; the secretary removes any that was entered by mistake. */
+/**
+ * Whether the user may withdraw a question. Members may withdraw their own until it is answered, and the secretary may
+ * remove any that was entered by mistake.
+ */
 export const mayWithdraw = (question: QuestionTable, item: AgendaItemTable, reader: Reading): boolean =>
   can(reader.ability, 'edit', itemSubject, item) || (isOwn(question, reader) && question.answer === null)
 
@@ -27,7 +33,11 @@ const naming = ({unitId}: AgendaItemTable, name: string) => ({unitId, after: {na
 
 type NewQuestion = {text: string; memberId: string | null; askedOn: Day | null}
 
-/** @returns its id @throws Refusal not-found, forbidden; conflict: too late; invalid at `memberId` */
+/**
+ * Records a member's question about an agenda item.
+ * @returns the ID of the question
+ * @throws Refusal not-found, forbidden; conflict: the item no longer accepts questions; invalid at `memberId`
+ */
 export async function askQuestion(tx: Tx, on: Item, {text, memberId, askedOn}: NewQuestion): Promise<string> {
   const {row, item} = await readableItem(tx, on)
   const acting = await actingOn(tx.db, tx, {row, item})
@@ -39,7 +49,10 @@ export async function askQuestion(tx: Tx, on: Item, {text, memberId, askedOn}: N
 
 type Answer = {answer: string | null; answeredOn: Day; version: number}
 
-/** Answers, corrects the answer, or takes it back if it is empty. The member is asked to read it anew. */
+/**
+ * Records or corrects the answer to a question. An empty answer withdraws the previous one. A changed answer becomes
+ * unread for the member.
+ */
 export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answeredOn, version}: Answer) {
   const {item} = await readableItem(tx, on)
   tx.require('edit', itemSubject, item)
@@ -54,7 +67,10 @@ export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answ
   await questions.change(tx, question, changes, verb, naming(item, question.memberName))
 }
 
-/** Takes the answer off the member's first page. @throws Refusal forbidden; conflict: it was corrected meanwhile */
+/**
+ * Marks an answer as read, which removes it from the member's Today page.
+ * @throws Refusal forbidden; conflict: the answer was corrected meanwhile
+ */
 export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: number): Promise<void> {
   const {item} = await readableItem(tx, on)
   const question = await questions.locked(tx, id, null, {itemId: item.id})
@@ -64,7 +80,10 @@ export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: n
   await questions.change(tx, question, {seenAt: tx.now}, 'answer-read', naming(item, question.memberName))
 }
 
-/** @throws Refusal not-found, forbidden; conflict: it has been answered */
+/**
+ * Deletes a question about an agenda item.
+ * @throws Refusal not-found, forbidden; conflict: the question has been answered
+ */
 export async function withdrawQuestion(tx: Tx, on: Item, id: string): Promise<void> {
   const {item} = await readableItem(tx, on)
   const question = await questions.locked(tx, id, null, {itemId: item.id})

@@ -1,4 +1,4 @@
-// The members' part of an item's page: their questions with the answers, and the way to declare an interest.
+// The panel on an agenda item's page with members' questions, their answers, and a link to declare an interest.
 import {can, translator} from '#core'
 import {confirmButton, type PanelsFor} from '#web'
 import {items} from '../agenda/agenda-item.store.ts'

@@ -2,7 +2,10 @@ import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, with
 import {itemSubject} from '../agenda/agenda-item.ts'
 import type {QuestionTable} from './question.ts'
 
-/** The history names who asked. The words stay out of the trail, so that a question which is withdrawn is gone. */
+/**
+ * Members' questions about agenda items. Events name who asked but omit the text, so that a withdrawn question does not
+ * survive in the audit trail.
+ */
 export const questions = withEvents('itemQuestion', {
   subject: itemSubject,
   of: 'itemId',
@@ -10,7 +13,7 @@ export const questions = withEvents('itemQuestion', {
   unlogged: 'all',
 })
 
-/** Only for an item that the reader may see. */
+/** Lists the questions about an agenda item. The caller must check that the user may read the item. */
 export const questionsOf = (db: Reader, itemId: string): Promise<QuestionTable[]> =>
   db.selectFrom('itemQuestion').selectAll().where('itemId', '=', itemId).orderBy('askedOn').orderBy('id').execute()
 
@@ -33,7 +36,7 @@ const unanswered = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .where('agendaItem.state', 'in', ['waiting', 'open', 'deferred']),
 )
 
-/** Questions on the undecided items that this reader keeps. */
+/** Lists the unanswered questions about undecided items that the user may edit. */
 export const questionsToAnswer = (db: Reader, ability: Ability) =>
   unanswered(db, {rows: visible(ability, 'edit', itemSubject, 'agendaItem')})
 
@@ -46,6 +49,9 @@ const unseen = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; 
     .where('itemQuestion.seenAt', 'is', null),
 )
 
-/** The reader's own questions with an answer that he has not read, unless he has been recused since. */
+/**
+ * Lists the user's own questions that have an unread answer, except on items from which the user has since been
+ * recused.
+ */
 export const answersToRead = (db: Reader, ability: Ability, accountId: string): Promise<QuestionOnItem[]> =>
   unseen(db, {rows: visible(ability, 'read', itemSubject, 'agendaItem'), accountId})

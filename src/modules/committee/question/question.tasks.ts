@@ -7,7 +7,10 @@ import {questionsAnchor} from './question.ts'
 
 const byItem = (rows: readonly QuestionOnItem[]) => [...Map.groupBy(rows, ({id}) => id).values()]
 
-/** One task for all these questions on an item. The title of a secret item stays on its own page. */
+/**
+ * Builds one task for all the given questions about an item. For a secret item, the task names the meeting instead of
+ * the item's title.
+ */
 function taskFor(key: string, rows: readonly QuestionOnItem[], days: (first: QuestionOnItem) => Partial<Task>): Task[] {
   const [first] = rows
   if (!first) return []
@@ -28,7 +31,10 @@ function taskFor(key: string, rows: readonly QuestionOnItem[], days: (first: Que
   ]
 }
 
-/** The secretary answers by the day of the meeting, and the member is led to the answer until he has read it. */
+/**
+ * Lists the tasks about questions: the secretary must answer by the meeting's date, and a member gets a link to each
+ * unread answer.
+ */
 export const questionTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
   const [open, answered] = await Promise.all([
     canSome(ability, 'edit', itemSubject) ? questionsToAnswer(db, ability) : [],

@@ -8,7 +8,10 @@ declare module '#core' {
   }
 }
 
-/** `accountId`: that of the member who asks, also if the secretary typed it. `seenAt`: when he read the answer. */
+/**
+ * A member's question about an agenda item. `accountId` is the member's account, even if the secretary entered the
+ * question. `seenAt` is when the member read the answer.
+ */
 export type QuestionTable = Recorded & {
   id: string
   itemId: string

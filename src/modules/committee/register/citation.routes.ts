@@ -11,7 +11,7 @@ import {citationPath} from './register.ts'
 
 type Cited = {committeeName: string; number: number; year: number; resolvedOn: Day}
 
-/** The resolution as official papers name it. */
+/** Formats the citation of a resolution as official documents write it. */
 const citedText = ({committeeName, number, year, resolvedOn}: Cited): string =>
   `มติ${afterWord(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
 
@@ -19,7 +19,7 @@ type CitationPageData = {
   order: {id: string; resolutionId: string | null}
   found: readonly Citable[]
   text: string
-  /** Whether there are more resolutions to search than those that decided this order. */
+  /** Whether the user can search the resolution register, beyond the resolutions about this order. */
   searches: boolean
 }
 
@@ -83,7 +83,7 @@ export function citationRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** `search` runs only when the form is shown. */
+/** Loads the draft order in the URL and the search text. `search` is lazy, so it runs only when the form is shown. */
 async function requestedDraft(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   const order = orNotFound(await draftToCite(db, ability, idParam(ctx, 'order')))

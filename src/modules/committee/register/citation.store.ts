@@ -4,8 +4,8 @@ import {type Ability, matches, type Reader, visible} from '#core'
 type Wanted = {orderId: string; most: number; text?: string; id?: string}
 
 /**
- * Carried resolutions that this reader may cite in the order, the latest first: those about the order itself, and those
- * that he may read in the register.
+ * Lists the passed resolutions that the user may cite in an order, latest first: those about the order itself, and
+ * those that the user may read in the register.
  */
 export function citableResolutions(db: Reader, ability: Ability, {orderId, most, text = '', id}: Wanted) {
   let query = db

@@ -52,8 +52,8 @@ async function editableTask(tx: Tx, id: string, version: number | null = null) {
 }
 
 /**
- * Records the outcome of a task, with the letter that tells of it if there is one.
- * @throws Refusal not-found; conflict: already done, or changed by somebody else; invalid at `doneOn`: in the future
+ * Records the outcome of a resolution's task, with the letter that reported it if there is one.
+ * @throws Refusal not-found; conflict: already done, or changed by someone else; invalid at `doneOn`: in the future
  */
 export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInput): Promise<void> {
   const {doneOn, outcome, paperNumber, scans, version} = input
@@ -66,7 +66,9 @@ export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInpu
   await markFromPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
 }
 
-/** It is withdrawn by correcting the task. */
+/**
+ * Marks the answer to a resolution's task as recorded from paper. Such an answer is withdrawn by correcting the task.
+ */
 export const resolutionAnswered: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
 
 const withdrawPaperAnswer = (tx: Tx, {id, resolutionId}: ResolutionTaskTable, reason: string) =>
@@ -78,7 +80,10 @@ async function removeTask(tx: Tx, row: ResolutionTaskTable, reason: string): Pro
   await tasks.remove(tx, row, 'task-removed', {reason})
 }
 
-/** Without this owner the task is no longer that of all agencies, so papers must name the others. */
+/**
+ * Clears the group name (such as "all agencies") from a shared task's other rows when one owner leaves, so that
+ * documents name the remaining owners individually.
+ */
 async function leaveGroup(tx: Tx, row: ResolutionTaskTable, reason: string): Promise<void> {
   if (row.groupName === null) return
   for (const {id, groupName} of await rowsOfTask(tx.db, row))
@@ -87,8 +92,9 @@ async function leaveGroup(tx: Tx, row: ResolutionTaskTable, reason: string): Pro
 }
 
 /**
- * Corrects one owner's task, gives it its owner, takes back its outcome, or removes it.
- * @returns whether it stays open without an owner @throws Refusal not-found; conflict; invalid at `who` and `dueOn`
+ * Corrects, assigns, reopens or removes one owner's task.
+ * @returns whether the task stays open without an owner
+ * @throws Refusal not-found; conflict; invalid at `who` and `dueOn`
  */
 export const taskCorrection = tasks.correction({
   lock: editableTask,
@@ -111,7 +117,7 @@ export const taskCorrection = tasks.correction({
       owners.find((each) => isSameOwner(each, row)) ??
       owners.find((each) => !rows.some((other) => isSameOwner(each, other)))
     if (!owner) throw invalidField('who', 'resolutions.problem.hasTask')
-    // one of many does not inherit an answer that somebody else gave
+    // When a task is reassigned to several owners, none of them may inherit the previous owner's answer.
     if (owners.length > 1 && !isSameOwner(owner, row) && row.outcome !== null && !reopen)
       throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     const unanswered = reopen ? {doneOn: null, outcome: null, ...notByOwner} : {}
@@ -125,8 +131,9 @@ export const taskCorrection = tasks.correction({
 })
 
 /**
- * Corrects or removes a task for all who have it. Their answers stay with a corrected one.
- * @returns whether a name is of no known owner @throws Refusal not-found; conflict; invalid
+ * Corrects or removes a shared task for all its owners. A correction keeps their answers.
+ * @returns whether any entered name matches no known owner
+ * @throws Refusal not-found; conflict; invalid
  */
 export const sharedCorrection = tasks.correction({
   lock: editableTask,
@@ -141,7 +148,8 @@ export const sharedCorrection = tasks.correction({
       const owner = owners.find((each) => isSameOwner(each, row))
       if (owner) await tasks.change(tx, row, {what, dueOn, ...owner}, 'task-corrected', {reason})
       else if (remove || row.outcome === null) await removeTask(tx, row, reason)
-      // a forgotten tick must not delete an answer
+      // An owner who has answered cannot be dropped, so that a checkbox left unticked by mistake does not delete the
+      // answer.
       else throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     }
     await giveTask(tx, {...task, what, dueOn}, owners)
@@ -150,7 +158,10 @@ export const sharedCorrection = tasks.correction({
   },
 })
 
-/** What was reported so far keeps its author. @throws Refusal not-found; conflict: the task would never reach him */
+/**
+ * Reassigns a resolution's task to another person. Progress that was already reported keeps its author.
+ * @throws Refusal not-found; conflict: the item concerns the new owner, who could therefore never see the task
+ */
 export async function passTask(tx: Tx, id: string, to: Holder, reason: string): Promise<void> {
   const row = await editableTask(tx, id)
   if (row.doneOn !== null) throw conflict('resolutions.problem.changedMeanwhile')

@@ -163,7 +163,7 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
   }
 }
 
-/** A task for all agencies has some forty rows. */
+/** The row limit of the task list. It is high because a single task for all agencies has about forty rows. */
 const maxTaskRows = 2000
 
 export function registerRoutes(router: Routes, deps: Deps): void {
@@ -216,7 +216,10 @@ export function registerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Single agencies are ticked; groups and all others are typed. */
+/**
+ * Returns the initial values of the form that corrects a shared task. Individual agencies become ticked checkboxes, and
+ * groups and other owners go into the text field.
+ */
 async function sharedValues({db}: Deps, task: ResolutionTaskTable) {
   const rows = await rowsOfTask(db, task)
   const {options} = (await ownerWidget(db, task.unitId)).agencies

@@ -1,4 +1,4 @@
-// The register of resolutions and the list of open tasks as workbooks, in the arrangement that their pages have.
+// Exports the resolution register and the list of open tasks as workbooks, sorted and filtered like their pages.
 import type {Reader} from '#core'
 import {arrangeSheet, type Sheet} from '#services/lists'
 import type {PageReader} from '#web'
@@ -51,7 +51,7 @@ export function resolutionsSheet(
   })
 }
 
-/** A task for several owners has one row for each owner. */
+/** Builds the workbook of open tasks. A task with several owners has one row for each owner. */
 export async function tasksSheet(db: Reader, reader: PageReader, query: Query): Promise<Sheet> {
   const {lang, today, t} = reader
   const source = await tasksSource(db, reader)

@@ -36,10 +36,16 @@ export const resolutionsSource = (
 
 export const isOverdue = ({dueOn}: TaskRow, today: Day): boolean => dueOn !== null && dueOn < today
 
-/** A task for several owners has one row for each owner, so it counts once for every agency that has not finished. */
+/**
+ * Defines the columns and rows of the list of open tasks. A task has one row for each owner, so it counts once for
+ * every agency that has not finished.
+ */
 export async function tasksSource(db: Reader, {ability, today, t}: PageReader): Promise<ListSource<TaskRow>> {
   const directory = await unitDirectory(db)
-  /** A task that was given to a person, or to a body outside the register, counts under the name that the list shows. */
+  /**
+   * Returns the agency under which a task is counted. A task assigned to a person or an outside body counts under the
+   * owner's displayed name.
+   */
   const agencyOf = ({ownerUnitId, who}: TaskRow) =>
     directory.get(directory.get(ownerUnitId ?? '')?.officeId ?? '')?.name ?? who
   return {

@@ -8,15 +8,18 @@ import {daysWith} from './search.store.ts'
 export const resolutionsAtOnce = 50
 
 /**
- * Filters of the list; a missing one selects everything. `kind`: the kind of the agenda item. `day` and `id`: those of
- * the last resolution on the page before.
+ * The filters of the resolution list, all optional. `kind` is the type of the agenda item. `day` and `id` are the
+ * paging cursor: the date and ID of the last resolution on the previous page.
  */
 export type Wanted = {committeeId?: string; kind?: string; day?: string; id?: string}
 
-/** `parts`: the texts searched for. `days`: the only days to be searched. */
+/** A resolution query. `parts` holds the search terms, and `days` limits the search to resolutions of those dates. */
 type Question = Wanted & {parts?: readonly string[]; days?: string[]; limit?: number}
 
-/** Capitals count in one of the two databases, so both compare small letters. */
+/**
+ * Builds a case-insensitive text match. Both sides are lower-cased, because one of the two supported databases is
+ * case-sensitive.
+ */
 const has = (column: string, part: string) => matches(sql`lower(${sql.ref(column)})`, part.toLowerCase())
 
 function resolutions(db: Reader, ability: Ability, question: Question) {
@@ -39,7 +42,7 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
         has('resolution.text', part),
         has('resolution.instead', part),
         has('agendaItem.title', part),
-        // only whoever keeps the resolution may search by the people it concerns
+        // Only a user who may edit the resolution may search by the people it concerns.
         where.and([
           visible(ability, 'edit', 'Resolution', 'resolution'),
           where.exists(
@@ -60,8 +63,8 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
 }
 
 /**
- * How many days are searched at a time. A frequent word is soon found on the latest days, and a rare one is on few
- * days.
+ * How many dates each successive search query covers. The batches start small, because a common word soon fills a page
+ * from the latest dates, and a rare word occurs on few dates.
  */
 const lots = [32, 256, 2048]
 
@@ -74,7 +77,7 @@ export function visibleResolutions(
   return text === '' ? resolutions(db, ability, wanted) : resolutionsWith(db, ability, [text], wanted)
 }
 
-/** The same for several texts, all of which must be there. `from`: the earliest day. */
+/** Lists the resolutions that contain all the given search terms, latest first. `from` is the earliest date. */
 export async function resolutionsWith(
   db: Reader,
   ability: Ability,
@@ -104,7 +107,7 @@ const tasks = (db: Reader, ability: Ability) =>
     .select(['agendaItem.title', 'agendaItem.meetingId', 'committee.name as committeeName'])
     .where(followedBy(ability))
 
-/** Tasks not done yet, the next due first and those without a day last. */
+/** Lists unfinished tasks by due date, with tasks that have no due date last. */
 export const openTasks = (db: Reader, ability: Ability, most: number) =>
   tasks(db, ability)
     .where('resolutionTask.doneOn', 'is', null)
@@ -135,13 +138,16 @@ const overdueCount = cachedQuery((db: Reader, query: OverdueQuery) =>
   overdue(db, query).select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')]),
 )
 
-/** How many tasks are overdue or have lost their owner, and the earliest of their last days. */
+/** Counts the tasks that are overdue or whose owner has left service, and returns their earliest due date. */
 export async function countOverdue(db: Reader, ability: Ability, today: string) {
   const [row] = await overdueCount(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
   return {count: Number(row?.count ?? 0), dueOn: row?.dueOn ?? null}
 }
 
-/** The tasks that `countOverdue` counts, except those of secret items, which Today must not quote. */
+/**
+ * Lists the tasks that `countOverdueResolutionTasks` counts, except those of secret items, which the Today page must
+ * not quote.
+ */
 export const listOverdue = (db: Reader, ability: Ability, today: string, limit: number) =>
   overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
     .innerJoin('agendaItem', 'agendaItem.id', 'resolutionTask.itemId')

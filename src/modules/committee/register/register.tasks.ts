@@ -11,7 +11,8 @@ export const registerTasks: ReadTasks = async ({db, clock}, {ability}) => {
     (await listOverdue(db, ability, today, maxItems)).map((row) => {
       const about = asText(`${row.what} · ${row.who}`)
       if (row.dueOn !== null && row.dueOn < today) return {about, form: taskPath(row.id), dueOn: row.dueOn}
-      // A task that is not late is counted because its owner has left, and the correction names a new owner.
+      // A task that is not overdue is listed because its owner has left, so it links to the correction form to assign a
+      // new owner.
       return {about, form: `${taskPath(row.id)}/correction`, dueOn: null}
     }),
   )

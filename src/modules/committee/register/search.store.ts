@@ -5,10 +5,10 @@ import {type Day, dayNumber, numberedDay, writingsOf} from '#thai'
 
 const buckets = bucketsIn('resolutionTrigram')
 
-/** One of the two databases tells capitals from small letters in a search, so the index holds small letters only. */
+/** Lower-cases a text for the index, because searches are case-sensitive in one of the two supported databases. */
 const searched = (text: string) => text.toLowerCase()
 
-/** Adds these texts to the index for a day. */
+/** Adds a resolution's texts to the search index, under the resolution's date. */
 export async function shelveResolution(db: Writer, resolvedOn: Day, texts: readonly string[]): Promise<void> {
   for (const text of texts) await buckets.note(db, dayNumber(resolvedOn), searched(text))
   await buckets.write({db})

@@ -13,16 +13,19 @@ export const isNoting = ({way, text}: Pick<ResolutionTable, 'way' | 'text'>): bo
   way === 'assent' && text === notedWording
 
 /**
- * Whether a noted item can be given a task, for which its noting is stored as a resolution. A case, an order and
- * earlier minutes would take such a resolution for an approval.
+ * Whether a noted item can be given a task, which stores a "noted" resolution for it. Items about a disciplinary case,
+ * an order or earlier minutes cannot, because those records would treat the resolution as an approval.
  */
 export const takesTaskWhenNoted = ({state, sourceSubject}: AgendaItemTable): boolean =>
   state === 'noted' && !['DocketStep', 'Order', 'Meeting'].includes(sourceSubject ?? '')
 
-/** The model resolutions begin by saying that the meeting resolved them. */
+/** Matches the opening words of the resolution templates ("The meeting resolved that"). */
 const resolvedThat = /^ที่ประชุม\S*\s*มีมติ(?:ว่า)?\s*/
 
-/** The motion, its count, then what was decided instead. A lost motion is told as one, never as what was decided. */
+/**
+ * Formats a resolution as lines: the motion, the vote count, and any decision taken instead. A defeated motion is
+ * labelled as such, so that it never reads as the decision.
+ */
 export const decidedLines = ({text, carried, instead}: Wording, count: readonly string[], t: Translate): string[] => [
   carried === 1 ? text : t('resolution.defeated', {text: text.replace(resolvedThat, '')}),
   ...count,
@@ -31,7 +34,7 @@ export const decidedLines = ({text, carried, instead}: Wording, count: readonly 
 
 export const decidedIn = (wording: Wording, t: Translate): string => decidedLines(wording, [], t).join('\n')
 
-/** Those who were outvoted dissent: how they voted, and how many they are. */
+/** Returns how the outvoted (dissenting) members voted, and how many they are. */
 export const minorityOf = ({carried, votesFor, votesAgainst}: Counted) =>
   carried === 1 ? ({choice: 'against', count: votesAgainst} as const) : ({choice: 'for', count: votesFor} as const)
 
@@ -39,18 +42,22 @@ const refusal =
   /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป|(?:^|มติ|ให้)\s*(?:ยก(?:คำ|เลิก|อุทธรณ์|เรื่อง|ข้อ)|ระงับ|ยุติ|ยับยั้ง|ชะลอ|งด|ปฏิเสธ|ถอน|คง|มิให้|ห้าม)/
 
 /**
- * Whether a text still has a blank of a model resolution. The word before the dots tells such a blank from the dots in
- * the title of a draft regulation, as in 'พ.ศ. …'.
+ * Whether a text still has an unfilled blank from a resolution template. The word before the dots distinguishes such a
+ * blank from the dots in the title of a draft regulation, as in 'พ.ศ. …'.
  */
 export const hasBlank = (text: string): boolean => /(?:ให้|ลงโทษ|ของ|ต่อ|ดังนี้|แจ้ง|ว่า) ?(?:…|\.{3})/.test(text)
 
-/** @throws Refusal invalid: the decision stands in place of its lost motion, and would print as its opposite */
+/**
+ * Validates a resolution's wording against the result of its vote, and returns the wording.
+ * @throws Refusal invalid: the final decision was entered as the text of the defeated motion, and would print with the
+ * opposite meaning
+ */
 export function checkedWording(wording: Wording, item: AgendaItemTable, penalty: PenaltyChoice | null = null): Wording {
   const {text, carried, instead} = wording
   if (carried === 1 && instead !== null) throw invalidField('instead', 'resolution.problem.notLost')
   const isDecision = instead === null ? refusal.test(text) && !sameText(text, item.proposal) : sameText(text, instead)
   if (carried === 0 && isDecision) throw invalidField('text', 'resolution.problem.notTheMotion')
-  // a docket goes on only with a motion that was carried
+  // A different penalty needs its own vote, because a disciplinary case proceeds only on a motion that was carried.
   const isOtherPenalty = penalty !== null && penalty !== noPenalty && !penaltiesIn(text).includes(penalty)
   if (instead !== null && decidesPenalty(item) && (isOtherPenalty || penaltiesIn(instead).length > 0))
     throw invalidField('instead', 'resolution.problem.penaltyNeedsVote')
@@ -59,7 +66,7 @@ export function checkedWording(wording: Wording, item: AgendaItemTable, penalty:
 
 type Counted = Pick<ResolutionTable, 'carried' | 'casting' | 'votesFor' | 'votesAgainst' | 'abstained'>
 
-/** The vote and its outcome. */
+/** Formats a sentence with the vote counts and whether the motion was carried. */
 export const countIn = ({carried, casting, votesFor, votesAgainst, abstained}: Counted, t: Translate): string =>
   t(`resolution.outcome.${carried === 1 ? 'carried' : 'lost'}${casting === null ? '' : 'Casting'}`, {
     for: votesFor,

@@ -1,4 +1,5 @@
-// The penalty in a resolution on discipline. It is part of the words, so minutes, letter and order cannot differ.
+// Reads and writes the penalty in a disciplinary resolution. The penalty is stored only in the resolution's text, so
+// that the minutes, letter and order cannot disagree.
 import type {Problem} from '#lib'
 import type {AgendaItemTable} from '../tables.ts'
 
@@ -9,13 +10,16 @@ export const noPenalty = 'ไม่กำหนดโทษ'
 export const penaltyChoices = [...penalties, noPenalty] as const
 export type PenaltyChoice = (typeof penaltyChoices)[number]
 
-/** A docket sent the item, and its order will follow the resolution. */
+/** Whether the agenda item comes from a serious disciplinary case, whose penalty order will follow the resolution. */
 export const decidesPenalty = ({kind, sourceId}: Pick<AgendaItemTable, 'kind' | 'sourceId'>): boolean =>
   kind === 'serious-discipline' && sourceId !== null
 
 const label = 'โทษตามมติ:'
 
-/** A name may stand inside the two dismissals, as in 'ปลดนาย ก. ออกจากราชการ'. */
+/**
+ * The patterns that find each penalty in a text. A person's name can split the words for dismissal and expulsion, as in
+ * 'ปลดนาย ก. ออกจากราชการ'.
+ */
 const spellings: Record<PenaltyChoice, RegExp> = {
   ภาคทัณฑ์: /ภาคทัณฑ์/g,
   ตัดเงินเดือน: /ตัด\s*เงินเดือน/g,
@@ -24,7 +28,7 @@ const spellings: Record<PenaltyChoice, RegExp> = {
   ไล่ออก: /ไล่(?!เบี้ย)(?=\s*ออก|.{0,60}ออกจากราชการ)/g,
   ไม่กำหนดโทษ: /ไม่กำหนดโทษ|ไม่ลงโทษ|ไม่ผิด|ไม่มีความผิด|ไม่ได้กระทำ(?:ความ)?ผิด|ยุติเรื่อง|งดโทษ/g,
 }
-/** A 'not' reaches no further than the next 'so' or 'but'. */
+/** Matches a Thai 'not' shortly before a penalty. The negation ends at the next 'so' (จึง) or 'but' (แต่). */
 const negation = /ไม่(?!ร้ายแรง)(?:(?!จึง|แต่)\S){0,24}$/
 
 const namedIn = (text: string): PenaltyChoice[] =>
@@ -32,12 +36,15 @@ const namedIn = (text: string): PenaltyChoice[] =>
     [...text.matchAll(spellings[choice])].some(({index}) => !negation.test(text.slice(Math.max(0, index - 27), index))),
   )
 
-/** What the words can mean: one choice where they are clear, and none where they name no penalty. */
+/**
+ * Returns the penalties that a resolution's text can mean: one if it is clear, several if it is ambiguous, and none if
+ * it names no penalty.
+ */
 export function penaltiesIn(text: string): PenaltyChoice[] {
   const stated = penaltyChoices.find((choice) => text.endsWith(`${label} ${choice}`))
   if (!stated) return namedIn(text)
   const named = namedIn(text.slice(0, text.lastIndexOf(label)))
-  // a correction may have changed the sentence and left the last line
+  // The text is ambiguous if a correction changed the penalty in the sentence but not in the final penalty line.
   return named.length === 0 || named.includes(stated) ? [stated] : [...named, stated]
 }
 
@@ -48,7 +55,10 @@ export function penaltyProblems(text: string, chosen: PenaltyChoice | null): Pro
   return fits ? [] : [{field: 'penalty', message: {key, values: {named: named.join(', ')}}}]
 }
 
-/** Writes a dismissal into the blank of the model resolution. Where the text is still unclear, the penalty becomes its last line. */
+/**
+ * Writes the chosen penalty into a resolution's text. Dismissal or expulsion fills the template's blank. If the text is
+ * still ambiguous, the penalty is appended as a last line.
+ */
 export function withPenalty(typed: string, chosen: PenaltyChoice | null): string {
   const text = chosen === 'ปลดออก' || chosen === 'ไล่ออก' ? typed.replace('ลงโทษ … ออก', `ลงโทษ${chosen}`) : typed
   return chosen === null || penaltiesIn(text).join() === chosen ? text : `${text}\n${label} ${chosen}`

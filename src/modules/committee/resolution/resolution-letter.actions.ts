@@ -1,4 +1,4 @@
-// A letter that tells a resolution: its fields and its changes.
+// The form fields and actions of the letter that gives notice of a resolution.
 import {assertUnchanged, type Deps, type Reasoned, type Tx, translator} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {deliveriesOf} from '#services/dispatch'
@@ -26,7 +26,7 @@ export const letterFields = {
 }
 type LetterInput = Input<typeof letterFields>
 
-/** Number and date are entered together, when the letter is sent. */
+/** Validates a letter's number and date, which must be entered together when the letter is sent. */
 export const checkLetter = (
   {letter, sentOn, scan, signerChanges}: Partial<LetterInput>,
   resolvedOn: Day,
@@ -93,12 +93,16 @@ export const letterWithdrawal = letters.withdrawal({
   },
 })
 
-/** Letters that are neither issued nor edited follow their tasks. @param before the resolution's tasks until now */
+/**
+ * Regenerates the text of draft letters after a resolution's tasks change. Letters that were issued or edited by hand
+ * are left alone.
+ * @param before the resolution's tasks before the change
+ */
 export async function redraftLetters(tx: Tx, before: readonly ResolutionTaskTable[]): Promise<void> {
   if (!before[0]) return
   const {resolutionId, unitId} = before[0]
   const tasks = await tasksOf(tx.db, resolutionId)
-  // the reminder depends on the day of the draft
+  // The comparison ignores the overdue reminder, because its presence depends on the date of drafting.
   const requestsIn = (text: string) => text.replace(translator('th')('assignment.reminder'), '').replace(/\s+/g, ' ')
   for (const {id} of await lettersOf(tx.db, resolutionId)) {
     const letter = await letters.locked(tx, id, null)
@@ -114,7 +118,7 @@ export async function redraftLetters(tx: Tx, before: readonly ResolutionTaskTabl
 type Sent = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {reason?: string | null; isSamePaper?: boolean}
 type LetterIds = {id: string; resolutionId: string; unitId: string}
 
-/** A letter with a date was sent. Changed afterwards, it is a further edition of it, with the reason. */
+/** Archives a letter if it has a sending date. A later change is archived as a new version, with its reason. */
 async function archiveIfSent(tx: Tx, deps: Deps, {id, resolutionId, unitId}: LetterIds, sent: Sent): Promise<void> {
   if (sent.sentOn === null) return
   await archiveIssued(tx, deps, resolutionLetter, id, {

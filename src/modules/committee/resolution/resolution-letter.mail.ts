@@ -1,4 +1,4 @@
-// The letters that tell a resolution, by mail. One to an agency is offered to its heads.
+// Emails the notices of a resolution. For a notice to an agency, the agency's heads are proposed as recipients.
 
 import {can, type Deps, translator} from '#core'
 import {unitNamed} from '#modules/personnel'
@@ -16,7 +16,10 @@ import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
 const thai = translator('th')
 const kind = 'resolution-letter'
 
-/** For one letter to all agencies that have a task. An agency without a head's account is listed by its name. */
+/**
+ * Lists the recipients of a letter to a group of agencies that share a task: the agencies' heads. An agency whose head
+ * has no account is listed by its own name.
+ */
 async function headsOfGroup(deps: Deps, resolutionId: string, name: string) {
   const heads: {name: string; accountId: string | null}[] = []
   for (const {who, groupName, ownerUnitId} of await tasksOf(deps.db, resolutionId)) {

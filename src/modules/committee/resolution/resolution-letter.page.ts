@@ -1,4 +1,4 @@
-// The draft of a letter, and the letter itself.
+// The default text and the printed document of the letter that gives notice of a resolution.
 
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
@@ -29,7 +29,10 @@ const thai = translator('th')
 
 export const itemOf = ({itemId, meetingId}: ToldResolution) => itemPath({id: itemId, meetingId})
 
-/** A new letter lists the tasks that the meeting gave to whom it concerns, and reminds him of late ones. */
+/**
+ * Returns the default text and signer of a new letter. The text lists the tasks assigned to the party concerned, with a
+ * reminder if any is overdue.
+ */
 export const draftLetter = (
   resolution: ToldResolution,
   tasks: readonly ResolutionTaskTable[],
@@ -43,13 +46,17 @@ export const draftLetter = (
 export const tasksGivenTo = (tasks: readonly ResolutionTaskTable[], concerned: string) =>
   tasks.filter(({who, groupName}) => who === concerned || groupName === concerned)
 
-/** The request that follows the text of the resolution. */
+/**
+ * Builds the default paragraphs that follow the quoted resolution in a letter, which ask the party concerned to carry
+ * out its tasks.
+ */
 export function draftText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
   const own = groupedTasks(tasksGivenTo(tasks, concerned))
   const requests = own.map(({what, dueOn}) =>
     thai(dueOn ? 'resolutionLetter.askedBy' : 'resolutionLetter.asked', {what, day: dueOn ?? ''}),
   )
-  // a letter to all agencies must not reproach those that are done
+  // A shared task counts as late only if no owner has finished, so that a letter to all agencies does not reproach
+  // those that have.
   const isLate = own.some(
     ({rows, dueOn}) => rows.every(({doneOn}) => doneOn === null) && dueOn !== null && dueOn < today,
   )
@@ -90,10 +97,11 @@ export const resolutionLetter: DocumentTemplate = {
   unkept: unarchivedIn('resolution-letter', 'resolutionLetter', 'sentOn'),
 }
 
-/** Whether the letter lacks the words or the last day of a task, or asks for what is no task any more. */
+/** Whether the letter omits a task's wording or due date, or requests something that is no longer a task. */
 function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonly ResolutionTaskTable[]): boolean {
   const says = (words: string) => text.replace(/\s|พ\.ศ\./g, '').includes(words.replace(/\s|พ\.ศ\./g, ''))
-  // a group loses its name when the task of one member is corrected
+  // A letter to a group is also matched to tasks by their wording, because correcting one owner's task clears the group
+  // name.
   const named = !concerned || groupHeads.has(concerned) ? tasks.filter(({what}) => says(what)) : []
   const own = [...tasksGivenTo(tasks, concerned ?? ''), ...named]
   if (own.length === 0) return /^ขอให้/m.test(text) && says(thai('resolutionLetter.toDo'))
@@ -102,7 +110,10 @@ function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonl
   return own.some(({what, dueOn}) => !says(what) || (dueOn !== null && !says(formatDay(dueOn, 'th', 'long'))))
 }
 
-/** Whether a task was corrected after the letter was written, or the resolution or meeting number after its issue. */
+/**
+ * Whether a letter is outdated: a task was corrected after the letter was written, or the resolution or meeting number
+ * was corrected after it was issued.
+ */
 export async function isOutdated(db: Reader, letterId: string) {
   const found = await letterWithResolution(db, letterId)
   if (!found) return false
@@ -112,12 +123,14 @@ export async function isOutdated(db: Reader, letterId: string) {
   if (!issued) return false
   const {meetingNumber, opening, resolved} = issued
   const number = meetingNumberOf(resolution)
-  // Letters from before wording could be edited have the number only in their first sentence.
+  // Letters issued before their wording became editable have the meeting number only in their first sentence.
   const isSameMeeting = meetingNumber ? meetingNumber === number : opening.includes(`ในการประชุมครั้งที่ ${number}`)
   return !isSameMeeting || resolved.join() !== resolvedLines(resolution).join()
 }
 
-/** The signer's post is typed, and may be anybody's. */
+/**
+ * Maps the signer's title, which is free text, to committee capacities such as chair. Returns none for any other title.
+ */
 function capacitiesIn(post: string, committeeName: string): string[] {
   const title = post.replace(committeeName, '').trim()
   if (/^ประธาน(กรรมการ)?$/.test(title)) return ['chair']

@@ -9,7 +9,7 @@ import {isOutdated} from './resolution-letter.page.ts'
 import {lettersCorrectedSince, lettersOf} from './resolution-letter.store.ts'
 import {letterPath, lettersPath, untoldOf} from './resolution-letter.ts'
 
-/** Shows the secretary, beside a resolution, who was told of it by letter and who was not. */
+/** Shows the secretary, beside a resolution, who was notified of it by letter and who was not. */
 export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
   const resolution = subject === resolutionSubject ? await resolutions.one(db, ability, id) : undefined
   if (!resolution || !can(ability, 'edit', resolutionSubject, resolution)) return []

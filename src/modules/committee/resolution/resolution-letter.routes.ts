@@ -86,7 +86,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The resolution of the address, for whoever keeps it. */
+/** Loads the resolution in the URL, and requires permission to edit it. */
 async function resolutionOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const resolution = orNotFound(await resolutionToTell(deps.db, ability, idParam(ctx)))
@@ -97,7 +97,7 @@ async function resolutionOf(ctx: Ctx, deps: Deps) {
 const concernedIn = (ctx: Ctx, letter: {concerned: string | null} | null): string =>
   String(ctx.state.body.concerned ?? letter?.concerned ?? (queryOf(ctx).to ?? '').slice(0, 255))
 
-/** The title of its head, where the name is that of a unit. */
+/** Returns the title of the head of the unit with this name, or null if no unit has the name. */
 async function headOf(deps: Deps, name: string): Promise<string | null> {
   const unit = name === '' ? null : await unitNamed(deps.db, name)
   if (!unit) return null

@@ -6,7 +6,7 @@ export const letters = withEvents('resolutionLetter', {
   subject: resolutionSubject,
   of: 'resolutionId',
   event: 'committee.resolution',
-  // members may read the history, but not the letters; each edition that was sent is kept
+  // Members may read the history but not the letters. Each version that was sent is archived instead.
   unlogged: ['concerned', 'enclosure', 'text', 'signer'],
 })
 

@@ -39,7 +39,7 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
 
 type Deliberation = {row: MeetingTable; room: Room; item: AgendaItemTable; recusals: readonly RecusalTable[]}
 
-/** Stores a resolution with its votes. `room` is the room during the item. The caller closes the item. */
+/** Stores a resolution with its votes. `room` is the attendance during the item. The caller must close the item. */
 export async function addResolution(
   tx: Tx,
   {row, room, item, recusals}: Deliberation,
@@ -85,7 +85,10 @@ export async function addResolution(
   return id
 }
 
-/** Counts members who stayed although challenged, with the closest ballot that allowed it. */
+/**
+ * Counts the challenged members who were allowed to stay, and returns the counts of the narrowest ballot that allowed
+ * it.
+ */
 export function letStay(recusals: readonly RecusalTable[], present: readonly string[]) {
   const stayed = recusals.filter(
     ({way, kept, liftedAt, memberId}) =>
@@ -109,8 +112,9 @@ async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
 }
 
 /**
- * Records why an outvoted member dissents; the minutes name him with his reason (s.83).
- * @throws Refusal invalid at `memberId`: he took no part or was not outvoted, or all who were are already named
+ * Records why an outvoted member dissents. The minutes give the member's name and reason (s.83).
+ * @throws Refusal invalid at `memberId`: the member took no part or was not outvoted, or all outvoted members are
+ * already named
  */
 export async function recordDissent(tx: Tx, meetingId: string, itemId: string, input: DissentInput) {
   const {room, item, resolution} = await editableResolution(tx, meetingId, itemId)
@@ -136,8 +140,8 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
 }
 
 /**
- * Takes back a dissent that was recorded by mistake. A vote by name stays as it was cast.
- * @throws Refusal conflict: the minutes that name him are confirmed
+ * Removes a dissent that was recorded by mistake. In a roll-call vote, the member's vote itself remains.
+ * @throws Refusal conflict: the minutes are confirmed
  */
 export async function removeDissent(tx: Tx, meetingId: string, itemId: string, ballotId: string): Promise<void> {
   const {room, resolution} = await editableResolution(tx, meetingId, itemId)
@@ -150,7 +154,10 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
   else await ballots.remove(tx, ballot, 'dissent-removed', payload)
 }
 
-/** The owners that a task's form names. @throws Refusal invalid at `who`, `agencies` and `dueOn` */
+/**
+ * Validates a task's form and returns the owners that it names.
+ * @throws Refusal invalid at `who`, `agencies` and `dueOn`
+ */
 export async function checkedOwners(
   tx: Tx,
   {unitId, resolvedOn}: ResolutionTable,
@@ -164,7 +171,10 @@ export async function checkedOwners(
   return owners
 }
 
-/** Tasks belong to a resolution, so a noted item gets one that says that the meeting took note. */
+/**
+ * Gives a noted item a resolution which says that the meeting took note, because every task must belong to a
+ * resolution.
+ */
 async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string): Promise<void> {
   const {row, room} = await roomOf(tx, meetingId)
   const item = await editableItem(tx, meetingId, itemId, null)
@@ -187,7 +197,10 @@ async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string
   await items.update(tx, item, {state: 'decided', resolution: notedWording})
 }
 
-/** Records who is to do what by when. @returns whether each is a known unit or official */
+/**
+ * Adds a task to an item's resolution.
+ * @returns whether every owner is a known unit or official
+ */
 export async function addTask(tx: Tx, meetingId: string, itemId: string, input: SharedTask) {
   await storeNotingAsResolution(tx, meetingId, itemId)
   const {resolution} = await editableResolution(tx, meetingId, itemId)

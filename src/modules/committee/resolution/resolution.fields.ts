@@ -7,7 +7,10 @@ import {type VoteMethod, voteMethods} from './vote.ts'
 
 const choices = ['for', 'against', 'abstain'] as const
 
-/** Each member's vote, in a vote by name. `tallyOf` says whose is missing. */
+/**
+ * Builds the fields for each member's vote in a roll-call vote. They are optional here, because `tallyVote` reports
+ * missing votes.
+ */
 export const choiceRows = (method: VoteMethod, seats: readonly Seat[]) =>
   field.rows({
     keys: method === 'by-name' ? seats.map(({id}) => id) : [],
@@ -19,7 +22,7 @@ export const choiceRows = (method: VoteMethod, seats: readonly Seat[]) =>
     },
   })
 
-/** Which of them must be filled in depends on the way of voting, so `tallyOf` checks that. */
+/** The fields of a vote count. Which are required depends on the voting method, so `tallyVote` checks that. */
 export const countFields = {
   way: field.hidden(choice(voteMethods)),
   choices: choiceRows('assent', []),
@@ -35,7 +38,7 @@ export const countFields = {
   }),
 }
 
-/** Hides the fields that a way of voting does not have. */
+/** Hides the fields that do not apply to a voting method. */
 export const countWidgets = (method: VoteMethod) => ({
   ...((method === 'assent' || method === 'by-name') && {for: null, against: null}),
   ...(method === 'assent' && {casting: null, instead: null}),
@@ -60,7 +63,7 @@ export const voteFields = {
 }
 export type VoteInput = Input<typeof voteFields>
 
-/** What the meeting answers to each remark on the minutes that it confirms. */
+/** Builds one field for the meeting's answer to each remark on the minutes that it confirms. */
 export const answerRows = (remarks: readonly Remark[]) =>
   field.rows({
     keys: remarks.map(({id}) => id),

@@ -17,15 +17,20 @@ import type {VoteInput} from './resolution.fields.ts'
 import type {BallotTable} from './tables.ts'
 import {choicesIn, tallyOf, type VoteMethod, voteMethods} from './vote.ts'
 
-/** A draft of the resolution. Minutes are confirmed in the words of the agenda. */
+/**
+ * Returns the default text of an item's resolution: its proposal, or the template for its type. An item that confirms
+ * minutes uses its title.
+ */
 export function draftOf({proposal, kind, sourceSubject, sourceId, title}: AgendaItemTable, t: Translate): string {
-  // a docket only asks the committee to consider its case
+  // The proposal of a disciplinary case is not used, because it only asks the committee to consider the case.
   if (proposal !== null && !decidesPenalty({kind, sourceId})) return proposal
   if (kind) return t(`agenda.model.${kind}`)
   return sourceSubject === meetingSubject ? title : ''
 }
 
-/** Shows a lost motion as it will print, and asks about blanks left in a model resolution. */
+/**
+ * Asks the user to confirm the text as it will print, if the motion was defeated or still has a blank from a template.
+ */
 export function voteQuestions(vote: Omit<VoteInput, 'penalty'> & Partial<VoteInput>, voters: readonly Seat[]) {
   const ids = voters.map(({id}) => id)
   const counted = tallyOf({...vote, choices: choicesIn(vote)}, ids)
@@ -47,7 +52,9 @@ type Voting = {
   quorum: ReturnType<typeof quorumIn>
 }
 
-/** Above the form of a vote: the ways of voting, and what speaks against a decision now. */
+/**
+ * Builds the header of the voting form: tabs for the voting methods, and a notice about the quorum and the presider.
+ */
 export function voteHead({row, item, way, voters, quorum}: Voting, t: Translate) {
   const presider = presiderOver(voters, item, row)
   return {
@@ -65,18 +72,19 @@ export function voteHead({row, item, way, voters, quorum}: Voting, t: Translate)
   }
 }
 
-// The card on an item's page that tells how the meeting decided it.
-
+/** The data for the card on an item's page that shows how the meeting decided the item. */
 export type DecisionRead = {
   sitting: Sitting
   item: AgendaItemTable
   ballots: readonly BallotTable[]
   tasks: readonly ResolutionTaskTable[]
-  /** The minutes that name the dissenters are confirmed and no longer change. */
+  /** Whether the minutes are confirmed, after which dissents can no longer be changed. */
   confirmed: boolean
 }
 
-/** `tasks` has a line for each owner, `taskGroups` one for each task. */
+/**
+ * Builds the task lists of a resolution. `tasks` has one row for each owner, and `taskGroups` one row for each task.
+ */
 function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, reader: PersonalReader) {
   const lineOf = ({id, what, who, dueOn, doneOn, outcome}: ResolutionTaskTable) => ({
     what,

@@ -63,7 +63,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     path: `${itemRoute}/dissents`,
     load: (ctx) => decidedItem(ctx, deps),
     fields: dissentFields,
-    // after a vote by name, only those who were outvoted are offered
+    // After a roll-call vote, only the outvoted members can be chosen.
     async widgets({sitting, item, resolution}) {
       const ballots = await ballotsOf(deps.db, resolution.id)
       const seats = tookPart(sitting, item, sitting.recusals).filter(({id}) =>
@@ -95,7 +95,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** A resolution has no page of its own; it is shown with the item it decided. */
+/** Redirects to the agenda item that a resolution decided, because a resolution has no page of its own. */
 async function leadToItem(ctx: Ctx, deps: Deps): Promise<void> {
   const row = orNotFound(await resolutions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
   await done(ctx, itemPath({id: row.itemId, meetingId: row.meetingId}))
@@ -107,7 +107,10 @@ export async function decidedItem(ctx: Ctx, deps: Deps) {
   return {row, item, sitting, resolution}
 }
 
-/** `remarks`: those without an answer, if a resolution on this item confirms minutes that were sent to the members. */
+/**
+ * Loads the data of the voting form. If the item confirms minutes that were sent to the members, `remarks` lists their
+ * unanswered remarks.
+ */
 async function itemToVoteOn(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {row, item, sitting} = await itemInRoom(ctx, deps)

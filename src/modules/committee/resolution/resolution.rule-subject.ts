@@ -19,7 +19,7 @@ const resolutionFacts: Subject = {
       atMost: 'entitled',
       label: {th: 'จำนวนกรรมการที่ร่วมพิจารณา', en: 'entitled members present'},
     },
-    // beside the law's own facts: at a meeting called again a third is enough
+    // The quorum that applied, in addition to the facts that the law names. At a reconvened meeting a third is enough.
     quorum: {
       type: 'text',
       values: ['half', 'third'],
@@ -62,7 +62,10 @@ const resolutionFacts: Subject = {
   terms: meetingTerms,
 }
 
-/** Who votes in secret gives no reasons, and where nobody objected nobody dissents. */
+/**
+ * Counts the outvoted members who gave no reason. The count is zero for a secret ballot, which has no reasons, and for
+ * a decision without objection.
+ */
 const dissents = (method: string, outvoted: number, reasons: number): number =>
   method === 'show' || method === 'by-name' ? Math.max(0, outvoted - reasons) : 0
 
@@ -81,7 +84,7 @@ export const resolutionRuleSubject: RuleSubject = {
       id: row.id,
       unitId: row.unitId,
       label: `${row.title} (ครั้งที่ ${row.number}/${row.year})`,
-      // of a resolution that was copied from minutes, the vote is not recorded
+      // A resolution that was copied from paper minutes has no facts, because its vote is not recorded.
       facts:
         row.way === 'minutes'
           ? {}

@@ -30,7 +30,7 @@ export const resolutions = entity('resolution', {
     messages: 'resolution',
     table: 'resolution',
     href: resolutionPath,
-    // The history and the files hold the answers.
+    // The history and attachments contain the answers to tasks, so reading them requires the `follow` permission.
     readable: (db, ability) =>
       canSome(ability, 'read', resolutionSubject)
         ? db.selectFrom('resolution').select('id').where(followedBy(ability))
@@ -39,12 +39,12 @@ export const resolutions = entity('resolution', {
   own: ['recordedAt', 'recordedByName'],
   as: {text: 'what'},
   unlogged: [
-    // it stays with its item, and is taken on the day of its meeting
+    // A resolution never moves to another item, and always has the date of its meeting.
     'itemId',
     'meetingId',
     'committeeId',
     'resolvedOn',
-    // these follow from who came and who was recused
+    // These counts are derived from attendance and recusals.
     'members',
     'entitled',
     'present',
@@ -55,7 +55,10 @@ export const resolutions = entity('resolution', {
   ],
 })
 
-/** How somebody voted. Only a dissent has an event, which gives the name and the reason that stand in the minutes. */
+/**
+ * The individual votes of members. Only a dissent writes an event, with the name and the reason that appear in the
+ * minutes.
+ */
 export const ballots = withEvents('ballot', {
   subject: resolutionSubject,
   of: 'resolutionId',
@@ -69,7 +72,7 @@ export const tasks = withEvents('resolutionTask', {
   of: 'resolutionId',
   event,
   as: {who: 'name', doneOn: 'day', ownerUnitId: 'agencyId', ownerOfficialId: 'officialId'},
-  // the event itself says who answered, and when
+  // The event itself records who answered, and when.
   unlogged: ['committeeId', 'itemId', 'answeredOn', 'answeredByName'],
 })
 
@@ -97,9 +100,11 @@ async function resolutionNames(db: Reader, ids: string[]): Promise<Map<string, s
   return new Map(rows.map(({id, title}) => [id, title]))
 }
 
-// What the rules look at of resolutions: read together, never one by one.
 
-/** With what was decided, and where: enough to know whether a third was a quorum. */
+/**
+ * Loads a batch of resolutions for the compliance rules, with the item's title and the meeting details that determine
+ * the quorum.
+ */
 export function resolutionsToEvaluate(db: Reader, which: Batch) {
   const query = db
     .selectFrom('resolution')
@@ -113,7 +118,7 @@ export function resolutionsToEvaluate(db: Reader, which: Batch) {
   return readBatch(query, 'resolution.id', which)
 }
 
-/** How many who were outvoted gave their reasons, by resolution. */
+/** Counts, for each resolution, the outvoted members who gave a reason. */
 export async function countReasons(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
   const rows = await readInBatches(resolutionIds, (batch) =>
     db

@@ -5,14 +5,14 @@ declare module '#core' {
   interface Database {
     ballot: BallotTable
     resolutionLetter: ResolutionLetterTable
-    /** Each shelf is a day, numbered by `dayNumber`. */
+    /** The search index of resolutions. Each bucket is one date, numbered by `dayNumber`. */
     resolutionTrigram: TrigramTable
   }
 }
 
 /**
- * A letter that tells of a resolution. `concerned`: the person it is about, who need not be the addressee: it may go to
- * his superior. `letter` and `sentOn` are null while it is a draft.
+ * A letter that gives notice of a resolution. `concerned` is the person it is about, who need not be the addressee,
+ * because the letter may go to a superior. `letter` (its number) and `sentOn` are null in a draft.
  */
 export type ResolutionLetterTable = Recorded & {
   id: string

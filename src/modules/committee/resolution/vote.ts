@@ -5,7 +5,7 @@ export const voteMethods = ['assent', 'show', 'by-name', 'secret'] as const
 export type VoteMethod = (typeof voteMethods)[number]
 export type Choice = 'for' | 'against' | 'abstain'
 
-/** `for` and `against` are the totals. In a vote by name `choices` holds each member's vote. */
+/** A vote as entered. `for` and `against` are the totals. In a roll-call vote, `choices` holds each member's vote. */
 export type Vote = {
   way: VoteMethod
   for: number | null
@@ -20,7 +20,7 @@ export const choicesIn = ({choices}: {choices: readonly {key: string; choice: Ch
 
 export type Tally = Count & {abstained: number; carried: boolean}
 
-/** Why the count cannot be right. `field`: the field of the form; `key`: the message. */
+/** A validation error in a vote count, with the form's `field` and the message `key`. */
 export type VoteProblem = {field: string; key: string; values?: Record<string, number>}
 
 /** Counts the votes of the members present. Those who voted neither for nor against abstained. */

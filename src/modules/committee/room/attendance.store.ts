@@ -2,7 +2,10 @@ import {type Reader, type Writer, withEvents} from '#core'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {AttendanceTable} from '../tables.ts'
 
-/** Who came and left is told by name; the pages tell when. */
+/**
+ * The periods that members spend in the meeting room. Events record only who arrived or left, and the meeting's pages
+ * show the times.
+ */
 export const stays = withEvents('attendance', {
   subject: meetingSubject,
   of: 'meetingId',
@@ -11,7 +14,7 @@ export const stays = withEvents('attendance', {
   unlogged: 'all',
 })
 
-/** All stays in the room during a meeting, in the order of arrival. */
+/** Lists all attendance periods of a meeting, in the order of arrival. */
 export const staysOf = (db: Reader, meetingId: string): Promise<AttendanceTable[]> =>
   db.selectFrom('attendance').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
 

@@ -19,8 +19,9 @@ import {refused, roomOf} from './room.actions.ts'
 import {quorumIn, type Room, takingPart} from './sitting.ts'
 
 /**
- * The item being dealt with. One that waits is opened, unless the room may have to be cleared for it first.
- * @throws Refusal conflict: the meeting is not open, another item is, or this one was dealt with or is restricted
+ * Locks and returns the item under discussion. A waiting item is opened automatically, unless it is restricted, because
+ * people may first have to leave the room.
+ * @throws Refusal conflict: the meeting is not open, another item is open, or this item was dealt with or is restricted
  */
 export async function openItemOf(tx: Tx, meetingId: string, id: string) {
   const {row, room} = await roomOf(tx, meetingId)
@@ -34,16 +35,25 @@ export async function openItemOf(tx: Tx, meetingId: string, id: string) {
   return {row, room, item, recusals: await recusalsOf(tx.db, [id])}
 }
 
-/** @throws Refusal conflict: too few members remain who may deal with the item */
+/**
+ * Checks that the members present form a quorum for an item with these recusals.
+ * @throws Refusal conflict: too few members remain who may deal with the item
+ */
 export function assertQuorum(room: Room, recusals: readonly RecusalTable[]): void {
   const {holds, present, needed} = quorumIn(room, recusals)
   if (!holds) throw refused('room.problem.quorumLost', {present, needed})
 }
 
-/** While an item is open, the room decides who takes part and who presides, whatever was stated before. */
+/**
+ * The column values that clear an item's stated absentees and presider. While an item is open, the live attendance
+ * determines both.
+ */
 export const whoIsInRoom = {absentees: null, presiderId: null}
 
-/** The member who was chosen to preside, as it is stored with an item that is being closed. */
+/**
+ * Returns the ID of the chosen presider to store on an item that is being closed: the item's own if that member takes
+ * part, or else the meeting's.
+ */
 export const chosenPresider = (there: readonly Seat[], item: AgendaItemTable, row: MeetingTable): string | null =>
   there.some(({id}) => id === item.presiderId) ? item.presiderId : row.presiderId
 
@@ -54,12 +64,15 @@ export async function openItem(tx: Tx, meetingId: string, id: string): Promise<v
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
   if ((await allItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
-  // the members, or their relatives, may have changed since the agenda was made
+  // Recusals are checked again, because the members or their relatives may have changed since the agenda was made.
   await findRecusals(tx, item, room.seats)
   await items.change(tx, item, {state: 'open', openedAt: tx.now, orderTaken: null, ...whoIsInRoom}, 'opened')
 }
 
-/** Lets an item that was opened by mistake wait again. One that has notes was discussed. */
+/**
+ * Returns an item that was opened by mistake to the waiting status. An item with notes is rejected, because it was
+ * discussed.
+ */
 export const openingWithdrawal = items.withdrawal({
   version: 'none',
   async lockEntry(tx: Tx, meetingId: string, id: string) {
@@ -81,7 +94,10 @@ export async function assertUnconfirmed(
   if ((await visibleMinutes(db, ability, meetingId))?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
 }
 
-/** `was`: what was saved before, as far as the page knows; without it, the item's version decides. */
+/**
+ * The input for saving discussion notes. `was` is the last saved text that the page knows, and detects concurrent
+ * edits. Without it, the item's `version` is checked.
+ */
 type Discussion = {discussion: string | null; version: number; was?: string | null | undefined}
 
 /**
@@ -120,9 +136,9 @@ export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'note
 }
 
 /**
- * Records that a member must leave for the item, because he said so or was challenged. A challenged member may stay if
- * two thirds of the unchallenged members agree by secret ballot (s.15); the count is kept.
- * @returns whether he may stay
+ * Records that a member must leave for an item, after declaring an interest or being challenged. A challenged member
+ * may stay if two thirds of the unchallenged members agree by secret ballot (s.15), whose count is stored.
+ * @returns whether the member may stay
  */
 export async function recuse(tx: Tx, meetingId: string, id: string, input: RecusalInput): Promise<boolean> {
   const {row, room} = await roomOf(tx, meetingId)
@@ -176,7 +192,8 @@ export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusal
   if (recusal.liftedAt !== null) throw refused('room.problem.backAlready', {name})
   if (recusal.way === 'found' && recusal.ground === 'party') throw refused('room.problem.concernsHim', {name})
   await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
-  // while his own declaration stood, no recusal was added for what the records show
+  // The records are checked again, because no automatic recusal was added while the member's own declaration was in
+  // force.
   if (recusal.declaredBy !== null) await findRecusals(tx, item, room.seats)
   await renewAbilities(tx)
 }

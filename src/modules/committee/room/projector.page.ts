@@ -1,5 +1,5 @@
-// The screen on the wall. Guests see it, and so does a recused member until he has left and once he is back. A
-// restricted item is therefore only numbered, whoever is signed in.
+// The projector view of a meeting. Guests can see it, and so can a recused member before leaving and after returning. A
+// restricted item therefore appears only by number, regardless of who is signed in.
 import type {Deps} from '#core'
 import {currentFiles, filesOfRecord} from '#services/files'
 import {type PersonalReader, pageHead} from '#web'

@@ -1,4 +1,4 @@
-// What is recorded in the room, and the fields of the forms that are opened from it.
+// The actions and form fields for recording a meeting live in the meeting room.
 import type {Tx} from '#core'
 import {conflict, invalidField, orNotFound, Refusal} from '#lib'
 import {field, type Input} from '#web'
@@ -30,7 +30,9 @@ export type RecusalInput = Input<typeof recusalFields>
 
 export const refused = (key: string, values: Record<string, string | number>) => new Refusal('conflict', {key, values})
 
-/** Locks the meeting and reads who is in the room, so that two secretaries acting at once take turns. */
+/**
+ * Locks the meeting and loads its seats and attendance. The lock serialises two secretaries who act at the same time.
+ */
 export async function roomOf(tx: Tx, id: string): Promise<{row: MeetingRow; room: Room}> {
   await meetings.lockForUpdate(tx, id, 'edit', null)
   const row = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
@@ -38,7 +40,10 @@ export async function roomOf(tx: Tx, id: string): Promise<{row: MeetingRow; room
   return {row, room: {seats, stays: await staysOf(tx.db, id), recalled: recalledOf(row)}}
 }
 
-/** @throws Refusal conflict: the members were not called, the day has not come, or the meeting is over */
+/**
+ * Checks that the meeting can be held now.
+ * @throws Refusal conflict: no notice was sent, its date is in the future, or the meeting is over
+ */
 export function assertHeld({state, heldOn}: MeetingRow, today: string): void {
   if (state === 'draft') throw conflict('meeting.problem.notCalled')
   if (state !== 'called' && state !== 'open') throw conflict('meeting.problem.over')
@@ -48,8 +53,8 @@ export function assertHeld({state, heldOn}: MeetingRow, today: string): void {
 type Arrival = {substitute?: string | null; online?: boolean}
 
 /**
- * Records that a member or his substitute came.
- * @throws Refusal conflict: he is there already, a substitute sits for him, or the committee allows no substitutes
+ * Records the arrival of a member or a substitute.
+ * @throws Refusal conflict: the member or a substitute is already present, or the committee allows no substitutes
  */
 export async function arrive(tx: Tx, id: string, memberId: string, {substitute = null, online = false}: Arrival = {}) {
   const {row, room} = await roomOf(tx, id)
@@ -67,7 +72,7 @@ export async function arrive(tx: Tx, id: string, memberId: string, {substitute =
   await stays.add(tx, stay, 'arrived', payload)
 }
 
-/** Records that these members came. Whom a colleague has recorded meanwhile is passed over. */
+/** Records the arrival of several members. Members whom a colleague has recorded meanwhile are skipped. */
 export async function arriveAll(tx: Tx, id: string, memberIds: readonly string[]): Promise<void> {
   const {room} = await roomOf(tx, id)
   if (!memberIds.every((memberId) => room.seats.some((seat) => seat.id === memberId)))
@@ -75,7 +80,10 @@ export async function arriveAll(tx: Tx, id: string, memberIds: readonly string[]
   for (const seat of absentFrom(room)) if (memberIds.includes(seat.id)) await arrive(tx, id, seat.id)
 }
 
-/** @throws Refusal conflict: not in the room */
+/**
+ * Records that a member left the room.
+ * @throws Refusal conflict: the member is not in the room
+ */
 export async function depart(tx: Tx, id: string, memberId: string): Promise<void> {
   const {row, room} = await roomOf(tx, id)
   assertHeld(row, tx.today)
@@ -86,7 +94,10 @@ export async function depart(tx: Tx, id: string, memberId: string): Promise<void
   await stays.change(tx, stay, {leftAt: tx.now}, 'left', payload)
 }
 
-/** @throws Refusal conflict: no quorum, already open, or not possible today */
+/**
+ * Starts the meeting.
+ * @throws Refusal conflict: there is no quorum, or the meeting is already open or cannot be held today
+ */
 export async function openMeeting(tx: Tx, id: string): Promise<void> {
   const {row, room} = await roomOf(tx, id)
   if (row.state === 'open') throw conflict('room.problem.openAlready')
@@ -145,7 +156,10 @@ async function leaveAll(tx: Tx, room: Room): Promise<void> {
   if (there.length > 0) await endStays(tx.db, there, tx.now)
 }
 
-/** Gives a meeting up for want of a quorum; it can then be called again. @throws Refusal conflict: there is a quorum */
+/**
+ * Abandons a meeting for lack of a quorum, after which it can be reconvened.
+ * @throws Refusal conflict: there is a quorum
+ */
 export async function failMeeting(tx: Tx, id: string): Promise<void> {
   const {row, room} = await roomOf(tx, id)
   assertHeld(row, tx.today)

@@ -18,7 +18,10 @@ import {isTypedLater, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.ts'
 import {absentFrom, isThere, isUndecided, presiderOver, quorumIn, roomThen, takingPart} from './sitting.ts'
 
-/** `unconfirmed`: earlier minutes that items of this meeting were to confirm. */
+/**
+ * The data for the secretary's live page. `unconfirmed` lists the earlier minutes that items of this meeting were to
+ * confirm.
+ */
 type RoomPageData = {
   sitting: Sitting
   replies: readonly MeetingReplyTable[]
@@ -26,7 +29,10 @@ type RoomPageData = {
   restricted: ReadonlySet<string>
 }
 
-/** The item whose text and buttons the page shows. A restricted one has to be started first. */
+/**
+ * Returns the current item, whose text and buttons the page shows. A restricted item is returned only after it has been
+ * opened.
+ */
 export const itemAtHand = ({items, currentId}: Sitting, restricted: ReadonlySet<string>) =>
   items.find(({id, state}) => id === currentId && (state === 'open' || !restricted.has(id)))
 
@@ -72,7 +78,7 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
       .map((item) => ({
         href: itemPath(item),
         place: sitting.numbers.get(item.id) ?? '',
-        // others see this screen all through the meeting
+        // A secret item's title is hidden, because other people can see this screen throughout the meeting.
         title: item.secrecy === 'open' ? item.title : t('agenda.enclosed'),
         badge: itemBadge(item.state, t),
         outcome: outcomeOf(sitting, item.id, t),
@@ -89,7 +95,10 @@ const proceedingsNotice = (id: string, t: PersonalReader['t']) => ({
   items: [{text: t('proceedings.title'), href: proceedingsPath(id)}],
 })
 
-/** A chair who stands in for the secretary keeps only the item that concerns the secretary. */
+/**
+ * Whether the user may edit this item. A chair who stands in for the secretary may edit only the items that concern the
+ * secretary.
+ */
 const mayEditItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ability, 'edit', itemSubject, item)
 
 const closingOf = (item: AgendaItemTable, as: 'noted' | 'deferred', t: PersonalReader['t']) =>
@@ -129,7 +138,7 @@ function endOf({row, items}: Sitting, t: PersonalReader['t']) {
   )
 }
 
-/** The time alone, since everything happened on the day of the meeting. */
+/** Formats a timestamp as a time without a date, since everything happens on the day of the meeting. */
 const hourOf = (instant: string): string => bangkokMinute(instant).slice(-5)
 
 function memberOf(
@@ -203,7 +212,10 @@ function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: PersonalReader)
   }
 }
 
-/** Notes are saved while they are typed. The button does the same without scripts. */
+/**
+ * Builds the form for an item's discussion notes. They are autosaved, and the button saves them in a browser without
+ * JavaScript.
+ */
 const notesOf = (item: AgendaItemTable, t: PersonalReader['t']) => ({
   action: `${itemPath(item)}/discussion`,
   version: item.version,

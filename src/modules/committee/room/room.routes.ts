@@ -129,7 +129,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
       discussion: field.custom({kind: 'textarea', label: 'room.notes', optional: true, rows: 14}, optionalText(60_000)),
       was: field.hidden(z.undefined().or(optionalText(60_000))),
     },
-    // only the room's own page sends it
+    // Only the live meeting page sends the `was` field.
     widgets: () => ({was: null}),
     values: ({item}) => item,
     version: ({item}) => item.version,

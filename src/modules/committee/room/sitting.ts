@@ -21,7 +21,7 @@ export const absentFrom = ({seats, stays}: Room): Seat[] =>
 export const recalledOf = (row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'failedOn' | 'committeeKind'>): boolean =>
   isRecalled(row, kindOn(row.committeeKind, row.heldOn))
 
-/** The room as it was at a moment, with those who have left since. */
+/** Returns the attendance at a given moment. People who left later count as present. */
 export const roomAt = <R extends Room>(room: R, at: string): R => ({
   ...room,
   stays: room.stays
@@ -30,8 +30,8 @@ export const roomAt = <R extends Room>(room: R, at: string): R => ({
 })
 
 /**
- * The room as it was when a meeting that is over began, or when it was given up. Everybody has left since. Null for any
- * other meeting.
+ * Returns the attendance at the start of a meeting that has ended, or at the moment a meeting was abandoned. Returns
+ * null for any other meeting.
  */
 export function roomThen<R extends Room>(
   room: R,
@@ -42,7 +42,10 @@ export function roomThen<R extends Room>(
   return {at, room: roomAt(room, at)}
 }
 
-/** How a member attended: his first arrival if the meeting had begun, and his last departure if it had not ended. */
+/**
+ * Summarises a member's attendance: whether they came, online or through a substitute, and any late arrival or early
+ * departure.
+ */
 export function attendanceOf(
   stays: readonly AttendanceTable[],
   memberId: string,
@@ -60,7 +63,10 @@ export function attendanceOf(
   }
 }
 
-/** The quorum for an item with these recusals, or without any for the meeting as a whole. */
+/**
+ * Calculates the quorum for an item with the given recusals. Without recusals, the result is the quorum of the meeting
+ * as a whole.
+ */
 export function quorumIn({seats, stays, recalled}: Room, recusals: readonly Exclusion[] = []) {
   return quorumNow({
     members: seats.filter(({counts}) => counts).map(({id}) => id),
@@ -82,7 +88,7 @@ type ClosedItem = Pick<AgendaItemTable, 'id' | 'closedAt' | 'absentees'>
 export const statedAbsentees = ({absentees}: Pick<AgendaItemTable, 'absentees'>): string[] | null =>
   absentees ? readJson(absentees) : null
 
-/** The room during an item: as the secretary stated it, or else as it was when the item was closed. */
+/** Returns the attendance during an item: as the secretary stated it, or else as it was when the item was closed. */
 export function roomDuring<R extends Room>(room: R, item: ClosedItem): R {
   const absentees = statedAbsentees(item)
   if (absentees === null) return item.closedAt === null ? room : roomAt(room, item.closedAt)
@@ -115,7 +121,10 @@ export function presiderOf(there: readonly Seat[], {presiderId}: Pick<MeetingTab
 
 type Choice = Pick<MeetingTable, 'presiderId'>
 
-/** Who presides over an open item. A member who was chosen for this item alone comes before the meeting's choice. */
+/**
+ * Finds who presides over an open item. A member chosen for this item alone takes precedence over the member chosen for
+ * the meeting.
+ */
 export const presiderOver = (there: readonly Seat[], item: Choice | null, meeting: Choice): Seat | null =>
   (item && presiderOf(there, item)) ?? presiderOf(there, meeting)
 
@@ -129,14 +138,15 @@ type Held = Room & {
 export function openingPresider(held: Held): Seat | null {
   const there = takingPart(roomAt(held, held.row.openedAt ?? ''), [])
   const hasRecusal = (id: string) => held.recusals.some((each) => each.itemId === id && isOut(each))
-  // A meeting that was recorded in the room stores only the last choice, so its first item tells the first choice.
+  // A meeting that was recorded live stores only its last chosen presider, so the first presider is read from its first
+  // item.
   const first = inOrderTaken(held.items).find(
     ({id, presiderId, absentees}) => presiderId && !absentees && !hasRecusal(id),
   )
   return presiderOf(there, first ?? held.row)
 }
 
-/** Who presided over an item that the meeting took up. `there` are the members who took part in the item. */
+/** Finds who presided over an item that the meeting considered, among the item's `participants`. */
 export function presiderDuring(there: readonly Seat[], item: AgendaItemTable, row: Held['row']): Seat | null {
   if (item.absentees) return presiderOf(there, item)
   const isCutOff = item.closedAt === null || item.closedAt === row.endedAt
@@ -146,15 +156,16 @@ export function presiderDuring(there: readonly Seat[], item: AgendaItemTable, ro
 }
 
 /**
- * Whether the end of its meeting defers an item. An announcement that was not made lapses, and the confirmation of
- * minutes is put on the next agenda anyway.
+ * Whether an item is deferred when its meeting ends. A waiting announcement is not, because it lapses. Nor is a waiting
+ * confirmation of minutes, because it goes on the next agenda anyway.
  */
 export const isUndecided = ({state, part, sourceSubject}: Pick<AgendaItemTable, 'state' | 'part' | 'sourceSubject'>) =>
   state === 'open' || (state === 'waiting' && part !== 1 && sourceSubject !== meetingSubject)
 
 /**
- * The item that was closed last, and the current one: that which is open, or else the next that waits. That one is
- * opened only when something is recorded of it, so the minutes never tell of an item that the meeting did not reach.
+ * Returns the IDs of the item closed last and of the current item, which is the open item or else the next waiting one.
+ * A waiting item is opened only when something is recorded for it, so the minutes never report an item that the meeting
+ * did not reach.
  */
 export function progressOf(
   meeting: Pick<MeetingTable, 'state'>,

@@ -15,16 +15,16 @@ export type StatisticsRead = {
   year: number
   years: readonly number[]
   read: YearRead
-  /** Says so, if the year began before the records of meetings. */
+  /** A warning that the year began before meetings were recorded in Mukda, or null. */
   unrecorded: string | null
   attendance: readonly (Attended & {name: string})[]
 }
 
-/** `value` is null if the cell holds a word. */
+/** A table cell. `value` is null if the cell holds text and not a number. */
 type Cell = {text: string; number: boolean; value: number | null; column: string}
 type Table = {title: string; head: {text: string; number: boolean}[]; rows: Cell[][]}
 
-/** `columns` are keys of messages, and the first column names the row. */
+/** Builds one table of the statistics. `columns` holds message keys, and the first column labels each row. */
 function tableOf(title: string, columns: readonly string[], rows: readonly (string | number)[][], t: Translate): Table {
   const names = columns.map((column) => t(`committeeStatistics.${column}`))
   const isNumber = (at: number) => rows.some((row) => typeof row[at] === 'number')
@@ -48,11 +48,11 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
   const {meetings, items, resolutions, tasks} = read
   const nameOf = ({kind, part}: (typeof items)[number]) => t(kind ? `agenda.kind.${kind}` : `agenda.part.${part}`)
   const count = <T>(rows: readonly T[], is: (row: T) => boolean) => rows.filter(is).length
-  // as in the minutes, whoever came late has come
+  // As in the minutes, a member who came late counts as present.
   const came = (id: string) =>
     new Set(read.stays.flatMap((it) => (it.meetingId === id && counts(it.capacity) ? it.memberId : []))).size
   const unknown = (state: string) => (state === 'ended' ? t('pastMeeting.unrecorded') : '-')
-  // the items of a meeting that never began stand on a later agenda too
+  // The items of a meeting that never began are not counted, because they also appear on a later agenda.
   const givenUp = meetings.flatMap(({id, state}) => (state === 'cancelled' || state === 'failed' ? id : []))
   const matters = items.filter(({meetingId}) => !givenUp.includes(meetingId))
   const copied = count(resolutions, ({way}) => way === 'minutes')
@@ -131,7 +131,7 @@ const leadOf = ({read, year, unrecorded}: StatisticsRead, t: Translate) =>
     .filter(Boolean)
     .join(' ')
 
-/** `/committees/:id/statistics` */
+/** Builds `/committees/:id/statistics`, a committee's statistics for one year. */
 export function statisticsPage(read: StatisticsRead, reader: PageReader) {
   const {committee, year, years} = read
   const {t} = reader
@@ -158,7 +158,7 @@ export function statisticsPage(read: StatisticsRead, reader: PageReader) {
   }
 }
 
-/** The paper is always in Thai, so `reader` must have Thai messages. */
+/** Builds the printed statistics. The document is always in Thai, so `reader` must have a Thai translator. */
 export const statisticsDocument = (read: StatisticsRead, reader: PageReader) => ({
   title: `${reader.t('committeeStatistics.title')} ${read.committee.name}`,
   crumbs: [],

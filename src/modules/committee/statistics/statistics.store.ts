@@ -10,7 +10,10 @@ const meetings = (db: Reader, ability: Ability, committeeId: string) =>
     .where('meeting.committeeId', '=', committeeId)
     .where(visible(ability, 'read', 'Meeting', 'meeting'))
 
-/** The latest first. `held`: whether any meeting was held in that year. */
+/**
+ * Lists the years in which a committee has meetings, latest first. `held` says whether any meeting was actually held in
+ * that year.
+ */
 export async function yearsOfMeetings(db: Reader, ability: Ability, committeeId: string) {
   const rows = await meetings(db, ability, committeeId)
     .select(['year', 'state'])

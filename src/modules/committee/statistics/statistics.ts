@@ -9,16 +9,16 @@ import type {YearRead} from './statistics.store.ts'
 export const statisticsPath = (committeeId: string): string => `${committeePath(committeeId)}/statistics`
 
 export type Attended = {
-  /** His latest seat in that year. */
+  /** The member's latest seat in the year. */
   seatId: string
   capacity: string
-  /** How many meetings were held while he was a member. */
+  /** The number of meetings held during the member's term. */
   of: number
   himself: number
   substituted: number
 }
 
-/** Identifies a member across his seats. An ex officio seat is identified by its post. */
+/** Returns a key that identifies a member across successive seats. An ex officio seat is identified by its position. */
 const whose = ({id, positionId, office, officialId, accountId}: CommitteeMemberTable): string =>
   positionId ?? office ?? officialId ?? accountId ?? id
 
@@ -27,7 +27,7 @@ export function attendanceOf(
   seats: readonly CommitteeMemberTable[],
   {meetings, stays}: Pick<YearRead, 'meetings' | 'stays'>,
 ): Attended[] {
-  // who came to a meeting from paper is not recorded
+  // Meetings recorded from paper are left out, because they have no attendance data.
   const ended = meetings.filter((each) => each.state === 'ended' && !isFromPaper(each))
   const members = Map.groupBy(
     seats.filter((seat) => counts(seat.capacity) && ended.some(({heldOn}) => sitsOn(seat, heldOn))),

@@ -29,7 +29,10 @@ export const ownersOf = (db: Reader, {owedBy}: CalendarDuty) =>
           .as('owing'),
   )
 
-/** Whether `id` is a period that the reader may know of: he may if he could read its record while that is still blank. */
+/**
+ * Builds the SQL condition that `id` is a duty period which the user may see. The user may see a period if they could
+ * read a blank record of that period.
+ */
 export function isReadablePeriod(
   db: Reader,
   ability: Ability,
@@ -53,12 +56,15 @@ const cachedBlanks = cacheFor<CalendarDuty, SqlCondition>(20)
 const columnsIn = (conditions: object = {}): string[] =>
   Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
 
-/** One that was due before `from` is among them until a later period is met or breached. */
+/**
+ * Lists the due or breached duty periods with a due date up to `until`. A period due before `from` is included until a
+ * later period is met or breached.
+ */
 export const openPeriods = cached((db, subjects: string[], rules: string[], from: Day, until: Day) =>
   db
     .selectFrom('ruleResult')
     .selectAll()
-    // results are indexed by subject, not by rule
+    // Filter by subject too, because results are indexed by subject and not by rule.
     .where('subject', 'in', subjects)
     .where('ruleId', 'in', rules)
     .where('outcome', 'in', ['due', 'breached'])

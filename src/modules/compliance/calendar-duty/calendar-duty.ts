@@ -1,26 +1,30 @@
-// A duty that the calendar brings. Each of its periods is judged, whether or not anybody has begun a record.
+// Calendar duties: obligations that recur in fixed periods. Every period is checked, even if no one has created a
+// record for it.
 import type {Action, Deps, Permissions, Reader} from '#core'
 import type {Bilingual, Facts, MendContext, ResolvingForm, Subject} from '#core/rules'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
 
 declare module '#core/rules' {
   interface RuleSubject {
-    /** Its records are the periods of this duty. */
+    /** The calendar duty whose periods are this subject's records. */
     duty?: CalendarDuty
-    /** What a record owes within its fiscal year, and stands on Today like a duty. */
+    /** Work that a record requires within its fiscal year. The Today page shows it like a calendar duty. */
     yearsWork?: Pick<CalendarDuty, 'rule' | 'action' | 'task'> & {href(id: string): string}
   }
 }
 
 /**
- * A record belongs to the period of its fiscal year or of its day. An act that states `forYear` belongs to that fiscal
- * year once it is done. `id` is that of the page that shows the record.
+ * A record that counts towards a calendar duty, in the period of its fiscal year or date. A completed act with
+ * `forYear` counts for that fiscal year instead. `id` identifies the page that shows the record.
  */
 export type DutyRow = {id: string} & ({fiscalYear: number} | {day: Day | null; forYear?: number | null})
 
 export type DutyPeriod = ReturnType<typeof periodOf>
 
-/** `row`: the period's own among all `rows` of the owner. `beginsOn`: the day from which duties count. */
+/**
+ * The data from which a period's facts are built. `rows` holds all the owner's records, and `row` the one in this
+ * period. `beginsOn` is the date from which duties count.
+ */
 export type PeriodRead<Row> = DutyPeriod & {
   row?: Row | undefined
   rows: Row[]
@@ -31,25 +35,33 @@ export type PeriodRead<Row> = DutyPeriod & {
 
 export type CalendarDuty<Row = DutyRow> = {
   rule: string
-  /** The length of a period; by default the fiscal year. */
+  /** The length of a period in months. The default is the whole fiscal year. */
   months?: 1 | 3 | 6
   owedBy: 'province' | 'audit-unit' | {committee: string}
-  /** Whoever may do this with its records gets the task. */
+  /** The permission on the duty's records that a user needs in order to get the task. */
   action: Action<keyof Permissions>
-  /** Columns that permissions ask of its records, besides the owner's. */
+  /**
+   * The values of further columns that permission conditions test on the duty's records, besides the owner's columns.
+   */
   columns?: Record<string, string>
   rows(db: Reader, ownerId: string): Promise<Row[]>
-  /** Null when the period owes nothing. */
+  /** Returns the facts of a period, or null if nothing is required in that period. */
   facts(period: PeriodRead<Row>, deps: Deps): Facts | null | Promise<Facts | null>
-  /** Every period after the first recorded one is judged, also before the records begin. */
+  /**
+   * If set, every period after the first recorded one is checked, even before the date on which the office's records
+   * begin.
+   */
   hasNoGaps?: true
-  /** Where the work is begun. */
+  /** Returns the path of the page on which the period's work is started. */
   href(period: DutyPeriod): string
   /** The form that resolves the period's result. The default is `href`. */
   form?(period: DutyPeriod, fact: string, context: MendContext): ResolvingForm | Promise<ResolvingForm>
-  /** The page of a begun record, to which the task then leads; null where the module has a task of its own for it. */
+  /**
+   * Returns the path of an existing record, to which the task then links. Null if the module has its own task for such
+   * a record.
+   */
   recordHref?: ((id: string) => string) | null
-  /** The message of its task on Today. */
+  /** The message key of the duty's task on the Today page. */
   task: string
 }
 
@@ -61,7 +73,10 @@ export function periodOf({months: length}: Pick<CalendarDuty, 'months'>, day: Da
   return {months, fiscalYear, number, startsOn, endsOn: addDays(addMonths(startsOn, months), -1)}
 }
 
-/** The first month takes the place of the time in the owner's id. So a result stays the same when records come and go. */
+/**
+ * Builds a period's ID by replacing the first six (timestamp) characters of the owner's ID with the period's year and
+ * month. A result therefore keeps its identity when records are added or removed.
+ */
 export const periodId = (ownerId: string, startsOn: Day): string =>
   startsOn.replace('-', '').slice(0, 6) + ownerId.slice(6)
 
@@ -77,7 +92,10 @@ export function isIn({startsOn, endsOn}: DutyPeriod, row: DutyRow): boolean {
   return day !== null && startsOn <= day && day <= endsOn
 }
 
-/** The subject of a duty that is one act. */
+/**
+ * Builds the rule subject of a duty that a single act fulfils. Its facts are the date from which time counts and the
+ * date of the act.
+ */
 export const actSubject = (name: string, label: Bilingual): Subject => ({
   name,
   label,

@@ -19,7 +19,10 @@ export type IntervalDuty = {
   /** The date on which the duty ended, such as the closure of a finding. */
   endedOn: Day | null
   today: Day
-  /** An interval that ended before this date without a recorded act may have been kept on paper. */
+  /**
+   * The date on which the office's records begin. An interval that ended earlier with no recorded act may have been
+   * fulfilled on paper.
+   */
   recordsBeginOn: Day | null
   /** The last day of an interval, from the rule's own `dueOn`. */
   deadlineAfter(countsFrom: Day): Day | null
@@ -30,7 +33,10 @@ type Interval = {countsFrom: Day; act: IntervalAct | null}
 
 export type IntervalOccurrence = Occurrence & Interval
 
-/** Limits the results of one gap between acts, which a very short interval or a mistyped year would multiply. */
+/**
+ * The maximum number of missed intervals in one gap between acts. A very short interval or a mistyped year would
+ * otherwise produce a flood of results.
+ */
 const maxSkipped = 100
 
 /**
@@ -65,7 +71,7 @@ export function intervalOccurrences(duty: IntervalDuty): IntervalOccurrence[] {
     ...withFacts(interval),
     hasLapsed: hasEnded,
   }))
-  // The check reports the gap before the records as undecided, until the records show an act or a breach.
+  // The gap before the records begin is reported as undecided, until the records show an act or a breach.
   const isUnknown = !hasEnded && skipped.length === 0 && running.countsFrom !== countsFrom
   return isUnknown ? [{key: '0', name: '', ...withFacts({countsFrom, act: null})}, ...occurrences] : occurrences
 }

@@ -5,7 +5,10 @@ import {lawNumbers} from '../number-in-force.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import {periodOfId} from './calendar-duty.ts'
 
-/** A yearly duty of one owner: the unit of a calendar duty, or a record whose occurrences are fiscal years. */
+/**
+ * A yearly duty of one owner. The owner is either the unit that has a calendar duty, or a record with one occurrence
+ * for each fiscal year.
+ */
 export type OwedYearly = {rule: string; ownerId: string}
 
 /**

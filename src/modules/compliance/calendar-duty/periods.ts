@@ -8,10 +8,16 @@ import {recordsBeginOf} from '../records-begin.ts'
 import {ownersOf} from './calendar-duty.store.ts'
 import {type CalendarDuty, type DutyPeriod, dayOfRow, isIn, periodId, periodOf} from './calendar-duty.ts'
 
-/** What is due before its period, as the audit plan is, is judged so long ahead. */
+/**
+ * How many months in advance a period is checked, for duties that are due before their period begins, such as the audit
+ * plan.
+ */
 const monthsAhead = 3
 
-/** How long before its last day a duty stands on Today: ten days for each month of its period, two months at most. */
+/**
+ * Returns how many days before its due date a duty appears on the Today page: ten for each month of its period, and at
+ * most 60.
+ */
 export const daysAhead = (months = 12) => Math.min(10 * months, 60)
 
 const periodKeys: Record<number, string> = {1: 'calendarDuty.month', 3: 'calendarDuty.quarter', 6: 'calendarDuty.half'}
@@ -31,12 +37,15 @@ function* periodsBetween(duty: CalendarDuty, days: Day[]) {
 /** The date on which the office says that a subject's records begin, if any, and the date of the first check. */
 export async function beginningOfRecords({db, clock, modules, officeLaw}: Deps, subject: string, on: Day | null) {
   const {asOf, firstOn} = await checkState(db)
-  // In a check of another day the clock shows that day, but today's settings apply.
+  // When another date is being checked, the clock shows that date, but today's settings still apply.
   const today = on ? (asOf ?? officeLaw.today) : clock.today()
   return {named: (await recordsBeginOf(db, modules, today)).get(subject) ?? null, firstOn}
 }
 
-/** The periods that have a record, and those that fall due since the records begin, or else since the first check. */
+/**
+ * Lists the periods of a duty that must be checked: those that have a record, and those due since the office's records
+ * begin (by default, since the first check).
+ */
 export async function owedPeriods(
   deps: Deps,
   subject: Subject,
@@ -50,7 +59,8 @@ export async function owedPeriods(
   const day = on ?? clock.today()
   const {named, firstOn} = await beginningOfRecords(deps, subject.name, on)
   const beginsOn = named ?? firstOn ?? day
-  // until the office is set up, nobody has said which modules the province uses
+  // Until the office is set up, it is unknown which modules the province uses, so the province's duties are not in use
+  // yet.
   const isInUse = named || duty.owedBy !== 'province' || (await isSettingStored(db, 'office.name'))
   const module = modules.find(({ruleSubjects}) => ruleSubjects?.some((each) => each.duty === duty))
   const law = await deadlines(deps, db, {duty: duty.rule})
@@ -85,7 +95,10 @@ export async function owedPeriods(
   return found.sort((one, other) => (one.id < other.id ? -1 : 1)).slice(0, 'limit' in which ? which.limit : undefined)
 }
 
-/** The periods that a record's page shows: a yearly record's own, or else the present one and the one before. */
+/**
+ * Returns the IDs of the duty periods whose results a record's page shows: a yearly record's own period, or else the
+ * current and the previous period.
+ */
 export async function periodsOfPage({db, clock}: Deps, duty: CalendarDuty, pageId: string): Promise<string[]> {
   const present = periodOf(duty, clock.today()).startsOn
   for (const owner of await ownersOf(db, duty).select('id').execute()) {

@@ -7,7 +7,10 @@ import type {IntervalOccurrence} from './intervals.ts'
 
 export type Round = IntervalOccurrence & {dueOn: Day | null}
 
-/** Forms declare this field as `roundCountsFrom`. Its value is the date from which the chosen round counts. */
+/**
+ * The field that selects a round of a recurring duty. Forms must name it `roundCountsFrom`. Its value is the date from
+ * which the chosen round counts.
+ */
 export const roundField = field.custom<Day | null>(
   {
     kind: 'select',
@@ -19,7 +22,7 @@ export const roundField = field.custom<Day | null>(
   optionalThaiDate(),
 )
 
-/** The gap before the office's records has no name, and cannot be chosen. */
+/** Returns the rounds that no act has answered yet. The unnamed gap before the office's records begin is excluded. */
 const unansweredRounds = (rounds: readonly Round[]) => rounds.filter(({act, name, dueOn}) => !act && name && dueOn)
 
 /**

@@ -3,7 +3,10 @@ import type {RuleSubject} from '#core/rules'
 import {type CalendarDuty, type DutyRow, periodOfId} from './calendar-duty.ts'
 import {owedPeriods} from './periods.ts'
 
-/** `name`: given where `subject` is that of another rule subject, which `leaves` the rule to this one. */
+/**
+ * The rule subject options of a calendar duty. Set `name` if `subject` is shared with another rule subject, which must
+ * then list the duty's rule in its `leaves`.
+ */
 type Declared<S extends keyof Permissions> = Pick<RuleSubject, 'subject' | 'leaves'> &
   Required<Pick<RuleSubject, 'keeper'>> & {name?: string; record: S; action: Action<S>; hears?: readonly string[]}
 
@@ -18,7 +21,8 @@ export function calendarDuty<Row extends DutyRow, S extends keyof Permissions>(
     facts: (deps, which, on) => owedPeriods(deps, subject, duty, which, on),
     mend: (id, fact, context) => (duty.form ?? duty.href)(periodOfId(duty, id), fact, context),
     mayMend: (ability, {unitId}) => can(ability, duty.action, record, {id: unitId, unitId, ...duty.columns}),
-    // periods are few, and what is no id marks them all
+    // The value 'all' is not a valid ID, which marks every period for a recheck. That is cheap, because periods are
+    // few.
     touchedBy: {hears: [record, 'Unit', ...hears], ids: async () => ['all']},
   }
 }

@@ -8,7 +8,10 @@ import {openPeriods} from './calendar-duty.store.ts'
 import {isIn, periodOf, periodOfId} from './calendar-duty.ts'
 import {daysAhead, periodName} from './periods.ts'
 
-/** A duty waits for all who may do it until it is done, excepted, or a year overdue and followed by another. */
+/**
+ * Lists the open calendar duties that the user may carry out. A duty stays listed until it is done, has an exception,
+ * or is a year overdue and superseded by a later period.
+ */
 export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const {db} = deps
   const {ability, actor} = caller
@@ -32,7 +35,7 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     const {duty, work, record, yearsWork, keeper} = found
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
     if (dueOn === null || dueOn > addDays(today, daysAhead(duty?.months))) return []
-    // the keeper's calendar has the coming days of the law
+    // The calendar of the responsible role already shows upcoming legal deadlines.
     const due = {
       dueOn,
       isAboutPublic: true,

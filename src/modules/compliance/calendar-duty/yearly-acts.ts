@@ -4,7 +4,10 @@ import type {Facts, Occurrence} from '#core/rules'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import type {PeriodRead} from './calendar-duty.ts'
 
-/** `forYear` is the fiscal year that the act was stated to be for, or null if nobody stated a year. */
+/**
+ * An act that fulfils a yearly duty. `forYear` is the fiscal year that the act was stated to be for, or null if no year
+ * was stated.
+ */
 export type YearlyAct = {day: Day; forYear: number | null}
 
 /**
@@ -34,7 +37,10 @@ export const fiscalYearsBetween = (first: Day, last: Day): number[] =>
 
 export type YearlyRecords = {acts: readonly YearlyAct[]; recordsBeginOn: Day | null; today: Day}
 
-/** Whether a past year's act may have been done before the records begin. An earlier entry shows that this time was typed. */
+/**
+ * Whether a past year's act may have been done on paper before the office's records begin. It cannot have been if an
+ * earlier act is recorded, which shows that this period was entered.
+ */
 export function mayBeOnPaper({acts, recordsBeginOn, today}: YearlyRecords, year: number): boolean {
   const startsOn = fiscalYearStart(year)
   if (recordsBeginOn === null || recordsBeginOn <= startsOn || today <= fiscalYearEnd(year)) return false
@@ -45,9 +51,9 @@ const hasActBefore = (acts: readonly YearlyAct[], year: number): boolean =>
   acts.some(({day}) => day < fiscalYearStart(year))
 
 /**
- * Returns the dates of each year for a duty that is one act. A year counts from the last act that was done for and within
- * the previous year, or else from that year's end. If the previous year's act may have been done on paper, the eve of the
- * records takes its place. An act that makes up for a past year therefore moves no deadline.
+ * Returns a function that gives each year's start and completion dates for a duty that is a single act. A year counts
+ * from the last act done for and within the previous year, or else from that year's end. If that act may have been done
+ * on paper, the day before the records begin is used. An act that makes up for a past year therefore moves no deadline.
  */
 export function yearlyDates(records: YearlyRecords, owedYears: readonly number[]) {
   const {acts, recordsBeginOn} = records

@@ -19,7 +19,10 @@ import {contradictions, ruleInFiles} from './rule-files.ts'
 
 const newPath = paths.change('new')
 
-/** Those that have rules of their own, in the modules that the office uses. @throws Refusal forbidden */
+/**
+ * Lists the subjects for which a rule can be added: those with rules of their own, in the modules that the office uses.
+ * @throws Refusal forbidden
+ */
 function subjectsFor({state: {caller}}: Ctx, deps: Deps) {
   if (!canSome(caller.ability, 'edit', 'RuleChange')) throw forbidden()
   return ruleSubjectsOf(modulesFor(deps, caller)).flatMap(({subject, borrows}) => (borrows ? [] : subject))

@@ -1,4 +1,5 @@
-// Changes are made to a rule's file, which is then read and checked like a shipped one.
+// Applies the office's changes to the rules. A change edits the rule's file in memory, which is then parsed and
+// validated like a shipped file.
 import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type Version} from '#core/rules'
 import {
   type Catalogue,
@@ -18,13 +19,13 @@ import {type Edit, editOf, unrevoked} from './change.ts'
 import type {Applied} from './office-law.ts'
 
 export type OfficeCatalogue = Catalogue & {
-  /** Differs whenever the rules do. */
+  /** A fingerprint that changes whenever the rules change. */
   stamp: string
-  /** Why an approved change is left out, by its id. */
+  /** The approved changes that could not be applied, keyed by change ID, with the reasons. */
   broken: ReadonlyMap<string, readonly Problem[]>
 }
 
-/** Changes with what a shipped rule means or cites, but not with its wording. */
+/** Returns a fingerprint of a shipped rule's logic and citation. A change of wording does not affect it. */
 export const shippedFingerprint = (rule: Rule | undefined): string | null =>
   rule
     ? fingerprintOf([
@@ -34,14 +35,17 @@ export const shippedFingerprint = (rule: Rule | undefined): string | null =>
       ])
     : null
 
-/** Whether a shipped rule states another law than it did when the office made its change. */
+/** Whether the shipped rule's logic or citation has changed since the office made this change. */
 export function hasChangedSince(shipped: Rule | undefined, change: Applied): boolean {
   const fingerprints = [change.shippedFingerprint, shippedFingerprint(shipped)]
   const equivalent = equivalentEditions[change.ruleId] ?? []
   return fingerprints[0] !== fingerprints[1] && !fingerprints.every((each) => equivalent.includes(each ?? ''))
 }
 
-/** A change that no longer fits, as after an upgrade, is left out, and its rule stays as it was without it. */
+/**
+ * Applies the approved changes to the shipped rules. A change that no longer applies, as after an upgrade, is skipped
+ * and listed in `broken`.
+ */
 export function applyChanges(shipped: Catalogue, approved: readonly Applied[], today: Day): OfficeCatalogue {
   const rules = new Map(shipped.rules)
   const broken = new Map<string, readonly Problem[]>()
@@ -60,26 +64,32 @@ export function applyChanges(shipped: Catalogue, approved: readonly Applied[], t
   return {...shipped, rules: new Map(inOrder), broken, stamp: fingerprintOf([idsOf(approved), today])}
 }
 
-/** A number that two people have approved is no longer a setting, which one person could override. */
+/**
+ * Removes the parameters that a change fixes from the rule's settings, so that one person cannot override a value that
+ * two people approved.
+ */
 function withNumbersFixed(rule: Rule, change: Applied): Rule {
   const edit = editOf(change)
   if (edit.kind !== 'numbers' && edit.kind !== 'confirm') return rule
   const isFixed = (name: string, {from, parameters}: Version) =>
     edit.kind === 'numbers'
       ? from >= change.fromDay && parameters[name] === edit.numbers[name]
-      : // the citation lacks it while the confirmation has not begun, has lapsed or is replaced
+      : // The rule's citation lacks the value if the confirmation is not yet in force, has lapsed or was replaced.
         [edit, rule.citation].every(({numbers}) => numbers?.[name]?.includes(Number(parameters[name])))
   const versions = rule.versions.map((version): Version => {
     const fixed = version.settings.filter((name) => isFixed(name, version))
     if (fixed.length === 0) return version
     const fixedFrom = {...version.fixedFrom, ...Object.fromEntries(fixed.map((name) => [name, change.fromDay]))}
-    // the shipped note says that no text gives these numbers
+    // The shipped note is dropped, because it says that no legal text gives these values.
     return {...version, settings: version.settings.filter((name) => !fixed.includes(name)), fixedFrom, note: null}
   })
   return {...rule, versions}
 }
 
-/** Each `field` is a form's field, or the place in a file. */
+/**
+ * Converts an error from applying a rule change into validation problems. Each `field` is a form field, or a location
+ * in a rule file.
+ */
 export function problemsOf(error: unknown): readonly Problem[] {
   if (error instanceof Refusal) return error.problems
   if (error instanceof CatalogueError)
@@ -97,7 +107,8 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
     if (replaced && !hasConditionsOf(replaced.file, read.file))
       throw invalidField('', 'ruleChange.problem.otherConditions')
     if (!replaced?.summary) return read
-    // These parts describe the conditions and the program, which an import does not change.
+    // These properties are inherited, because they describe the rule's conditions and Mukda's behaviour, which an
+    // import does not change.
     const {summary, enforced, lapses} = replaced
     const breachTitle = read.breachTitle ?? replaced.breachTitle
     const inherited = Object.entries({summary, enforced, lapses, breachTitle}).filter(([, value]) => value)
@@ -107,7 +118,8 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
   if (!rule) throw invalidField('', 'ruleChange.problem.noRule')
   const hasBegun = fromDay <= today
   if (edit.kind === 'confirm') {
-    // what the office read was another rule than the one that is shipped now
+    // A confirmation does not apply before its start date, or if the shipped rule has changed since the office
+    // confirmed it.
     if (!hasBegun || hasChangedSince(beneath, change)) return rule
     const {instrument, clause, reviewBy, numbers} = edit
     const citation = {...rule.citation, instrument, clause, reviewBy, numbers, certainty: 'confirmed-office'}
@@ -127,7 +139,10 @@ export function upgradeImportedRule(shipped: Catalogue, file: RuleFile): Rule | 
   return upgraded ? withCasesFollowing(readOneRule(shipped, file.id, upgraded, current.cases)) : null
 }
 
-/** Forms and deadlines use a shipped rule's numbers by name, so a file may give it only other numbers and days. */
+/**
+ * Whether an imported file has the same conditions as the shipped rule. Forms and deadlines use a shipped rule's
+ * parameters by name, so an import may change only values and dates.
+ */
 function hasConditionsOf(shipped: RuleFile, other: RuleFile): boolean {
   const accepted = shipped.versions.map((version) => conditionsFingerprint(shipped.subject, version))
   return other.versions.every((version) => accepted.includes(conditionsFingerprint(other.subject, version)))
@@ -151,7 +166,7 @@ function withNumbers(
     {...old, from, parameters: {...old.parameters, ...numbers}},
   ]
   const {citation} = file
-  // a number that is read in a text does not confirm the duty
+  // Finding a value in a legal text does not confirm the duty itself, so an unconfirmed rule stays unconfirmed.
   const certainty = citation.certainty === 'confirmed' ? 'confirmed-office' : citation.certainty
   const found = Object.entries(citation.numbers ?? {}).map(([name, values]) => [
     name,
@@ -177,7 +192,10 @@ function ended(file: RuleFile, from: Day): RuleFile {
 
 const followMark = ' (ผลเปลี่ยนตามที่สำนักงานแก้ไข)'
 
-/** A rule's cases were written for its earlier numbers. Those that now come out otherwise say so. */
+/**
+ * Updates the expected results of a rule's test cases after its values changed. A case whose result now differs gets a
+ * note in its name.
+ */
 function withCasesFollowing(rule: Rule): Rule {
   const periods = periodsOf(rule, [])
   const cases = rule.cases.map((one): RuleCase => {

@@ -32,8 +32,9 @@ type Draft = {
 }
 
 /**
- * Stores a change that fits its rule, and has its impact worked out. A rule has one open change at a time, so that the
- * impact which its approver sees is not overtaken by another. @throws Refusal forbidden; invalid; conflict
+ * Validates and stores a draft rule change, and schedules the calculation of its impact. A rule can have only one open
+ * change, so that another change cannot invalidate the impact that the approver sees.
+ * @throws Refusal forbidden; invalid; conflict
  */
 export async function draftChange(tx: Tx, deps: Deps, draft: Draft): Promise<string> {
   const {unitId, keeper, ruleId, edit, fromDay, reason} = draft
@@ -79,7 +80,10 @@ export async function askForImpact(tx: Tx, id: string): Promise<void> {
   await ruleChanges.change(tx, change, {impactJobId, impactOn: null}, 'impact-asked')
 }
 
-/** @returns the id of the approval request */
+/**
+ * Submits a draft rule change for approval, with a freshly calculated impact.
+ * @returns the ID of the approval request
+ */
 export async function proposeChange(tx: Tx, deps: Deps, id: string, input: Routing) {
   const change = await lockedDraft(tx, id)
   if (change.impactOn === null) throw conflict('ruleChange.problem.noImpact')
@@ -93,8 +97,9 @@ export async function proposeChange(tx: Tx, deps: Deps, id: string, input: Routi
 }
 
 /**
- * The paper names what its proposer and the governor may know of. It passes through other hands, so it names a person
- * only if the Chief may know that too. The unit is given for all but secret results.
+ * Decides how the approval document names each breach that the change removes. A record is named if both the submitter
+ * and the governor may see it. Others handle the document too, so a record about a person also requires that the Chief
+ * of the Provincial Office may see it. The unit is given unless the result is secret.
  */
 async function namedForPaper(tx: Tx, deps: Deps, change: RuleChangeTable, rows: RuleImpactTable[]): Promise<Removed[]> {
   const {db} = tx
@@ -139,7 +144,10 @@ export async function changeEnded(tx: Tx, id: string, {state, on}: Ended, deps: 
   await ruleChanges.change(tx, change, {state, approvedOn: on}, 'approved', isAlerted ? {alert} : {})
 }
 
-/** For a signature that was recorded wrongly. @throws Refusal conflict: a later change rests on this one */
+/**
+ * Returns a rule change to the proposed status, after its signature was recorded by mistake.
+ * @throws Refusal conflict: a later change depends on this one
+ */
 export async function reopenChange(tx: Tx, id: string): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
   await lockProvince(tx.db, change.unitId)

@@ -13,7 +13,10 @@ export type Range = {min: number; max: number; isWhole: boolean}
 export const isInRange = (value: number, {min, max, isWhole}: Range): boolean =>
   value >= min && value <= max && (!isWhole || Number.isInteger(value))
 
-/** Modules divide by these numbers and count days with them, so a new one must be of the old one's kind and size. */
+/**
+ * Returns the allowed range for a parameter's new value. Modules divide by these values and count days with them, so
+ * the new value must match the old one in type and magnitude.
+ */
 export function rangeOf(name: string, old: number): Range {
   if (isSwitch(name)) return {min: 0, max: 1, isWhole: true}
   const isWhole = Number.isInteger(old) && !/percent|score|^(maximum|minimum)$/i.test(name)
@@ -91,7 +94,7 @@ export const numberRows = (numbers: Record<string, number>) =>
 
 export const numbersFields = {
   numbers: numberRows({}),
-  /** Left out, it is the text. */
+  /** Whether the values come from a legal text or are the office's own choice. The default is a legal text. */
   source: field.parsedBy(field.radios(sources, 'ruleChange.source', {initial: 'text'}), optionalChoice(sources)),
   fromDay,
   to: field.date({help: true, ...optional}),

@@ -37,7 +37,7 @@ export function changeBadge(deps: Deps, {id, state, kind}: RuleChangeTable, t: T
   return {tone: tones[name], label: t(`ruleChange.state.${name}`)}
 }
 
-/** The reader learns only of records whose results he may know of. */
+/** Loads one page of a change's impact, limited to the records whose results the user may see. */
 async function impactOf(ctx: Ctx, deps: Deps, {id, ruleId, impactOn}: RuleChangeTable) {
   const reading = readingOf(deps, ctx.state.caller.ability, ctx.state.lang)
   const rule = reading.catalogue.rules.get(ruleId)

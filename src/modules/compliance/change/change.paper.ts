@@ -19,7 +19,9 @@ import {changeById, ruleChanges} from './change.store.ts'
 import {changeMatter, type Removed, removedBy, summaryOf} from './change.ts'
 import {impactNow} from './impact.actions.ts'
 
-/** The label of a missed practice in requests that did not freeze it. */
+/**
+ * The former label for a departure from good practice, used in old approval requests that did not store their label.
+ */
 const earlierMissedLabel = 'ไม่ได้ตามแนวปฏิบัติ'
 
 function removedBlocks(removed: Removed[], keeper: string, missedLabel: string): DocumentBlock[] {
@@ -70,7 +72,7 @@ export const changeApproval: ApprovalKind = {
       'missedLabel',
       frozen ? earlierMissedLabel : translator('th')('statement.column.missed'),
     )
-    // Proposing works the impact out again, so a draft has no figures yet.
+    // A draft shows no figures, because the impact is recalculated on submission.
     const isDraft = change.state === 'draft'
     const body = shippedBody({
       kind: requestDocumentName(changeMatter),
@@ -96,7 +98,7 @@ export const changeApproval: ApprovalKind = {
       names: names.usedNames,
     }
   },
-  // only numbers, since who may be named in the paper depends on its proposer
+  // The warning gives only counts, because who may be named in the document depends on its submitter.
   async drifted(deps, db, {subjectId}) {
     const change = await changeById(db, subjectId)
     if (!change) return []

@@ -84,7 +84,7 @@ export function changeRoutes(router: Routes, deps: Deps): void {
   form('propose', {
     path: `${one}/proposal`,
     ...proposalFor(changeApproval.routes, 'ruleChange.field'),
-    // The figures are counted now, so the document cannot have been proposed earlier.
+    // The submission date cannot be backdated, because the impact figures are calculated now.
     widgets: () => ({proposedOn: null}),
     page: ({id, state, impactOn}, t) => ({
       callout: state === 'draft' && impactOn ? draftCallout(t, requestDocumentName(changeMatter), id) : null,

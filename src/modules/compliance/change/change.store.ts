@@ -34,7 +34,7 @@ export const approvedChanges = (db: Reader) => approved(db).selectAll().execute(
 
 export const changeById = (db: Reader, id: string) => rowById(db, 'ruleChange', id)
 
-/** The earliest first, without withdrawn ones. */
+/** Lists a rule's changes, earliest first, except withdrawn ones. */
 export const changesOfRule = (db: Reader, ruleId: string) =>
   db
     .selectFrom('ruleChange')

@@ -1,4 +1,4 @@
-// A change that the office makes to the rules. It counts once a second person has approved it.
+// A change that the office makes to a compliance rule. It takes effect once a second person has approved it.
 import type {Bilingual, RuleCase, RuleFile} from '#core/rules'
 import {readJson} from '#lib'
 import type {Day, Lang} from '#thai'
@@ -22,24 +22,30 @@ export type Edit =
   | {kind: 'add' | 'import'; file: RuleFile; cases: readonly RuleCase[]}
   | {kind: 'revoke'}
 
-/** A change in words, as they were when it was drafted. */
+/** A readable description of a rule change in each language, frozen when the change was drafted. */
 export type Summary = Record<Lang, {title: string; lines: string[]}>
 
 export const editOf = ({content}: Pick<RuleChangeTable, 'content'>): Edit => readJson<Edit>(content)
 export const summaryOf = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) => readJson<Summary>(summary)[lang]
 
-/** A breach that a change removes. `name` is null where the paper may not say whose it is. */
+/** A breach that a rule change removes. `name` is null if the approval document may not identify the record. */
 export type Removed = {key: string; missed: boolean; name: {label: string; unit: string} | null}
 
 export const removedBy = ({removes}: RuleChangeTable): Removed[] => readJson<Removed[]>(removes ?? '[]')
 
-/** Whether it can excuse what was done before a day. An imported file replaces all versions of its rule. */
+/**
+ * Whether the change can excuse something done before the given date. An import always can, because it replaces all
+ * versions of its rule.
+ */
 export const reachesBack = ({kind, fromDay}: RuleChangeTable, day: Day): boolean =>
   kind === 'import' || (kind !== 'confirm' && kind !== 'add' && fromDay < day)
 
 export const isOpen = ({state}: RuleChangeTable): boolean => state === 'draft' || state === 'proposed'
 
-/** Of approved changes in their order, those that are not revoked. A revocation always takes back a rule's latest. */
+/**
+ * Returns the approved changes that are not revoked. The input must be in order, because a revocation always cancels
+ * the latest change of its rule.
+ */
 export function unrevoked<Change extends Pick<RuleChangeTable, 'kind' | 'ruleId'>>(
   approved: readonly Change[],
 ): Change[] {

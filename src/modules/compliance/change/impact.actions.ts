@@ -1,4 +1,5 @@
-// Which records a change would judge otherwise: today's facts, on the change's first day or else today.
+// Calculates which results a rule change would alter. It evaluates the current facts as of the change's start date, or
+// today if that is later.
 
 import {type Deps, insertMany, type Tx, transact} from '#core'
 import type {RuleRecord, RuleSubject} from '#core/rules'
@@ -32,7 +33,10 @@ export async function workOutImpact(deps: Deps, id: string, options: CheckOption
   })
 }
 
-/** Within a transaction, because records and days have moved on since the draft was tried. */
+/**
+ * Recalculates and stores a change's impact within a transaction, because records and dates may have changed since the
+ * draft was evaluated.
+ */
 export async function renewImpact({db}: Tx, deps: Deps, change: RuleChangeTable) {
   const {rows, ...impact} = await impactNow({...deps, db}, change)
   await forgetImpact(db, change.id)
@@ -76,8 +80,8 @@ async function* impactOf(check: Check, change: RuleChangeTable): AsyncGenerator<
 }
 
 /**
- * Returns the first difference of each record. An occurrence that is in order or not concerned both before and after is
- * no difference.
+ * Compares the results before and after a rule change, and returns one difference for each affected record. An
+ * occurrence that is met or not applicable both before and after is ignored.
  */
 async function differences(laws: [Check, Check], ruleSubject: RuleSubject, ruleId: string, records: RuleRecord[]) {
   const [{asOf, calendar}] = laws
@@ -120,7 +124,7 @@ async function differences(laws: [Check, Check], ruleSubject: RuleSubject, ruleI
     }
     return {...record, outcomeBefore, outcomeAfter, dueBefore, dueAfter}
   })
-  // Whoever signs the change must hear of a removed breach, so that difference goes before any other.
+  // A removed breach takes priority over a record's other differences, because the approver must know of it.
   return [...Map.groupBy(changed, ({subjectId}) => subjectId).values()].flatMap(
     (own) =>
       own.find(({outcomeBefore}) => outcomeBefore === 'breached' || outcomeBefore === 'missed') ?? own.slice(0, 1),

@@ -6,17 +6,20 @@ import {provinceUnit} from '../office-parameter.store.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import {ruleChanges} from './change.store.ts'
 
-/** The Chief of the Provincial Office keeps what no other role does. */
+/** Returns the role responsible for a subject's rules. The default is the Chief of the Provincial Office. */
 export const keeperOf = ({modules}: Deps, subject: string): Role =>
   ruleSubjectsOf(modules).find((each) => each.subject.name === subject)?.keeper ?? 'head-of-office'
 
-/** Whether the reader keeps the rules of a subject. */
+/** Returns a function that says whether the user may change the rules of a subject. */
 export async function keepsRules(ctx: Ctx, deps: Deps): Promise<(subject: string) => boolean> {
   const unitId = await provinceUnit(deps.db)
   return (subject) => can(ctx.state.caller.ability, 'edit', 'RuleChange', {unitId, keeper: keeperOf(deps, subject)})
 }
 
-/** @throws Refusal forbidden */
+/**
+ * Requires permission to change a subject's rules, and returns the province's unit ID and the responsible role.
+ * @throws Refusal forbidden
+ */
 export async function requireKeeper(ctx: Ctx, deps: Deps, subject: string) {
   const keeping = {unitId: (await provinceUnit(deps.db)) ?? '', keeper: keeperOf(deps, subject)}
   if (!can(ctx.state.caller.ability, 'edit', 'RuleChange', keeping)) throw forbidden()
@@ -25,7 +28,7 @@ export async function requireKeeper(ctx: Ctx, deps: Deps, subject: string) {
 
 export const typedIn = ({path, state}: Ctx) => ({path, values: state.body})
 
-/** What was typed in the withdrawn draft that `?copy=` names. */
+/** Loads the form values of the withdrawn draft that `?copy=` names. */
 export async function copiedValues(ctx: Ctx, {db}: Deps): Promise<object | null> {
   const {copy} = queryOf(ctx)
   const change = copy ? await ruleChanges.one(db, ctx.state.caller.ability, copy) : null

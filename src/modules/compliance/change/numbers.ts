@@ -1,4 +1,5 @@
-// A rule's number comes from a text, which a second person approves, or is the office's own, which its keeper sets.
+// Changes to a rule's numeric parameters. A value from a legal text needs a second person's approval, and an
+// office-defined value is set directly by the responsible role.
 import {can, type Deps, type Tx} from '#core'
 import {isUnsure, type Rule} from '#core/rules'
 import {conflict, type Message, type Problem} from '#lib'
@@ -31,7 +32,10 @@ export const numbersOn = ({rule, rows}: RuleNumbers, day: Day): Record<string, n
     ]),
   )
 
-/** The form shows the office's own numbers. One that stays untouched beside a corrected one must not become law. */
+/**
+ * Returns the parameters that the user changed. The form is prefilled with office-defined values, and one that is left
+ * untouched beside an edited one must not be recorded as law.
+ */
 export function changedNumbers(record: RuleNumbers, {numbers = [], source, fromDay = record.today}: Partial<Typed>) {
   const shown = numbersOn(record, record.today)
   const old = source === 'office' ? numbersOn(record, fromDay) : numbersOf(record.rule)
@@ -74,7 +78,11 @@ export function numberQuestions(record: RuleNumbers, input: Typed): Message[] {
   })
 }
 
-/** `seen`: how often the rule's numbers had been set when the form was opened. @throws Refusal conflict */
+/**
+ * Stores the changed parameters as office-defined values. `seen` is how often the rule's parameters had been set when
+ * the form was opened, and detects concurrent edits.
+ * @throws Refusal conflict
+ */
 export async function setOwnNumbers(tx: Tx, record: RuleNumbers, input: Typed, seen: number): Promise<void> {
   const {rule, ruleSubject, rows} = record
   const {fromDay: from, to, reason} = input
@@ -86,7 +94,10 @@ export async function setOwnNumbers(tx: Tx, record: RuleNumbers, input: Typed, s
   }
 }
 
-/** A citation's `numbers` after these answers. Without an answer, a number is law only if it was read before. */
+/**
+ * Returns a citation's `numbers` (the values confirmed in the legal text), given the user's answer for each parameter.
+ * An unanswered parameter counts as confirmed only if it already was.
+ */
 export function confirmedNumbers(rule: Rule, answers: Input<typeof confirmFields>['sources']) {
   const numbers = {...rule.citation.numbers}
   const wasRead = !isUnsure(rule.citation.certainty)

@@ -1,4 +1,5 @@
-// The approved changes, held in memory because most pages need the rules and should not ask the database for them.
+// An in-memory cache of the approved rule changes, because most pages need the rules and should not query the database
+// for them.
 import type {Deps, Listener, Module} from '#core'
 import type {Day} from '#thai'
 import {approvedChanges, approvedIds} from './change.store.ts'
@@ -7,7 +8,10 @@ import type {RuleChangeTable} from './tables.ts'
 export type Applied = Pick<RuleChangeTable, 'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'> &
   Partial<Pick<RuleChangeTable, 'approvedOn' | 'recordedAt'>>
 
-/** `changes` is replaced, never altered, so that what is made from it can be cached by it. */
+/**
+ * The cached rule changes of the office. `changes` is replaced and never mutated, so that it can serve as a cache key
+ * for derived data.
+ */
 type OfficeLaw = {changes: readonly Applied[]; today: Day; isStale?: boolean; timer?: NodeJS.Timeout}
 
 declare module '#core' {
@@ -28,17 +32,20 @@ export async function refreshOfficeLaw({
   officeLaw.isStale = false
 }
 
-/** How soon another program on the same database follows an approval. */
+/** The polling interval, which determines how soon another Mukda process on the same database sees an approval. */
 const pollMs = 2000
 
 export async function watchOfficeLaw(deps: Deps): Promise<void> {
   await refreshOfficeLaw(deps)
-  // while the database is away, requests and jobs say so already
+  // Failures are logged only at debug level, because requests and jobs already report an unreachable database.
   const refresh = () => refreshOfficeLaw(deps).catch((err) => deps.log.debug({err}, 'office law'))
   deps.officeLaw.timer ??= setInterval(refresh, pollMs).unref()
 }
 
-/** With `refreshIfStale`, this program follows its own approvals from the next request on. */
+/**
+ * Marks the cache as stale on any rule change event, so that `refreshOfficeLawIfStale` reloads it on this process's
+ * next request.
+ */
 export const markStale = ({officeLaw}: Deps): Listener => ({
   hears: ['RuleChange'],
   listen() {
@@ -51,7 +58,7 @@ export const refreshIfStale: NonNullable<Module['middleware']> = (deps) => async
   await next()
 }
 
-/** As if this change were approved too, and its day had come. */
+/** Returns `deps` as if the given rule change were approved and its start date had come. */
 export function withChange<With extends Pick<Deps, 'officeLaw'>>(deps: With, change: Applied): With {
   const {changes, today} = deps.officeLaw
   const earlier = changes.filter(({id, ruleId}) => ruleId === change.ruleId && id < change.id)

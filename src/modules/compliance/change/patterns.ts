@@ -14,7 +14,10 @@ const factsWhere = ({facts}: Subject, fits: (fact: Fact) => boolean) =>
 
 export const dateFacts = (subject: Subject) => factsWhere(subject, ({type}) => type === 'date')
 
-/** The facts of which a pattern can demand something. A planned day does not show that anything was done. */
+/**
+ * Lists the facts that a rule of this pattern can test. Planned dates are excluded, because they do not show that
+ * anything was done.
+ */
 export const demandable = (subject: Subject, pattern: Pattern) =>
   factsWhere(subject, (fact) =>
     isOfDays(pattern) ? fact.type === 'date' && !fact.plan : fact.type === 'int' || fact.type === 'number',
@@ -34,12 +37,18 @@ export const restrictions = (subject: Subject) =>
     })),
   )
 
-/** `day` and `laterDay`: when the time began and when it was done; for `every`, when it was last done and the check. */
+/**
+ * An example case for a new rule. `day` is when the time limit began, and `laterDay` is when the act was done. For the
+ * pattern `every`, they are the date of the last act and the check date.
+ */
 type Example = {key: string; value?: number; day?: Day; laterDay?: Day}
 
 export type Choices = {
   fact: string
-  /** The day that the time runs from; for a number, the day that decides whether the rule was in force. */
+  /**
+   * The date fact from which the time limit runs. For a numeric limit, it is the date that decides whether the rule was
+   * in force.
+   */
   since: string | null
   limit: number
   only: string | null
@@ -100,7 +109,10 @@ function boundary(pattern: Pattern, {limit, fromDay}: Choices): Example[] {
 
 const caseNames = ['ตัวอย่างของสำนักงานที่ต้องผ่าน', 'ตัวอย่างของสำนักงานที่ต้องไม่ผ่าน', 'พอดีกับที่กำหนด', 'พ้นจากที่กำหนดไปหนึ่งหน่วย']
 
-/** The cases begin with the office's examples, in their order. */
+/**
+ * Builds a rule's versions, texts and test cases from a pattern. The cases begin with the office's examples, in their
+ * order.
+ */
 export function fromPattern(
   pattern: Pattern,
   subject: Subject,

@@ -1,4 +1,4 @@
-// What the library says of the office's part in the rules: which to read again, and what was changed.
+// The sections of the rule library that show which rules the office should review, and what the office has changed.
 import {can, canSome, type Deps} from '#core'
 import {authorities, type Rule} from '#core/rules'
 import {plainList} from '#services/lists'
@@ -16,7 +16,10 @@ import {keepsRules} from './keeping.ts'
 
 const noticeDays = 30
 
-/** Until the office's next change of it, which is made with the new rule before its eyes. */
+/**
+ * Whether the shipped rule has changed since the office's latest change to it. The office's next change clears this,
+ * because it is based on the new rule.
+ */
 function hasShippedChanged(deps: Deps, id: string): boolean {
   const latest = unrevoked(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)
   return latest !== undefined && hasChangedSince(shippedCatalogue(deps).rules.get(id), latest)
@@ -30,7 +33,10 @@ function whyToRead(deps: Deps, {id, citation, versions}: Rule) {
   return citation.reviewBy <= addDays(today, noticeDays) ? 'due' : null
 }
 
-/** `authorities` begins with the Comptroller General and the Ministry of Interior. */
+/**
+ * Lists the rules that the office should review, in the order of `authorities`, which begins with the Comptroller
+ * General and the Ministry of Interior.
+ */
 const rulesToRead = (deps: Deps) =>
   authorities.flatMap((authority) =>
     [...catalogueOf(deps).rules.values()].flatMap((rule) => {
@@ -59,7 +65,7 @@ export const toReadList = (deps: Deps) =>
     ],
   })
 
-/** The texts that only the office has, each with the ids of the rules that rest on it. */
+/** The source documents that only the office has, each with a pattern for the IDs of the rules based on it. */
 const papers = {
   audit: /^comptroller-general\/(?!internal-control-|risk-|office-)/,
   control: /^comptroller-general\/internal-control-/,
@@ -104,7 +110,10 @@ export function libraryPart(deps: Deps, {ability, lang, t}: PageReader) {
   }
 }
 
-/** Everybody may know what was approved, as he may know the law. */
+/**
+ * Builds the section of a rule's page about the office's changes. Everyone may see approved changes, just as everyone
+ * may read the law.
+ */
 export async function rulePart(ctx: Ctx, deps: Deps, rule: Rule) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)

@@ -1,4 +1,4 @@
-// The office's rules as files, in the format of the shipped ones, and another office's files as a change.
+// Exports the office's rules as files in the shipped format, and parses another office's rule files for import.
 import {ZipFile} from 'yazl'
 import type {Translate} from '#core'
 import {isUnsure, type Rule, type RuleFile} from '#core/rules'
@@ -24,7 +24,10 @@ export function zipOfRules(rules: readonly Rule[]) {
 
 const mostKilobytes = 100
 
-/** A title goes into papers, and a Word file cannot hold control characters. */
+/**
+ * A JSON reviver that replaces control characters with spaces, because rule titles go into Word documents, which cannot
+ * hold them.
+ */
 const withoutControls = (_: string, value: unknown) =>
   typeof value === 'string' ? value.replace(/(?!\n)\p{Cc}/gu, ' ') : value
 
@@ -41,10 +44,10 @@ function parsed({name, bytes}: Upload): unknown {
 export const problemText = ({field, message}: Problem, t: Translate): string =>
   [field, t(message.key, message.values)].filter(Boolean).join(': ')
 
-/** The cases that a rule contradicts, each with its place among them. */
+/** Runs a rule's test cases, and returns each failing case with its index. */
 export async function contradictions(catalogue: Catalogue, rule: Rule, t: Translate) {
   const {failed} = await runCases({...catalogue, rules: new Map([[rule.id, rule]])})
-  // where only a day differs, it is given with its name
+  // If only a date differs, the text already holds that date with its field name, and is not translated.
   const inWords = (outcome: string) => (outcome.includes(' ') ? outcome : t(`outcome.${outcome}`))
   return failed.map(({case: name, expected, actual, problems = []}) => ({
     at: rule.cases.findIndex((each) => each.name === name),
@@ -76,7 +79,10 @@ function numberProblems(shipped: Catalogue, {id, file}: Rule): Problem[] {
   )
 }
 
-/** Nobody here has read what another office has confirmed. */
+/**
+ * Marks an imported rule as unconfirmed, because no one in this office has read the source that the other office
+ * confirmed.
+ */
 function unconfirmed(file: RuleFile): RuleFile {
   if (isUnsure(file.citation.certainty)) return file
   const versions = file.versions.map((version) => ({
@@ -88,7 +94,10 @@ function unconfirmed(file: RuleFile): RuleFile {
 
 const longestId = 100
 
-/** @throws Refusal invalid at `files`, with the place of each problem */
+/**
+ * Parses and validates an uploaded rule file and its file of test cases.
+ * @throws Refusal invalid at `files`, with the location of each problem
+ */
 export async function ruleInFiles(shipped: Catalogue, uploads: readonly Upload[], t: Translate): Promise<Rule> {
   const contents = uploads.map(parsed)
   const cases = contents.find(Array.isArray)

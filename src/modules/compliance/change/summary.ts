@@ -1,4 +1,4 @@
-// A change in words, for whoever approves it and whoever reads the rule later.
+// Builds the readable summary of a rule change, for its approver and for later readers of the rule.
 import {translator} from '#core'
 import {inText, type Rule} from '#core/rules'
 import type {Day, Lang} from '#thai'
@@ -7,7 +7,7 @@ import {numbersOf} from './change.fields.ts'
 import {type Edit, type Summary, summaryOf} from './change.ts'
 import type {RuleChangeTable} from './tables.ts'
 
-/** `latest`: the change that a revocation would take back. */
+/** A rule change with the rule before and after it. `latest` is the change that a revocation would cancel. */
 type Changed = {
   edit: Edit
   fromDay: Day
@@ -54,7 +54,8 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
     }),
     ...after.versions.flatMap((version) => [
       t(`compliance.rule.${version.to ? 'versionFromTo' : 'versionFrom'}`, {from: version.from, to: version.to ?? ''}),
-      // nobody here wrote an imported sentence, so its approver reads what is really checked
+      // An imported rule's own summary was written elsewhere, so the approver sees a description generated from its
+      // actual conditions.
       (edit.kind === 'add' ? ruleSentence : describeVersion)(version, {
         rule: after,
         parameters: version.parameters,

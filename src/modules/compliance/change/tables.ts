@@ -15,27 +15,30 @@ export type RuleChangeTable = {
   id: string
   unitId: string
   ruleId: string
-  /** The role that keeps the rule's subject. */
+  /** The role that is responsible for the rule's subject. */
   keeper: Role
   kind: 'confirm' | 'numbers' | 'end' | 'add' | 'import' | 'revoke'
   fromDay: Day
-  /** JSON: the `Edit`. */
+  /** The `RuleEdit` as JSON. */
   content: string
-  /** JSON: the `Summary`. */
+  /** The `RuleChangeSummary` as JSON. */
   summary: string
-  /** JSON: the form's address and values, from which a withdrawn draft is begun again. */
+  /** The submitted form's path and values as JSON, used to start again from a withdrawn draft. */
   typed: Json<{path: string; values: Record<string, unknown>}>
-  /** Of the shipped rule when this was drafted; null where there is none. */
+  /** The fingerprint of the shipped rule when the change was drafted, or null if the rule is not shipped. */
   shippedFingerprint: string | null
   reason: string
   state: 'draft' | 'proposed' | 'approved' | 'withdrawn'
   approvedOn: Day | null
   impactJobId: string | null
-  /** The day for which the impact was worked out; null until it is. */
+  /** The date as of which the impact was calculated, or null until it has been. */
   impactOn: Day | null
-  /** For its paper: the records that its proposer may know of, without secret subjects. */
+  /**
+   * The number of affected records for the approval document. It counts only records that the submitter may see, and no
+   * secret subjects.
+   */
   impactCount: number | null
-  /** JSON: the `Removed` that its paper names. Null until it is proposed. */
+  /** The `BreachRemovedByChange` list of the approval document, as JSON. Null until the change is submitted. */
   removes: string | null
   recordedAt: string
   recordedByName: string

@@ -1,4 +1,5 @@
-// The register of exceptions. Auditors may know of few results, so it shows the others without their record.
+// The register of exceptions to compliance rules. Auditors may see few results, so an exception whose result they may
+// not see is listed without its record.
 
 import {type Ability, can, canSome, type Deps} from '#core'
 import {plainList} from '#services/lists'

@@ -7,7 +7,10 @@ import {exceptionById, followUpById, resultsOf} from './follow-up.store.ts'
 import {exceptionMatter, resultSubject} from './follow-up.ts'
 import {officialConcerned} from './record.store.ts'
 
-/** Concerned are the official whom the record is about, the assignee, and whoever asks for the exception. */
+/**
+ * Lists the people with an interest in an exception: the official whom the record is about, the assignee, and the
+ * requester.
+ */
 export async function concernedByException(source: Pick<Typing, 'db' | 'modules'>, id: string) {
   const exception = await exceptionById(source.db, id)
   const followUp = exception && (await followUpById(source.db, exception.followUpId))
@@ -25,7 +28,10 @@ export const exceptionStake = async (typing: Typing, id: string): Promise<Stake>
   concerned: await concernedByException(typing, id),
 })
 
-/** `id`: of the exception, once there is one. */
+/**
+ * Describes who may sign an exception, and the facts to verify against the signed document. `id` is the exception's ID,
+ * if it already exists.
+ */
 export async function exceptionPower(typing: Typing, unitId: string | null, id?: string | null): Promise<Power> {
   const {db} = typing
   const over = unitId ?? (await provinceUnit(db)) ?? null

@@ -24,7 +24,11 @@ import type {Exception} from './tables.ts'
 
 type Grounds = Pick<Exception, 'justification' | 'evidence' | 'untilOn'>
 
-/** One that holds may be followed by the next before it ends. @throws Refusal conflict */
+/**
+ * Checks that an exception can be requested for a result. A new one may be requested while another is in force, but not
+ * while one awaits approval.
+ * @throws Refusal conflict
+ */
 export function assertExceptable(result: ResultRow, earlier: readonly Exception[]): void {
   if (!takesException(result)) throw conflict('resultFollowUp.problem.noBreach')
   if (earlier.some(({state}) => state === 'proposed')) throw conflict('decision.problem.onItsWay')
@@ -48,7 +52,10 @@ async function addException(tx: Tx, deps: Deps, resultId: string, {justification
 
 type Request = Grounds & Omit<Routing, 'note'> & {files: readonly Upload[]}
 
-/** @returns the id of the approval request */
+/**
+ * Creates an exception for a result and submits it for approval.
+ * @returns the ID of the approval request
+ */
 export async function requestException(tx: Tx, deps: Deps, resultId: string, input: Request): Promise<string> {
   const {id, followUp} = await addException(tx, deps, resultId, input)
   if (await isSecretResult({...deps, db: tx.db}, followUp)) throw conflict('resultFollowUp.problem.secret')
@@ -62,7 +69,10 @@ export async function requestException(tx: Tx, deps: Deps, resultId: string, inp
   })
 }
 
-/** It makes no approval request, so it serves secret results too, and an approver outside the province. */
+/**
+ * Records an exception that was approved on paper. It creates no approval request, so it also works for secret results
+ * and for an approver outside the province.
+ */
 export async function recordException(tx: Tx, deps: Deps, resultId: string, input: Grounds & Paper): Promise<void> {
   const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
   await approveFromPaper(tx, id, input)
@@ -75,7 +85,10 @@ async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperFacts
   await exceptions.change(tx, exception, {state: 'approved', approvedOn: doneOn, approver: signer}, 'approved')
 }
 
-/** @throws Refusal forbidden: the signer is concerned; conflict: its end has passed */
+/**
+ * Applies the outcome of an exception's approval request.
+ * @throws Refusal forbidden: the signer has an interest in the exception; conflict: its end date has passed
+ */
 export async function exceptionEnded(tx: Tx, id: string, {decisionId, state, on}: Ended, deps: Deps): Promise<void> {
   const exception = await exceptions.locked(tx, id, null)
   if (state !== 'approved') {
@@ -98,7 +111,7 @@ export async function reopenException(tx: Tx, id: string): Promise<void> {
   await exceptions.change(tx, exception, {state: 'proposed', approvedOn: null, approver: null}, 'proposed')
 }
 
-/** Withdraws a request that is under way; if there is none, revokes what holds, from today. */
+/** Withdraws the pending request for an exception. If there is none, revokes the exceptions in force, from today. */
 export async function endException(tx: Tx, deps: Deps, resultId: string, reason: string): Promise<void> {
   const {followUp} = await lockFollowUp(tx, deps, resultId, 'answer', null)
   const all = await exceptionsOf(tx.db, [followUp.id])

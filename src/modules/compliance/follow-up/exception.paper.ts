@@ -7,7 +7,10 @@ import {exceptionStake} from './exception-signer.ts'
 import {exceptionById} from './follow-up.store.ts'
 import {exceptionSubject} from './follow-up.ts'
 
-/** No office gives an opinion on the way, since its holder may not be among those who read the record. */
+/**
+ * Builds an approval route with a single approver. There are no opinion steps, because the people in them might not be
+ * allowed to read the record.
+ */
 const straightTo = (office: 'governor' | 'deputy-governor'): RouteTemplate => ({
   id: office,
   label: `role.${office}`,
@@ -26,7 +29,7 @@ export const exceptionApproval: ApprovalKind = {
     return {
       unitId,
       unitName: (await unitNames(db, [unitId])).get(unitId) ?? '',
-      // the front office reads the title, so it names neither record nor rule
+      // The front office can read the title, so it names neither the record nor the rule.
       title: 'ขออนุมัติข้อยกเว้นสำหรับผลการตรวจตามเกณฑ์',
       amount: null,
       document: {

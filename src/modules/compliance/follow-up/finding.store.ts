@@ -1,4 +1,4 @@
-// Breaches as the matter of an audit finding. The form and the finding are the audit module's.
+// Links breaches to the audit findings that are raised from them. The form and the finding belong to the audit module.
 import {type Ability, canSome, type Deps, insertMany, recordKinds, type Tx, visible} from '#core'
 import type {Rule} from '#core/rules'
 import {newId} from '#lib'
@@ -19,7 +19,10 @@ export const maxInFinding = 500
 export const findingHref = (ability: Ability, query: [string, string][]): string | null =>
   canSome(ability, 'draft', 'Finding') ? withQuery(findingFromResultsPath, query) : null
 
-/** The breaches that the list's filter, or `id`, names. None is secret, because a finding has other readers. */
+/**
+ * Loads the breaches for a new finding, selected by the list's filter or by `id`. Secret results are excluded, because
+ * a finding has other readers.
+ */
 export async function breachesForFinding(deps: Deps, ability: Ability, query: Query, lang: Lang) {
   const {db} = deps
   const today = deps.clock.today()
@@ -39,7 +42,10 @@ export async function breachesForFinding(deps: Deps, ability: Ability, query: Qu
   })
 }
 
-/** The finding's own event tells of it; a result's history has readers who may not know of a draft. */
+/**
+ * Links results to a finding. Only the finding's own event records this, because readers of a result's history may not
+ * be allowed to know of a draft finding.
+ */
 export async function linkFinding({db}: Tx, findingId: string, results: readonly ResultKey[]): Promise<void> {
   const rows = results.map((result) => ({id: newId(), ...keyOf(result), findingId}))
   await insertMany(db, 'resultFinding', rows)

@@ -19,10 +19,16 @@ import type {FollowUp} from './tables.ts'
 export const knownResult = (deps: Deps, db: Reader, ability: Ability, id: string) =>
   resultById(db, visibleResults(db, deps, ability), id)
 
-/** The assignee may `answer`: explain, and ask for an exception. The rest is for those who `direct`. */
+/**
+ * The level of access to a result's follow-up. `answer` lets the assignee explain and request an exception. Everything
+ * else requires `direct`.
+ */
 export type Part = 'direct' | 'answer'
 
-/** @throws Refusal not-found; forbidden */
+/**
+ * Loads a result with its follow-up and rule, and requires the given level of access.
+ * @throws Refusal not-found; forbidden
+ */
 export async function requireResult(deps: Deps, db: Reader, caller: Caller, id: string, part: Part) {
   const result = orNotFound(await knownResult(deps, db, caller.ability, id))
   const followUp = await followUpOf(db, result)
@@ -31,7 +37,10 @@ export async function requireResult(deps: Deps, db: Reader, caller: Caller, id: 
   return {result, followUp, rule: catalogueOf(deps).rules.get(result.ruleId) as Rule}
 }
 
-/** Locks a result's follow-up, which begins with its first change; until then its version is 0. */
+/**
+ * Locks a result's follow-up, and creates it if this is the first change. A follow-up that does not exist yet has
+ * version 0.
+ */
 export async function lockFollowUp(tx: Tx, deps: Deps, resultId: string, part: Part, version: number | null) {
   const {result, rule, followUp: known} = await requireResult(deps, tx.db, tx.caller, resultId, part)
   const followUp = await followUps.locked(tx, known?.id ?? (await begin(tx, result, rule)), null)
@@ -53,7 +62,10 @@ type Assignment = Pick<FollowUp, 'assigneeId' | 'assigneeName' | 'assignedOn' | 
 
 const unassigned = {assigneeId: null, assigneeName: null, assignedOn: null, dueOn: null, instruction: null}
 
-/** Assigns a result of any outcome, or with null takes that back. Nobody may read more for being assigned. */
+/**
+ * Assigns a result of any outcome to someone, or unassigns it if `input` is null. An assignment grants no additional
+ * read access.
+ */
 export async function assign(tx: Tx, deps: Deps, resultId: string, input: Assignment | null, version: number) {
   const {result, followUp} = await lockFollowUp(tx, deps, resultId, 'direct', version)
   if (!input) return followUps.change(tx, followUp, unassigned, 'unassigned')
@@ -67,14 +79,16 @@ export async function assign(tx: Tx, deps: Deps, resultId: string, input: Assign
   await followUps.change(tx, followUp, {...input, ...anew, assigneeName: actor?.name ?? input.assigneeName}, 'assigned')
 }
 
-/** The successor gets it with the same day and instruction. */
+/** Reassigns a result to a successor, with the same due date and instruction. */
 export async function passAssignment(tx: Tx, deps: Deps, followUpId: string, to: Holder | null) {
   const {dueOn, instruction, version} = await followUps.locked(tx, followUpId, null)
   const input = to && {assigneeId: to.accountId, assigneeName: to.name, assignedOn: tx.today, dueOn, instruction}
   await assign(tx, deps, orNotFound(await resultIdBehind(tx.db, followUpId)), input, version)
 }
 
-/** Always encrypted, since a file may tell anything of the record. */
+/**
+ * Attaches evidence to a follow-up. The files are always encrypted, because they may reveal anything about the record.
+ */
 export const attachEvidence = (tx: Tx, {keys}: Deps, {id, unitId}: FollowUp, files: readonly Upload[]) =>
   attachAll(tx, files, {subject: followUpSubject, subjectId: id, unitId, sealWith: keys})
 

@@ -95,7 +95,7 @@ export const followUpRoutes: DefinePages = (router, deps) => {
     },
     values: ({followUp}) => followUp,
     check: ({explanation, actionTaken, correctedOn}, {followUp}) => [
-      // what was written on the wrong result can be emptied again
+      // An existing follow-up may be saved empty, so that text entered on the wrong result can be removed.
       ...problemIf(!followUp && explanation === null && actionTaken === null, 'explanation', 'empty'),
       ...problemIf(correctedOn && actionTaken === null, 'actionTaken', 'whatWasDone'),
       ...notAhead('correctedOn', correctedOn),

@@ -51,7 +51,7 @@ export const assignedTo = async (db: Reader, accountId: string) =>
 
 export const exceptionById = (db: Reader, id: string) => rowById(db, 'resultException', id)
 
-/** The latest first. */
+/** Lists the exceptions of the given follow-ups, latest first. */
 export const exceptionsOf = (db: Reader, followUpIds: string[]) =>
   db.selectFrom('resultException').selectAll().where('followUpId', 'in', followUpIds).orderBy('id', 'desc').execute()
 
@@ -59,7 +59,7 @@ const sameResult = sql<SqlBool>`result_follow_up.subject_id = rule_result.subjec
   and result_follow_up.subject = rule_result.subject and result_follow_up.rule_id = rule_result.rule_id
   and result_follow_up.occurrence = rule_result.occurrence`
 
-/** Assignments of unsettled results to accounts that are closed or have lost their roles, as on leaving. */
+/** Lists the unresolved assignments whose assignee's account is closed or has no roles, as after leaving the office. */
 export const leftBehind = cachedQuery((db: Reader, {today}: {today: Day}) =>
   all(db)
     .innerJoin('account', 'account.id', 'resultFollowUp.assigneeId')
@@ -79,7 +79,10 @@ export const resultsOf = (db: Reader, followUpIds: string[]) =>
     .select('resultFollowUp.id as followUpId')
     .where('resultFollowUp.id', 'in', followUpIds)
 
-/** The trail and approval requests know only the id of a follow-up or of an exception, which leads to its result. */
+/**
+ * Finds a result's ID from the ID of its follow-up or exception, which is all that the audit trail and approval
+ * requests store.
+ */
 export async function resultIdBehind(db: Reader, id: string): Promise<string | undefined> {
   const followUpId = (await exceptionById(db, id))?.followUpId ?? id
   return (await resultsOf(db, [followUpId]).executeTakeFirst())?.id
@@ -107,7 +110,7 @@ export const approvedExceptions = cached((db) =>
     .execute(),
 )
 
-/** Follow-ups with their exceptions, and the day on which the records showed their assignment as done. */
+/** Adds to each follow-up its exceptions, and the date on which the check results showed its assignment as done. */
 export async function withProgress(db: Reader, followUps: readonly FollowUp[]) {
   const found: Awaited<ReturnType<typeof progressOf>> = []
   await inBatches([...followUps], async (some) => {
@@ -145,7 +148,10 @@ const openAssignee = (it: (FollowUp & {settledOn: Day | null}) | undefined) =>
 
 export type Marks = Awaited<ReturnType<typeof marksOf>>
 
-/** What lists say beside each result. */
+/**
+ * Returns a function that gives what lists show beside a result: its current assignee, and the end date of any
+ * exception.
+ */
 export async function marksOf(db: Reader, rows: readonly ResultKey[], today: Day) {
   const found = await progressByResult(
     db,
@@ -181,7 +187,10 @@ const judgedRecords = (modules: readonly Module[]) =>
 
 const cachedReadable = cacheFor<Ability, Expression<never> | null>(1)
 
-/** For the trail and files, which ask without the catalogue: the follow-up's own `fact` stands for its rule. */
+/**
+ * Selects the IDs of the follow-ups that the user may read. The audit trail and attachments call this without the rule
+ * catalogue, so the follow-up's stored `fact` is checked in place of its rule.
+ */
 export const readableFollowUps = (db: Reader, ability: Ability) =>
   cachedReadable(ability, '', () => {
     const ids = readableIds(db, ability)
@@ -214,8 +223,8 @@ export function readableExceptions(db: Reader, ability: Ability) {
 }
 
 /**
- * A request for an exception belongs to the keeper of its records, and to its author while he is the assignee or has a
- * role. Both must be able to read the result.
+ * The SQL condition for the exception requests that count as the user's own. A request belongs to the role responsible
+ * for the record, and to its author while they are the assignee or have a role. Either must be able to read the result.
  */
 export function ownExceptionRequests(db: Reader, ability: Ability) {
   const readable = readableFollowUps(db, ability)

@@ -1,4 +1,5 @@
-// What people do about a result. None of it changes the outcome, which follows from the records alone.
+// The follow-up of a compliance result: assignment, explanation and exceptions. None of these changes the outcome,
+// which depends only on the records.
 
 import {type Ability, type Caller, can, type Module, withEvents} from '#core'
 import type {Day} from '#thai'
@@ -8,9 +9,15 @@ import type {RuleResultTable} from '../tables.ts'
 import type {Exception, FollowUp, RecordAndRule, ResultKey} from './tables.ts'
 
 export const followUpSubject = 'ResultFollowUp'
-/** What an approval request is about. The events and files of an exception are those of its follow-up. */
+/**
+ * The record type of an exception in its approval request. An exception's events and files belong to its follow-up
+ * instead.
+ */
 export const exceptionSubject = 'ResultException'
-/** What a comparison is about, since an exception that waits for it may have no follow-up yet. */
+/**
+ * The record type used when a second person verifies an exception's scan. It is the result, because no follow-up may
+ * exist yet.
+ */
 export const resultSubject = 'RuleResult'
 export const exceptionMatter = 'rule-exception'
 export const exceptionsPath = '/compliance/exceptions'
@@ -42,7 +49,10 @@ export const keyText = ({subject, subjectId, ruleId, occurrence}: RecordAndRule 
 export const ruleSubjectOf = (modules: readonly Module[], {subject}: RecordAndRule) =>
   ruleSubjectsOf(modules).find((each) => each.subject.name === subject)
 
-/** For a result that the reader may know of: those who keep its record assign it, and those who lead the province. */
+/**
+ * Whether the user may assign and manage a result's follow-up. Those responsible for the record and the province's
+ * leaders may. The caller must check that the user may see the result.
+ */
 export function mayDirect(modules: readonly Module[], ability: Ability, result: ResultKey & {unitId: string | null}) {
   const subject = ruleSubjectOf(modules, result)
   if (!subject) return false
@@ -59,8 +69,8 @@ type Stage = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf' | 'dueOn'> & {u
 const isFine = (stage: Stage) => !needsAction(stage)
 
 /**
- * The day on which the records showed an assignment as done, given what the result was then and has been since. A duty
- * that comes back is met before and after, and is done when its next day has moved.
+ * Returns the date on which an assignment was done, given the result's states from the assignment onwards. A recurring
+ * duty is met both before and after, so it counts as done when its next due date moves.
  */
 export function settledOn(stages: readonly Stage[]): Day | null {
   const settled = stages.find((stage, at) => {

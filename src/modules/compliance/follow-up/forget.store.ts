@@ -7,8 +7,8 @@ import {exceptionsOf, followUpOf, followUpsOfRecords} from './follow-up.store.ts
 import {exceptionSubject, exceptions, followUpSubject, followUps, isUnderWay} from './follow-up.ts'
 
 /**
- * Deletes the follow-ups of destroyed records with their papers, files and payloads, and their links to findings.
- * `subject`: only its own, since the duties of one period share an id.
+ * Deletes the follow-ups of destroyed records, with their documents, files, event payloads and links to findings. Pass
+ * `subject` to delete only that subject's follow-ups, because different duties of one period share an ID.
  */
 export async function forgetFollowUps(tx: Tx, recordIds: string[], subject?: string): Promise<void> {
   const {db} = tx
@@ -22,7 +22,10 @@ export async function forgetFollowUps(tx: Tx, recordIds: string[], subject?: str
   })
 }
 
-/** A follow-up moves to the file that stays, unless that has its own for the rule. One left behind waits for nobody. */
+/**
+ * Moves follow-ups from a merged personnel file to the surviving file, unless that file has its own for the rule. A
+ * follow-up that cannot move has its pending exception requests withdrawn.
+ */
 export async function followFormerFiles(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const {db} = tx
   const ids = events.map(({subjectId}) => subjectId)

@@ -1,4 +1,5 @@
-// The life of a result: it is assigned, explained, put right, excepted, or made an audit finding.
+// The follow-up of compliance results: a result can be assigned, explained, corrected, given an exception, or turned
+// into an audit finding.
 import type {Listener, RecordKind} from '#core'
 import {paths} from '../addresses.ts'
 import {
@@ -37,10 +38,11 @@ export const followUpRecords: Record<string, RecordKind> = {
       return !followUp || isSecretResult(deps, followUp)
     },
     hidesFiles: hidesEvidence,
-    // whoever may not read a secret one may be its accused, so not even auditors learn of its late entries
+    // A user who may not read a secret follow-up could be the accused in it, so its late entries are hidden even from
+    // auditors.
     isBarred: async () => true,
   },
-  // lets an approval request link to the result and its evidence
+  // This record type lets an approval request link to the result and its evidence.
   [exceptionSubject]: {
     label: 'resultFollowUp.exception',
     href: paths.result,

@@ -9,7 +9,7 @@ import type {RecordAndRule} from './tables.ts'
 
 type Source = {db: Reader; modules: Deps['modules']}
 
-/** These are as secret as the order or the agenda item that they are part of. */
+/** Secrecy queries for the record types that inherit secrecy from their parent order or agenda item. */
 const secretWholes: Partial<Record<Subject, (db: Reader, id: string) => {execute(): Promise<unknown[]>}>> = {
   OrderLine: (db, id) =>
     db
@@ -27,7 +27,10 @@ const secretWholes: Partial<Record<Subject, (db: Reader, id: string) => {execute
       .where('agendaItem.secrecy', '<>', 'open'),
 }
 
-/** Such a result goes into no paper that others read: no approval request, no finding, no mail. */
+/**
+ * Whether a result is about a secret record. Such a result must not appear in an approval request, a finding or an
+ * email.
+ */
 export async function isSecretResult({db, modules}: Source, result: RecordAndRule): Promise<boolean> {
   const subject = ruleSubjectOf(modules, result)
   if (!subject || subject.secret) return true
@@ -49,7 +52,10 @@ const personal: Partial<Record<Subject, Table>> = {
   SalaryLine: 'salaryLine',
 }
 
-/** The official whom a result is about, with his account if he has one. A file, and an auditor, bear his own id. */
+/**
+ * Finds the official whom a result is about, with their account if they have one. For a personnel file or an auditor,
+ * the record's ID is the official's ID.
+ */
 export function officialConcerned({db, modules}: Source, result: RecordAndRule) {
   const record = ruleSubjectOf(modules, result)?.record
   const table = (record && personal[record]) as 'officialLeave' | undefined
@@ -62,7 +68,10 @@ export function officialConcerned({db, modules}: Source, result: RecordAndRule) 
     .executeTakeFirst()
 }
 
-/** Evidence, such as a medical certificate, is as secret as the files of its record. The scan of an exception is not. */
+/**
+ * Whether a follow-up's files are hidden from the user. Evidence, such as a medical certificate, is hidden whenever the
+ * record's own files are. The scan of a signed exception is never hidden.
+ */
 export async function hidesEvidence(deps: Source, ability: Ability, id: string, fileId?: string): Promise<boolean> {
   const followUp = await followUpById(deps.db, id)
   const kind = followUp && recordKinds(deps).get(ruleSubjectOf(deps.modules, followUp)?.record ?? '')

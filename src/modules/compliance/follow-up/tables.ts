@@ -7,8 +7,10 @@ declare module '#core' {
     resultFinding: ResultKey & {id: string; findingId: string}
   }
   interface Permissions {
-    /** `list`: to read the register of exceptions. */
-    /** `inherit`: requests for exceptions are his, whoever proposed them. */
+    /**
+     * `list` allows reading the register of exceptions. `inherit` makes exception requests count as the user's own,
+     * whoever submitted them.
+     */
     ResultFollowUp: 'edit' | 'list' | 'inherit'
   }
 }
@@ -20,14 +22,14 @@ export type RecordAndRule = Omit<ResultKey, 'occurrence'>
 
 export type FollowUp = ResultKey & {
   id: string
-  /** A fact that the rule demands. Whoever may read it on the record may read the follow-up. */
+  /** A fact that the rule tests. A user who may read that fact on the record may read the follow-up. */
   fact: string
   unitId: string | null
-  /** An account. Null beside a name for somebody who has none. */
+  /** The assignee's account. It is null, with only `assigneeName` set, for a person without an account. */
   assigneeId: string | null
   assigneeName: string | null
   assignedOn: Day | null
-  /** The latest past result at the time of the assignment; only later changes can settle it. */
+  /** The ID of the latest past result at the time of the assignment. Only later changes can complete the assignment. */
   assignedAfter: string | null
   dueOn: Day | null
   instruction: string | null
@@ -37,7 +39,10 @@ export type FollowUp = ResultKey & {
   version: number
 }
 
-/** It holds from `approvedOn` to `untilOn`, or to the day before `revokedOn`. Title and label are those of its paper. */
+/**
+ * An exception to a rule for one result. It is in force from `approvedOn` to `untilOn`, or to the day before
+ * `revokedOn`. `ruleTitle` and `recordLabel` are frozen as in its approval document.
+ */
 export type Exception = {
   id: string
   followUpId: string

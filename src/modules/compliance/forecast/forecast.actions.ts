@@ -6,7 +6,7 @@ import type {Check} from '../check-steps.ts'
 import {replaceForecast} from './forecast.store.ts'
 import {foresee} from './foresee.ts'
 
-/** `ids` null: all records of the subject. */
+/** Calculates and stores the forecast breaches of a subject up to a date. Pass null as `ids` for all its records. */
 export async function storeForecast(check: Check, ruleSubject: RuleSubject, until: Day, ids: string[] | null) {
   for await (const {stretch, breaches} of foresee(check, ruleSubject, until, ids))
     await transact(check.deps, check.caller, async ({db}) => {
@@ -15,11 +15,11 @@ export async function storeForecast(check: Check, ruleSubject: RuleSubject, unti
     })
 }
 
-/** Lets the stored forecast, if there is one, follow what a check found changed. */
+/** Updates the stored forecast, if there is one, for the records that a check found changed. */
 export async function renewForecast(check: Check, ruleSubject: RuleSubject, ids: string[] | null): Promise<void> {
   const {forecastUntil} = check.before
   if (forecastUntil === null || forecastUntil <= check.asOf) return
-  // these records are in the check's progress already
+  // No progress is reported, because the check has already counted these records.
   const {onProgress: _, ...options} = check.options
   await storeForecast({...check, options, done: {...check.done}}, ruleSubject, forecastUntil, ids)
 }

@@ -6,7 +6,10 @@ import {breachTitleOf, doubtOf, type Reading, recordHref, seesValues} from '../r
 import {visibleResults} from '../visible-results.store.ts'
 import {forecastByRule, storedForecast} from './forecast.store.ts'
 
-/** The day of a breach gives away the day that it is counted from, so the reader must see the rule's values. */
+/**
+ * Lists the forecast breaches that the user may see. The user must be allowed to see the rule's values, because a
+ * breach date reveals the date from which it is counted.
+ */
 export async function knownForecast(deps: Deps, reading: Reading, today: Day, until: Day) {
   const visible = visibleResults(deps.db, deps, reading.ability, undefined, await forecastByRule(deps.db))
   return (await storedForecast(deps.db, visible, today, until)).flatMap((row) => {
@@ -17,7 +20,7 @@ export async function knownForecast(deps: Deps, reading: Reading, today: Day, un
 
 type Row = Awaited<ReturnType<typeof knownForecast>>[number]
 
-/** The first week begins tomorrow. */
+/** Counts the forecast breaches in each week. The first week begins tomorrow. */
 export function byWeek(rows: readonly Row[], today: Day, until: Day) {
   const weekOf = (day: Day) => Math.floor((daysBetween(today, day) - 1) / 7)
   const weeks = Map.groupBy(rows, ({breachedOn}) => weekOf(breachedOn))

@@ -5,7 +5,10 @@ import type {Day} from '#thai'
 import {type Stretch, within} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
-/** Writes nothing if it is the same, so that what is cached of it stays. */
+/**
+ * Replaces the stored forecast for a range of records. An unchanged forecast is not rewritten, so that cached queries
+ * stay valid.
+ */
 export async function replaceForecast(
   db: Writer,
   subject: string,
@@ -31,7 +34,10 @@ export async function replaceForecast(
   )
 }
 
-/** The soonest first. `resultId` is null for a record that is not judged yet. */
+/**
+ * Lists the stored forecast breaches in a date range, soonest first. `resultId` is null for a record that has no
+ * current result yet.
+ */
 export const storedForecast = cached((db, visible: SqlCondition, after: Day, until: Day) =>
   db
     .selectFrom('ruleForecast as ruleResult')
@@ -55,7 +61,10 @@ export const storedForecast = cached((db, visible: SqlCondition, after: Day, unt
     .execute(),
 )
 
-/** For all readers. Few rules have any, and a reader's condition is costly to build for each rule. */
+/**
+ * Counts the forecast breaches of each rule, without a permission check. Callers use it to build the costly visibility
+ * condition only for the few rules that have any.
+ */
 export const forecastByRule = cached(async (db): Promise<ReadonlyMap<string, number>> => {
   const rows = await db
     .selectFrom('ruleForecast')

@@ -1,6 +1,6 @@
 export const forecastJob = 'compliance.forecast'
 
-/** How far pages look unless they are asked for more. */
+/** How many days ahead the forecast looks by default. */
 export const usualDays = 90
 
 export const mostDays = 366

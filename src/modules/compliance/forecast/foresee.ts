@@ -1,4 +1,4 @@
-// Finds the first day of each coming breach, judging only the days on which a result can change.
+// Finds the first date of each future breach, evaluating only the dates on which a result can change.
 
 import type {Batch} from '#core'
 import type {Rule, RuleRecord, RuleSubject, TurningDay} from '#core/rules'
@@ -11,9 +11,11 @@ import {occurrenceKey, splitByOccurrence} from '../occurrences.ts'
 import type {Stretch} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
-// Facts change without anybody writing: a transfer takes effect, a term ends, a fiscal year begins.
 
-/** A record from a day until its next span; undefined while it is not judged. */
+/**
+ * A record's facts from a date until the next span begins. `record` is undefined while the record is not subject to
+ * checks.
+ */
 type Span = {from: Day; record: RuleRecord | undefined}
 
 type Reading = {day: Day; records: Map<string, RuleRecord>}
@@ -21,9 +23,10 @@ type Reading = {day: Day; records: Map<string, RuleRecord>}
 const textOf = ({records}: Reading, id: string) => JSON.stringify(records.get(id))
 
 /**
- * The spans of some records from the day of the check on. It reads the first and the last day, and finds the days of
- * change by halving, for those records that differ or have a turning day in between.
- * `through`: the last id of this batch, null if no other follows.
+ * Loads how the facts of a batch of records change from the check date to `until`. Facts can change without any write,
+ * as when a transfer takes effect, a term ends or a fiscal year begins. It reads the first and last dates, then bisects
+ * for the records that differ or have a known change date (`turns`) in between. The returned `through` is the batch's
+ * last ID, or null for the final batch.
  */
 export async function factsAhead(
   check: Check,
@@ -49,7 +52,7 @@ export async function factsAhead(
   const isInBatch = (id: string) =>
     'ids' in which ? which.ids.includes(id) : id > (which.after ?? '') && (through === null || id <= through)
   const ownTurns = turns.filter(({id, day}) => day <= until && (id === null || isInBatch(id)))
-  // a record that is judged only in between is known by its turning days alone
+  // A record that is checked only between the first and last dates can be found only through its known change dates.
   const ids = [...new Set([...idLists.flat(), ...ownTurns.flatMap(({id}) => id ?? [])])].filter(isInBatch)
   const spans = new Map<string, Span[]>(ids.map((id) => [id, [{from: asOf, record: first.records.get(id)}]]))
 
@@ -75,7 +78,10 @@ export type Foreseen = Omit<RuleForecastTable, 'id'>
 
 const batchSize = 200
 
-/** What is not breached on the day of the check and will be by `until`, batch by batch. `ids` null: all records. */
+/**
+ * Yields, in batches, the results that are not breached on the check date but will be by `until`. Pass null as `ids`
+ * for all records.
+ */
 export async function* foresee(check: Check, ruleSubject: RuleSubject, until: Day, ids: string[] | null = null) {
   if (ids?.length === 0) return
   const rules = rulesOf(check.catalogue, ruleSubject)
@@ -100,7 +106,7 @@ export async function* foresee(check: Check, ruleSubject: RuleSubject, until: Da
   }
 }
 
-/** Most records have none. */
+/** Returns the rules whose result for a record could change by `until`. For most records there are none. */
 function rulesThatMayChange(
   check: Check,
   {subject}: RuleSubject,
@@ -114,7 +120,8 @@ function rulesThatMayChange(
   const event = nextEvent(subject, standing)
   return rules.filter((rule) => {
     if (first.record?.occurrences?.[rule.id]?.length) return true
-    // a recurring duty that is undecided for want of earlier records ends on a day that only `judge` knows
+    // A recurring duty can be undecided for lack of earlier records, and only `evaluateRecords` can tell when that
+    // ends.
     if (check.recordsBegin.has(subject.name) && rule.versions.some(({nextOn}) => nextOn.length > 0)) return true
     const day = nextDay(check, rule, standing, event)
     return day !== null && day <= until
@@ -125,7 +132,7 @@ function nextDay({periods}: Check, rule: Rule, standing: Recorded, event: Day | 
   try {
     return againOn(periods.get(rule.id) ?? [], standing, event)
   } catch {
-    // the check has logged this rule's failure, and left its result undecided
+    // The check has already logged this rule's failure, and left its result undecided.
     return null
   }
 }

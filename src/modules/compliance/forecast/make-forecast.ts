@@ -7,10 +7,16 @@ import {storeForecast} from './forecast.actions.ts'
 import {usualDays} from './forecast.ts'
 import {type Foreseen, foresee} from './foresee.ts'
 
-/** So that the stored forecast still reaches far enough after midnight, or after a weekend without its job. */
+/**
+ * Extra days in the stored forecast, so that it still reaches far enough after midnight, or after a weekend on which
+ * its job did not run.
+ */
 const spareDays = 3
 
-/** Stores the forecast that the pages show, unless today's reaches that far already. */
+/**
+ * Calculates and stores the forecast that the pages show, unless a forecast made today already covers the requested
+ * date.
+ */
 export async function makeForecast(deps: Deps, wanted: Day | null = null, options: CheckOptions = {}): Promise<void> {
   const check = await openCheck(deps, options)
   const {asOf, before} = check
@@ -25,7 +31,7 @@ export async function makeForecast(deps: Deps, wanted: Day | null = null, option
   })
 }
 
-/** A forecast from any day, which is not stored. Like the report of a check, it leaves secret records out. */
+/** Calculates a forecast from any date without storing it. Like the report of a check, it omits secret records. */
 export async function forecastReport(deps: Deps, until: Day, options: CheckOptions = {}): Promise<Foreseen[]> {
   const check = await openCheck(deps, options)
   const all: Foreseen[] = []

@@ -1,4 +1,5 @@
-// A past day by the results that were stored then, beside a check of that day by what is recorded now.
+// The look-back page, which compares the results stored on a past date with a new check of that date using today's
+// records.
 
 import {cached, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'

@@ -7,7 +7,7 @@ import type {OfResult} from '../tables.ts'
 export const views = ['differences', 'known-then', 'known-now'] as const
 export type View = (typeof views)[number]
 
-/** An outcome is null where the record was not judged. */
+/** A result's outcome as known then and as known now. An outcome is null if the record was not checked. */
 type Compared = Omit<OfResult, 'id' | 'unitId'> & Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
 
 const name = sql`case when rule_result.missed = 1 then 'missed' else rule_result.outcome end`
@@ -22,7 +22,7 @@ const shown = {
   'known-now': sql`known_now in ('breached', 'missed')`,
 }
 
-/** A day's results as they were known then and as they are known now, where either asks for something to be done. */
+/** Lists a date's results as known then and as known now, if either is breached, due or undecided. */
 export function comparedResults(
   db: Reader,
   visible: Expression<SqlBool>,

@@ -10,7 +10,10 @@ import type {RuleResultTable} from '../tables.ts'
 import {awaitingAlert, earlierGrounds, lawChangedBy, markAlerted, recordChangedBy} from './removal.store.ts'
 import {type Cause, type LawCause, lawCause, type RemovedBreach, recordCause, stillCounts} from './removal.ts'
 
-/** Keeps the breaches that a difference is about to end. Secret subjects are in no statement, and leave no trace. */
+/**
+ * Records each breach that a check is about to end, with its cause. Secret subjects are skipped, because they appear in
+ * no compliance statement.
+ */
 export async function keepRemovals({db}: Tx, check: Check, {differing, gone}: Difference): Promise<void> {
   const secret = secretSubjects(check.deps.modules)
   const rows: RemovedBreach[] = []
@@ -47,7 +50,8 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, differ
   const isNew = breach.since >= check.asOf
   async function byLaw(cause: LawCause) {
     const author = await lawChangedBy(db, cause, ruleId, check.before.asOf ?? check.asOf)
-    // found today, and removed by a change without an alert: the office is being set up
+    // A breach that was found today and removed by a change without an alert is ignored, because the office is still
+    // being set up.
     if (isNew && !author) return null
     return !author && isDueToRelease(check, breach, cause)
       ? because('release', null, false)
@@ -59,7 +63,7 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, differ
   const editor = await recordChangedBy(db, breach)
   const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
   const isPeriod = breach.occurrence !== '' || check.subjects.some((each) => each.duty && each.subject.name === subject)
-  // which periods are owed, and from when, follows the day on which the records begin
+  // The setting for when the records begin determines which periods are owed, and from when.
   if (isPeriod && isLawNew && (!found || (!editor && found.fingerprint === breach.fingerprint))) return byLaw('setting')
   const ofLaw = found && (isLawNew || !editor) && lawCause(breach, found)
   if (ofLaw) return byLaw(ofLaw)
@@ -69,7 +73,8 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, differ
   if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? because(cause, editor, false) : null
   if (!editor && isRestated(check, breach)) return byLaw('rule')
   if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : because('lapsed', null, false)
-  // drafts, and the past of an office that moves in, are wrong for a while as they are typed
+  // No alert is raised for drafts or for a new office's historical data, which are briefly wrong while they are being
+  // entered.
   const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))
   return because(cause, editor, !isBeingTyped)
 }
@@ -78,7 +83,10 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, differ
 const isRestated = ({periods}: Check, {ruleId, fingerprint}: RuleResultTable): boolean =>
   !periods.get(ruleId)?.some((period) => period.fingerprint === fingerprint)
 
-/** Whether a change of the law that has no known author came with the software. The office may have dated a change ahead. */
+/**
+ * Whether a rule change with no known author came with a Mukda release. It could otherwise be an office's change with a
+ * future start date.
+ */
 function isDueToRelease(check: Check, breach: RuleResultTable, cause: LawCause): boolean {
   const {ruleId, asOf} = breach
   const changes = check.deps.officeLaw.changes.filter((change) => change.ruleId === ruleId)
@@ -87,7 +95,10 @@ function isDueToRelease(check: Check, breach: RuleResultTable, cause: LawCause):
   return cause === 'rule' && !check.numbers.some((number) => number.rule === ruleId)
 }
 
-/** An act that is typed afterwards starts the following intervals anew, which ends their breaches too. */
+/**
+ * Whether a breach ended because an act was entered afterwards for another occurrence, which restarts the following
+ * intervals.
+ */
 const isShiftedByAct = (breach: RuleResultTable, differing: Difference['differing']): boolean =>
   breach.occurrence !== '' &&
   !breach.late &&
@@ -103,7 +114,10 @@ const isShiftedByAct = (breach: RuleResultTable, differing: Difference['differin
 
 const maxTitles = 3
 
-/** One alert for each cause and person. It names no record, because not every overseer may know of each. */
+/**
+ * Raises one alert about removed breaches for each cause and person. An alert names no record, because not every
+ * oversight officer may see every record.
+ */
 export async function alertRemovals(tx: Tx, {catalogue}: Check): Promise<void> {
   await takeTurn(tx.db)
   const groups = Map.groupBy(await awaitingAlert(tx.db), ({cause, changedBy}) => `${cause} ${changedBy}`)

@@ -12,7 +12,10 @@ export const earlierGrounds = (db: Reader, breach: RuleResultTable) =>
     .where((where) => where.and({...keyOf(breach), since: breach.since, outcome: 'breached'}))
     .execute()
 
-/** Who last changed the record since it was checked or, failing that, many records of its subject at once. */
+/**
+ * Returns the account that last changed the record since it was checked, or else the account that last made a bulk
+ * change to its subject.
+ */
 export async function recordChangedBy(db: Reader, {subject, subjectId}: RuleResultTable): Promise<string | null> {
   const marks = await db
     .selectFrom('checkPending')
@@ -25,7 +28,10 @@ export async function recordChangedBy(db: Reader, {subject, subjectId}: RuleResu
   return (marks.find((mark) => mark.subjectId) ?? marks[0])?.markedBy ?? null
 }
 
-/** Who made or proposed the latest such change since a day, by the alert that it raised. */
+/**
+ * Returns the account that made or proposed the latest change to a rule, setting or holiday since a date, according to
+ * the alert that the change raised.
+ */
 export async function lawChangedBy(db: Reader, cause: LawCause, ruleId: string, since: Day): Promise<string | null> {
   const idsIn = (table: 'ruleChange' | 'officeParameter') =>
     db.selectFrom(table).select('id').where('ruleId', '=', ruleId)
@@ -56,7 +62,10 @@ export const awaitingAlert = (db: Reader) => removals(db).where('awaitsAlert', '
 export const markAlerted = (db: Writer) =>
   db.updateTable('removedBreach').set({awaitsAlert: 0}).where('awaitsAlert', '=', 1).execute()
 
-/** Those made in a period, and later ones of what was due in it. `isKnown`: whether the reader may know of the result. */
+/**
+ * Lists the breaches that were removed in a period, or were due in it and removed later. `isKnown` says whether the
+ * user may see the result.
+ */
 export const removalsWithin = (
   db: Reader,
   visible: Expression<SqlBool>,

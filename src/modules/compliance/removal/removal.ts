@@ -1,4 +1,5 @@
-// A breach that ceases to count. Whatever the way, it ends in a check, so the check tells remedy from removal.
+// Classifies why a breach stopped counting. Every such change passes through a check, so the check distinguishes a real
+// remedy from a mere removal.
 import {isReference, leavesOf, type Rule} from '#core/rules'
 import type {Day} from '#thai'
 import {readGrounds} from '../grounds.ts'
@@ -12,14 +13,19 @@ declare module '#core' {
   }
 }
 
-/** The record is as it was, and is judged differently. */
+/** The causes of removal in which the record is unchanged but is evaluated differently. */
 export const lawCauses = ['rule', 'setting', 'holiday', 'release'] as const
 export type LawCause = (typeof lawCauses)[number]
 
-/** Their words are the messages `statement.cause.<cause>`. `release`, `recorded`, `renewed` and `lapsed` raise no alert. */
+/**
+ * Why a breach stopped counting. The labels are the messages `statement.cause.<cause>`. `release`, `recorded`,
+ * `renewed` and `lapsed` raise no alert.
+ */
 export type Cause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
 
-/** `changedBy`: the account that last changed the record, rule or setting, if that is known. */
+/**
+ * A breach that stopped counting. `changedBy` is the account that last changed the record, rule or setting, if known.
+ */
 export type RemovedBreach = OfResult & {
   occurrence: string
   missed: number | null
@@ -29,7 +35,10 @@ export type RemovedBreach = OfResult & {
   awaitsAlert: number
 }
 
-/** A breach of law that becomes a missed practice has ceased to count too. */
+/**
+ * Whether a stored breach is still a breach in the new result. A breach of law that becomes a mere departure from good
+ * practice is not.
+ */
 export const stillCounts = (breach: RuleResultTable, found: Found | undefined): boolean =>
   found?.outcome === 'breached' && (breach.missed !== null || found.missed === null)
 
@@ -38,7 +47,7 @@ export function lawCause(breach: RuleResultTable, found: Found): LawCause | null
   return found.fingerprint !== breach.fingerprint || found.outcome === 'breached' ? 'rule' : null
 }
 
-/** Such a duty is remedied by doing it now, which moves its deadline. */
+/** Whether a rule is a recurring duty. Doing such a duty now remedies its breach and moves its deadline. */
 const recurs = ({versions}: Rule): boolean =>
   versions.some(
     ({nextOn, requires}) =>
@@ -47,8 +56,8 @@ const recurs = ({versions}: Rule): boolean =>
   )
 
 /**
- * What a change of the record did to its breach. `earlier`: the former grounds
- * of the same breach, because a late day can first be emptied and then entered anew.
+ * Classifies how a change to the record ended its breach. `earlier` holds the breach's former grounds, because a late
+ * date can be cleared first and then entered again.
  */
 export function recordCause(rule: Rule, breach: RuleResultTable, found: Found, earlier: string[]): Cause {
   const reasonsIn = (grounds: string) => readGrounds(grounds, breach.asOf).reasons
@@ -58,7 +67,7 @@ export function recordCause(rule: Rule, breach: RuleResultTable, found: Found, e
   const isRenewal = recurs(rule) && (!wasLate || failed.some(({fact}) => fact === 'asOf'))
   if (isRenewal && found.outcome !== 'undecided') return 'renewed'
   if (found.outcome !== 'met' && found.outcome !== 'due') return 'exempted'
-  // a duty of several steps gets a new deadline when the missing step is recorded
+  // A duty with several steps gets a new deadline when the missing step is recorded, which does not count as redating.
   const lacking = new Map(failed.map(({fact, actual}) => [fact, String(actual)]))
   const isFilled = reasonsIn(found.grounds).some(
     ({fact, actual}) => fact in rule.subject.facts && lacking.has(fact) && lacking.get(fact) !== String(actual),

@@ -80,7 +80,8 @@ export async function proposeEdition(tx: Tx, deps: Deps, id: string, routing: Ro
 export async function applyDecision(tx: Tx, id: string, {decisionId, state, on}: Ended): Promise<void> {
   const row = await statementEditions.locked(tx, id, null)
   if (state === 'approved') {
-    // Each edition is a record of its own, so approvals cannot tell that this edition amends the earlier ones.
+    // The earlier editions are superseded here, because each edition is a separate record and the approval service
+    // cannot tell that they are related.
     for (const {id: subjectId, edition} of await editionsOfYear(tx.db, row.fiscalYear))
       if (edition < row.edition) await supersedeEarlier(tx, {id: decisionId, matter: statementMatter, subjectId})
     return statementEditions.change(tx, row, {state: 'signed', signedOn: on}, 'signed')
@@ -89,7 +90,10 @@ export async function applyDecision(tx: Tx, id: string, {decisionId, state, on}:
   await statementEditions.change(tx, row, {state: 'draft', figures: null, document: null}, 'returned')
 }
 
-/** Takes back a signature that was recorded wrongly. @throws Refusal conflict: it was returned, or has a later edition */
+/**
+ * Undoes a statement's signature that was recorded by mistake.
+ * @throws Refusal conflict: the edition was returned, or a later edition exists
+ */
 export async function undoSignature(tx: Tx, id: string): Promise<void> {
   const row = await statementEditions.locked(tx, id, null)
   const [latest] = await editionsOfYear(tx.db, row.fiscalYear)

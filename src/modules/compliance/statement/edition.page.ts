@@ -1,4 +1,4 @@
-// The page of an edition, and what a year's page shows of its statement.
+// The page of one edition of the compliance statement, and the statement's summary on a fiscal year's page.
 import {can, type Deps, type Translate} from '#core'
 import {decisionPath, decisionsOf, lastRemarks, stateBadge} from '#services/approvals'
 import {formatDay} from '#thai'

@@ -15,7 +15,10 @@ import {figuresOfEdition, statementApproval} from './statement.paper.ts'
 const one = editionPath(':id')
 const reason = field.omissible(field.textarea(500, {help: true}))
 
-/** A proposed text that was saved unchanged is not stored, so that it keeps following the records. */
+/**
+ * Returns null for a text that equals Mukda's suggestion. Such a text is not stored, so that the suggestion keeps
+ * following the records.
+ */
 const unlessProposed = (typed: string | null, proposed: string) => (typed === proposed ? null : typed)
 
 export const editionRoutes: DefinePages = (router, deps) => {
@@ -69,7 +72,7 @@ export const editionRoutes: DefinePages = (router, deps) => {
     load: loadWithConclusion,
     requireOpen: assertDraft,
     fields: {
-      // This length still fits on page one.
+      // A conclusion of this length still fits on the statement's first page.
       conclusion: field.textarea(1200, {optional: true, help: true, rows: 8}),
       remarks: field.textarea(4000, {optional: true}),
       reason,
@@ -102,7 +105,7 @@ export const editionRoutes: DefinePages = (router, deps) => {
     load,
     requireOpen: assertDraft,
     ...proposalFor(statementApproval.routes, 'statement.field'),
-    // The figures are counted now, so the document cannot have been proposed earlier.
+    // The submission date cannot be backdated, because the figures are calculated now.
     widgets: () => ({proposedOn: null}),
     run: (tx, {id}, input) => proposeEdition(tx, deps, id, input),
   })

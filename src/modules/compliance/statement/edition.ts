@@ -31,14 +31,17 @@ export type Edition = {
   fiscalYear: number
   edition: number
   state: 'draft' | 'proposed' | 'signed'
-  /** Why the edition before this one is corrected. */
+  /** The reason for correcting the previous edition. */
   reason: string | null
-  /** Null while the conclusion that Mukda proposes is used. */
+  /** The conclusion that staff wrote, or null to use Mukda's suggestion. */
   conclusion: string | null
   remarks: string | null
-  /** `Remedies` as JSON. */
+  /** The `StatementRemedies` as JSON. */
   remedies: string | null
-  /** The `Figures` and the `StatementText` as they were proposed, as JSON. A draft has neither. */
+  /**
+   * `figures` and `document` hold the `StatementFigures` and `StatementText` as JSON, frozen on submission. A draft has
+   * neither.
+   */
   figures: string | null
   document: string | null
   signedOn: Day | null
@@ -65,7 +68,10 @@ export const crumbsOfYear = (year: number, t: Translate) => [
   {label: t('compliance.year.one', {year}), href: paths.year(year)},
 ]
 
-/** @throws Refusal conflict */
+/**
+ * Checks that an edition is still a draft.
+ * @throws Refusal conflict
+ */
 export function assertDraft({state}: Edition): void {
   if (state !== 'draft') throw conflict('statement.problem.notADraft')
 }
@@ -73,7 +79,10 @@ export function assertDraft({state}: Edition): void {
 const preparers = ['head-of-office', 'hr-head', 'control-secretary', 'chief-auditor'] as const
 const annexReaders = ['governor', 'deputy-governor', 'head-of-office', 'hr-head', 'centre-head'] as const
 
-/** The statement belongs to the office, so whoever holds a preparing role continues what another person began. */
+/**
+ * The permissions on the compliance statement. It belongs to the office, so anyone with a preparing role may continue
+ * what another person began.
+ */
 export const statementAbilities: DefineAbilities = ({allow, provinces}) => {
   allow('read', statementSubject, {
     unitId: {$in: provinces(...preparers, ...annexReaders, 'auditor', 'privacy-officer')},

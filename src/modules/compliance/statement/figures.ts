@@ -18,7 +18,10 @@ import {disciplinaryRules, isWhollySecret, openResults, secretResults} from './s
 import {countResults, type ResultGroup} from './statement.store.ts'
 import {type Figures, inBothLanguages, type StatedRule, type Tally} from './statement.ts'
 
-/** @throws Refusal not-found: the text is no year, or nothing is known of the year */
+/**
+ * Parses a fiscal year, and finds the source of its results.
+ * @throws Refusal not-found: the text is not a year, or the year has no results
+ */
 export async function requireYear({clock}: Deps, db: Reader, yearText: unknown): Promise<Year> {
   const today = clock.today()
   const year = readYear(String(yearText), today)
@@ -40,14 +43,20 @@ const personalRecords: readonly Subject[] = [
   'SalaryLine',
 ]
 
-/** A duty that was still due when its year ended was not done in time. */
+/**
+ * Returns the status of a group of results in the statement. A duty that was still due when its year ended counts as a
+ * failure.
+ */
 function statusOf({outcome, isLate, isOpen}: ResultGroup, {source}: Year): Tally['status'] {
   if (outcome === 'met' || outcome === 'undecided' || (outcome === 'due' && source === 'standing')) return outcome
   if (Number(isLate)) return 'late'
   return Number(isOpen) ? 'open' : 'past'
 }
 
-/** `rule` is as certain as on the year's last day, so that a later confirmation turns no practice of that year into law. */
+/**
+ * Whether a group's failures are departures from good practice and not breaches of law. `rule` has its certainty as of
+ * the year's last day, so that a later confirmation does not turn that year's practice into law.
+ */
 function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGroup): boolean {
   if (missed) return true
   const isConfirmedSince =
@@ -82,7 +91,10 @@ async function readTallies(deps: Deps, db: Reader, period: Year, among: SqlCondi
 
 const isAct = ({isDraft}: {isDraft: boolean}) => !isDraft
 
-/** A group is named with its office, because many groups are called alike. */
+/**
+ * Adds its unit's name to each tally. A work group is named together with its office, because many groups have the same
+ * name.
+ */
 async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | null; tally: Tally}[]) {
   const ids = [...new Set(groups.flatMap(({groupId}) => groupId ?? []))]
   const names = ids.length > 0 ? await recordKinds(deps).get('Unit')?.letterheads?.(db, ids) : undefined
@@ -119,7 +131,10 @@ function describeRules(deps: Deps, {asOf}: Year, listsEnforced: boolean): Stated
 
 const datesOf = ({clock}: Deps, {year, asOf, source}: Year) => ({year, asOf, source, countedOn: clock.today()})
 
-/** Counts all open results of the office. The figures depend neither on the reader nor on any secret matter. */
+/**
+ * Counts all non-secret results of the office in a year. The figures depend neither on the user nor on any secret
+ * matter.
+ */
 export async function readOfficeFigures(deps: Deps, db: Reader, year: number): Promise<Figures> {
   const period = await requireYear(deps, db, year)
   const open = openResults(db, deps)
@@ -159,7 +174,10 @@ export async function readOwnCounts(deps: Deps, ability: Ability, period: Year):
   }
 }
 
-/** The reader's own counts, together with what they leave out. */
+/**
+ * Builds the figures of a user's extract: the counts of the results that the user may see, with notes on what is left
+ * out.
+ */
 export async function readExtractFigures(deps: Deps, ability: Ability, period: Year): Promise<Figures> {
   const {db} = deps
   const limits = await describeLimits(deps, db, period)

@@ -1,4 +1,4 @@
-// What a statement's figures leave out, so that they never fall without an explanation.
+// Describes what a statement's figures leave out, so that the number of breaches never drops without an explanation.
 import type {Ability, Deps, Reader, SqlCondition} from '#core'
 import {modulesOff, readSettings, settingField, settingKeys} from '#services/settings'
 import {fiscalYearStart} from '#thai'
@@ -14,11 +14,14 @@ import {mayKnowRule} from '../visible-results.store.ts'
 import type {Year} from '../year.ts'
 import {inBothLanguages, type Removal} from './statement.ts'
 
-/** Reads the breaches that ceased to count. `row` names the record and its editor, and `removal` names nobody. */
+/**
+ * Loads the breaches that stopped counting in a year. `row` names the record and its editor, and `removal` is
+ * anonymous.
+ */
 export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: Year, among: SqlCondition) {
   const rows = await removalsWithin(db, among, draftRemovals(db, deps), fiscalYearStart(year), asOf)
   const all = rows.filter(({isKnown}) => Number(isKnown))
-  // A rule of the office's own leaves the catalogue when it is revoked.
+  // An office's own rule leaves the catalogue when it is revoked, so its title is then taken from its change.
   const changes = new Map((await approvedChanges(db)).map((change) => [change.ruleId, change]))
   // A breach that was removed, came back and was removed again is still one breach.
   return [...new Map(all.map((row) => [keyText(row), row])).values()].map((row) => {
@@ -67,7 +70,10 @@ export async function describeLimits({clock}: Deps, db: Reader, {year, asOf, sou
   ])
 }
 
-/** Counts by authority the rules of which a reader may see no result. It follows from permissions, and from no record. */
+/**
+ * Describes, by authority, how many rules have results that the user cannot see. The count depends only on permissions,
+ * so it reveals nothing about the records.
+ */
 export function describeUnseenRules(deps: Deps, ability: Ability) {
   const catalogue = catalogueOf(deps)
   const rules = new Set(ruleSubjectsOf(deps.modules).flatMap((each) => (each.secret ? [] : rulesOf(catalogue, each))))

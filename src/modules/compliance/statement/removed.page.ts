@@ -10,7 +10,10 @@ import {readRemovals} from './left-out.ts'
 import {openResults} from './secrecy.store.ts'
 import {removalLine} from './statement.ts'
 
-/** Overseers and auditors also get the open results that they may not know of, without record and unit. */
+/**
+ * Builds the page of a year's removed breaches. Oversight officers and auditors also see non-secret breaches outside
+ * their access, without the record or unit.
+ */
 export async function removedPage(deps: Deps, {ability, lang, t}: PageReader, period: Year) {
   const {db} = deps
   const known = await readRemovals(deps, db, period, visibleResults(db, deps, ability))

@@ -23,7 +23,10 @@ const maxNamedUnits = 5
 const failuresOf = (tallies: readonly Tally[], ruleId: string) =>
   tallies.filter((tally) => tally.ruleId === ruleId && (tally.isOlder ? tally.status === 'open' : isFailure(tally)))
 
-/** A rule's own remedy orders the missing act, which makes no sense once every failure is over. */
+/**
+ * Suggests the remedy for a rule's failures. The rule's own remedy asks for the missing act, so once no failure is
+ * open, preventing a recurrence is suggested instead.
+ */
 export function proposeRemedy(tallies: readonly Tally[], {id, remedy}: StatedRule, lang: Lang): string {
   const failed = failuresOf(tallies, id)
   const isOver = failed.length > 0 && failed.every(({status}) => status !== 'open')
@@ -46,7 +49,10 @@ export type RuleLine = RuleReport['judged'][number]
 /** The parts of a report that list failures, in the order in which they are shown. */
 export const failureParts = ['law', 'practice', 'older'] as const
 
-/** Returns the tables of a statement. A breach of an enforced rule is in `law` or `practice` like any other. */
+/**
+ * Builds the tables of a statement, with one line for each rule. A breach of a rule that Mukda enforces is listed under
+ * `law` or `practice` like any other.
+ */
 export function reportByRule(figures: Figures, remedies: Remedies, lang: Lang) {
   const t = translator(lang)
   const {ofYear, olderOpen} = splitByYear(figures)
@@ -76,7 +82,7 @@ export function reportByRule(figures: Figures, remedies: Remedies, lang: Lang) {
   }
 }
 
-/** Names each of these columns that is not zero, with its count. */
+/** Formats the non-zero counts among the given columns, each with its label. */
 export const listCounts = (line: Counts, among: readonly (keyof Counts)[], t: Translate): string =>
   among
     .filter((column) => line[column] > 0)

@@ -7,10 +7,16 @@ import {type LawDeps, shippedCatalogue} from '../catalogue.ts'
 import {usedFacts} from '../rule-facts.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 
-/** The mere existence of a fact-finding committee reveals a disciplinary case. */
+/**
+ * The SQL condition for a non-secret committee. A fact-finding committee is secret, because its mere existence reveals
+ * a disciplinary case.
+ */
 const isOpenCommittee = sql`committee.kind <> 'fact-finding'`
 
-/** Kinds of record of which only some are secret. A deleted record may have been secret, so it never counts as open. */
+/**
+ * For each record type that is only sometimes secret, a subquery that finds the record if it is not secret. A deleted
+ * record may have been secret, so it counts as secret.
+ */
 const openRecord: Partial<Record<Subject, Expression<unknown>>> = {
   OrderLine: sql`select 1 from personnel_order_line as line join personnel_order on personnel_order.id = line.order_id
     where line.id = rule_result.subject_id and coalesce(personnel_order.secret, 0) = 0`,
@@ -23,13 +29,19 @@ const openRecord: Partial<Record<Subject, Expression<unknown>>> = {
     where meeting.id = rule_result.subject_id and ${isOpenCommittee}`,
 }
 
-/** Whether all results of a subject are secret. That includes a kind with secret records that `openRecord` lacks. */
+/**
+ * Whether all results of a subject are treated as secret. That includes a type that can be secret but has no entry in
+ * `nonSecretRecordQueries`.
+ */
 export const isWhollySecret = (modules: readonly Module[], {secret, record}: RuleSubject): boolean =>
   secret === true ||
   modules.some(({discreet, records}) => discreet && records?.[record]) ||
   (recordKinds({modules}).get(record)?.isSecret !== undefined && !openRecord[record])
 
-/** A penalty is only one of this rule's five conditions, so the number of its breaches reveals no penalty. */
+/**
+ * A rule that is not treated as disciplinary. A penalty is only one of its five conditions, so the number of its
+ * breaches reveals no penalty.
+ */
 const eligibilityRule = 'civil-service/pay-rise-eligibility'
 
 /** The ids of the rules whose figures would reveal discipline, including the office's rules that have been revoked. */
@@ -44,7 +56,10 @@ export function disciplinaryRules(deps: LawDeps): string[] {
   return [...new Set([...idsOf(shipped), ...changes.map(({ruleId}) => ruleId)])]
 }
 
-/** In the JSON of a change, a rule names a fact as a value. The rule's test cases name facts only as keys. */
+/**
+ * Whether the JSON of a rule change tests a fact. A rule names facts as JSON values, while its test cases name them
+ * only as keys.
+ */
 const readsFact = (content: string, name: string): boolean => new RegExp(`"${name}"(?!:)`).test(content)
 
 /** The condition on `rule_result` for the results that the office's statement counts. */
@@ -61,6 +76,8 @@ export function openResults(db: Reader, deps: LawDeps): SqlCondition {
   return compiledCondition(db, sql`(rule_result.rule_id not in (${secretRules}) and (${sql.join(parts, sql` or `)}))`)
 }
 
-/** The condition for the results of the secret annex, all of them or those `among` a reader's. */
+/**
+ * The SQL condition for the results in the secret annex, optionally limited by a user's visibility condition `among`.
+ */
 export const secretResults = (db: Reader, deps: LawDeps, among?: SqlCondition): SqlCondition =>
   compiledCondition(db, sql`(not ${openResults(db, deps)} and ${among ?? sql`1 = 1`})`)

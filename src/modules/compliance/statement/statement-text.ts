@@ -19,7 +19,10 @@ import {type Counts, type Figures, failureColumns, removalLine, ruleColumns} fro
 
 const t = translator('th')
 
-/** `summary` begins page one, `details` follow it above the signature, and `annex` is printed in landscape. */
+/**
+ * The text of a compliance statement. `summary` starts the first page, `details` follows above the signature, and
+ * `annex` is printed in landscape.
+ */
 const statementTextSchema = z.object({
   office: z.string(),
   summary: z.array(documentBlockSchema),

@@ -147,7 +147,8 @@ export const statementApproval: ApprovalKind = {
       },
     }
   },
-  // The figures bear their date, so daily work holds up no signature. Only an omitted breach of a closed year does.
+  // The figures are dated, so later changes do not block the signature. Only a breach that is missing from a closed
+  // year's statement does.
   async drifted(deps, db, {subjectId}) {
     const row = await editionById(db, subjectId)
     if (!row?.figures || (await figuresOfEdition(deps, db, row)).source === 'standing') return []

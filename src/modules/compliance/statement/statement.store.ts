@@ -9,16 +9,21 @@ import type {Year} from '../year.ts'
 
 type Period = Omit<Year, 'checkedAt'>
 
-/** `isLater` says that the result was found after the year had ended. */
+/** The flags by which results are grouped. `isLater` means that the result was found after the year ended. */
 type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraft'
 
-/** `groupId` is the id of the unit or of the record, whichever the results were grouped by. */
+/**
+ * The count of one group of results. `groupId` is the ID of the unit or of the record, whichever they were grouped by.
+ */
 export type ResultGroup = YearCount & Record<Flag, number> & {subject: string; groupId: string | null}
 
 type Source = Arm &
   Record<'isLate' | 'isOpen' | 'isLater' | 'isDraft', Expression<SqlBool>> & {day: Expression<unknown>}
 
-/** The day that gives a result its year. A wrong state counts on the day it was found, and a right one never. */
+/**
+ * Builds the SQL for the date that places a result in a year. An undated result counts on the date it was found if it
+ * is breached, and otherwise in no year.
+ */
 function dayOf(table: string) {
   const row = sql.raw(table)
   return sql`coalesce(${row}.counts_on, ${row}.due_on, case when ${row}.outcome = 'breached' then ${row}.since end)`
@@ -26,7 +31,10 @@ function dayOf(table: string) {
 
 const isOwed = sql<SqlBool>`(rule_result.urgency = ${openBreach} or rule_result.outcome = 'due')`
 
-/** Today's results decide wherever they are about the year, so that late acts, late entries and corrections count. */
+/**
+ * Selects the current results that concern a year. They take precedence over year-end results, so that late acts, late
+ * entries and corrections count.
+ */
 function currentResults({year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const day = dayOf('rule_result')
   const isLater = source === 'standing' ? sql<SqlBool>`1 = 0` : sql<SqlBool>`rule_result.as_of > ${asOf}`
@@ -57,7 +65,8 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
   const isSameDuty = sql`(${isSameOccurrence} or rule_result.occurrence = '' or other.occurrence = ''
     or other.counts_on = ${ownDay} or rule_result.outcome <> 'breached')`
   const todaysDay = dayOf('other')
-  // A corrected state stays a failure of its year, unless the act that corrected the state is dated within that year.
+  // An undated breach that was later corrected stays a failure of its year, unless the correcting act is dated within
+  // that year.
   const isCountedToday = sql`${isSameDuty} and ${todaysDay} <= ${asOf}
     and (${ownDay} is not null or other.outcome = 'breached' or ${todaysDay} >= ${fiscalYearStart(year)})`
   // A recurring duty without occurrences reuses its result for the next period.
@@ -73,7 +82,8 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
     and (other.late = 1 or (other.outcome in ('met', 'due') and ${ownDay} is not null))`)
   return {
     from,
-    // A separate check adds only failures. Whatever else it found is in today's results or is no longer judged.
+    // A separate as-of check adds only its failures. Its other results are among today's results, or are no longer
+    // checked.
     where: [
       ...where,
       sql`not ${isReplaced}`,

@@ -28,14 +28,17 @@ export type StatedRule = {
   isAlwaysListed: boolean
 }
 
-/** `past`: the act was done wrongly or can no longer be done, or the breach has ended since the year closed. */
+/**
+ * The statuses of a breach: done `late`, still `open`, or `past`. `past` means that the act was done wrongly or can no
+ * longer be done, or that the breach ended after the year closed.
+ */
 export const breachStates = ['late', 'open', 'past'] as const
 
-/** A number of results of one rule that are alike. */
+/** The count of one rule's results that share a status, flags and unit. */
 export type Tally = {
   ruleId: string
   status: 'met' | 'due' | 'undecided' | (typeof breachStates)[number]
-  /** The breach fails a practice or the office's own number, and no known law. */
+  /** Whether the failure concerns only a good practice or an office-defined value, and breaks no known law. */
   isPractice: boolean
   isExcepted: boolean
   /** The breach belongs to an earlier year. */
@@ -56,12 +59,18 @@ export type Removal = {
   againSince: Day | null
 }
 
-/** `asOf` is the last day that the figures cover, and `countedOn` the day on which the records were read. */
+/**
+ * The figures of a compliance statement. `asOf` is the last date that they cover, and `countedOn` is the date on which
+ * the records were read.
+ */
 export type Figures = Omit<Year, 'checkedAt'> & {
   countedOn: Day
   rules: StatedRule[]
   tallies: Tally[]
-  /** In an extract: the warnings on drafts and the results of disciplinary rules, which the reader's lists do show. */
+  /**
+   * What an extract leaves out although the user's result lists show it: warnings on drafts, and the results of
+   * disciplinary rules.
+   */
   leftOut?: Tally[]
   removals: Removal[]
   /** Sentences that say what the figures cover and what they leave out. */
@@ -77,16 +86,22 @@ export const readStatementFigures = frozenJsonReader(
 /** The owners and remedies that staff have written in place of the proposed ones, by rule id. */
 export type Remedies = Record<string, {owner: string | null; remedy: string | null}>
 
-/** The released columns. Each checked result is in exactly one of the others. */
+/**
+ * The count columns promised to API and workbook users. `checked` is the total, and each result is in exactly one of
+ * the other columns.
+ */
 export const columns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
 
-/** The same results, with the breaches divided by their state and not into law and practice. */
+/** The count columns of the tables by rule. Breaches are divided by status here, and not into law and practice. */
 export const ruleColumns = ['checked', 'met', ...breachStates, 'excepted', 'due', 'undecided'] as const
 export const failureColumns = [...breachStates, 'excepted'] as const
 
 export type Counts = Record<(typeof columns | typeof ruleColumns)[number], number>
 
-/** `rules` is the number of rules with results, and `unsure` the number of those that were not read in a legal text. */
+/**
+ * One row of counts in a statement. `rules` is the number of rules with results, and `unsure` how many of those are not
+ * confirmed from a legal text.
+ */
 export type Line = Counts & {name: string; rules: number; unsure: number}
 
 export const isFailure = ({status}: Pick<Tally, 'status'>): boolean => breachStates.some((state) => state === status)
@@ -113,7 +128,10 @@ export const splitByYear = ({tallies}: Figures) => ({
   olderPast: tallies.filter(({isOlder, status}) => isOlder && status !== 'open'),
 })
 
-/** The sums over all rules, which programs read. No page prints `total`, because one large round would dominate it. */
+/**
+ * Sums the results over all rules, for API clients. No page prints `total`, because one large salary or appraisal round
+ * would dominate it.
+ */
 export function totalsOf(figures: Figures, t: Translate) {
   const {ofYear, olderOpen, olderPast} = splitByYear(figures)
   return {
@@ -137,7 +155,10 @@ export function linesByRules(figures: Figures, nameOf: (rule: StatedRule) => str
     .filter(({checked}) => checked > 0)
 }
 
-/** Describes the breaches that ceased to count. `record` is a released field, and never names the record. */
+/**
+ * Describes a breach that stopped counting. The `record` field is promised to API clients, but holds only a
+ * placeholder.
+ */
 export function removalLine({title, isPractice, cause, removedOn, againSince}: Removal, lang: Lang) {
   const t = translator(lang)
   return {

@@ -1,4 +1,5 @@
-// The workbook of a statement or an extract. Programs read it, so new columns follow the released ones.
+// The workbook of a statement or an extract. Other software reads it, so new columns must be added after the existing
+// ones.
 import type {Deps} from '#core'
 import {certainties} from '#core/rules'
 import {sendSheet} from '#services/lists'
@@ -21,7 +22,7 @@ import {
 const counts = [...columns, 'rules', 'unsure'] as const
 const texts = ['owner', 'remedy', 'doubt', 'enforced'] as const
 
-/** `status` says whether the figures are signed, a draft or an extract. */
+/** The content of a statement's workbook. `status` says whether the figures are signed, a draft or an extract. */
 type Workbook = {name: string; status: string; figures: Figures; remedies: Remedies}
 
 export async function sendStatementWorkbook(ctx: Ctx, deps: Deps, {name, status, figures, remedies}: Workbook) {

@@ -13,7 +13,10 @@ import {assessmentSheet} from './assessment.paper.ts'
 import {assessmentById, assessments, controlRows, findingsOffered, rowsOf, wholeOf} from './assessment.store.ts'
 import {gapsOf, mayType, type RowInput, uncopied} from './assessment.ts'
 
-/** The report is locked first, as in all that is done to it. @throws Refusal conflict: it has gone to the governor */
+/**
+ * Locks an assessment for a change. Its report is locked first, which is the lock order everywhere.
+ * @throws Refusal conflict: the report has been submitted to the governor
+ */
 async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
   const seen = orNotFound(await assessments.one(tx.db, tx.ability, id))
   const report = await reports.locked(tx, seen.reportId, null)
@@ -29,7 +32,10 @@ async function draftOf(tx: Tx, id: string): Promise<AssessmentTable> {
   return assessment
 }
 
-/** A change of its rows is a new version too, so that a head sends only what he saw. */
+/**
+ * Locks a draft assessment and increments its version before its rows change, so that a head cannot submit rows that
+ * they have not seen.
+ */
 async function forRows(tx: Tx, id: string): Promise<AssessmentTable> {
   const assessment = await draftOf(tx, id)
   await assessments.update(tx, assessment, {})
@@ -60,7 +66,10 @@ export const rowWithdrawal = controlRows.withdrawal({
   },
 })
 
-/** Fills only what is empty. Every row has to be evaluated anew, and its improvement followed up. */
+/**
+ * Copies the previous assessment's texts and rows, without overwriting anything. Each copied row must be evaluated
+ * again, and its improvement followed up.
+ */
 export async function copyEarlier(tx: Tx, id: string): Promise<void> {
   const assessment = await draftOf(tx, id)
   const whole = await wholeOf(tx.db, assessment)
@@ -96,7 +105,6 @@ export async function returnAssessment(tx: Tx, id: string, returnedText: string,
   await collectAnew(tx, report)
 }
 
-// An agency's ปค.4 and ปค.5 that came by letter. The scan is the report, so the secretary types only what he will merge.
 
 async function submitAs(tx: Tx, deps: Deps, assessment: AssessmentTable, {doneOn, signer}: PaperFacts, verb: string) {
   const names = await officeNames(deps, tx.db, assessment.unitId)
@@ -105,7 +113,12 @@ async function submitAs(tx: Tx, deps: Deps, assessment: AssessmentTable, {doneOn
   await archiveIssued(tx, deps, assessmentSheet, assessment.id, {on: doneOn, reason: assessment.returnedWords})
 }
 
-/** @throws Refusal conflict: it is sent already, or has rows of last year that the letter may not have */
+/**
+ * Records an agency's assessment (ปค.4 and ปค.5) that came by letter. The scan is the official copy, so the secretary
+ * enters only what will be merged.
+ * @throws Refusal conflict: the assessment is already submitted, or has rows copied from last year that the letter may
+ * lack
+ */
 export async function recordLetter(tx: Tx, deps: Deps, id: string, letter: Paper, version: number): Promise<void> {
   const {report, assessment} = await lockForUpdate(tx, id, 'transcribe')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
@@ -117,7 +130,10 @@ export async function recordLetter(tx: Tx, deps: Deps, id: string, letter: Paper
   await collectAnew(tx, report)
 }
 
-/** @throws Refusal conflict: it was returned since */
+/**
+ * Checks that the paper record still describes the assessment's current submission.
+ * @throws Refusal conflict: the assessment has been returned since
+ */
 function assertStands({submittedOn}: AssessmentTable, {doneOn}: PaperFacts): void {
   if (submittedOn !== doneOn) throw conflict('control.problem.superseded')
 }

@@ -1,4 +1,4 @@
-// An agency's ปค.4 and ปค.5, kept each time its head sends them.
+// The printed forms of an agency's assessment (ปค.4 and ปค.5), which are archived each time its head submits them.
 import {officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {assessmentPath} from '../control.ts'

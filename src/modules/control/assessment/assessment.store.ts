@@ -51,7 +51,7 @@ export const assessmentById = (db: Reader, id: string) =>
 export const assessmentsOf = (db: Reader, reportId: string) =>
   named(db).where('reportId', '=', reportId).orderBy('controlAssessment.id').execute()
 
-/** With the state and the day of their report, the latest year first. */
+/** Selects assessments with their report's status and due date, latest year first. */
 const writable = (db: Reader, rows: SqlCondition) =>
   named(db)
     .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
@@ -70,7 +70,7 @@ const owed = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 export const owedAssessments = (db: Reader, ability: Ability) =>
   owed(db, {rows: visible(ability, 'write', assessmentSubject, 'controlAssessment')})
 
-/** Those that are not sent by their day, while the report still waits for them. */
+/** Lists the assessments that are not submitted after their due date, while their report is still open. */
 export const lateAssessments = (db: Reader, ability: Ability, today: Day) =>
   named(db)
     .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
@@ -103,7 +103,10 @@ const findLastSubmitted = (db: Reader, unitId: string, beforeYear: number) =>
     .orderBy('fiscalYear', 'desc')
     .executeTakeFirst()
 
-/** Returns the units that were merged into a unit, directly or in several steps, and were no longer called in a year. */
+/**
+ * Returns the units that were merged into a unit, directly or in several steps, and have no assessment of their own
+ * from the given year on.
+ */
 async function findMergedUnits(db: Reader, unitId: string, fiscalYear: number): Promise<Set<string>> {
   const called = db.selectFrom('controlAssessment').select('unitId').where('fiscalYear', '>=', fiscalYear)
   const mergers = await db
@@ -148,7 +151,10 @@ export async function wholeOf(db: Reader, assessment: AssessmentTable): Promise<
   return {assessment, rows: await rowsOf(db, assessment.id), earlier, earlierRows}
 }
 
-/** Open findings about the agency or its groups that this reader may read, and that no row has taken up. */
+/**
+ * Lists the open audit findings about the agency or its groups that the user may read, and that no row of the
+ * assessment covers yet.
+ */
 export async function findingsOffered(db: Reader, ability: Ability, {id, unitId}: AssessmentTable) {
   if (!canSome(ability, 'read', 'Finding')) return []
   const groups = db.selectFrom('unit').select('id').where('parentId', '=', unitId).where('kind', '=', 'group')

@@ -10,12 +10,15 @@ import type {AssessmentTable, RowTable} from '../tables.ts'
 
 const longest = {component: 4000, cell: 2000}
 
-/** They may be saved empty, but the assessment cannot be submitted without them, so none is marked as optional. */
+/**
+ * The fields of the internal control components. A draft may leave them empty, but submission requires them, so none is
+ * labelled optional.
+ */
 export const componentFields = eachComponent(() =>
   field.parsedBy(field.textarea(longest.component, {rows: 5, help: true}), optionalText(longest.component)),
 )
 
-/** A row that had an improvement last year must say what became of it; other rows have no such fields. */
+/** Builds the fields that report progress on last year's improvement. A row that had no improvement gets none. */
 export const followUpFields = (earlier: string | null) => ({
   progress:
     earlier === null
@@ -46,19 +49,19 @@ export function checkRow(input: Partial<RowInput>) {
     .map((name) => problemAt(name, 'control.problem.improvementParts'))
 }
 
-/** An assessment with its rows, and the last one that the agency sent before with its own. */
+/** An assessment and the agency's previous submitted assessment, each with its rows. */
 export type Whole = {
   assessment: AssessmentTable
   rows: RowTable[]
   earlier: AssessmentTable | undefined
-  /** These include the open improvements of agencies that were merged into this agency. */
+  /** The previous assessment's rows, plus the open improvements of agencies that were merged into this agency. */
   earlierRows: RowTable[]
 }
 
 export const uncopied = ({rows, earlierRows}: Whole): RowTable[] =>
   earlierRows.filter(({id}) => !rows.some(({earlierId}) => earlierId === id))
 
-/** Why it cannot be sent yet. */
+/** Lists what is still missing before an assessment can be submitted. */
 export function gapsOf(whole: Whole): Message[] {
   const {assessment, rows} = whole
   const counts = {
@@ -75,6 +78,8 @@ export function gapsOf(whole: Whole): Message[] {
 export const isLate = ({state}: Pick<AssessmentTable, 'state'>, dueOn: Day, today: Day): boolean =>
   state !== 'submitted' && dueOn < today
 
-/** The agency writes its assessment, or the secretary types it from the agency's letter. */
+/**
+ * Whether the user may edit an assessment: as its agency, or as the secretary who enters it from the agency's letter.
+ */
 export const mayType = (ability: Ability, assessment: AssessmentTable): boolean =>
   can(ability, 'write', assessmentSubject, assessment) || can(ability, 'transcribe', assessmentSubject, assessment)

@@ -3,7 +3,7 @@ import {lateByAgency} from '#services/briefing'
 import {assessmentPath, assessmentSubject, controlPath} from '../control.ts'
 import {lateAssessments} from './assessment.store.ts'
 
-/** The agencies that are late with ปค.4 and ปค.5. */
+/** Lists the agencies whose internal control assessment (ปค.4 and ปค.5) is overdue, for the Monday briefing. */
 export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', assessmentSubject)) return []
   const late = await lateAssessments(db, ability, from)

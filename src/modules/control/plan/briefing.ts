@@ -5,7 +5,10 @@ import {planPath, planSubject} from '../control.ts'
 import {plans} from './plan.store.ts'
 import {risksIn} from './plan.ts'
 
-/** The risks of the latest plan in force, as they were approved or, once it was reported on, as they remain. */
+/**
+ * Lists the risks of the latest approved plan for the Monday briefing. Each has its approved score, or its residual
+ * score once results were reported.
+ */
 export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', planSubject)) return []
   const plan = await plans

@@ -18,7 +18,10 @@ import {ofYear} from '../year.store.ts'
 import {lastApprovalOf, planById, plans, risks, risksOf} from './plan.store.ts'
 import {hasBegun, type RiskInput, type resultFields, unapproved} from './plan.ts'
 
-/** `copy`: it begins with last year's risks, as grave as they were found at last, and their days a year later. */
+/**
+ * Creates a year's draft risk plan. With `copy`, it starts with last year's risks, with their latest scores and with
+ * due dates one year later.
+ */
 export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
   const execute = () => plans.add(tx, 'edit', {unitId, fiscalYear, state: 'draft'}, 'begun')
   const planId = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
@@ -41,7 +44,10 @@ async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<
   return plan
 }
 
-/** A change of its risks is a new version too, so that only what was seen goes up. */
+/**
+ * Locks a plan and increments its version before its risks change, so that no one submits risks that they have not
+ * seen.
+ */
 async function forRisks(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
   const plan = await planIn(tx, id, state)
   await plans.update(tx, plan, {})
@@ -71,14 +77,17 @@ export async function writeResult(
   await risks.change(tx, await risks.locked(tx, id, version, {planId}), input, 'result-written')
 }
 
-/** What was approved stays published until the changed plan is. */
+/** Reopens an approved plan as a draft. The approved version stays published until the revision is approved. */
 export async function revisePlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
   await plans.change(tx, plan, {state: 'draft'}, 'revised', {reason})
 }
 
-/** For a year that was begun by mistake. @throws Refusal conflict: a paper went up, which needs its record */
+/**
+ * Deletes a plan that was created by mistake.
+ * @throws Refusal conflict: an approval request refers to the plan
+ */
 export const planWithdrawal = plans.withdrawal({
   action: 'edit',
   async apply(tx, plan, {reason}: Reasoned) {
@@ -93,7 +102,10 @@ export async function requireRisks(db: Reader, id: string): Promise<void> {
   if ((await risksOf(db, id)).length === 0) throw conflict('control.problem.noRisks', {remedy})
 }
 
-/** @returns the id of the paper */
+/**
+ * Submits a draft risk plan for approval.
+ * @returns the ID of the approval request
+ */
 export async function proposePlan(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
   const plan = await planIn(tx, id, 'draft')
   assertUnchanged(plan, version)
@@ -106,7 +118,10 @@ async function requireResults(db: Reader, id: string): Promise<void> {
   if ((await risksOf(db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
 }
 
-/** As often as the office likes. @returns the id of the paper */
+/**
+ * Submits a report on the plan's results, which the office may do any number of times.
+ * @returns the ID of the approval request
+ */
 export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
   const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
@@ -115,9 +130,12 @@ export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Rout
   return propose(tx, deps, {matter: matters.results, subjectId: id, ...input})
 }
 
-// A risk plan that the governor approved on paper before it was typed.
 
-/** Only its first approval: a revision is made here, and goes up from here. @throws Refusal conflict */
+/**
+ * Records that the governor approved a risk plan on paper before it was entered. This is possible only for the first
+ * approval, because revisions are submitted in Mukda.
+ * @throws Refusal conflict
+ */
 export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
   const plan = await planIn(tx, id, 'draft')
   assertUnchanged(plan, version)
@@ -128,14 +146,21 @@ export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: 
   await propose(tx, deps, {matter: matters.plan, subjectId: id, route: null, note: null, earlier: input})
 }
 
-/** @throws Refusal conflict: it was revised or reported on since */
+/**
+ * Locks the plan of a paper record, and checks that the record is still its latest signature.
+ * @throws Refusal conflict: the plan was revised or reported on since
+ */
 async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
   const plan = await plans.locked(tx, subjectId, null)
   if (plan.state !== 'approved' || plan.signedOn !== doneOn) throw conflict('control.problem.superseded')
   return plan
 }
 
-/** A report from paper may bear the same date as the approval. @throws Refusal conflict */
+/**
+ * Locks a plan that was approved on paper, and also checks that it has no report, because a paper report may have the
+ * same date as the approval.
+ * @throws Refusal conflict
+ */
 async function stillAsApproved(tx: Tx, entry: PaperRecordTable) {
   const plan = await lockAsSigned(tx, entry)
   if (plan.reportedOn !== null) throw conflict('control.problem.superseded')
@@ -162,7 +187,6 @@ export const planApproved: PaperAct = {
   },
 }
 
-// The first report on a plan, which the governor saw on paper before it was typed.
 
 function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): void {
   const startsOn = fiscalYearStart(fiscalYear)
@@ -170,7 +194,10 @@ function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): voi
   if (doneOn < day) throw invalidField('doneOn', 'control.problem.reportTooEarly', {day})
 }
 
-/** @throws Refusal conflict: a risk has no result, or the plan was reported on before; invalid at `doneOn` */
+/**
+ * Records the first report on a plan's results, which the governor saw on paper before it was entered.
+ * @throws Refusal conflict: a risk has no result, or the plan was reported on before; invalid at `doneOn`
+ */
 export async function recordReportedResults(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
   const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)

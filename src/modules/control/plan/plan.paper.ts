@@ -1,4 +1,4 @@
-// The risk plan and the report on it: as papers for the governor, in print, and as live pages.
+// The risk plan and the report on its results, as approval requests, printed documents and public pages.
 
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
@@ -83,7 +83,7 @@ function blocksOf(which: Which, risks: readonly RiskTable[], hasDoubtInBody = fa
 
 const titleOf = (which: Which, {fiscalYear}: PlanTable) => `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
-/** Whether it says something else now than the governor last saw. */
+/** Whether the plan or its results have changes that the governor has not signed. */
 export const isAhead = (which: Which, plan: PlanTable, risks: readonly RiskTable[]): boolean =>
   which === 'plan'
     ? plan.state === 'draft' || plan.state === 'proposed'
@@ -113,7 +113,10 @@ const sheet = (which: Which): DocumentTemplate => ({
 
 export const planSheets = {plan: sheet('plan'), results: sheet('results')}
 
-/** Only a first approval is undone, since the plan does not keep what was approved before a revision. */
+/**
+ * Undoes the decision on a plan. Only a first approval can be undone, because the plan does not store what was approved
+ * before a revision.
+ */
 async function reopenPlan(tx: Tx, id: string): Promise<void> {
   const plan = await plans.locked(tx, id, null)
   const [last, ...earlier] = await decisionsOf(tx.db, planSubject, id)
@@ -138,7 +141,10 @@ const shippedRequests = {
 
 export const isProposedPlan = (which: Which, {state}: PlanTable): boolean => state === forms[which].up
 
-/** Whether the plan is in the state from which this request is proposed. */
+/**
+ * Whether the plan has the status in which this document can be submitted: `draft` for the plan, or `approved` for its
+ * results.
+ */
 export const isDraftRequest = (which: Which, {state}: PlanTable): boolean =>
   state === (which === 'plan' ? 'draft' : 'approved')
 
@@ -168,7 +174,7 @@ const approvalKind = (which: Which): ApprovalKind => ({
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
-    // A request that was proposed with the doubt about the levels in its body must keep reading as it was frozen.
+    // Older requests had the caveat about risk levels in their body, and must keep their frozen text.
     const hasDoubtInBody = say('doubtPlace', names ? 'body' : 'note') === 'body'
     const body = shippedBody({
       kind: matters[which],
@@ -200,7 +206,7 @@ const approvalKind = (which: Which): ApprovalKind => ({
 
 export const planApprovals = {plan: approvalKind('plan'), results: approvalKind('results')}
 
-/** Only what the governor has seen, and without those who answer for it. */
+/** Builds a public page of the plan's risks. It shows only what the governor has signed, without the risks' owners. */
 export const risksPage =
   (which: Which, only?: RiskTable['kind']): LivePage =>
   async ({db, provinceId, fiscalYear, t}) => {

@@ -18,7 +18,7 @@ export const risks = withEvents('plannedRisk', {
   known: ['risk'],
 })
 
-/** With the name of its province. */
+/** Finds a risk plan by its ID, with the name of its province. */
 export const planById = (db: Reader, id: string) =>
   db
     .selectFrom('riskPlan')

@@ -1,4 +1,4 @@
-// The risk plan of a year: its risks with what is done about them, and what came of it.
+// A fiscal year's risk plan: its risks, the measures against them, and the results.
 
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
@@ -43,16 +43,16 @@ export const resultFields = {
   impactAfter: score('matrix.impact'),
 }
 
-/** A plan is approved before its year, but has no results then. */
+/** Whether the plan's fiscal year has begun. A plan can be approved earlier, but has no results until then. */
 export const hasBegun = ({fiscalYear}: PlanTable, today: Day): boolean => fiscalYear <= fiscalYearOf(today)
 
 export const gravestFirst = (risks: readonly RiskTable[]): RiskTable[] =>
   risks.toSorted((a, b) => b.likelihood * b.impact - a.likelihood * a.impact)
 
-/** The risks that a plan kept when it was approved or reported on. */
+/** Parses the snapshot of risks that was stored when a plan was approved or reported on. */
 export const risksIn = (json: string | null): RiskTable[] => readFrozenRisks(json ?? '[]')
 
-/** A plan as it is before its first approval. */
+/** The column values of a plan that has never been approved. */
 export const unapproved = {approvedOn: null, signedOn: null, signature: null, content: null}
 
 export const readFrozenRisks = frozenJsonReader<AcceptedBy<typeof frozenRisksSchema, RiskTable[]>>(

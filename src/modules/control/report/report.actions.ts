@@ -33,7 +33,7 @@ import {firstSentOn, isOpen, type Merged, mergedOf, type mergeFields, type Revie
 
 type Call = {dueOn: Day; agencies: string[]}
 
-/** The agencies that can be called, in the order of the office. */
+/** Lists the province's open agencies that can be asked for an assessment, in directory order. */
 export const agenciesOf = async (db: Reader, provinceId: string): Promise<DirectoryUnit[]> =>
   [...(await directoryOn(db)).values()].filter(
     (unit) => unit.provinceId === provinceId && unit.id !== provinceId && !isGroup(unit) && unit.closedOn === null,
@@ -67,7 +67,10 @@ async function openReport(tx: Tx, id: string, version: number | null): Promise<R
   return report
 }
 
-/** An agency that has begun stays called. */
+/**
+ * Changes the due date and the agencies that are asked for an assessment. An agency that has begun its assessment
+ * cannot be removed.
+ */
 export async function changeCall(tx: Tx, id: string, {dueOn, agencies}: Call, version: number): Promise<void> {
   const report = await openReport(tx, id, version)
   const called = await assessmentsOf(tx.db, id)
@@ -80,7 +83,10 @@ export async function changeCall(tx: Tx, id: string, {dueOn, agencies}: Call, ve
   if (spared.length + added.length > 0) await collectAnew(tx, {...report, dueOn, version: version + 1})
 }
 
-/** For a year that was called by mistake. @throws Refusal conflict: an agency has begun, or it is merged */
+/**
+ * Deletes a year's report and its assessments, if they were requested by mistake.
+ * @throws Refusal conflict: an agency has begun, or the report is merged
+ */
 export const callWithdrawal = reports.withdrawal({
   lock: openReport,
   async apply(tx, report) {
@@ -98,14 +104,19 @@ async function voidReview(tx: Tx, report: ReportTable): Promise<void> {
   reports.tell(tx, report, 'review-voided')
 }
 
-/** What the locked report rests on has changed: it has to be merged again, and its review no longer holds. */
+/**
+ * Returns a report to the `collecting` status and voids its review, because its assessments have changed and must be
+ * merged again. The caller must have locked the report.
+ */
 export async function collectAnew(tx: Tx, report: ReportTable): Promise<void> {
   if (report.state === 'collecting') await reports.update(tx, report, {})
   else await reports.change(tx, report, {state: 'collecting'}, 'reopened')
   await voidReview(tx, report)
 }
 
-/** What the agencies have sent. */
+/**
+ * Loads the submitted assessments and their rows for merging, with the names of the agencies that have not submitted.
+ */
 export async function toMerge(db: Reader, reportId: string) {
   const called = await assessmentsOf(db, reportId)
   const rows = await rowsOfReport(db, reportId)
@@ -141,7 +152,11 @@ export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeF
   await voidReview(tx, report)
 }
 
-/** @returns the id of the paper. @throws Refusal conflict: no review holds for it, or its year is not over */
+/**
+ * Submits the reviewed report for the governor's signature.
+ * @returns the ID of the approval request
+ * @throws Refusal conflict: the report has no valid review, or its year is not over
+ */
 export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
   const report = await openReport(tx, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
@@ -152,7 +167,10 @@ export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Routi
 
 type Sending = {letter: string; sentOn: Day; formsSent?: string[]}
 
-/** Records or corrects the sending. Without `formsSent`, the stored forms stay. */
+/**
+ * Records or corrects the letter with which the signed report was sent. Without `formsSent`, the stored list of forms
+ * is unchanged.
+ */
 export async function sendReport(tx: Tx, id: string, {formsSent = [], ...input}: Sending, version: number) {
   const report = await reports.lockForUpdate(tx, id, 'edit', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
@@ -160,17 +178,24 @@ export async function sendReport(tx: Tx, id: string, {formsSent = [], ...input}:
   await reports.change(tx, report, {...input, ...forms, state: 'sent'}, 'sent')
 }
 
-/** A signature that was recorded from paper has its way back at its mark. */
+/**
+ * Whether a report is signed and can be amended. A signature that was recorded from paper is undone by withdrawing its
+ * paper record instead.
+ */
 export const isAmendable = async (db: Reader, {id, signedOn}: ReportTable): Promise<boolean> =>
   signedOn !== null && (await paperEntriesOf(db, {subject: reportSubject, id})).length === 0
 
-/** Opens a signed report, to be signed and sent again. Its paper and its forms stay. @throws Refusal conflict */
+/**
+ * Reopens a signed report, so that it can be signed and sent again. Its earlier approval request and archived forms
+ * remain.
+ * @throws Refusal conflict
+ */
 export async function amendReport(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const report = await reports.lockForUpdate(tx, id, 'edit', version)
   if (!(await isAmendable(tx.db, report))) throw conflict('control.problem.notAmendable')
   const merged = mergedOf(report)
   const {state, addressee, signedOn, signature, sentOn, letter} = report
-  // without the copy of an earlier amendment, or copies would nest
+  // The snapshot omits an earlier amendment's snapshot, so that snapshots do not nest.
   const signed = JSON.stringify({...merged, amends: merged?.amends && {...merged.amends, before: undefined}})
   const before = {
     report: {
@@ -198,7 +223,10 @@ const agencyVersions = async (db: Reader, reportId: string): Promise<string> =>
     .sort()
     .join()
 
-/** The signed report holds again. @throws Refusal conflict: an agency's part or the review is no longer what was signed */
+/**
+ * Drops an amendment and restores the signed report.
+ * @throws Refusal conflict: an agency's assessment or the review has changed since the report was signed
+ */
 export const amendmentWithdrawal = reports.withdrawal({
   lock: openReport,
   async apply(tx, report, {reason}: Reasoned) {
@@ -206,7 +234,7 @@ export const amendmentWithdrawal = reports.withdrawal({
     const review = await reviewOf(tx.db, report.id)
     if (!before || !review) throw conflict('control.problem.noAmendment')
     const isVoid = review.state === 'void'
-    // voiding is the one change of a review that is not the auditors' own
+    // Voiding raises the review's version by one. Any further increase means that the auditors changed the review.
     if (
       review.version !== before.review + Number(isVoid) ||
       before.agencies !== (await agencyVersions(tx.db, report.id))
@@ -218,7 +246,10 @@ export const amendmentWithdrawal = reports.withdrawal({
   },
 })
 
-/** Grows with every change of the report or of its review: the chief signs neither unseen. */
+/**
+ * A version that increases with every change to the report or its review, so that the chief audit executive cannot sign
+ * an unseen change.
+ */
 export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
   report.version + (review?.version ?? 0)
 
@@ -229,7 +260,7 @@ async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>
   return {report, review: await reviewOf(tx.db, id)}
 }
 
-/** One that was signed has to be signed again. */
+/** Saves the auditors' review as a draft. A signed review that is changed must be signed again. */
 export async function writeReview(tx: Tx, id: string, input: ReviewInput, version: number) {
   const {report, review} = await lockForUpdate(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
@@ -239,7 +270,10 @@ export async function writeReview(tx: Tx, id: string, input: ReviewInput, versio
   if (report.state === 'reviewed') await reports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
 }
 
-/** A review is not dated before the forms that it covers, or before the report that is being amended. */
+/**
+ * Checks that a review's date is not in the future, and not before the assessments that it covers or the signature of
+ * the report being amended.
+ */
 async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Promise<void> {
   const submissionDays = (await assessmentsOf(tx.db, report.id)).map(({submittedOn}) => submittedOn ?? '')
   const day = [...submissionDays, mergedOf(report)?.amends?.signedOn ?? ''].sort().at(-1) ?? ''
@@ -260,7 +294,6 @@ export async function signReview(tx: Tx, deps: Deps, id: string, version: number
   await archiveIssued(tx, deps, reportSheets[6], id, {on: signedOn})
 }
 
-// A report that the governor signed on paper before it was typed.
 
 function assertSignable(report: ReportTable, doneOn: Day): void {
   if (doneOn < fiscalYearEnd(report.fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
@@ -268,7 +301,10 @@ function assertSignable(report: ReportTable, doneOn: Day): void {
   if (day && doneOn < day) throw invalidField('doneOn', 'control.problem.beforeFirst', {day})
 }
 
-/** What was merged and reviewed here before that day is what he signed. Otherwise only the scan tells. */
+/**
+ * Records a report that the governor signed on paper before it was entered. Its content in Mukda counts as signed only
+ * if it was merged and reviewed by that date. Otherwise only the scan shows what was signed.
+ */
 export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
   const report = await openReport(tx, id, version)
   assertSignable(report, input.doneOn)
@@ -305,7 +341,7 @@ export const reportSigned: PaperAct = {
     if (!merged) throw conflict('control.problem.notSigned')
     await withdrawEarlierApproval(tx, entry, reason)
     const {onPaper, ...rest} = merged
-    // only a merge names an addressee
+    // Only a merge sets the addressee, so a report without one has no merged content to keep.
     const content = report.addressee === null ? null : JSON.stringify(rest)
     const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, formsSent: null, content}
     await reports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})

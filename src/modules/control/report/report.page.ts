@@ -13,7 +13,7 @@ import {isDisputed, isOpen, mergedOf, verdictOf} from './report.ts'
 
 const stepsDone = {collecting: 0, merged: 2, reviewed: 3, proposed: 3, signed: 4, sent: 5}
 
-/** Who has not sent stands first. */
+/** Builds the section that lists the agencies' assessments, with unsubmitted ones first. */
 function agencies(report: ReportTable, called: (AssessmentTable & {agency: string})[], {today, t}: PageReader) {
   const owing = called.filter(({submittedOn}) => submittedOn === null)
   const late = (until: string) => t('control.lateBy', {number: daysBetween(report.dueOn, until)})

@@ -1,4 +1,5 @@
-// The province's four forms, and the paper by which the governor signs ปค.1 with them.
+// The province's four internal control forms (ปค.1, 4, 5 and 6), and the approval request by which the governor signs
+// them.
 
 import {conflict} from '#lib'
 import {type ApprovalKind, type DocumentBlock, decisionsOf, heading, holderName, lines, text} from '#services/approvals'
@@ -32,7 +33,10 @@ const contradicted = 'โดยเห็นว่าการควบคุม�
 
 const governorOf = ({province}: Merged) => `ผู้ว่าราชการ${province}`
 
-/** Management certifies its own finding, and does not hide that the auditors signed a worse one. */
+/**
+ * Builds the certificate (ปค.1). It states management's own conclusion, and discloses if the auditors signed a worse
+ * one.
+ */
 function formOne(report: ReportTable, merged: Merged, review: ReviewTable | undefined): Leaf {
   const {fiscalYear, addressee, conclusion} = report
   const {province, rows, missing, uncalled, inadequate, amends} = merged
@@ -139,7 +143,7 @@ const reviewSheet: DocumentTemplate = {
   unkept: unarchivedIn('control-form-6', 'controlReview', 'signedOn', {}, 'reportId'),
 }
 
-/** Each is kept under the id of the report. */
+/** The templates of the province's forms, by form number. Each is archived under the report's ID. */
 export const reportSheets = {1: sheet(1), 4: sheet(4), 5: sheet(5), 6: reviewSheet}
 
 const within = ({form, head, to, blocks}: Leaf): DocumentBlock[] => [

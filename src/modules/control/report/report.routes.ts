@@ -52,13 +52,17 @@ const callFields = {
   agencies: field.custom({kind: 'checkboxes'}, ticked()),
 }
 
-/** The agencies that have begun stay called, so none need be ticked when a call is changed. */
+/**
+ * Parses the ticked agencies, and allows none, because agencies that have begun their assessment stay included anyway.
+ */
 const anyTicked = z
   .union([z.string(), z.array(z.string())])
   .nullish()
   .transform((ids) => [...new Set([ids ?? []].flat())])
 
-/** Those that were called are offered even if they have closed since. */
+/**
+ * Builds the checkboxes of agencies. An agency that already has an assessment is listed even if it has closed since.
+ */
 async function agencyBoxes(db: Reader, provinceId: string, called: Awaited<ReturnType<typeof assessmentsOf>>) {
   const names = new Map([
     ...(await act.agenciesOf(db, provinceId)).map(({id, name}) => [id, name] as const),
@@ -69,14 +73,17 @@ async function agencyBoxes(db: Reader, provinceId: string, called: Awaited<Retur
   return {kind: 'checkboxes', options} as const
 }
 
-/** The texts of agencies that were not merged before are added to the secretary's, where that fits into the form. */
+/**
+ * Returns the initial values of the merge form. The texts of agencies that were not merged before are appended to the
+ * secretary's text, if they fit its length limit.
+ */
 function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<typeof act.toMerge>>) {
   const merged = mergedOf(report)
   const leftOut = merged?.leftOut ?? []
   const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
   const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
   const texts = eachComponent((name) => {
-    // what came by letter may have neither texts nor rows
+    // An assessment that came by letter may have neither texts nor rows.
     const answers = fresh.flatMap((it) => (it[name] === null ? [] : `${it.agency}: ${it[name]}`))
     const all = stacked(report[name], ...answers.filter((text) => !report[name]?.includes(text)))
     return all.length > longestMerged ? report[name] : all

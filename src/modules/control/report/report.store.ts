@@ -22,7 +22,10 @@ export const reports = entity('controlReport', {
   page: {label: 'control.report', messages: 'control', href: reportPath},
 })
 
-/** Its drafts and their history are the auditors' own. Others read it as it was signed. */
+/**
+ * The auditors' review of a control report (ปค.6). Only auditors see its drafts and history, and others see the signed
+ * version.
+ */
 export const reviews = entity('controlReview', {
   subject: reviewSubject,
   event: 'control.review',

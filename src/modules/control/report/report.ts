@@ -1,4 +1,4 @@
-// The province's report on internal control: called for, merged, reviewed, signed and sent.
+// The province's report on internal control, which is collected from the agencies, merged, reviewed, signed and sent.
 
 import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
 import type {Day} from '#thai'
@@ -9,26 +9,29 @@ import type {SheetRow} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {mergedContentSchema} from './merged-content.schema.ts'
 
-/** Until it goes to the governor, what it rests on can change. */
+/** The statuses before a report is submitted to the governor, in which its assessments and review can still change. */
 export const openStates = ['collecting', 'merged', 'reviewed'] as const
 export const isOpen = ({state}: Pick<ReportTable, 'state'>): boolean => openStates.some((each) => each === state)
 
-/** What was merged, with the names of that day. */
+/** The merged content of a report, with units' names frozen at the time of the merge. */
 export type Merged = {
   province: string
   rows: SheetRow[]
-  /** Ids of rows. */
+  /** The IDs of the agencies' rows that were left out of the merge. */
   leftOut: string[]
   sent: number
-  /** Agencies that had not sent. */
+  /** The names of the agencies that had not submitted their assessment. */
   missing: string[]
-  /** How many agencies were never asked. */
+  /** The number of agencies that were never asked for an assessment. */
   uncalled?: number
-  /** Management's own finding, which ปค.1 certifies. */
+  /** Set if management concludes that internal control is inadequate, which the certificate (ปค.1) then states. */
   inadequate?: true
-  /** It was merged and reviewed outside the program, so only its scan says what was signed. */
+  /** Set if the report was merged and reviewed outside Mukda, so that only its scan shows what was signed. */
   onPaper?: true
-  /** It amends a signed report: why, and when the report was first signed and first sent. */
+  /**
+   * Set if this version amends a signed report: the reason, and the dates on which the report was first signed and
+   * first sent.
+   */
   amends?: {reason: string; signedOn: Day; sentOn: Day | null; before?: BeforeAmendment}
 }
 
@@ -41,7 +44,10 @@ export const readMergedContent = frozenJsonReader<AcceptedBy<typeof mergedConten
 type BeforeAmendment = {report: Partial<ReportTable>; agencies: string; review: number}
 
 const verdicts = ['adequate', 'inadequate'] as const
-/** Null before the first merge: the governor certifies it, so somebody has to choose it. */
+/**
+ * Returns management's conclusion on internal control. It is null before the first merge, because the governor
+ * certifies it and it must be chosen deliberately.
+ */
 export const verdictOf = (merged: Merged | null) => merged && (merged.inadequate ? 'inadequate' : 'adequate')
 
 export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined): boolean =>
@@ -50,12 +56,15 @@ export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined
 export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null =>
   content ? readMergedContent(content) : null
 
-/** An amendment does not make a report late that was sent in time. */
+/** Returns the date on which the report was first sent, so that an amendment does not make a timely report late. */
 export const firstSentOn = (report: ReportTable): Day | null => mergedOf(report)?.amends?.sentOn ?? report.sentOn
 
 export const reportForms = ['1', '4', '5', '6']
 
-/** A report that was made in Mukda has every form. The forms of a report from paper are unknown until they are stated. */
+/**
+ * Returns the numbers of the forms that were sent with a report. A report made in Mukda defaults to all forms. For a
+ * report from paper they are undefined until entered.
+ */
 export function formsSentWith(report: ReportTable): string[] | undefined {
   if (report.formsSent !== null) return readJson(report.formsSent)
   return mergedOf(report)?.onPaper ? undefined : reportForms

@@ -1,4 +1,5 @@
-// Bars become prohibitions, so that each `can` and each `visible` heeds them.
+// Turns a user's bars (exclusions from matters) into prohibitions, so that every `can` and `visible` check respects
+// them.
 import {type DefineAbilities, hasRole, type TieName, type TiesOf} from '#core'
 import {linkSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -19,7 +20,8 @@ const nameOf = (tie: BarTie): TieName => `damrongtham.barred-${tie}`
 
 export const barTies: TiesOf = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
-  // a deputy who acts for the governor still reads as the deputy
+  // A user who reads matters through their own role, such as a deputy acting for the governor, does not inherit the
+  // bars of the position they act for.
   const standsInFor = hasRole(actor, ...readerRoles) ? [] : actor.mandates.filter(({office}) => office !== 'unit-head')
   const byTie = Map.groupBy(await tiesOf(db, actor, standsInFor, day), ({tie}) => tie)
   return Object.fromEntries([...byTie].map(([tie, rows]) => [nameOf(tie), rows.map(({id}) => id)]))
@@ -27,7 +29,7 @@ export const barTies: TiesOf = async (db, actor, day) => {
 
 export const barAbilities: DefineAbilities = ({allow, forbid, tied}) => {
   const among = (tie: BarTie) => ({$in: tied(nameOf(tie))})
-  // where the head of the centre is shut out, its officers end the matter
+  // If the head of the centre is barred from a matter, the centre's officers may close it.
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})
   if (among('matters').$in.length === 0) return
   forbid(['list', 'read', 'edit', 'settle'], matterSubject, {id: among('matters')})

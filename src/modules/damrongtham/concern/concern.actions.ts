@@ -13,8 +13,9 @@ import {mentionedIn} from './mention.ts'
 type Matter = Pick<MatterTable, 'id' | 'unitId'>
 
 /**
- * Adds those that the matter itself lacks, but none that would shut out the last of the centre's people.
- * @returns whether there was a new one
+ * Bars people from a matter. It skips bars that the matter already has, and any that would exclude the last of the
+ * centre's staff.
+ * @returns whether any bar was added
  */
 export async function addBars(tx: Tx, {id, unitId}: Matter, wanted: readonly Bar[]): Promise<boolean> {
   if (wanted.length === 0) return false
@@ -32,7 +33,7 @@ export async function addBars(tx: Tx, {id, unitId}: Matter, wanted: readonly Bar
   return standing.length > before
 }
 
-/** Shuts out whom a new text mentions, unless the text that it replaces did so too. */
+/** Bars the people whom a new text mentions, except those whom the `former` text already mentioned. */
 export async function barMentioned(tx: Tx, matter: Matter, text: string, former = ''): Promise<void> {
   const holders = await holdersOn(tx.db, tx.today)
   const known = mentionedIn(former, holders)
@@ -45,7 +46,10 @@ async function lift(tx: Tx, {unitId}: Matter, lifted: readonly BarTable[], reaso
   if (lifted.length > 0) await renewAbilities(tx)
 }
 
-/** The head of HR reads no matter but sees that there is an alert, which she must not acknowledge if it concerns her. */
+/**
+ * Raises an alert about a matter. The head of HR sees alerts without reading matters, so a barred head of HR is marked
+ * as concerned and cannot acknowledge it.
+ */
 export async function raiseAlert(tx: Tx, {id, unitId}: Matter, key: string): Promise<void> {
   const standing = await barsOf(tx.db, id)
   const heads = (await holdersOn(tx.db, tx.today)).filter(({role}) => role === 'hr-head')
@@ -55,11 +59,14 @@ export async function raiseAlert(tx: Tx, {id, unitId}: Matter, key: string): Pro
 
 export const isSettled = ({why}: Bar): boolean => why !== 'mentioned'
 
-/** The centre's answer takes the place of what was found in the text. The caller notes the day on the matter. */
+/**
+ * Replaces the bars that were detected in the text with those from the centre's answer on whom the matter concerns. The
+ * caller must record the answer's date on the matter.
+ */
 export async function answerConcern(tx: Tx, matter: Matter, answer: readonly Bar[]): Promise<void> {
   const mentioned = (await barsOf(tx.db, matter.id)).filter((bar) => !isSettled(bar))
   const isConfirmed = (bar: Bar) => answer.some((other) => isSameBar(other, bar))
-  // one that is confirmed was never lifted, and the history should not say so
+  // A confirmed bar is updated in place, so that the history does not show it as lifted.
   for (const bar of mentioned.filter(isConfirmed))
     await bars.change(tx, bar, {why: 'named'}, 'barred', {unitId: matter.unitId, after: {barredName: bar.name}})
   await lift(
@@ -71,7 +78,7 @@ export async function answerConcern(tx: Tx, matter: Matter, answer: readonly Bar
   await addBars(tx, matter, answer)
 }
 
-/** What a correction lifts and answers, and what is wrong with it. */
+/** Parses a correction of a matter's bars into the bars to lift, the bars to add, and validation problems. */
 export async function readCorrection(db: Reader, day: Day, matter: Matter, input: Partial<ConcernCorrection>) {
   const {lifted: ids = [], reason} = input
   const standing = (await barsOf(db, matter.id)).filter(isSettled)
@@ -96,7 +103,8 @@ export async function correctConcern(tx: Tx, id: string, input: ConcernCorrectio
   if (problems.length > 0) throw invalid(problems)
   await lift(tx, matter, lifted, input.reason)
   await answerConcern(tx, matter, answer.bars ?? [])
-  // one that was joined or closed unsorted is not sorted any more
+  // `centreOnly` lasts until triage. It is cleared here for a matter that was merged or closed without triage, because
+  // none will follow.
   const unsorted = matter.state === 'new' ? matter.centreOnly : null
   await matters.change(tx, matter, {concernAskedOn: tx.today, centreOnly: unsorted}, 'concern-answered')
 }

@@ -1,4 +1,4 @@
-// The question whom a matter concerns, as intake, sorting and its own form ask it.
+// The form fields that ask whom a matter concerns. They are shared by intake, triage and the dedicated form.
 
 import type {Deps, Reader} from '#core'
 import {idsOf, type Problem} from '#lib'
@@ -52,12 +52,15 @@ export const concernCorrectionFields = {
 }
 export type ConcernCorrection = Input<typeof concernCorrectionFields>
 
-/** For `adapt`. */
+/** Loads the `headOf` field with the province's agencies as options, for a form's `adapt` hook. */
 export const concernChoices = async ({db, clock}: Deps, provinceId: string) => ({
   headOf: headOfField(await agenciesOf(db, provinceId, clock.today())),
 })
 
-/** What the text mentions is ticked beforehand, so that only a look at it opens the matter to them. */
+/**
+ * Prefills the form with the people whom the text mentions, so that they regain access only if a user deliberately
+ * removes them.
+ */
 export function concernValues(standing: readonly Bar[]) {
   const mentioned = standing.filter(({why}) => why === 'mentioned')
   return {
@@ -66,7 +69,10 @@ export function concernValues(standing: readonly Bar[]) {
   }
 }
 
-/** People with a role here are found by the name of their account, as not all of them are in the register. */
+/**
+ * Converts typed names to bars. People with a relevant role are matched by account name first, because not all of them
+ * are in the personnel register.
+ */
 async function barsOnNames(where: Where, holders: readonly Holder[], typed: string | null) {
   const names = [...new Set((typed ?? '').split('\n').map(cleanText))].filter(Boolean)
   const bars: Bar[] = []
@@ -93,10 +99,16 @@ async function barsOnKin({db, day}: Where, holders: readonly Holder[], accused: 
     .map((seat) => barOn(seat, 'kin'))
 }
 
-/** `bars` is null where the question was not answered, which is not the same as 'nobody'. */
+/**
+ * The parsed answer on whom a matter concerns. `bars` is null if the question was not answered, and empty if the answer
+ * was 'nobody'.
+ */
 export type Concern = {bars: Bar[] | null; problems: Problem[]}
 
-/** The bars that an answer asks for. `standing`: those that stay whatever it says. */
+/**
+ * Converts the answer on whom a matter concerns to bars, and validates it. `existingBars` remain whatever the answer
+ * is.
+ */
 export async function readConcern(
   where: Where,
   {named = [], headOf, accused = null}: Partial<Input<typeof concernFields>>,

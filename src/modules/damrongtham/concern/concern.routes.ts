@@ -32,14 +32,14 @@ export function concernRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Whoever has just shut himself out of the matter of the address is led to the list. */
+/** Redirects to `location`, or to the list of matters if the user has just barred themselves from the matter. */
 export async function leadUnlessShutOut(ctx: Ctx, deps: Deps, location: string, key: string): Promise<void> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   const isOpenToHim = await matters.one(deps.db, ability, String(ctx.params.id))
   await (isOpenToHim ? done(ctx, location, {key}) : done(ctx, mattersPath, {key: 'concern.shutOut'}))
 }
 
-/** Joined matters may each have a bar on the same person. */
+/** Builds the display list of bars without duplicates, because merged matters may each bar the same person. */
 export const barItems = (bars: readonly BarTable[], t: Translate) =>
   bars
     .filter((bar) => bars.find((other) => isSameBar(other, bar)) === bar)
@@ -57,7 +57,7 @@ export const concernSection: Section = async ({deps, matter, may, t}) => {
     ...(matter.centreOnly === 1 ? ['centreOnly'] : []),
   ]
   const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: barItems(bars, t)}
-  // sorting asks it of a new matter
+  // This is not the next step for a new matter, because triage asks the same question.
   const next = isOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
   return {
     aside: {view: 'damrongtham/concern/_panel', model},

@@ -16,7 +16,7 @@ export const bars = withEvents('matterBar', {
   unlogged: ['post', 'agencyId', 'accountId', 'officialId', 'why'],
 })
 
-/** Each bar with each matter that it closes: its own, the one that this is joined to, and all joined to either. */
+/** Joins each bar to every matter that it covers: its own matter, and all matters merged with that one. */
 const barred = (db: Reader) =>
   db
     .selectFrom('matterBar as bar')
@@ -26,7 +26,7 @@ const barred = (db: Reader) =>
       return join.on((on) => on.or([on('matter.id', '=', lead), on('matter.joinedToId', '=', lead)]))
     })
 
-/** The bars that close a matter. */
+/** Lists the bars that apply to a matter, including those of the matters merged with it. */
 export function barsOf(db: Reader, matterId: string): Promise<BarTable[]> {
   const lead = db
     .selectFrom('matter')
@@ -47,13 +47,16 @@ export const barsOfOpenMatters = (db: Reader) =>
 export const anyOpenMatter = (db: Reader) =>
   db.selectFrom('matter').select('id').where('state', 'not in', notOpen).limit(1).executeTakeFirst()
 
-/** For a committee, which has them leave the room. It does not learn whom a docket accuses. */
+/**
+ * Lists the people named as concerned in a matter, so that a committee can recuse them. People barred because of a
+ * disciplinary case are not disclosed.
+ */
 export const concernedBy = async (db: Reader, matterId: string) =>
   (await barsOf(db, matterId))
     .filter(({why, accountId, officialId}) => why === 'named' && (accountId ?? officialId) !== null)
     .map(({officialId, name}) => ({officialId, name}))
 
-/** Those of these matters, or of the matters of these agenda items, that are closed to somebody. */
+/** Lists the matters that have a bar, among the given matters and the source matters of the given agenda items. */
 export function barredAmong(db: Reader, ids: string[], itemIds: string[]) {
   const sources = db
     .selectFrom('agendaItem')
@@ -80,7 +83,10 @@ export const holdersOn = (db: Reader, day: Day): Promise<Holder[]> =>
     .orderBy('account.id')
     .execute()
 
-/** `headed`: his agencies. `ownPosts`: his posts. `offices`: those that he stands in for. */
+/**
+ * The user whose bars are looked up. `headed` lists the agencies that they head, `ownPosts` their positions, and
+ * `offices` the positions that they act for.
+ */
 type Whose = {
   accountId: string | null
   officialId: string
@@ -90,7 +96,7 @@ type Whose = {
   day: Day
 }
 
-/** The matters that are closed to him. */
+/** Selects the matters from which the user is barred. */
 function closedTo(db: Reader, {accountId, officialId, headed, ownPosts, offices, day}: Whose) {
   return barred(db)
     .select('matter.id')
@@ -105,7 +111,7 @@ function closedTo(db: Reader, {accountId, officialId, headed, ownPosts, offices,
     )
 }
 
-/** The matters that are closed to a head of the centre. */
+/** Selects the matters from which a head of the centre is barred. */
 function withoutHead(db: Reader, day: Day) {
   const heads = db
     .selectFrom('account')
@@ -148,7 +154,10 @@ const ofOfficer = cachedQuery((db: Reader, whose: Whose) =>
   barTies(db, whose).union(withoutHead(db, whose.day).select(tie('headless'))),
 )
 
-/** Every ability asks this, and most people have no bar. `standsInFor`: posts that give him nothing but by a mandate. */
+/**
+ * Lists the records from which a user is barred. It runs whenever permissions are built, so a cheap query first rules
+ * out the many users with no bar. `standsInFor` holds the mandates that are the user's only access to matters.
+ */
 export async function tiesOf(
   db: Reader,
   {accountId, officialId, grants}: Actor,
@@ -164,7 +173,7 @@ export async function tiesOf(
   return (await anyClosed(db, whose)).length > 0 ? ofAnybody(db, whose) : []
 }
 
-/** Matters with a text of which nobody has said whom they concern, in order of id. */
+/** Lists the next batch of matters, in ID order, for which no one has stated whom they concern. */
 export const unaskedAfter = (db: Reader, after: string) =>
   db
     .selectFrom('matter')

@@ -1,4 +1,5 @@
-// Whom a matter concerns. A bar closes the matter to him, with all that are joined to it, their letters and papers.
+// Bars exclude the people whom a matter concerns. A barred person cannot see the matter, the matters merged with it, or
+// their letters and approval requests.
 import {lineOfCommand} from '#modules/integrity'
 import {matterPath} from '../matter/matter.ts'
 
@@ -8,24 +9,30 @@ declare module '#core' {
   }
 }
 
-/** The posts that the forms offer, the highest first. */
+/** The positions that the forms offer for barring, highest first. */
 export const posts = [...lineOfCommand.toReversed(), 'centre-head'] as const
 type Post = (typeof posts)[number]
 
 export const centreRoles = ['centre-head', 'centre-officer'] as const
 export const readerRoles = [...centreRoles, 'governor', 'deputy-governor', 'head-of-office'] as const
 
-/** A bar on a post stops whoever holds it or stands in for it. It also names the holder, who may move to another post. */
+/**
+ * The exclusion of a person or position from a matter. A bar on a position applies to anyone who holds it or acts in
+ * it. It also names the current holder, who stays barred after moving to another position.
+ */
 export type BarTable = {
   id: string
   matterId: string
   post: Post | 'unit-head' | null
-  /** The agency whose head is meant. */
+  /** For a bar on `unit-head`, the agency whose head is barred. */
   agencyId: string | null
   accountId: string | null
   officialId: string | null
   name: string
-  /** `mentioned`: found in the text, and in force until the centre next says whom the matter concerns. */
+  /**
+   * The reason for the bar. A `mentioned` bar was detected in the text, and lasts until the centre next states whom the
+   * matter concerns.
+   */
   why: 'named' | 'kin' | 'mentioned' | 'docket'
   recordedAt: string
   recordedByName: string
@@ -56,7 +63,10 @@ export const stops = (bar: Bar, holder: Holder): boolean =>
   (bar.officialId !== null && bar.officialId === holder.officialId) ||
   (bar.post === holder.role && (bar.agencyId === null || bar.agencyId === holder.scopeId))
 
-/** The roles of those whom none of these bars stops, by any of their roles. */
+/**
+ * Returns the role holders who are not barred. An account that is barred through any one of its roles is removed
+ * entirely.
+ */
 export function unbarred(holders: readonly Holder[], bars: readonly Bar[]): Holder[] {
   const out = holders.filter((holder) => bars.some((bar) => stops(bar, holder))).map(({accountId}) => accountId)
   return holders.filter(({accountId}) => !out.includes(accountId))

@@ -1,4 +1,5 @@
-// Keeps bars in force while matters are joined, parted and put before committees, and finds them for stored matters.
+// Keeps bars in force when matters are merged, separated or proposed to committees, and backfills bars for existing
+// matters.
 import {type Recorded, type Tx, transact, yieldToEventLoop} from '#core'
 import {renewAbilities} from '#services/accounts'
 import {drawRequest, hashOf, namesOf, withdrawRequest} from '#services/approvals'
@@ -23,7 +24,8 @@ export async function followBars(tx: Tx, events: readonly Recorded[]): Promise<v
     const idsOf = (wanted: string) => some.flatMap(({subject, subjectId}) => (subject === wanted ? subjectId : []))
     const found = await barredAmong(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
     for (const leadId of new Set(found.map(({id, joinedToId}) => joinedToId ?? id))) {
-      // what was written in the leading matter stays there when the other is parted from it
+      // The bars are copied to the leading matter, because what was written there remains after the other matter is
+      // separated.
       await addBars(tx, await matters.locked(tx, leadId, null), await barsOf(tx.db, leadId))
       await returnOutdated(tx, leadId)
       await closeAtCommittees(tx, leadId, await concernedBy(tx.db, leadId))
@@ -36,7 +38,10 @@ export async function followBars(tx: Tx, events: readonly Recorded[]): Promise<v
   await tx.flush()
 }
 
-/** A letter that awaits its signature comes back to the centre when its signer, addressee or wording no longer fits. */
+/**
+ * Returns a letter that awaits signature to the centre, if the bars have made its signer, addressee or wording
+ * outdated.
+ */
 async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
   for (const link of await linksOf(tx.db, matterId)) {
     const approvalRequest = link.state === 'proposed' && (await pendingApproval(tx.db, link.id))
@@ -56,7 +61,10 @@ async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
   }
 }
 
-/** Runs once after the upgrade: nobody was asked whom the earlier matters concern. */
+/**
+ * A one-off job after the upgrade, which bars the people mentioned in existing matters. No one was asked whom those
+ * matters concern.
+ */
 export const barStored: JobRunner = async (deps, {caller, signal}) => {
   const holders = await holdersOn(deps.db, deps.clock.today())
   for (let rows = await unaskedAfter(deps.db, ''); rows.length > 0; ) {

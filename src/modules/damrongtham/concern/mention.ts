@@ -1,4 +1,5 @@
-// Whom a text mentions among those who read matters: by name as in a docket, and by the post of those above the centre.
+// Detects which readers of matters a text mentions: by name, as in disciplinary cases, or by title for the positions
+// above the centre.
 import {namesPost, standsIn} from '#modules/integrity'
 import {searchText} from '#thai'
 import {thai} from '../telling/telling.ts'
@@ -6,10 +7,13 @@ import {type Bar, barOn, type Holder, readerRoles} from './concern.ts'
 
 const above = ['governor', 'deputy-governor', 'head-of-office'] as const
 
-/** A letter's greeting, an employer and the unemployed all begin like the governor. */
+/**
+ * Matches phrases that contain ผู้ว่า (governor) but are no mention of the governor: a letter's greeting, and words
+ * such as 'employer' and 'unemployed'.
+ */
 const harmless = /(?<!ร้อง)เรียน(ท่าน)?(รอง)?ผู้ว่า|ผู้ว่า(จ้าง|งงาน|คดี)/g
 
-/** One for each holder of the post, or one without a person while it is vacant. */
+/** Builds a bar for each holder of a position, or one bar without a person if the position is vacant. */
 export function barsOnPost(holders: readonly Holder[], post: NonNullable<Bar['post']>, why: Bar['why']): Bar[] {
   const people = holders.filter(({role}) => role === post)
   const vacancy = {accountId: null, officialId: null, name: thai(`role.${post}`)}

@@ -1,4 +1,4 @@
-// Whether anybody of the centre is there to read what comes in.
+// Checks that the centre has staff who can read incoming matters.
 import type {Deps} from '#core'
 import {type HealthCheck, readersAnswer} from '#services/health'
 import {readSetting} from '#services/settings'

@@ -49,18 +49,20 @@ export async function caseOf(deps: Deps, db: Reader, matter: MatterTable): Promi
   return {matter, dispute, meetings, law, today: deps.clock.today()}
 }
 
-/** The matter's lock guards its dispute. @throws Refusal not-found, forbidden, conflict, invalid */
+/**
+ * Carries out one step of a consumer dispute. It locks the matter, which also guards the dispute.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
 export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: State['body']) {
   const it = await caseOf(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
   await takeStep(tx, deps, named(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
 }
 
-// Corrections of a dispute. A paper that was issued stays; a corrected one is its next edition.
 
 const day = field.omissible(field.actDay())
 const text = field.omissible(longText({}))
 
-/** Those of a step that was not taken are left out. */
+/** The fields that correct a dispute. The form omits the fields of steps that were not taken. */
 export const disputeCorrectionFields = {
   noticesToldOn: field.actDay({optional: true, help: true}),
   evidenceAskedOn: day,
@@ -92,7 +94,7 @@ export const meetingCorrectionFields = {
 }
 type MeetingCorrection = Input<typeof meetingCorrectionFields>
 
-/** The columns that each step fills, its day first. */
+/** The columns that each step of a dispute fills, with its date column first. */
 export const stepColumns = {
   evidence: ['evidenceAskedOn', 'evidenceWanted', 'evidenceLetter'],
   agreement: ['settledOn', 'terms'],
@@ -105,7 +107,7 @@ export const emptied = (columns: readonly string[]) => Object.fromEntries(column
 
 type DisputeStep = Taken & {changes?: Partial<DisputeTable>; meeting?: MediationTable}
 
-/** In their order, each with what undoes it. */
+/** Lists the steps taken in a dispute, in order, each with the data needed to undo it. */
 export function stepsTaken({dispute, meetings}: Case): DisputeStep[] {
   if (!dispute) return []
   const step = (name: string, more: Partial<DisputeStep> = {}) => ({
@@ -157,12 +159,15 @@ async function withdrawSteps(
   await restand(tx, matter.id)
 }
 
-/** Withdraws a step with those that rest on it. @throws Refusal not-found; forbidden; conflict */
+/**
+ * Withdraws a step of a dispute, together with the later steps that depend on it.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const disputeStepWithdrawal = disputes.withdrawal({
   parent: editableMatter,
   async apply(tx, dispute, {step, reason}: StepWithdrawal, {deps, parent: matter}) {
     const it = await caseOf(deps, tx.db, matter)
-    // mediation does not wait for the evidence
+    // Withdrawing an evidence step leaves the mediation intact, because mediation does not depend on the evidence.
     const steps = stepsFrom(stepsTaken(it), step).filter(
       ({name}) => !step.startsWith('evidence') || name.startsWith('evidence'),
     )
@@ -178,11 +183,16 @@ export const disputeStepWithdrawal = disputes.withdrawal({
   },
 })
 
-/** @throws Refusal not-found; forbidden; conflict */
+/**
+ * Corrects the recorded steps of a dispute. An issued document is kept, and its correction is archived as a new
+ * version.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const disputeCorrection = disputes.correction({
   parent: editableMatter,
   async apply(tx, before, {reason, noticesToldOn, ...changes}: DisputeCorrection, {deps, parent: matter}) {
-    // The date states that all notices were given, because the sheet of a closed matter cannot be edited.
+    // Entering this date also marks all notices as given, because the complaint sheet of a closed matter cannot be
+    // edited.
     const notified = noticesToldOn === null ? {} : {noticesToldOn, notices: JSON.stringify(notices)}
     await disputes.change(tx, before, {...changes, ...notified}, 'changed', {reason})
     if (before.decision && before.decision !== changes.decision) await noteFormerText(tx, deps, matter, before.decision)
@@ -194,7 +204,10 @@ export const disputeCorrection = disputes.correction({
   },
 })
 
-/** Another result withdraws the steps that followed from the former one. @throws Refusal not-found; forbidden; conflict */
+/**
+ * Corrects a mediation meeting. Changing its result withdraws the steps that followed from the former result.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const meetingCorrection = mediations.correction({
   async parent(tx, id, version) {
     const matter = await editableMatter(tx, id, null)

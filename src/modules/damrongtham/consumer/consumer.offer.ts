@@ -1,4 +1,5 @@
-// A referred dispute before the sub-committee, where the office keeps that committee here.
+// Proposes a referred dispute for the agenda of the consumer protection sub-committee, if the office manages that
+// committee in Mukda.
 
 import {canSome} from '#core'
 import type {OfferKind} from '#services/agenda-offers'
@@ -6,7 +7,10 @@ import {concernedBy} from '../concern/concern.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {disputeOf, disputesReferred} from './consumer.store.ts'
 
-/** The committee learns neither who the buyer is nor what was said in mediation. */
+/**
+ * Describes referred disputes as proposed agenda items. The committee learns neither who the buyer is nor what was said
+ * in mediation.
+ */
 export const offeredDisputes: OfferKind = {
   label: 'consumer.many',
   may: (ability) => canSome(ability, 'edit', matterSubject),

@@ -1,4 +1,4 @@
-// The dispute on the page of its matter.
+// The consumer dispute section on a matter's page.
 
 import {timelineFor} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
@@ -86,7 +86,7 @@ const linksTo = (documents: Record<string, unknown>, id: string, query: string, 
 const documentLinks = ({id, evidenceAskedOn, settledOn, referredOn}: DisputeTable, reading: Reading) =>
   linksTo({notices: true, evidence: evidenceAskedOn, agreement: settledOn, referral: referredOn}, id, '', reading)
 
-/** Who came and what was offered is for the centre alone. */
+/** Builds the view of one mediation meeting. Only the centre's staff see who attended and what was offered. */
 function meetingOf(row: MediationTable, reading: Reading) {
   const {may, t} = reading
   const {round, heldOn, plannedOn, beginsAt, venue, present, offer, result} = row

@@ -1,4 +1,5 @@
-// The papers of a dispute. They are kept with a blank for the buyer's name, which is filled in when one is shown.
+// The documents of a consumer dispute. They are archived with a placeholder for the buyer's name, which is filled in
+// when they are shown.
 import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {heading, lines, text} from '#services/approvals'
@@ -16,7 +17,7 @@ import type {MediationTable} from './tables.ts'
 
 const thai = translator('th')
 
-/** A record that the parties sign, or letters that the centre can reword. */
+/** The content of a document: a record that the parties sign, or letters whose wording the centre can edit. */
 type Content = [Leaf] | Letters
 
 const about = (row: NumberedDispute) => ({
@@ -28,7 +29,10 @@ const about = (row: NumberedDispute) => ({
 
 const bothSides: NonNullable<Leaf['signers']> = [['ผู้บริโภค', buyer], ['ผู้ประกอบธุรกิจหรือผู้รับมอบอำนาจ'], ['ผู้ไกล่เกลี่ย']]
 
-/** The sheet with the four notices, to be handed over. It follows the sheet, and is not kept. */
+/**
+ * Builds the receipt for the consumer, with the complaint's details and the four required notices. It always reflects
+ * the current data, and is not archived.
+ */
 export const noticesDocument = (deps: Deps, row: NumberedDispute) =>
   documentOf(deps, deps.db, about(row), [
     {

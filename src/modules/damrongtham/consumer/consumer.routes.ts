@@ -115,7 +115,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
       ]
     },
   })
-  // last, because `:step` would match the addresses above too
+  // This route is registered last, because `:step` would also match the paths above.
   form('step', {
     path: `${disputePath(':id')}/:step`,
     async load(ctx: Ctx) {
@@ -128,7 +128,10 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Papers are for the centre alone. One that names the buyer is on record. */
+/**
+ * Shows a dispute's document, only to the centre's staff. Showing one with the buyer's name is recorded in the audit
+ * trail.
+ */
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, petitionerKind} = await openMatter(ctx, deps, 'edit')
   const {db, keys} = deps

@@ -24,7 +24,10 @@ declare module '#core' {
 
 const eventOptions = {subject: disputeSubject, event: 'damrongtham.consumer'} as const
 
-// what people wrote stands in the rows alone, which go out of sight with their matter
+/**
+ * Writes consumer disputes. Free text is stored only in the rows and not in events, so that it is hidden together with
+ * its matter.
+ */
 export const disputes = withEvents('consumerDispute', {
   ...eventOptions,
   lists: ['notices'],
@@ -55,7 +58,7 @@ export const disputeRecords: Record<string, RecordKind> = {
       canSome(ability, 'read', matterSubject)
         ? withMatter(db).select('consumerDispute.id').where(reached(ability, 'read'))
         : null,
-    // for the overview of the rules; which disputes somebody reads follows from their matters
+    // This permission serves only the compliance overview. Access to an individual dispute follows from its matter.
     abilities({allow, has}) {
       if (has('centre-head', 'centre-officer', 'governor', 'deputy-governor', 'head-of-office'))
         allow('read', disputeSubject)
@@ -74,7 +77,7 @@ export const meetingsOf = (db: Reader, ids: readonly string[]) =>
     .orderBy('round')
     .execute()
 
-/** Also one that was withdrawn: the next invitation takes its place. */
+/** Finds the mediation meeting of a round, even if it was withdrawn, because the next invitation reuses its row. */
 export const meetingOfRound = (db: Reader, disputeId: string, round: number) =>
   db
     .selectFrom('mediation')
@@ -131,7 +134,7 @@ export const disputeIds = (db: Reader, ids: readonly string[]) =>
     .select('id')
     .where('id', 'in', ['', ...ids])
 
-/** Those that were referred and wait for the sub-committee. */
+/** Lists the disputes that were referred to the sub-committee and await its decision. */
 export function disputesReferred(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const all = withNumber(db)
     .where(reached(ability, 'edit'))
@@ -141,7 +144,9 @@ export function disputesReferred(db: Reader, ability: Ability, which: {ids: stri
   return 'ids' in which ? all.where('matter.id', 'in', ['', ...which.ids]).execute() : all.limit(which.most).execute()
 }
 
-/** Consumers' matters that the centre has in hand, with or without a sheet. */
+/**
+ * Lists the consumer matters that the centre is handling, each with its dispute record (if any) and mediation meetings.
+ */
 export async function disputesUnderWay(db: Reader, ability: Ability) {
   const ours = db
     .selectFrom('matter')

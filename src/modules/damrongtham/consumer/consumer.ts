@@ -1,4 +1,5 @@
-// A consumer's dispute with a firm: the sheet, mediation, and an agreement or the provincial sub-committee.
+// A consumer's dispute with a business. It goes from the complaint sheet through mediation to an agreement, or to the
+// provincial sub-committee.
 
 import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
@@ -13,7 +14,7 @@ export const meetingCorrectionPath = (id: string, meetingId: string): string =>
   `${disputePath(id)}/meetings/${meetingId}/correction`
 export const documentPath = (id: string, documentName: string): string => `${disputePath(id)}/papers/${documentName}`
 
-/** After these ends nothing is left to mediate, to refer or to decide. */
+/** The outcomes of a matter after which nothing is left to mediate, refer or decide. */
 export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court', 'mistaken']
 
 export const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
@@ -33,7 +34,7 @@ export type Case = {
 
 type Standing = Omit<Case, 'matter' | 'today'> & {matter: Pick<MatterTable, 'receivedOn'>}
 
-/** What the dispute waits for, by the name of that step. */
+/** Returns the name of the dispute's next step, or null if the dispute has ended. */
 export function awaited({dispute, meetings}: Pick<Case, 'dispute' | 'meetings'>) {
   if (!dispute) return 'sheet'
   if (dispute.decidedOn) return null

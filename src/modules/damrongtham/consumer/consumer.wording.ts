@@ -11,10 +11,16 @@ import type {MediationTable} from './tables.ts'
 const thai = translator('th')
 const subCommittee = 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัด'
 
-/** In a record that the buyer signs, a name that may not be printed is left for the pen. */
+/**
+ * The placeholder for the buyer's name in a record that the buyer signs. If the name may not be printed, a dotted line
+ * is left to fill in by hand.
+ */
 export const buyer = withheld('buyer', blank)
 
-/** In a letter, the matter's number stands for a name that may not be printed. */
+/**
+ * The placeholder for the petitioner's name in a letter. If the name may not be printed, the matter's number appears
+ * instead.
+ */
 const petitioner = (row: NumberedDispute) => withheld('petitioner', `ผู้ร้อง เรื่องที่ ${matterNumber(row)}`)
 
 export const sides = (row: NumberedDispute) => ({

@@ -19,7 +19,10 @@ export const endNotes = {
   outcome: 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว',
 }
 
-/** The matter now waits to be told and closed. */
+/**
+ * Ends the centre's work on a dispute with a note. The matter then waits for the petitioner to be notified, and to be
+ * closed.
+ */
 async function finish(tx: Tx, deps: Deps, {matter}: Case, text: string, onDay: Day): Promise<void> {
   if (matter.state !== 'ours') return
   await addNote(tx, deps, matter, {kind: 'note', words: text, onDay})
@@ -34,7 +37,10 @@ function isNegotiated(it: Case): boolean {
   return step !== null && step !== 'sheet' && step !== 'referral' && step !== 'outcome'
 }
 
-/** Until the matter is closed, it is corrected by a further edition. */
+/**
+ * The step that records the parties' agreement. Until the matter is closed, repeating the step issues a corrected
+ * version.
+ */
 export const agreement = step({
   offered(it) {
     if (inHand(it) === 'agreement') return 'next'

@@ -1,4 +1,4 @@
-// The meetings of a mediation: each is invited to, and recorded.
+// The mediation steps of a consumer dispute: inviting the parties to a meeting, and recording its result.
 
 import {orNotFound} from '#lib'
 import {archiveIssued} from '#services/documents'
@@ -14,7 +14,10 @@ import {inHand, sheetOf, step} from './sheet.steps.ts'
 const planned = ({meetings}: Case) => meetings.find(({heldOn}) => heldOn === null)
 const meetingsHeld = ({meetings}: Case) => meetings.filter(({heldOn}) => heldOn !== null)
 
-/** Nothing that follows can lie before this day. */
+/**
+ * Returns the earliest possible date of the next step: that of the last mediation meeting, or else of the matter's
+ * receipt.
+ */
 export const lastDay = (it: Case) => meetingsHeld(it).at(-1)?.heldOn ?? it.matter.receivedOn
 
 export const mayMeet = (it: Case): boolean =>
@@ -24,7 +27,10 @@ export const clockTime = requiredText(20)
   .transform((typed) => readClockTime(typed) ?? '')
   .refine((time) => time !== '', 'consumer.problem.time')
 
-/** Also moves a meeting that was not held yet; its invitation gets a further edition. */
+/**
+ * The step that invites the parties to mediation. It also reschedules a meeting that was not held yet, and then issues
+ * a new version of the invitation.
+ */
 export const invitation = step({
   offered(it) {
     const due = meetingsHeld(it).length < mostMeetings(it) && inHand(it)
@@ -51,7 +57,7 @@ export const invitation = step({
     const dispute = sheetOf(it)
     const round = meetingsHeld(it).length + 1
     const there = await meetingOfRound(tx.db, dispute.id, round)
-    // one that is written down afterwards was not invited to later than it met
+    // For a meeting that is entered afterwards, the invitation's default date is the meeting's date and not today.
     const invitedOn = input.invitedOn ?? (input.plannedOn < tx.today ? input.plannedOn : tx.today)
     const row = {...input, invitedOn, disputeId: dispute.id, round, withdrawnOn: null}
     const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})

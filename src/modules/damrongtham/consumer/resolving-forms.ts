@@ -1,4 +1,4 @@
-// The forms that resolve the results of a consumer's dispute.
+// Finds the form on which a user can fix an unmet compliance rule about a consumer dispute.
 
 import {can} from '#core'
 import type {MendContext, RuleSubject} from '#core/rules'
@@ -10,7 +10,10 @@ import {disputePath, noticesMissing, owesReferralAfterClosing} from './consumer.
 
 type Progress = NonNullable<Awaited<ReturnType<typeof disputeProgress>>>
 
-/** Returns null if the dispute can take no step, for example while an agency has the matter. */
+/**
+ * Returns the name of the form that resolves a rule's result. Returns null if the dispute can take no step, for example
+ * while an agency has the matter.
+ */
 function findFormName(matter: Progress, {ruleId, isPast}: MendContext): string | null {
   if (isPast) return 'correction'
   if (ruleId === counterRules.notices)

@@ -1,4 +1,5 @@
-// The consumer sheet, with the four notices and the evidence.
+// The first steps of a consumer dispute: the complaint sheet with its four required notices, and the request for
+// evidence.
 
 import {notFound, readJson} from '#lib'
 import {archiveIssued} from '#services/documents'
@@ -16,18 +17,21 @@ import {awaited, type Case, notices, noticesMissing} from './consumer.ts'
 
 export const step = stepOf<Case>()
 
-/** For steps that are offered only once there is a sheet. */
+/**
+ * Returns the case's dispute record, for steps that need one. Throws not-found if the complaint sheet was not filled in
+ * yet.
+ */
 export function sheetOf({dispute}: Case) {
   if (!dispute) throw notFound()
   return dispute
 }
 
-/** What the dispute waits for while the centre has the matter in hand. */
+/** Returns the dispute's next step if the centre is handling the matter, and otherwise null. */
 export const inHand = (it: Case) => (it.matter.state === 'ours' ? awaited(it) : null)
 
 const hasName = ({matter}: Case) => matter.petitionerKind !== 'secret' && matter.petitionerKind !== 'unnamed'
 
-/** A firm's number has the check digit of a person's. */
+/** Parses a business's tax number, which has the same check digit as a national ID number. */
 const taxNumber = optionalText(40)
   .transform((typed) => typed && arabicDigits(typed).replace(/[\s-]/g, ''))
   .refine((number) => number === null || isNationalId(number), 'consumer.problem.taxNumber')
@@ -61,7 +65,7 @@ export const sheet = step({
   }),
   values: ({dispute}) => dispute && {...dispute, notices: readJson(dispute.notices), mayName: dispute.mayName || null},
   suggest: ({dispute, today}) => (!dispute || noticesMissing(dispute).length > 0 ? {noticesToldOn: today} : {}),
-  // the firm and the sub-committee read these
+  // These texts must not name a protected petitioner, because the business and the sub-committee read them.
   check: async ({goods, damage, wish}, {matter}, {db, keys}) =>
     namingProblems({goods, damage, wish}, (await petitionersWith(db, keys, matter)).filter(isUnknown)),
   async take(tx, _deps, it, typed) {

@@ -10,7 +10,7 @@ declare module '#core' {
 
 type Recorded = {id: string; recordedAt: string; recordedByName: string}
 
-/** It has the id of its matter, whose petitioner is the buyer. */
+/** A consumer dispute. It shares the ID of its matter, whose petitioner is the buyer. */
 export type DisputeTable = Recorded & {
   unitId: string
   firmName: string
@@ -24,11 +24,11 @@ export type DisputeTable = Recorded & {
   wish: string
   evidence: string | null
   evidenceComplete: number
-  /** Those that the buyer was given, as JSON. */
+  /** The required notices that the buyer was given, as a JSON list. */
   notices: Json<string[]>
   /** The date of the last notice. Null while a notice is missing, or if nobody stated the date. */
   noticesToldOn: Day | null
-  /** The buyer agreed that papers name him. */
+  /** 1 if the buyer agreed to be named in documents. */
   mayName: number
   evidenceWanted: string | null
   evidenceAskedOn: Day | null
@@ -40,7 +40,7 @@ export type DisputeTable = Recorded & {
   referredOn: Day | null
   opinion: string | null
   letter: string | null
-  /** By the sub-committee. */
+  /** The date of the sub-committee's decision. */
   decidedOn: Day | null
   decision: string | null
   version: number
@@ -58,6 +58,6 @@ export type MediationTable = Recorded & {
   present: string | null
   offer: string | null
   result: 'agreed' | 'again' | 'failed' | null
-  /** It was entered by mistake. The row stays for the paper that was issued under its id. */
+  /** Set if the meeting was entered by mistake. The row remains, because a document was issued under its ID. */
   withdrawnOn: Day | null
 }

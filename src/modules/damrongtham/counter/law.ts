@@ -1,4 +1,4 @@
-// The deadlines and numbers of the law on consumers and permissions, by plain names.
+// The legal deadlines and limits of consumer disputes and permit applications, under short names.
 
 import type {Deps, Reader, Translate} from '#core'
 import {type Deadlines, deadlines} from '#modules/compliance'
@@ -22,10 +22,10 @@ export type Law = Deadlines<keyof typeof counterRules, keyof typeof numbers>
 
 export const lawOf = (deps: Deps, db: Reader): Promise<Law> => deadlines(deps, db, counterRules, numbers)
 
-/** Something to do; `what` is a message key. */
+/** A pending action with its due date. `what` is a message key. */
 export type Due = {what: string; dueOn: Day | null}
 
-/** For the partial `callout`. */
+/** Builds the model of the `callout` partial that lists pending deadlines, or null if no action has a due date. */
 export function dueCallout(dues: readonly Due[], today: Day, t: Translate) {
   const dated = dues.flatMap(({what, dueOn}) => (dueOn ? [{what: t(what), day: dueOn}] : []))
   if (dated.length === 0) return null
@@ -35,6 +35,6 @@ export function dueCallout(dues: readonly Due[], today: Day, t: Translate) {
 
 const mostTasks = 30
 
-/** The others stand in the lists. */
+/** Returns the tasks that are due soonest, up to the limit. The rest can be found on the list pages. */
 export const firstTasks = (tasks: readonly Task[]): Task[] =>
   tasks.toSorted((one, other) => (one.dueOn ?? endOfTime).localeCompare(other.dueOn ?? endOfTime)).slice(0, mostTasks)

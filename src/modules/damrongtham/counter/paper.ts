@@ -1,4 +1,5 @@
-// The letters and records of disputes and requests share one template. Official papers are in Thai for every reader.
+// The template shared by the letters and records of consumer disputes and permit applications. Official documents are
+// always in Thai.
 import type {Deps, Reader} from '#core'
 import {type DocumentBlock, heading, letterSignature, officeNames, text} from '#services/approvals'
 import {applyWording, shippedBody, shownDocument, type Wording} from '#services/documents'
@@ -9,10 +10,10 @@ export const documentView = 'damrongtham/counter/paper'
 
 export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 
-/** For the pen. */
+/** A dotted line to be filled in by hand. */
 export const blank = '.'.repeat(48)
 
-/** Those without a value are left out. */
+/** Builds a block of labelled values, and omits the empty ones. */
 export const facts = (rows: Record<string, string | null>): DocumentBlock => ({
   kind: 'facts',
   rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
@@ -21,7 +22,10 @@ export const facts = (rows: Record<string, string | null>): DocumentBlock => ({
 export const numbered = (lines: readonly string[]): DocumentBlock[] =>
   lines.map((line, at) => text(`${at + 1}. ${line}`))
 
-/** A leaf with `to` is a letter of the province. Any other leaf is a record, which its `signers` sign. */
+/**
+ * One part of a printed document. With `to` it is a letter from the province, and otherwise a record that its `signers`
+ * sign.
+ */
 export type Leaf = {
   title: string
   on: Day
@@ -37,7 +41,7 @@ type About = {unitId: string; reference: string; back: string; matterId?: string
 const signatureOf = (deps: Deps, db: Reader, {unitId, matterId}: About, day: Day) =>
   matterId ? signatureInMatter(deps, db, matterId, {unitId, day}) : letterSignature(deps, db, {unitId, day})
 
-/** Each leaf begins a page. */
+/** Builds the print model of a document. Each of its parts starts on a new page. */
 export async function documentOf(deps: Deps, db: Reader, about: About, leaves: [Leaf, ...Leaf[]]) {
   const {unit: province} = await officeNames(deps, db, about.unitId)
   const [first] = leaves
@@ -75,10 +79,13 @@ type Head = Omit<Leaf, 'blocks' | 'signers'>
 /** One letter, or two that go out together. Two letters share a wording, divided by {ขึ้นหนังสือฉบับที่สอง}. */
 export type Letters = Omit<Wording, 'unitId'> & {heads: [Head] | [Head, Head]}
 
-/** `name` and `subjectId` are those of the archive. `on` is set for an earlier letter, which had the shipped wording. */
+/**
+ * The context for building letters. `name` and `subjectId` identify the document in the archive. `on` is set when
+ * rebuilding an earlier letter, which used the shipped wording.
+ */
 type Place = About & {name: string; subjectId: string; on: Day | undefined}
 
-/** Draws letters in the office's wording. */
+/** Builds one or two letters, using the office's own wording where it has one. */
 export async function drawLetters(deps: Deps, db: Reader, place: Place, {heads, ...letters}: Letters) {
   const [first, second] = heads
   const divider = heading(secondLetter)

@@ -1,4 +1,5 @@
-// Disputes and requests go on step by step. A step is one form: when it is offered, what it asks, and what it does.
+// The step mechanism of consumer disputes and permit applications. A step is one form: when it is available, its
+// fields, and its action.
 import {z} from 'zod'
 import type {Deps, Translate, Tx} from '#core'
 import {conflict, notFound, type Problem} from '#lib'
@@ -20,18 +21,18 @@ import {dayConsequence} from '../matter/consequences.ts'
 import type {Due} from './law.ts'
 
 type Step<Case, F extends Fields = Fields> = {
-  /** `next`: the case waits for it. */
+  /** Whether the step is available: `next` if the case is waiting for it, `also` if it is optional now, or false. */
   offered(it: Case): 'next' | 'also' | false
   fields(it: Case): F
   values?(it: Case): object | null
-  /** A past day that is only suggested must still be listed as entered late. */
+  /** Suggests values for the form. Unlike with `values`, a suggested past date still counts as a late entry. */
   suggest?(it: Case, ctx: Ctx): object
-  /** Rules over several fields. */
+  /** Validates rules that involve several fields. */
   check?(input: Partial<Input<F>>, it: Case, deps: Deps): Problem[] | Promise<Problem[]>
   take(tx: Tx, deps: Deps, it: Case, input: Input<F>): Promise<void>
 }
 
-/** Infers the input of a step from its fields. */
+/** Returns a function that defines a step for a case type, and infers the step's input type from its fields. */
 export const stepOf =
   <Case>() =>
   <F extends Fields>(step: Step<Case, F>): Step<Case> =>
@@ -39,7 +40,10 @@ export const stepOf =
 
 export type Steps<Case> = Readonly<Record<string, Step<Case>>>
 
-/** @throws Refusal not-found */
+/**
+ * Returns an object's own entry with the given name.
+ * @throws Refusal not-found
+ */
 export function named<T>(all: Readonly<Record<string, T>>, name: unknown): T {
   const found = typeof name === 'string' && Object.hasOwn(all, name) ? all[name] : undefined
   if (!found) throw notFound()
@@ -51,8 +55,10 @@ function requireOffered<Case>(step: Step<Case>, it: Case): void {
 }
 
 /**
- * The fields are read again under the lock: their limits follow from the case, and a program need not send a version.
- * @param version of the locked record, 0 while there is none @throws Refusal conflict, invalid
+ * Runs a step on a locked case. The fields are parsed again under the lock, because their limits depend on the case and
+ * an API client need not send a version.
+ * @param version the locked record's version, or 0 if there is no record yet
+ * @throws Refusal conflict, invalid
  */
 export async function takeStep<Case>(
   tx: Tx,
@@ -67,7 +73,7 @@ export async function takeStep<Case>(
   await step.take(tx, deps, it, parseFields(step.fields(it), body))
 }
 
-/** The steps that can be taken now. Their words are `<words>.step.<name>`. */
+/** Builds the links to the steps that are available now. Their messages are under `<keyPrefix>.step.<name>`. */
 export const linksOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, under: string, t: Translate) =>
   Object.entries(steps).flatMap(([name, step]) => {
     const offered = step.offered(it)
@@ -82,13 +88,13 @@ type Take = (tx: Tx, deps: Deps, id: string, name: string, body: State['body']) 
 const unread = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).map(([name, each]) => [name, field.parsedBy(each, z.unknown())]))
 
-/** The parts of a form that come from the step of its address. Its words are `<words>.step.<name>`. */
+/** Builds the form options for the step that the URL names. Its messages are under `<keyPrefix>.step.<name>`. */
 export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
   const fields: Fields = {}
   return {
     fields,
     requireOpen: ({step, it}: Loaded<Case>) => requireOffered(step, it),
-    // a step that is not offered is refused as that, whatever was typed
+    // An unavailable step skips field validation, so that it is rejected as unavailable whatever was entered.
     adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : unread(step.fields(it))),
     values: ({step, it}: Loaded<Case>) => step.values?.(it),
     suggest: ({step, it}: Loaded<Case>, ctx: Ctx) => step.suggest?.(it, ctx),
@@ -117,7 +123,7 @@ const within = (from: Day | null, to: Day | null) => (day: Day | null, context: 
   if (wrong) context.addIssue({code: 'custom', message: wrong.message.key, params: wrong.message.values})
 }
 
-/** The day of an act, between two others; null leaves that side open. */
+/** A field for the date of an act, limited to a range. Null leaves that end open. */
 export const dayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.actDay(), thaiDate().superRefine(within(from, to)))
 
@@ -129,13 +135,12 @@ export const plannedDayWithin = (from: Day | null, to: Day | null) =>
 export const optionalDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.date({optional: true}), optionalThaiDate().superRefine(within(from, to)))
 
-/** The number that the office's registry gave a letter. */
+/** The field for the number that the office's registry gave a letter. */
 export const letter = field.text(120, {label: 'counter.letter', help: 'counter.letterHelp', optional: true})
 
 export const longText = <const E extends {optional?: true; help?: true}>(extras: E) =>
   field.textarea(4000, {rows: 3, ...extras})
 
-// The steps of a dispute or a request stand in an order: their days keep it, and later ones fall with an earlier one.
 
 /** A step that was taken. `label` is a message key; `round` tells meetings, or letters, apart. */
 export type Taken = {name: string; label: string; round?: number}
@@ -153,7 +158,10 @@ export const stepChoice = (steps: readonly Taken[], t: Translate) => ({
   step: {options: steps.map((step) => ({value: keyOf(step), label: labelOf(step, t)}))},
 })
 
-/** The chosen step and all after it. @throws Refusal conflict */
+/**
+ * Returns the chosen step and all later steps, which are withdrawn with it.
+ * @throws Refusal conflict
+ */
 export function stepsFrom<T extends Taken>(steps: readonly T[], key: string): T[] {
   const at = steps.findIndex((step) => keyOf(step) === key)
   if (at < 0) throw conflict('centreCorrection.problem.withdrawn')
@@ -172,7 +180,10 @@ export const correctionPaths = (under: string) => ({correct: `${under}/correctio
 
 type Dated = Day | null | undefined
 
-/** The typed days, given with the names of their fields, must keep their places among the others. */
+/**
+ * Checks that a chain of dates is in chronological order. Entered dates are given as `[field, date]` and can get
+ * errors, and plain dates are fixed bounds.
+ */
 export function orderProblems(chain: readonly (Dated | [field: string, day: Dated])[]): Problem[] {
   const days = chain.map((each) => (Array.isArray(each) ? each[1] : each))
   return chain.flatMap((each, at) => {

@@ -1,4 +1,5 @@
-// What 'my work' shows of disputes and requests: numbers and steps, never names.
+// The tasks for consumer disputes and permit applications on the Today page. They show case numbers and steps, never
+// names.
 import type {Caller, Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {disputesUnderWay} from '../consumer/consumer.store.ts'

@@ -1,4 +1,4 @@
-// The desk: what waits in the centre, by state.
+// The centre's desk page, which lists the waiting matters by status.
 
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'

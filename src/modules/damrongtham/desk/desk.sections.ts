@@ -1,4 +1,4 @@
-// What the desk adds to the page of a matter: its petitioner, and the matters that belong to it.
+// The sections of a matter's page about its petitioner and its related matters.
 
 import {filesOfRecord} from '#services/files'
 import {fact, withQuery} from '#web'

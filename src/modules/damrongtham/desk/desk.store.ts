@@ -18,7 +18,9 @@ export const countsQuery = (db: Reader, ability: Ability) =>
     .where(withoutIndex(visible(ability, 'read', matterSubject, 'matter')))
     .groupBy('state')
 
-/** The urgent ones, then those that have waited longest. */
+/**
+ * Selects the first matters with a status for the desk page: urgent ones first, then those that have waited longest.
+ */
 export const firstQuery = (db: Reader, ability: Ability, state: MatterState) =>
   mattersFor(db, ability)
     .where('state', '=', state)

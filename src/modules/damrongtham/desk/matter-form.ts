@@ -1,4 +1,4 @@
-// What the forms below the page of a matter share.
+// Shared fields and options for the forms under a matter's path.
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {field, formGroup, type Routes} from '#web'
@@ -8,7 +8,10 @@ import type {MatterTable} from '../matter/tables.ts'
 
 export const below = (id: string, name: string): string => `${matterPath(id)}/${name}`
 
-/** A form's name is the prefix of its messages `title`, `lead`, `submit` and `said`. */
+/**
+ * Creates the form group for a matter's forms. A form's name is the prefix of its messages `title`, `lead`, `submit`
+ * and `said`.
+ */
 export const matterForms = (router: Routes, deps: Deps, messages: string) =>
   formGroup<MatterTable>(router, deps, {
     messages,
@@ -18,27 +21,30 @@ export const matterForms = (router: Routes, deps: Deps, messages: string) =>
     back: ({id}) => matterPath(id),
   })
 
-/** For a form whose button repeats its title. */
+/** Returns page options that use one message as both the form's title and its button label. */
 export const titled = (key: string, t: Translate) => ({title: t(key), verb: t(key)})
 
-/** For a form that names its matter before its own lead. */
+/** Returns page options that put the matter's title before the form's lead text. */
 export const leadAbout = (key: string) => (matter: MatterTable, t: Translate) => ({
   lead: `${matter.title} · ${t(`${key}.lead`)}`,
 })
 
 export const reasonField = field.text(500, {label: 'desk.field.reason', help: 'desk.help.reason'})
 
-/** The true date of an act that moves a matter in the reports. */
+/** A field for the actual date of an act, which determines the period in which reports count the matter. */
 export const actDayField = (label: string) => field.actDay({label, help: 'desk.help.actDay', optional: true})
 
-/** Ticked ids. The form's `widgets` gives the options, and its action checks them. */
+/** A checkbox field whose values are IDs. The form's `widgets` supplies the options, and its action validates them. */
 export const tickedIds = (label: string) =>
   field.custom(
     {kind: 'checkboxes', label, optional: true},
     z.custom<string | string[] | undefined>().transform((ids) => [ids ?? []].flat()),
   )
 
-/** An action finds its own problems. A form asks for them only when a wrong field keeps the action from running. */
+/**
+ * Whether any field failed parsing. The action normally validates its own input, so a form runs that validation only
+ * when an invalid field prevents the action from running.
+ */
 export const hasWrongField = (input: object): boolean => Object.values(input).includes(undefined)
 
 /** The page of a form that corrects or withdraws the entry that `about` names. Its lead is `centreCorrection.lead.<name>`. */

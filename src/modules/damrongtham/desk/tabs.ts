@@ -12,7 +12,7 @@ const pages: Record<string, Action<'Matter'>> = {
   outside: 'edit',
 }
 
-/** For the partial `tabs`. `current` is the address of the page. */
+/** Builds the centre's navigation for the `tabs` partial. `current` is the path of the current page. */
 export const centreTabs = (ability: Ability, current: string, t: Translate) =>
   Object.entries(pages)
     .filter(([, action]) => canSome(ability, action, matterSubject))

@@ -1,5 +1,5 @@
-// A closed matter is destroyed with those joined to it. Number, days, topic, subdistrict and outcome stay, so that the
-// figures of its year do.
+// Destroys a closed matter together with the matters joined to it. The number, dates, topic, subdistrict and outcome
+// remain, so that the year's statistics do not change.
 
 import {randomBytes} from 'node:crypto'
 import {type Reader, type Tx, visible} from '#core'
@@ -18,7 +18,10 @@ import {thai} from '../telling/telling.ts'
 
 type Numbered = {id: string; number: number; fiscalYear: number}
 
-/** Gives a matter followed by those that were joined to it, directly or not. */
+/**
+ * Returns a function that gives, for a matter ID, the matters joined to it directly or indirectly, and the IDs of the
+ * whole group.
+ */
 async function groups(db: Reader) {
   const joined = await db
     .selectFrom('matter')
@@ -31,7 +34,10 @@ async function groups(db: Reader) {
   return (id: string) => ({joined: under(id), ids: [id, ...under(id).map((each) => each.id)]})
 }
 
-/** All rows that belong to these matters. */
+/**
+ * Loads these matters and their related rows: petitioners, notes, site visits, notifications, referrals and consumer
+ * disputes.
+ */
 async function rowsOf(db: Reader, ids: string[]) {
   const of = <T extends 'matterNote' | 'siteVisit' | 'telling' | 'petitioner'>(table: T) =>
     db.selectFrom(table as 'matterNote').where('matterId', 'in', ids)
@@ -65,8 +71,8 @@ async function rowsOf(db: Reader, ids: string[]) {
 }
 
 /**
- * Returns the ids under which letters to the petitioners of handed-over matters are archived. A handover deletes the
- * notifications, so only the link in a letter's model still names its matter.
+ * Returns the IDs under which letters to the petitioners of handed-over matters are archived. A handover deletes the
+ * notifications, so only the back link in an archived letter's model still identifies its matter.
  */
 async function handedOverLetterIds(db: Reader, ids: string[]): Promise<string[]> {
   const handovers = await db.selectFrom('handover').select('matterId').where('matterId', 'in', ids).execute()
@@ -84,7 +90,8 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   const {db} = tx
   const {ids} = (await groups(db))(id)
   const rows = await rowsOf(db, ids)
-  // bars name people and are destroyed too, so what remains is kept from all who are above the centre
+  // The matter's access bars name people, so they are destroyed too. To keep those people out, only the centre may read
+  // what remains.
   const readers = (await barsOf(db, id)).length > 0 ? {centreOnly: 1} : {}
   await forgetFollowUps(tx, [...ids, ...idsOf(rows.links)])
   await wipe(tx, {
@@ -96,7 +103,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     [enclosureSubject]: idsOf(rows.links),
     [entrySubject]: idsOf(rows.entries),
     [disputeSubject]: ids,
-    // these have papers of their own
+    // Notifications and mediations have archived documents under their own IDs.
     Telling: [...new Set([...idsOf(rows.tellings), ...(await handedOverLetterIds(db, ids))])],
     Mediation: idsOf(rows.mediations),
   })
@@ -118,7 +125,10 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   for (const matter of rows.matters) await matters.update(tx, matter, {...emptied, ...readers})
 }
 
-/** What the centre has left of a matter that it handed over goes with the docket, which has waited for it (`takes`). */
+/**
+ * Destroys what remains of the matters that the centre handed over to these destroyed dockets. A docket's disposal
+ * covers those matters (see `takes` in the docket's `Disposable`).
+ */
 export async function destroyHandedOver(tx: Tx, docketIds: string[]): Promise<void> {
   const ties = tx.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
   for (const {matterId} of await ties.where('cameOn', 'is', null).execute()) await destroy(tx, matterId)

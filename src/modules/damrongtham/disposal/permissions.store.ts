@@ -1,4 +1,4 @@
-// Of a request for a permission that is destroyed, its number, days and decision stay.
+// Disposal of permit applications. A destroyed application keeps its number, dates and decision.
 
 import type {Ability, Reader} from '#core'
 import {forgetFollowUps} from '#modules/compliance'

@@ -33,7 +33,10 @@ function dayProblems(day: string | null | undefined, today: string): Problem[] {
   return [problemAt('receivedOn', `desk.problem.${day > today ? 'future' : 'longAgo'}`, {years: yearsBack})]
 }
 
-/** A matter is only about one registered before it, so there are no circles. */
+/**
+ * Resolves the matter number entered in `about` to an ID. A matter may refer only to a matter registered before it,
+ * which prevents cycles.
+ */
 async function aboutIn(db: Reader, ability: Ability, {about}: Partial<MatterInput>, ownId?: string) {
   if (!about) return {aboutId: null, problems: []}
   const number = readNumber(about)
@@ -45,7 +48,7 @@ async function aboutIn(db: Reader, ability: Ability, {about}: Partial<MatterInpu
 
 const titleLength = 80
 
-/** The first line of the text, cut between two words. */
+/** Derives a title from the first line of a matter's text, truncating a long line at a word boundary. */
 function titleFrom(what: string): string {
   const line = what.split('\n', 1)[0] ?? ''
   if (line.length <= titleLength) return line
@@ -60,7 +63,10 @@ function columnsFrom({what, title, place, spot, topic, urgent, channel, nature, 
 
 type Reading = {db: Reader; ability: Ability; today: Day}
 
-/** What an entry refers to, and what is wrong with it. */
+/**
+ * Validates the form for a new matter, and resolves the earlier matter that it refers to and the people whom it
+ * concerns.
+ */
 export async function readEntry(
   {db, ability, today}: Reading,
   {keys}: Keys,
@@ -82,7 +88,10 @@ export async function readEntry(
   return {aboutId, concerns: concern.bars, problems}
 }
 
-/** Registers a matter, once: the same `key` gives the same matter again. @throws Refusal forbidden; invalid */
+/**
+ * Registers a new matter. The call is idempotent: repeating it with the same `key` returns the existing matter.
+ * @throws Refusal forbidden; invalid
+ */
 export async function enterMatter(
   tx: Tx,
   deps: Deps,
@@ -104,16 +113,18 @@ export async function enterMatter(
   const receivedOn = input.receivedOn ?? takenOn(tx, input.waited ?? 0)
   const entry = {unitId, receivedOn, aboutId, ...columnsFrom(input), ...columns}
   const {matter} = await beginMatter(tx, {keys}, entry, {identity, uploads: input.files, code, concerns})
-  // a matter about another tells of that one
+  // A matter that refers to an earlier matter reveals details of it, so it inherits that matter's access bars.
   if (aboutId) await addBars(tx, matter, await barsOf(db, aboutId))
   if (key) await entries.insert(tx, {matterId: matter.id}, key)
-  // the form opens its own transaction, so its past day is not listed for it
+  // The form opens its own transaction, so a past receipt date is not listed as a late entry automatically.
   await noteLateEntry(tx, deps, 'matter-received', {subjectId: matter.id, unitId}, receivedOn)
   await tieToOuting(tx, matter, input)
   return {matter, code}
 }
 
-/** Nothing was done in a matter before it came. */
+/**
+ * Validates a changed receipt date, which must not be later than the matter's first notification, referrals or closing.
+ */
 async function movedProblems(db: Reader, {id, toldOn, closedOn}: MatterTable, day: string | null | undefined) {
   if (day === null) return [problemAt('receivedOn', 'form.required')]
   if (day === undefined) return []
@@ -123,7 +134,10 @@ async function movedProblems(db: Reader, {id, toldOn, closedOn}: MatterTable, da
     : []
 }
 
-/** A number belongs to its fiscal year, so a matter that moves to another gets the next one there. */
+/**
+ * Determines and validates the number of a corrected matter. Numbers run per fiscal year, so a matter that moves to
+ * another year gets that year's next number, unless a number was entered.
+ */
 async function numberFor(db: Reader, matter: MatterTable, day: Day, {newNumber, reason}: Partial<CorrectionInput>) {
   const {unitId} = matter
   const fiscalYear = day === matter.receivedOn ? matter.fiscalYear : fiscalYearOf(day)
@@ -138,7 +152,10 @@ async function numberFor(db: Reader, matter: MatterTable, day: Day, {newNumber, 
   return {numbering, problems}
 }
 
-/** The number of a corrected matter, which one it is about, and what is wrong with the correction. */
+/**
+ * Validates a correction of a matter, and resolves its receipt date, its number and the earlier matter that it refers
+ * to.
+ */
 export async function readCorrection(
   {db, ability, today}: Reading,
   matter: MatterTable,
@@ -153,7 +170,10 @@ export async function readCorrection(
   return {aboutId, receivedOn, numbering, problems: [...wrongDay.slice(0, 1), ...problems, ...wrongNumber]}
 }
 
-/** The trail does not hold a matter's text, so the former one is kept as a note. @throws Refusal conflict; invalid */
+/**
+ * Corrects a matter's details. The audit trail does not store a matter's text, so the previous text is saved as a note.
+ * @throws Refusal conflict; invalid
+ */
 export async function correctMatter(
   tx: Tx,
   keys: Keys,

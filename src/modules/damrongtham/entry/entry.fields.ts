@@ -1,4 +1,4 @@
-// The fields of a matter and of its petitioner. Their labels are the messages `matter.field.<name>` unless they name one.
+// The form fields for a matter and its petitioner. A field without a `label` uses the message `matter.field.<name>`.
 
 import {z} from 'zod'
 import {pastedAddress} from '#lib'
@@ -12,14 +12,14 @@ import {placeOf} from '../matter/matter.page.ts'
 import {natures, petitionerKinds, replyChannels} from '../matter/matter.ts'
 import {type Choices, identityParts, placeIn} from './entry.ts'
 
-/** One of a list that the office keeps, or none. */
+/** Builds an optional select field from a list that the office maintains. */
 export const listedField = (values: readonly string[]) =>
   field.custom({kind: 'select', optional: true, options: plainOptions(values)}, optionalChoice(values))
 
 export const placeOptions = (keys: readonly string[]) =>
   keys.map((value) => ({value, label: placeOf({...placeIn(value), spot: null})}))
 
-/** For `adapt`. */
+/** Builds the select fields whose options come from the office's lists, for use in a form's `adapt`. */
 export const listedFields = ({place, topic, channel, importance}: Choices) => ({
   place: field.custom(
     {kind: 'select', label: 'desk.field.place', optional: true, options: placeOptions(place), blank: 'desk.unknown'},
@@ -86,7 +86,7 @@ const {name, phone, petitionerKind, mayShare, address, email, replyWay} = contac
 const {what, place, topic, channel, urgent, ...seldom} = matterFields
 const {named, ...concerned} = concernFields
 
-/** The others are folded away until they are wanted. */
+/** The fields that the new-matter form always shows. The remaining fields are in a collapsed section. */
 export const usualFields = {name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, named}
 
 const asSent = field.hidden(z.unknown().transform((sent) => (sent ? String(sent) : null)))
@@ -97,9 +97,12 @@ export const entryFields = {
   ...{address, email, replyWay},
   ...seldom,
   files: field.files({label: 'desk.field.files', accept: acceptedFiles()}),
-  /** The outing at which it is taken. */
+  /** The ID of the mobile unit's outing at which the matter is received. */
   mobile: asSent,
-  /** A phone sends the code that it gave in the village, and how many seconds the matter has waited. */
+  /**
+   * For a matter queued offline on a phone: the receipt code already given to the petitioner and, in `waited`, the
+   * seconds spent in the queue.
+   */
   code: asSent,
   waited: field.hidden(optionalWholeNumber(0, 366 * 86_400).catch(null)),
 }

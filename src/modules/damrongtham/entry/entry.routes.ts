@@ -37,7 +37,8 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       const listed = {...listedFields(await choices()), ...(await concernChoices(deps, unitId))}
       const {submission} = callerOf(ctx)
       if (!submission || !(await enteredWith(db, submission))) return listed
-      // it is registered already, whatever has left the office's lists since
+      // This submission is already registered, so accept its values even if they have since been removed from the
+      // office's lists.
       return Object.fromEntries(
         Object.entries(listed).map(([name, {widget}]) => [name, field.custom(widget, z.string().catch(''))]),
       )
@@ -64,7 +65,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     },
     check: async (input, unitId, ctx) =>
       hasWrongField(input) ? (await readEntry(reading(ctx), deps, unitId, input)).problems : [],
-    // not `run`: a phone that sends a matter again is answered with its receipt, not led elsewhere
+    // Uses `handle` instead of `run`, so that a phone that resubmits a matter gets the receipt instead of a redirect.
     handle: (unitId, input, {ctx}) =>
       transact(deps, ctx.state.caller, (tx) =>
         enterMatter(tx, deps, unitId, input, callerOf(ctx).submission ?? undefined),
@@ -72,7 +73,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     respond: ({matter, code}, _, ctx) => showReceipt(ctx, deps, matter, code),
   })
   const begun = field.hidden(z.unknown().transform((typed) => (typeof typed === 'string' ? typed.slice(0, 500) : '')))
-  // earlier matters of the person, or like the text, that is being typed
+  // While the form is being filled in, suggests earlier matters from the same person or with similar text.
   deskForm('alike', {
     postTo: alikePath,
     fields: {name: begun, phone: begun, title: begun, what: begun, topic: begun, place: begun},
@@ -87,7 +88,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   })
 
   const form = matterForms(router, deps, 'matter')
-  // prints the slip for whoever has the code at hand
+  // Reprints the receipt for a user who supplies the matter's receipt code.
   form('desk.receipt', {
     postTo: below(':id', 'receipt'),
     fields: {code: field.hidden(z.unknown().transform(String))},
@@ -122,7 +123,10 @@ function outingOf(ctx: Ctx): string {
   return typeof mobile === 'string' && idPattern.test(mobile) ? mobile : ''
 }
 
-/** @throws Refusal not-found */
+/**
+ * Returns the province's ID if the user may register matters there.
+ * @throws Refusal not-found
+ */
 async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
   if (unitId === null || !can(ctx.state.caller.ability, 'edit', matterSubject, {unitId, state: 'new'})) throw notFound()

@@ -3,7 +3,7 @@ import {matterSubject} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
-    /** Its id is the one that the form was sent with. */
+    /** Maps a form submission to the matter that it created. `id` is the submission's idempotency key. */
     matterEntry: {id: string; matterId: string}
   }
 }
@@ -23,6 +23,6 @@ export const enteredWith = (db: Reader, key: string) =>
     .where('matterEntry.id', '=', key)
     .executeTakeFirst()
 
-/** The id of the matter that a receipt code opens. */
+/** Finds the ID of the matter whose receipt code has this hash. */
 export const openedBy = async (db: Reader, hash: string): Promise<string | undefined> =>
   (await db.selectFrom('petitioner').select('matterId').where('receiptHash', '=', hash).executeTakeFirst())?.matterId

@@ -1,4 +1,4 @@
-// The form with which the centre takes a matter: what is asked, and what follows where nothing was typed.
+// The choices, validation and defaults of the form in which the centre registers a matter.
 
 import type {Problem} from '#lib'
 import {addDays, bangkokDay, type Day, daysBetween} from '#thai'
@@ -22,7 +22,10 @@ export function placeIn(key: string | null): Place {
   return {district, subdistrict}
 }
 
-/** What can be chosen: the office's lists, and what a matter has already though it has left them since. */
+/**
+ * Builds the options of the matter form: the office's lists, plus the matter's current values even if they are no
+ * longer listed.
+ */
 export function choicesOf({channels, topics, importances, places}: Lists, matter?: MatterTable) {
   const and = (list: readonly string[], own?: string | null) => [...new Set([...list, ...(own ? [own] : [])])]
   const keys = places.flatMap(({district, subdistricts}) =>
@@ -39,7 +42,7 @@ export type Choices = ReturnType<typeof choicesOf>
 
 type Petitioner = Identity & {petitionerKind: PetitionerKind; replyWay: ReplyChannel | null; mayShare: boolean}
 
-/** What contradicts itself in what is known of him. A field that could not be read is undefined. */
+/** Checks the petitioner's details for contradictions. A field that failed to parse is undefined. */
 export function petitionerProblems({petitionerKind, replyWay, mayShare, ...is}: Partial<Petitioner>): Problem[] {
   const when = (wrong: unknown, field: string, key: string) => (wrong ? [problemAt(field, `desk.problem.${key}`)] : [])
   return [
@@ -50,7 +53,10 @@ export function petitionerProblems({petitionerKind, replyWay, mayShare, ...is}: 
   ]
 }
 
-/** Who leaves nothing by which to know him is unnamed; who chooses no way is told by the best one he left. */
+/**
+ * Builds the petitioner's identity and the related matter columns. A person without a name or contact details becomes
+ * `unnamed`. The reply channel defaults to phone, then letter, then the public page.
+ */
 export function petitionerFrom({name, phone, address, email, petitionerKind, replyWay, mayShare}: Petitioner) {
   const isKnown = Boolean(name || phone || address || email)
   const columns: Pick<MatterTable, 'petitionerKind' | 'replyWay' | 'mayShare'> = {
@@ -61,7 +67,10 @@ export function petitionerFrom({name, phone, address, email, petitionerKind, rep
   return {identity: isKnown ? {name, phone, address, email} : null, columns}
 }
 
-/** The day of a matter that has waited on a phone. Only the difference of its clock is used, which may be set wrongly. */
+/**
+ * Calculates the receipt date of a matter that was queued offline on a phone. Only the elapsed time is used, because
+ * the phone's clock may be wrong.
+ */
 export function takenOn({now, today}: {now: string; today: Day}, waitedSeconds: number): Day {
   const then = new Date(Date.parse(now) - waitedSeconds * 1000).toISOString()
   return addDays(today, -daysBetween(bangkokDay(then), bangkokDay(now)))

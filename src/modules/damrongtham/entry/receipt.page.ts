@@ -1,4 +1,5 @@
-// The slip that a petitioner takes home. Its code is not stored, so no address shows it again.
+// The printed receipt for a petitioner. Only a hash of the receipt code is stored, so the code cannot be shown again
+// later.
 
 import type {Deps} from '#core'
 import {showDocument} from '#services/documents'
@@ -9,13 +10,19 @@ import {matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {entryPath} from './entry.ts'
 
-/** Where the code is typed in; null while the office keeps its public page closed. */
+/**
+ * Returns the URL of the public page where petitioners enter their receipt code, or null while that page is switched
+ * off.
+ */
 export async function followAt(ctx: Ctx, deps: Deps): Promise<string | null> {
   const portal = portalsOf(deps).find(({under}) => under === 'tell')
   return (await portal?.isOpen(deps)) ? `${deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell/follow` : null
 }
 
-/** It names neither him nor his matter: a slip is easily lost. */
+/**
+ * Renders the petitioner's receipt. It omits the petitioner's name and the matter's subject, because a receipt is
+ * easily lost.
+ */
 export async function showReceipt(ctx: Ctx, deps: Deps, matter: MatterTable, code: string | null): Promise<void> {
   const {mobile} = ctx.state.body
   const page = {

@@ -3,8 +3,9 @@ import {matterSubject, openStates} from '../matter/matter.ts'
 import {offeredAs} from './taking-back.ts'
 
 /**
- * Open matters, and those whose offer can still be taken back. Unasked: the latest that were looked at on the spot.
- * A consumer's dispute has its own way to a committee.
+ * Lists the matters that can be proposed to a committee. With `ids`, returns those that are open or whose proposal can
+ * still be withdrawn. With `most`, returns the latest open matters that had a site visit. Consumer disputes reach a
+ * committee by their own procedure.
  */
 export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const query = db
@@ -42,7 +43,7 @@ const handedOver = cachedQuery((db: Reader) =>
     .where('matter.state', '=', 'handed-over'),
 )
 
-/** The items about matters that were handed over to HR. */
+/** Lists the committee agenda items about matters that were handed over to HR. */
 export const itemsHandedOver = (db: Reader) => handedOver(db, {})
 
 export const offersHandedOver = (db: Reader) =>

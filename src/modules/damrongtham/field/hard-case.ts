@@ -1,5 +1,5 @@
-// A hard matter before a committee. The petitioner's own words may tell who he is, so the committee is given the kind
-// of matter and its subdistrict, and the facts as an officer sums them up.
+// Proposes a difficult matter to a committee. The petitioner's own text could identify them, so the committee receives
+// only the topic, the subdistrict and an officer's summary of the facts.
 
 import {canSome, type DefineAbilities, hasRole, type Listener, type Ties, type TiesOf} from '#core'
 import {idsOf} from '#lib'
@@ -46,7 +46,7 @@ export const offeredMatters: OfferKind = {
     help: 'siteVisit.committee.help',
     async problem({db, keys}, id, note) {
       const petitioners = await petitionersWith(db, keys, {id, joinedToId: null})
-      // consent to be named is for the agency, not for a committee
+      // The petitioner's consent to be named applies to the agency, not to a committee.
       return mentionsIn(
         note,
         petitioners.map((each) => ({...each, mayShare: 0})),
@@ -60,7 +60,10 @@ export const offeredMatters: OfferKind = {
 
 const hidden = 'damrongtham.items-handed-over'
 
-/** An item that is being discussed at that moment stays until it is closed, so that its meeting can go on. */
+/**
+ * Lists the agenda items to hide from committee members and secretaries because their matter was handed over to HR. An
+ * item under discussion stays visible until it is closed, so that the meeting can continue.
+ */
 export const handedOverTies: TiesOf = async (db, actor): Promise<Ties> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   return {[hidden]: (await itemsHandedOver(db)).filter(({state}) => state !== 'open').map(({id}) => id)}
@@ -73,7 +76,10 @@ export const handedOverAbilities: DefineAbilities = ({forbid, tied}) => {
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: items}})
 }
 
-/** Takes what was handed over to HR from the secretary and off agendas, also when it is carried over to a later one. */
+/**
+ * Withdraws matters that were handed over to HR from pending proposals and agendas, including items carried over to a
+ * later meeting.
+ */
 export const takeBackHandedOver: Listener = {
   hears: [matterSubject, 'AgendaItem'],
   async listen(tx, events) {

@@ -1,4 +1,5 @@
-// The pictures of a site visit or an outing: added and taken away in its form, shown only when asked for.
+// The pictures of a site visit or a mobile unit's outing. They are added and removed in the record's form, and
+// displayed only on request.
 
 import type {Deps, Tx} from '#core'
 import {attachAll, fileProblems, filesOfRecord, removeFile, type ShownFile} from '#services/files'
@@ -7,7 +8,7 @@ import {field, type Input} from '#web'
 import {tickedIds} from '../desk/matter-form.ts'
 
 export const pictureFields = {
-  // with `image/*` a phone offers its camera
+  // Accepting `image/*` makes a phone offer its camera.
   files: field.files({label: 'siteVisit.field.files', accept: 'image/*,.heic,.pdf'}),
   remove: tickedIds('siteVisit.field.remove'),
 }
@@ -27,7 +28,7 @@ export async function savePictures(tx: Tx, {files, remove}: Pictures, owner: Par
   await attachAll(tx, files, owner)
 }
 
-/** For the view `damrongtham/field/_pictures`, and for the list on paper. */
+/** Builds the numbered list of pictures for the view `damrongtham/field/_pictures` and for printouts. */
 export const picturesOf = (files: readonly ShownFile[]) =>
   files.map((file, at) => ({
     ...file,

@@ -4,14 +4,17 @@ import type {Concerned} from '#services/agenda-offers'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {matterSubject} from '../matter/matter.ts'
 
-/** A matter comes before a committee as itself or as its dispute, which has its id. */
+/**
+ * The record types under which a matter can reach a committee: the matter itself, or its consumer dispute, which has
+ * the same ID.
+ */
 export const offeredAs = [matterSubject, disputeSubject]
 
-/** Takes back what no committee has begun with. */
+/** Withdraws a matter's proposals and agenda items that no committee has started to discuss. */
 export async function takeFromCommittees(tx: Tx, id: string, subjects = offeredAs): Promise<void> {
   for (const subject of subjects) {
     const look = () => mattersOf(tx.db, subject, [id])
-    // it may have been offered more than once; each look finds what the last one left
+    // A matter may have been proposed several times, so the list is reloaded after each withdrawal.
     for (const at of (await look()).keys()) {
       const offered = (await look())[at]
       if (offered) await takeBack(tx, offered)
@@ -19,7 +22,10 @@ export async function takeFromCommittees(tx: Tx, id: string, subjects = offeredA
   }
 }
 
-/** What committees have of a matter becomes secret, and those whom it concerns leave the room. */
+/**
+ * Marks a matter's committee items as confidential, and excludes the people whom the matter concerns from their
+ * discussion.
+ */
 export async function closeAtCommittees(tx: Tx, id: string, concerned: readonly Concerned[] = []): Promise<void> {
   for (const subject of offeredAs)
     for (const offered of await mattersOf(tx.db, subject, [id])) {

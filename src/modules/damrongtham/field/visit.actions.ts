@@ -29,7 +29,10 @@ export type VisitInput = Input<typeof visitFields>
 
 type Keys = Pick<Deps, 'keys'>
 
-/** @throws Refusal not-found; forbidden; conflict: the matter has ended */
+/**
+ * Records a site visit, with its pictures, on an open matter.
+ * @throws Refusal not-found; forbidden; conflict if the matter has ended
+ */
 export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, {files, remove, ...input}: VisitInput) {
   const matter = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (!isOpen(matter)) throw conflict('siteVisit.problem.ended')
@@ -38,7 +41,11 @@ export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, {files
   await savePictures(tx, {files, remove}, {subject: visitSubject, subjectId, unitId, sealWith: keys})
 }
 
-/** The trail does not hold what was found, so the former words are kept as a note. @throws Refusal as above */
+/**
+ * Corrects a site visit. The audit trail does not store a visit's text, so the previous text is saved as a note on the
+ * matter.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const visitCorrection = visits.correction({
   parent: editableMatter,
   async apply(tx, visit, {files, remove, ...input}: VisitInput, {deps, parent: matter}) {
@@ -54,7 +61,10 @@ export const visitCorrection = visits.correction({
   },
 })
 
-/** @throws Refusal not-found; forbidden */
+/**
+ * Withdraws a site visit, and moves its text and files into a note on the matter.
+ * @throws Refusal not-found; forbidden
+ */
 export const visitWithdrawal = visits.withdrawal({
   parent: editableMatter,
   version: 'none',

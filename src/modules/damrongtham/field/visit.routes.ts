@@ -91,7 +91,7 @@ async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
   return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, translatorFor(ctx))}
 }
 
-/** A visit lies between the day on which its matter came and today. */
+/** Validates that the visit date is between the matter's receipt date and today. */
 function dayProblems({visitedOn}: Partial<VisitInput>, receivedOn: Day, today: Day) {
   const day = visitedOn ?? today
   if (day > today) return [problemAt('visitedOn', 'siteVisit.problem.future')]

@@ -7,7 +7,7 @@ export const visits = withEvents('siteVisit', {
   of: 'matterId',
   event: 'damrongtham.matter',
   as: {place: 'visitPlace'},
-  // the trail outlasts a hand-over to HR
+  // These texts are kept out of the audit trail, because the trail remains after a matter is handed over to HR.
   long: ['place', 'coordinates', 'visitors', 'found'],
 })
 

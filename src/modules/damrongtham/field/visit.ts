@@ -13,9 +13,9 @@ export type VisitTable = {
   matterId: string
   visitedOn: Day
   place: string
-  /** Latitude and longitude in degrees, as `readCoordinates` writes them. */
+  /** Latitude and longitude in decimal degrees, as formatted by `parseCoordinates`. */
   coordinates: string | null
-  /** One person on each line. */
+  /** The names of the people who made the visit, one per line. */
   visitors: string
   found: string
   recordedAt: string
@@ -27,14 +27,17 @@ export const visitSubject = 'SiteVisit'
 
 export const visitPath = (matterId: string, id: string): string => `${matterPath(matterId)}/visits/${id}`
 
-/** A visit as one text, as it goes to HR with its matter. */
+/** Formats a site visit as plain text, for example for the handover of its matter to HR. */
 export const describeVisit = ({visitedOn, place, coordinates, visitors, found}: VisitTable): string =>
   `ลงพื้นที่ ${formatDay(visitedOn, 'th', 'short')} ${place}${coordinates ? ` (${coordinates})` : ''}\n${visitors}\n${found}`
 
 const degrees = String.raw`(-?\d{1,3}\.\d+)\s*°?\s*`
 const pair = new RegExp(String.raw`^\(?${degrees}N?[\s,;]+${degrees}E?\)?$`, 'i')
 
-/** Decimal degrees as phones and maps copy them, to six places; null for what is no place on earth. */
+/**
+ * Parses decimal degrees copied from a phone or map, and formats them to six decimal places. Returns null for invalid
+ * coordinates.
+ */
 export function readCoordinates(typed: string): string | null {
   const [, north, east] = pair.exec(arabicDigits(typed))?.map(Number) ?? []
   if (north === undefined || east === undefined || Math.abs(north) > 90 || Math.abs(east) > 180) return null

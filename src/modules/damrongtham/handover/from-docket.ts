@@ -1,4 +1,5 @@
-// What the centre hears from a docket: that the complainant was told, or that it is the centre's matter after all.
+// Updates the centre's matters when an HR docket records that the complainant was notified, or that the complaint
+// belongs to the centre.
 
 import {canSome, type Deps, type Tx} from '#core'
 import {newsForCentre, partForCentre} from '#modules/integrity'
@@ -38,12 +39,15 @@ type Complainant = Part['complainants'][number]
 
 const nobody = {id: null, identity: null, wantsSecrecy: false, receiptHash: null}
 
-/** One matter for each complainant, the further ones joined to the first. One that was handed over keeps its number. */
+/**
+ * Transfers a docket to the centre as one matter per complainant, with the later matters joined to the first. A matter
+ * that the centre had handed over keeps its number.
+ */
 async function takeFromDocket(tx: Tx, deps: Deps, docketId: string, ties: HandoverTable[]): Promise<void> {
   const part = await partForCentre(tx, deps, docketId)
   const readers = await readersAmong(tx, deps, part.barred)
   const isWithheld = readers.length > 0
-  // the centre does not learn from a docket whom it accuses
+  // The access bars use a placeholder name, so that the centre does not learn whom the docket accuses.
   const bars = readers.map((accountId) =>
     barOn({accountId, officialId: null, name: thai('concern.fromDocket')}, 'docket'),
   )
@@ -52,7 +56,8 @@ async function takeFromDocket(tx: Tx, deps: Deps, docketId: string, ties: Handov
   for (const complainant of part.complainants.length > 0 ? part.complainants : [nobody]) {
     const tie = ties.find(({complainantId}) => complainantId === complainant.id)
     const matter = tie ? await matters.locked(tx, tie.matterId, null) : await begin(tx, deps, part, title)
-    // he who asked the HR group for secrecy has it from the centre too
+    // A complainant who asked HR for confidentiality stays anonymous to the centre, unless the matter came from the
+    // centre.
     const identity = complainant.wantsSecrecy && !tie ? null : complainant.identity
     const sender = await seatPetitioner(tx, deps, matter, {identity, receiptHash: complainant.receiptHash})
     const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)
@@ -85,7 +90,10 @@ async function begin(tx: Tx, deps: Deps, part: Part, title: string): Promise<Mat
   return (await beginMatter(tx, deps, {...arrival, ...earlier, ...unknown, title, what: title})).matter
 }
 
-/** His code goes on working. @returns what the matter says of him */
+/**
+ * Copies a complainant's identity and receipt hash to the matter's petitioner, so that the receipt code keeps working.
+ * @returns the matter's petitioner type and reply channel
+ */
 async function seatPetitioner(
   tx: Tx,
   {keys}: Deps,
@@ -104,7 +112,7 @@ async function seatPetitioner(
   return {petitionerKind: known ? ('secret' as const) : ('unnamed' as const), replyWay: replyChannel}
 }
 
-/** Those of these accounts that read matters. */
+/** Filters these account IDs to the accounts that have permission to read matters. */
 async function readersAmong({db, today}: Tx, deps: Deps, accountIds: string[]): Promise<string[]> {
   const readers: string[] = []
   for (const accountId of accountIds) {

@@ -57,7 +57,10 @@ const emptied = {
   aboutId: null,
 } as const
 
-/** Moves a matter, with those joined to it, into a new docket. @throws Refusal not-found; forbidden; conflict */
+/**
+ * Hands a matter, and the matters joined to it, over to HR as a new docket, and erases their content at the centre.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...input}: Handover): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
@@ -128,7 +131,10 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
   return {row, petitioner, written, files: [...files, ...sealed], handed}
 }
 
-/** What agencies and a consumer's sheet say. Their rows go out of everybody's sight with the matter. */
+/**
+ * Collects the agencies' replies and the consumer dispute's details as text for the docket, because the original rows
+ * become unreadable after the handover.
+ */
 async function gatheredIn(db: Reader, id: string): Promise<string[]> {
   const texts: string[] = []
   for (const link of await linksOf(db, id))

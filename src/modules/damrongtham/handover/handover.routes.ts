@@ -29,12 +29,18 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
   router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx, deps))
 }
 
-/** For the centre's own people: one who only reads matters may be the one it is against. */
+/**
+ * Finds the handed-over matter in the URL, for the centre's staff only. A user who can merely read matters might be the
+ * accused.
+ */
 async function known({state: {caller}, params}: Ctx, {db}: Deps) {
   return canSome(caller.ability, 'edit', matterSubject) ? handedOver(db, caller.ability, String(params.id)) : undefined
 }
 
-/** In place of the matter's page. @returns false unless it was handed over */
+/**
+ * Renders the placeholder page of a matter that was handed over to HR.
+ * @returns false if the user can see no such handed-over matter
+ */
 export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
   const matter = await known(ctx, deps)
   const t = translatorFor(ctx)

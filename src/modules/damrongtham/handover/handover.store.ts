@@ -13,7 +13,10 @@ export const handovers = withEvents('handover', {
 export const handoversOf = (db: Reader, docketId: string) =>
   db.selectFrom('handover').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
-/** All that the centre still knows of a matter that the HR group has. */
+/**
+ * Finds a matter that was handed over to HR, with the only details that the centre retains: its number, its dates and
+ * who handed it over.
+ */
 export const handedOver = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('matter')

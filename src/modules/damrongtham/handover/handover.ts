@@ -1,4 +1,5 @@
-// A matter against an official goes to the HR group, and a complaint about a service comes from there.
+// Handovers between the centre and the HR group. Complaints against an official go to HR, and complaints about a
+// service come from HR to the centre.
 import type {Day} from '#thai'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -9,17 +10,17 @@ declare module '#core' {
   }
 }
 
-/** Ties a matter to a docket. No page of the centre shows the docket. */
+/** Links a matter to an HR docket. The centre's pages never show the docket. */
 export type HandoverTable = {
   id: string
   matterId: string
   docketId: string
   complainantId: string | null
-  /** Null where the docket was there first. */
+  /** The date on which the centre handed the matter to HR. Null if the complaint started as a docket. */
   handedOn: Day | null
-  /** When the centre had first told him, before it handed the matter over. */
+  /** The date on which the centre first notified the petitioner, if it did so before the handover. */
   toldOn: Day | null
-  /** The day on which it came from the docket. */
+  /** The date on which HR transferred the complaint to the centre. */
   cameOn: Day | null
   recordedAt: string
   recordedByName: string
@@ -27,5 +28,8 @@ export type HandoverTable = {
 
 export const handoverPath = (matterId: string): string => `${matterPath(matterId)}/handover`
 
-/** While an agency has it, or its answer is unchecked, the letter has to come to its end first. */
+/**
+ * Whether a matter can be handed over to HR. A referral that is with an agency, or whose answer is unchecked, must be
+ * finished first.
+ */
 export const mayHandOver = ({state}: Pick<MatterTable, 'state'>): boolean => ['new', 'ours', 'checked'].includes(state)

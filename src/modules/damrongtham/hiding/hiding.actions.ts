@@ -13,7 +13,7 @@ import {matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {rewrite, type Written, writtenAbout} from './hiding.store.ts'
 
-/** The files of a matter and of what was written about it. */
+/** Lists the files attached to a matter and to its notes, referrals and site visits. */
 export async function filesIn(db: Reader, id: string) {
   const all = await filesOfRecords(db, matterSubject, [id])
   for (const [subject, rows] of Map.groupBy(await writtenAbout(db, id), ({files}) => files))
@@ -30,7 +30,10 @@ export async function filesIn(db: Reader, id: string) {
 
 type Hiding = {phrases: string | null; fileIds: string[]; reason: string}
 
-/** Phrases must stand in the matter or in one joined to it, and files must be its own. */
+/**
+ * Validates a redaction. Each phrase must occur in the matter or a joined matter, and each file must belong to the
+ * matter.
+ */
 export async function hidingProblems(
   db: Reader,
   ability: Ability,
@@ -53,8 +56,9 @@ export async function hidingProblems(
 }
 
 /**
- * Replaces phrases for good in a matter, the letters joined to it and what was written about them, and removes files. The trail says who
- * did it and why, never what stood there. @throws Refusal forbidden; invalid
+ * Permanently redacts phrases in a matter, its joined matters and their related records, and removes the selected
+ * files. The audit trail records who redacted and why, but never the redacted text.
+ * @throws Refusal forbidden; invalid
  */
 export async function hideInMatter(tx: Tx, id: string, input: Hiding): Promise<void> {
   const main = await matters.lockForUpdate(tx, id, 'settle', null)
@@ -69,7 +73,7 @@ export async function hideInMatter(tx: Tx, id: string, input: Hiding): Promise<v
   if (problems.length > 0) throw invalid(problems)
   const hide = hiderOf(linesOf(input.phrases))
   const reason = hide(input.reason)
-  // first, while it can still be seen that a letter which awaits its signature changes
+  // Referrals are redacted first, while a change to a letter that awaits signature can still be detected.
   await hideInLinks(tx, id, hide)
   for (const {matter, own} of all) await hideIn(tx, matter, own, hide, reason)
   for (const fileId of new Set(input.fileIds)) await removeFile(tx, fileId, reason)
@@ -78,7 +82,7 @@ export async function hideInMatter(tx: Tx, id: string, input: Hiding): Promise<v
 }
 
 async function hideIn(tx: Tx, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {
-  // the mark may be longer than what it stands for
+  // Short columns are truncated, because the redaction mark can be longer than the phrase that it replaces.
   const hidden = (column: string, text: string) =>
     ['title', 'spot', 'place'].includes(column) ? hide(text).slice(0, 255).trim() : hide(text)
   const {title, what, spot} = matter

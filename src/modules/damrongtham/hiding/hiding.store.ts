@@ -1,4 +1,4 @@
-// The texts that other nouns keep about a matter.
+// Reads and rewrites, for redaction, the texts about a matter that are stored in other tables.
 import {anyTable, type Reader, type Table, type Writer} from '#core'
 import {visitSubject} from '../field/visit.ts'
 import {letterSubjectIds, originalsOf, wordingsOf} from '../letters/letters.store.ts'
@@ -6,8 +6,9 @@ import {enclosureSubject, entrySubject} from '../link/link.ts'
 import {noteSubject} from '../matter/matter.ts'
 
 /**
- * `by` holds the id of the matter, or with `through` that of a link of the matter. `files`: the subject of a row's files.
- * `state`: rows in another are left as they are.
+ * A table that stores text about a matter. `by` is the column with the matter's ID or, if `through` is set, a
+ * referral's ID. `files` is the subject under which a row's files are stored. `state` limits redaction to rows in that
+ * state.
  */
 type Kind = {table: Table; by: string; through?: true; columns: string[]; files?: string; state?: string}
 
@@ -23,7 +24,7 @@ const kinds: Kind[] = [
   },
   {table: 'mediation', by: 'disputeId', columns: ['present', 'offer']},
   {table: 'agendaOffer', by: 'subjectId', columns: ['background', 'proposal', 'note']},
-  // what a committee has discussed is its own record
+  // Only waiting items are redacted, because a discussed item is part of the committee's own record.
   {table: 'agendaItem', by: 'sourceId', columns: ['background', 'proposal'], state: 'waiting'},
 ]
 

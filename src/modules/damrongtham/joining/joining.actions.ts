@@ -1,5 +1,5 @@
-// Many letters, one matter: the others are joined to it and have no course of their own. A matter that is joined has
-// none joined to it, so there are neither chains nor circles.
+// Joins several matters about the same problem to one leading matter, which is then processed for all of them. A joined
+// matter never leads other matters, so there are no chains or cycles.
 import type {Reader, Tx} from '#core'
 import {conflict, idsOf, invalid, invalidField, type Keys, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
@@ -23,19 +23,28 @@ import {lapseResultsOf} from '../telling/telling.actions.ts'
 import {resultOf} from '../telling/telling.store.ts'
 import {joinedTo, knownAs} from './joining.store.ts'
 
-/** `numbers`: those of further matters, as they were typed. */
+/**
+ * The matters selected for joining: `ids` are the ticked matters, and `numbers` is the raw text with further matter
+ * numbers.
+ */
 type Chosen = {ids: string[]; numbers?: string; joinedOn?: Day | null}
 
 export const mostJoined = 200
 
-/** What an agency has, or what has ended, runs its own course. */
+/** Whether a matter can be joined to another. A matter that has gone to an agency or has ended cannot. */
 export const mayBeJoined = ({state}: {state: MatterState}): boolean => state === 'new' || state === 'ours'
 
-/** A result that was told, or an end, was not meant for whoever comes later. */
+/**
+ * Whether other matters can be joined to this matter. It must be open and have no notified result, because an earlier
+ * result was not meant for later petitioners.
+ */
 export const takesOthers = async (db: Reader, matter: MatterTable): Promise<boolean> =>
   isOpen(matter) && (await resultOf(db, matter.id)) === undefined
 
-/** The matters that were ticked or typed. @throws Refusal invalid */
+/**
+ * Validates the matters that were ticked or entered by number, and returns the IDs to join.
+ * @throws Refusal invalid
+ */
 async function chosenIn({db, ability, today}: Tx, main: MatterTable, chosen: Chosen): Promise<string[]> {
   const ticked = chosen.ids
   const typed = cleanText((chosen.numbers ?? '').replace(/\s*\/\s*/g, '/').replace(/[\s,;]+/g, ' '))
@@ -52,7 +61,7 @@ async function chosenIn({db, ability, today}: Tx, main: MatterTable, chosen: Cho
     number && byNumber.some((row) => matterNumber(row) === matterNumber(number))
   const problemsOf = (key: string, wrong: string[]): Problem[] =>
     wrong.length > 0 ? [problemAt('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})] : []
-  // a dispute has clocks of its own, which would stop unseen
+  // A consumer dispute cannot be joined, because its own deadlines would silently stop being tracked.
   const disputes = new Set((await disputeIds(db, idsOf(fresh)).execute()).map(({id}) => id))
   const problems = [
     ...problemsOf(
@@ -70,7 +79,10 @@ async function chosenIn({db, ability, today}: Tx, main: MatterTable, chosen: Cho
   return [...new Set(idsOf(fresh))]
 }
 
-/** Joins all or none. @throws Refusal forbidden; invalid; conflict */
+/**
+ * Joins the selected matters to a leading matter. If any matter cannot be joined, none is.
+ * @throws Refusal forbidden; invalid; conflict
+ */
 export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, chosen: Chosen) {
   await lockProvince(tx.db, unitId)
   const main = await matters.lockForUpdate(tx, id, 'edit', null)
@@ -93,7 +105,10 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
   matters.tell(tx, main, 'gathered', {...changed, after: {...changed.after, joinedCount: ids.length}})
 }
 
-/** @throws Refusal forbidden; invalid; conflict */
+/**
+ * Separates a joined matter from its leading matter.
+ * @throws Refusal forbidden; invalid; conflict
+ */
 export async function partMatter(tx: Tx, id: string, reason: string, partedOn: Day): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
@@ -103,7 +118,10 @@ export async function partMatter(tx: Tx, id: string, reason: string, partedOn: D
   await recordStandings(tx, [id], partedOn)
 }
 
-/** A locked matter goes on where it stood: with the centre if it had been sorted, and without the result of the others. */
+/**
+ * Makes a joined matter independent again, and voids the result that it shared with the leading matter. Its state
+ * becomes `ours` if it had been triaged, and otherwise `new`. The caller must have locked the matter.
+ */
 export async function standAlone(
   tx: Tx,
   matter: MatterTable,
@@ -111,15 +129,18 @@ export async function standAlone(
 ): Promise<void> {
   const notes = await notesOf(tx.db, matter.id)
   const wasSorted = notes.some(({kind}) => kind === 'sorted')
-  // what its petitioner was told may be about the leading matter, and stays with it
+  // Notifications to the petitioner stay on this matter and may describe the leading matter, so the access bars are
+  // copied.
   if (notes.some(({kind}) => kind === 'told')) await addBars(tx, matter, await barsOf(tx.db, matter.id))
   await lapseResultsOf(tx, matter.id)
   await matters.change(tx, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }
 
-// A petitioner withdraws his own matter. What others brought goes on, led by the earliest of them.
 
-/** Of a locked matter that is being withdrawn. Further letters of the same person stay with it. */
+/**
+ * When a petitioner withdraws a leading matter, makes the earliest joined matter of another petitioner the new lead.
+ * The withdrawing petitioner's other matters stay with the withdrawn matter. The caller must have locked the matter.
+ */
 export async function passLeadOn(tx: Tx, keys: Keys, matter: MatterTable, onDay = tx.today): Promise<void> {
   const all = await petitionersWith(tx.db, keys, matter)
   const own = all.find(({matterId}) => matterId === matter.id)
@@ -128,7 +149,7 @@ export async function passLeadOn(tx: Tx, keys: Keys, matter: MatterTable, onDay 
   )
   if (heirId === undefined) return
   const heir = await matters.locked(tx, heirId, null)
-  // the heir gets the letters and the tellings, so he is closed to the same people
+  // The new lead inherits the referrals and notifications, so it gets the same access bars.
   await addBars(tx, heir, await barsOf(tx.db, matter.id))
   const state = matter.state === 'new' ? 'new' : 'ours'
   const sorting = {topic: heir.topic ?? matter.topic, urgent: Math.max(heir.urgent, matter.urgent)}
@@ -139,7 +160,8 @@ export async function passLeadOn(tx: Tx, keys: Keys, matter: MatterTable, onDay 
   if (matter.state === 'closed') await lapseResultsOf(tx, heirId)
   for (const link of await linksOf(tx.db, matter.id)) {
     const isOthers = [heirId, ...otherIds].includes(link.originId)
-    // a letter in his words that is not signed yet ends with his matter; one that went out works on without his name
+    // An unsigned referral written for the withdrawn matter ends with it. A sent referral continues without the
+    // petitioner's name.
     if (link.past === 1 || (!isOthers && isDraft(link))) continue
     const origin = isOthers ? {} : {originId: heirId, informant: 'blank' as const}
     await links.change(tx, link, {matterId: heirId, ...origin}, 'followed')

@@ -51,7 +51,7 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The same person's matters and similar ones. */
+/** Lists the matters to suggest for joining: those from the same petitioner, and similar matters. */
 async function candidatesFor({state: {caller, lang}}: Ctx, {db}: Deps, matter: MatterTable) {
   const his =
     matter.petitionerKind === 'secret'

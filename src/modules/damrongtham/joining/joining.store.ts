@@ -11,7 +11,9 @@ export const mattersAbout = (db: Reader, ability: Ability, id: string) =>
 export const knownAs = (db: Reader, ability: Ability, ids: readonly string[]) =>
   ids.length === 0 ? Promise.resolve([]) : mattersFor(db, ability, 'know').where('id', 'in', ids).execute()
 
-/** What the petitioners of the matters joined to this one have added, each in his own. */
+/**
+ * Lists the notes that petitioners added to the matters joined to this matter, each with the number of its own matter.
+ */
 export async function additionsOfJoined(db: Reader, ability: Ability, id: string) {
   const rows = await db
     .selectFrom('matter')
@@ -25,7 +27,7 @@ export async function additionsOfJoined(db: Reader, ability: Ability, id: string
   return rows.map((row) => ({...row, from: matterNumber(row)}))
 }
 
-/** The id of its latest event with one of these verbs. Ids are in the order of time. */
+/** Returns the ID of the matter's latest event with one of these verbs. Event IDs sort chronologically. */
 export async function lastEventOf(db: Reader, matterId: string, verbs: readonly string[]): Promise<string | null> {
   const types = verbs.map((verb) => `damrongtham.matter.${verb}`)
   const last = await db
@@ -39,7 +41,7 @@ export async function lastEventOf(db: Reader, matterId: string, verbs: readonly 
   return last?.id ?? null
 }
 
-/** Matters that lead others, and those of somebody who must stay unknown. */
+/** Lists the IDs of leading matters, and of matters whose petitioner is confidential or anonymous. */
 export async function mattersToProtect(db: Reader): Promise<string[]> {
   const leads = db.selectFrom('matter').select('joinedToId').where('state', '=', 'joined')
   const rows = await db

@@ -1,4 +1,4 @@
-// Who may reword the letters of a matter and open their scans.
+// Permissions for editing the wording of a matter's letters and for opening their scans.
 import {type Ability, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden} from '#lib'
 import type {Authorship} from '#services/documents'
@@ -14,7 +14,10 @@ import {hasHiddenText} from './letters.store.ts'
 const isReservedForHead = async (db: Reader, ability: Ability, matter: MatterTable): Promise<boolean> =>
   !can(ability, 'settle', matterSubject, matter) && (await hasHiddenText(db, matter.joinedToId ?? matter.id))
 
-/** Applies the rule of `requireMatterAuthor` to the scans that are stored with an approval request. */
+/**
+ * Returns the accounts that may open the scans stored with an approval request, by the same rule as
+ * `requireMatterAuthor`.
+ */
 export async function scanReadersOf(
   {db, clock}: {db: Reader; clock: Deps['clock']},
   ability: Ability,
@@ -26,9 +29,9 @@ export async function scanReadersOf(
 }
 
 /**
- * Returns what all letters of a matter have in common. A wording is stored unencrypted, so it may name no petitioner.
- * A scan and the signer's changes may name the petitioner, so they are shown only after a recorded reveal and, once
- * text was hidden, only to the head.
+ * Checks that the caller may edit a matter's letters, and returns the restrictions common to all of them. A wording is
+ * stored unencrypted, so it must not name a petitioner. Scans and the signer's changes may name the petitioner, so they
+ * are shown only after a recorded reveal and, once text has been redacted, only to the head of the centre.
  * @throws Refusal not-found, forbidden
  */
 export async function requireMatterAuthor(
@@ -49,7 +52,7 @@ export async function requireMatterAuthor(
   }
   return {
     record: {subject: matterSubject, subjectId: matterId, unitId: matter.unitId},
-    // The passages of these letters are only places for sealed values.
+    // The withheld passages of these letters are only placeholders for encrypted values, so any author may see them.
     may: () => true,
     checkText: (text) => wordingProblems(text, people).map(({message}) => message),
     scanRefusal: await scanRefusal(),

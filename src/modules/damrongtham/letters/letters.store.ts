@@ -17,7 +17,10 @@ export async function letterSubjectIds(db: Reader, matterId: string): Promise<st
 export const wordingsOf = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('documentWording').selectAll().where('subjectId', 'in', subjectIds).orderBy('id', 'desc').execute()
 
-/** Returns the id of the newest wording of a kind, a letter's own or its unit's, or '' if there is none. */
+/**
+ * Returns the ID of the newest wording of these kinds, whether saved for this letter or for its unit, or '' if there is
+ * none.
+ */
 export async function lastWordingId(db: Reader, kinds: string[], {id, unitId}: {id: string; unitId: string}) {
   const row = await db
     .selectFrom('documentWording')
@@ -35,7 +38,10 @@ const editionIds = (db: Reader, subjectIds: string[]) =>
 export const originalsOf = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('signedOriginal').selectAll().where('id', 'in', editionIds(db, subjectIds)).execute()
 
-/** Hides phrases in wordings and in signers' changes, but not in placeholders. Returns whether a wording changed. */
+/**
+ * Redacts phrases in letter wordings and signers' changes, leaving placeholders intact. Returns whether a wording
+ * changed.
+ */
 export async function hideInLetters(db: Writer, subjectIds: string[], hide: (text: string) => string) {
   let hasChanged = false
   for (const {id, wording: before} of await wordingsOf(db, subjectIds)) {

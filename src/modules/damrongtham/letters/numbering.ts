@@ -6,7 +6,10 @@ export type Numbered = {letter: string; signedOn: Day}
 
 export const numberingReason = 'ลงเลขที่และวันที่หลังลงนาม'
 
-/** The letter's date must keep its place among the dates of its record. @throws Refusal invalid at `signedOn` */
+/**
+ * Asserts that a letter's signature date is between `earliest` and `latest`, so that its record's dates stay in order.
+ * @throws Refusal invalid at `signedOn`
+ */
 export function assertSignedBetween(earliest: Day | null, signedOn: Day, latest: Day | null = null): void {
   if (earliest && signedOn < earliest) throw invalidField('signedOn', 'counter.notBefore', {day: earliest})
   if (latest && signedOn > latest) throw invalidField('signedOn', 'counter.notAfter', {day: latest})

@@ -1,4 +1,4 @@
-// The days of a link, by the numbers of its rules.
+// Calculates the deadlines of a referral (Service Link letter) from the parameters of its compliance rules.
 
 import type {Deps, Reader} from '#core'
 import {certain, deadlines} from '#modules/compliance'
@@ -22,9 +22,9 @@ export async function linkClock(deps: Deps, db: Reader) {
   return {
     days: (day: Day) => number('days', day),
     dueAfter: (agencyReceivedOn: Day) => certain(dueOn('report', {agencyReceivedOn})),
-    /** The day of receipt while nobody confirms one. */
+    /** Returns the date on which the agency is deemed to have received the letter if no receipt is confirmed. */
     deemedOn: (sentOn: Day) => addDays(sentOn, number('receiptDays', sentOn)),
-    /** Null once all were given. */
+    /** Returns the due date of the next reminder, or null once all reminders have been sent. */
     nextReminder(lastNewsOn: Day | null, remindersSince: number): Day | null {
       if (lastNewsOn === null || remindersSince >= number('reminders', lastNewsOn)) return null
       return dueOn('reminder', {lastNewsOn, remindersSince})

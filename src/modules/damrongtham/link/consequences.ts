@@ -5,7 +5,10 @@ import {stateBadge} from '../matter/matter.ts'
 import {matterById} from '../tell/tell.store.ts'
 import {entriesOf, linkById} from './link.store.ts'
 
-/** `isInside`: the reader is of the centre. An agency learns nothing of the matter or of the centre's own entries. */
+/**
+ * Lists a referral's derived values for the preview of a correction. Only the centre's staff (`isInside`) also see the
+ * list of entries and the matter's status.
+ */
 export async function linkConsequences(
   db: Reader,
   id: string,

@@ -1,18 +1,19 @@
-// What its entries make of a link: one by one as they come, or all anew after a correction.
+// Derives a referral's state and dates from its entries, either one entry at a time or by replaying all entries after a
+// correction.
 import type {Day} from '#thai'
 import type {LinkClock} from './clock.ts'
 import {isAct} from './entry.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
-/** The columns of a link that decide what its next entry changes. */
+/** The referral columns that determine the effect of the next entry. */
 export type Course = Pick<LinkTable, 'state' | 'receivedOn' | 'countsFrom' | 'reportedOn' | 'lastNewsOn' | 'reminders'>
 export type CourseEntry = Pick<EntryTable, 'id' | 'kind' | 'onDay' | 'dueOn' | 'onPaper'>
 
 type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
 
 /**
- * Any word from the agency shows that it has the letter. It gains no time by confirming late; only the centre can enter
- * a later receipt, from a paper that proves it.
+ * Derives the receipt date and due date from the agency's first entry, since any reply proves receipt. Confirming late
+ * does not extend the deadline: only the centre can record a later receipt, from a document that proves it.
  */
 function receiptOf(name: ActName, link: Course, {onDay, onPaper}: EntryDays, clock: LinkClock): Partial<LinkTable> {
   if (link.receivedOn !== null) return {}
@@ -21,7 +22,10 @@ function receiptOf(name: ActName, link: Course, {onDay, onPaper}: EntryDays, clo
   return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
 }
 
-/** A reminder from before the last news answers no round, and neither does a second reminder within one round. */
+/**
+ * Whether a manual reminder counts as the next required reminder. It does not count if it predates the agency's last
+ * update, or falls in a round that already has a reminder.
+ */
 function answersNewRound({lastNewsOn, reminders}: Course, onDay: Day, clock: LinkClock): boolean {
   if (lastNewsOn === null) return true
   const answeredUntil = reminders > 0 ? clock.nextReminder(lastNewsOn, reminders - 1) : null
@@ -30,7 +34,7 @@ function answersNewRound({lastNewsOn, reminders}: Course, onDay: Day, clock: Lin
 
 export function changesOf(name: ActName, link: Course, days: EntryDays, clock: LinkClock): Partial<LinkTable> {
   const {onDay, dueOn} = days
-  // a paper of an earlier day, entered late, takes no reminder back
+  // A backdated entry from before the last update does not reset the reminder count.
   const news = onDay > (link.lastNewsOn ?? '')
   const heard = {...receiptOf(name, link, days, clock), ...(news && {lastNewsOn: onDay, reminders: 0})}
   const reportedOn = link.reportedOn ?? onDay
@@ -49,13 +53,13 @@ export function changesOf(name: ActName, link: Course, days: EntryDays, clock: L
   return all[name]
 }
 
-/** A link whose letter has just gone out. */
+/** Returns the state and dates of a referral whose letter has just been sent. */
 export function asSent(sentOn: Day, clock: LinkClock) {
   const countsFrom = clock.deemedOn(sentOn)
   return {state: 'sent', sentOn, lastNewsOn: sentOn, countsFrom, dueOn: clock.dueAfter(countsFrom)} as const
 }
 
-/** Returns the changes that a stored entry makes to its link. */
+/** Returns the changes that a stored entry makes to its referral. */
 export function replayEntry(
   link: Course,
   {kind, onDay, dueOn, onPaper}: CourseEntry,
@@ -68,8 +72,8 @@ export function replayEntry(
 }
 
 /**
- * The state and days that follow from a link's entries, the oldest first. `lapsed`: the centre's checks of an answer that
- * is no longer there.
+ * Replays a referral's entries, oldest first, to derive its state and dates. `lapsed` lists the centre's reviews of an
+ * answer that no longer exists.
  */
 export function courseOf(start: LinkTable, entries: readonly EntryTable[], clock: LinkClock) {
   const link: LinkTable = {...start, receivedOn: null, reportedOn: null, reminders: 0}

@@ -26,7 +26,10 @@ import {enter, lockLink, recalled, restand} from './lock.ts'
 import {letterRemarks} from './remarks.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
-/** Enters what the agency says of a link, or what the centre makes of it. @throws Refusal forbidden, conflict, invalid */
+/**
+ * Records an entry on a referral, such as the agency's reply or the centre's review of that reply.
+ * @throws Refusal forbidden, conflict, invalid
+ */
 export async function enterAct(
   tx: Tx,
   deps: Deps,
@@ -40,7 +43,8 @@ export async function enterAct(
   if (!act.when(link, await originOf(tx.db, link))) throw conflict('link.problem.overtaken')
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
   const right = name === 'not-ours' ? bodyOf(await agenciesOf(tx.db, link.unitId, tx.today), input) : null
-  // only the centre's words are checked: a refusal would let an agency try names
+  // Only the centre's text is checked for petitioners' names. Rejecting an agency's text would let the agency test
+  // guessed names.
   const isForAgency = act.by === 'edit' && !act.inner
   const unknown = isForAgency ? (await petitionersWith(tx.db, deps.keys, matter)).filter(isUnknown) : []
   const problems = [
@@ -73,7 +77,6 @@ export async function enterAct(
   if (name === 'more') await followAgencies(tx)
 }
 
-// An entry of a link is corrected or withdrawn, and the link's state and days are worked out anew from the others.
 
 type Locked = Awaited<ReturnType<typeof lockLink>>
 
@@ -96,7 +99,10 @@ async function removeEntry(tx: Tx, deps: Deps, {link, matter}: Locked, entry: En
   await entries.remove(tx, entry, 'entry-withdrawn', {unitId: link.unitId, ...(reason && {reason})})
 }
 
-/** @throws Refusal conflict: it would be a second open letter to the same body */
+/**
+ * Recalculates a referral's state and dates from its entries after a correction or withdrawal.
+ * @throws Refusal conflict if this would create a second open referral to the same recipient
+ */
 export async function recomputeLink(tx: Tx, deps: Deps, id: string, reason?: string): Promise<void> {
   const {link, matter} = await lockLink(tx, id)
   const clock = await linkClock(deps, tx.db)
@@ -120,7 +126,10 @@ export async function recomputeLink(tx: Tx, deps: Deps, id: string, reason?: str
   await followAgencies(tx)
 }
 
-/** @throws Refusal not-found; forbidden; conflict */
+/**
+ * Withdraws an entry of a referral and recalculates the referral.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const entryWithdrawal = entries.withdrawal({
   parent: lockUnchanged,
   version: 'parent',
@@ -134,7 +143,10 @@ export const entryWithdrawal = entries.withdrawal({
   },
 })
 
-/** A day that is null stays as it is. @throws Refusal not-found; forbidden; conflict; invalid at `files` */
+/**
+ * Corrects an entry of a referral and recalculates the referral. A null date in the input keeps the stored date.
+ * @throws Refusal not-found; forbidden; conflict; invalid at `files`
+ */
 export const entryCorrection = entries.correction({
   parent: lockUnchanged,
   version: 'parent',
@@ -151,7 +163,10 @@ export const entryCorrection = entries.correction({
   },
 })
 
-/** @throws Refusal forbidden; conflict; invalid at `signedOn` */
+/**
+ * Corrects the signature date of a referral letter that was signed on paper, and recalculates its deadlines.
+ * @throws Refusal forbidden; conflict; invalid at `signedOn`
+ */
 export const signedDayCorrection = links.correction({
   async lock(tx, id, version) {
     const {link} = await lockUnchanged(tx, id, version)

@@ -1,4 +1,4 @@
-// What people can enter on a link: who, when, and with which fields.
+// The types of entry that users can record on a referral, with their permissions, preconditions and fields.
 
 import {type Ability, can} from '#core'
 import type {Problem} from '#lib'
@@ -9,13 +9,13 @@ import {isLive, isWithAgency, linkSubject, mayBeNamed, namesInformant} from './l
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
 export type Act = {
-  /** What the agency does (`answer`), the centre may enter from its letter. */
+  /** The required permission. The centre may also record an agency's acts (`answer`) from the agency's letter. */
   by: 'answer' | 'edit' | 'settle'
   when(link: LinkTable, origin: MatterTable): boolean
   words?: 'required' | 'optional'
-  /** The agency is not shown it. */
+  /** The entry is internal to the centre and hidden from the agency. */
   inner?: true
-  /** The centre states the date of its own act. */
+  /** The centre enters the date of this act in the form. */
   isDated?: true
 }
 
@@ -55,8 +55,9 @@ export const isOnPaper = (ability: Ability, {by}: Act, link: LinkTable): boolean
 export const isAct = (kind: string): kind is ActName => kind in acts
 
 /**
- * How this reader can put an entry right. Each side corrects only what it typed, an agency only while the centre has not
- * checked its answer; the centre withdraws either's. A look at the informant, a numbered reminder and a merger stay.
+ * Returns whether the user may correct or withdraw a referral entry. Each side corrects only the entries that it
+ * recorded, and an agency only until the centre has reviewed its answer. The centre may withdraw the entries of either
+ * side. Reveals of the informant, numbered reminders and agency mergers cannot be changed.
  */
 export function allowedCorrections(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
   const {kind, onPaper} = entry

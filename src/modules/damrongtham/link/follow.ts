@@ -1,4 +1,4 @@
-// Links follow what becomes of their matter and of their agency, whoever changes these.
+// Keeps referrals in sync when their matter or their agency changes.
 
 import {differs, type Recorded, type Tx} from '#core'
 import {directoryOn, type Successor, successorOf} from '#modules/personnel'
@@ -41,7 +41,10 @@ async function stop(tx: Tx, link: LinkTable, kind: EntryTable['kind'], changes: 
   else await links.change(tx, link, changes, 'followed')
 }
 
-/** The agency goes on working, unless it has the other matter too: then it answers once. */
+/**
+ * Moves a referral to another matter. If the same agency is already working on that matter, an unanswered referral
+ * ends, so that the agency answers only once.
+ */
 async function moveTo(tx: Tx, link: LinkTable, matterId: string): Promise<void> {
   const matter = await matters.locked(tx, matterId, null)
   const hasBoth = (await linksOf(tx.db, matterId)).some((other) => other.state === 'sent' && isSameBody(other, link))
@@ -50,7 +53,10 @@ async function moveTo(tx: Tx, link: LinkTable, matterId: string): Promise<void> 
   await (isOpen(matter) ? restand(tx, matterId) : followMatter(tx, link.id))
 }
 
-/** The time for sending runs from the corrected receipt, and an unsigned letter names the old day and number. */
+/**
+ * Updates a matter's referrals after its receipt date or number is corrected. The sending deadline runs from the new
+ * date, and letters awaiting signature are recalled because they show the old values.
+ */
 export async function followReceipt(
   tx: Tx,
   before: MatterTable,
@@ -64,7 +70,7 @@ export async function followReceipt(
   }
 }
 
-/** The unit that does the work of a closed one today, through however many mergers. */
+/** Finds the current successor of a closed unit, following any number of mergers. */
 async function heirOf({db, today}: Tx, unitId: string): Promise<Successor | null> {
   const directory = await directoryOn(db)
   const passed = new Set([unitId])
@@ -78,7 +84,10 @@ async function heirOf({db, today}: Tx, unitId: string): Promise<Successor | null
   return null
 }
 
-/** What a closed agency had goes to its successor with the same due day or, without one, back to the centre. */
+/**
+ * Moves the referrals of closed agencies to their successors, keeping the due date. Without a successor, the referral
+ * returns to the centre.
+ */
 export async function followAgencies(tx: Tx): Promise<void> {
   for (const {id} of await withClosedAgencies(tx.db, tx.today)) {
     const {link} = await lockLink(tx, id)

@@ -1,4 +1,4 @@
-// A letter that went to an agency before its matter was entered here.
+// Records referral letters that were sent to an agency before their matter was entered in Mukda.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
@@ -19,7 +19,11 @@ import type {LinkTable} from './tables.ts'
 
 type Earlier = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
 
-/** The agency reads a link, so it gets nothing of the matter's text, which nobody has checked for names. @returns its id */
+/**
+ * Records a referral that was sent on paper. The matter's text is not copied, because the agency can read the referral
+ * and no one has checked that text for names.
+ * @returns the referral's ID
+ */
 export async function recordEarlierLetter(tx: Tx, deps: Deps, matter: MatterTable, earlier: Earlier): Promise<string> {
   const {id: matterId, unitId} = matter
   const {agencyId, agencyName, sentOn, letter} = earlier
@@ -28,7 +32,7 @@ export async function recordEarlierLetter(tx: Tx, deps: Deps, matter: MatterTabl
   const row = {
     ...earlier,
     ...asSent(sentOn, await linkClock(deps, tx.db)),
-    // reminders on paper are not known, so silence counts from today
+    // Earlier reminders on paper are unknown, so the reminder period starts today.
     lastNewsOn: tx.today,
     ...{unitId, matterId, originId: matterId, readyOn: matter.receivedOn, addressee, exempt, asked: exempt},
     ...{past: 0, hidden: 0, reminders: 0},

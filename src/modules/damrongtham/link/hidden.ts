@@ -1,4 +1,4 @@
-// A third person's data is hidden in the letters of a matter and in their answers too.
+// Redacts third-party data in a matter's referral letters and in the replies to them.
 
 import {differs, type Reader, type Tx} from '#core'
 import {stopDispatches} from '#services/dispatch'
@@ -10,7 +10,10 @@ import {entries, entriesOf, links, linksOf} from './link.store.ts'
 import {enclosedIn} from './link.ts'
 import {recalled} from './lock.ts'
 
-/** Of a locked matter. A letter that awaits its signature is no longer what was submitted, and comes back. */
+/**
+ * Redacts text in the referrals of a locked matter. A changed letter that awaits signature is recalled, because it no
+ * longer matches what was submitted.
+ */
 export async function hideInLinks(tx: Tx, matterId: string, hide: (text: string) => string): Promise<void> {
   for (const link of await linksOf(tx.db, matterId)) {
     const text = {
@@ -28,11 +31,16 @@ export async function hideInLinks(tx: Tx, matterId: string, hide: (text: string)
   }
 }
 
-/** Whether text was hidden in the wording of a link's letters. Their archived copies still have that text. */
+/**
+ * Whether the wording of a referral's letters has been redacted. The archived copies still contain the original text.
+ */
 export const hasHiddenWording = async (db: Reader, linkId: string): Promise<boolean> =>
   (await wordingsOf(db, [linkId])).some(({wording}) => wording?.includes(hiddenMark))
 
-/** Takes files out of the letters of a locked matter: these copies and the copies of these originals, or all. */
+/**
+ * Removes enclosures from the referrals of a locked matter. `fileIds` identifies the enclosed copies or their
+ * originals, or is 'all'.
+ */
 export async function dropEnclosures(
   tx: Tx,
   {id, joinedToId}: MatterTable,

@@ -1,4 +1,4 @@
-// The informant's sealed details, which are filled into a letter only when it is shown.
+// The informant's encrypted details, which are inserted into a referral letter only when it is displayed.
 import {type Caller, can, type Deps} from '#core'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {identityOf} from '../matter/petitioner.ts'
@@ -8,7 +8,10 @@ import type {LinkTable} from './tables.ts'
 
 export const informantParts = ['name', 'address', 'phone', 'email'] as const
 
-/** Whether an officer of the centre has given a reason today for printing this letter with its informant. */
+/**
+ * Whether the caller, an officer of the centre, has recorded a reason today for printing this letter with the
+ * informant's details.
+ */
 export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: Caller, link: LinkTable) {
   if (actor.token || !can(ability, 'edit', linkSubject, link)) return false
   if (!namesInformant(link, await originOf(db, link))) return false
@@ -17,7 +20,10 @@ export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: 
   )
 }
 
-/** Returns the informant's details by the names of their passages. The caller has checked that the reader may see them. */
+/**
+ * Returns the informant's decrypted details, keyed by the letter's placeholder names. The caller must have checked that
+ * the user may see them.
+ */
 export async function informantFill({db, keys}: Deps, {originId}: LinkTable): Promise<Record<string, string>> {
   const identity = identityOf(keys, await petitionerOf(db, originId))
   return Object.fromEntries(identity ? informantParts.map((part) => [part, identity[part] ?? '-']) : [])

@@ -26,7 +26,7 @@ import type {LinkTable} from './tables.ts'
 
 type Place = {origin: MatterTable; others: LinkTable[]}
 
-/** What is wrong with a letter beside what its schema finds, and the body that it goes to. */
+/** Validates a referral letter beyond its schema, and resolves its recipient and the copies of its enclosures. */
 export async function examine(
   {db, today}: {db: Deps['db']; today: Day},
   {keys}: Pick<Deps, 'keys'>,
@@ -66,7 +66,10 @@ export async function examine(
   return {agency, body, copies, problems}
 }
 
-/** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
+/**
+ * Validates a referral letter and builds the columns to store.
+ * @throws Refusal invalid; forbidden, because only the head of the centre may name an informant without consent
+ */
 async function written(tx: Tx, deps: Deps, place: Place, input: Letter, was?: LinkTable) {
   const {origin} = place
   if (input.needed !== null) tx.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
@@ -79,7 +82,8 @@ async function written(tx: Tx, deps: Deps, place: Place, input: Letter, was?: Li
   const isNeeded = input.needed !== null || (isSame && was.informant === 'needed')
   const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
   const {title, what, spot, soFar, enclosures = null} = input
-  // a matter that concerns somebody here goes outside to those above the province, who are not ordered
+  // When a matter concerns someone in the province, an outside recipient is a higher authority, so the letter requests
+  // instead of ordering.
   const goesUp = body.agencyId === null && (await signingOf(tx.db, origin.id, tx.today)).isSecret
   const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || input.asked)}
   return {
@@ -111,7 +115,10 @@ async function keepDraft(tx: Tx, {matterId}: LinkTable): Promise<void> {
   await restand(tx, matterId)
 }
 
-/** A letter that came back goes up again in the same words. @returns the request's id */
+/**
+ * Resubmits a returned letter for approval without changing its text.
+ * @returns the approval request's ID
+ */
 export async function resubmitLetter(tx: Tx, deps: Deps, id: string): Promise<string> {
   const {link} = await lockLink(tx, id)
   tx.require('edit', linkSubject, link)
@@ -122,7 +129,7 @@ export async function resubmitLetter(tx: Tx, deps: Deps, id: string): Promise<st
 async function sendUp(tx: Tx, deps: Deps, link: LinkTable, proposedOn?: Day | null): Promise<string> {
   const {office, isSecret} = await signingOf(tx.db, link.matterId, tx.today)
   if (office === null) throw conflict('concern.problem.noSigner')
-  // the new paper has to be among those that are closed to whom the matter concerns
+  // Refresh permissions, so that the new approval request is hidden from the people whom the matter concerns.
   if (isSecret) await renewAbilities(tx)
   const id = await propose(tx, deps, {
     matter: linkMatter,
@@ -131,7 +138,7 @@ async function sendUp(tx: Tx, deps: Deps, link: LinkTable, proposedOn?: Day | nu
     proposedOn,
     note: null,
   }).catch((error) => {
-    // the form has no field for the route
+    // The form has no `route` field, so a problem with the approval route is reported as a conflict.
     throw error instanceof Refusal && error.problems[0]?.field === 'route'
       ? new Refusal('conflict', error.problems[0].message)
       : error
@@ -142,7 +149,10 @@ async function sendUp(tx: Tx, deps: Deps, link: LinkTable, proposedOn?: Day | nu
 
 const fresh = {past: 0, hidden: 0, reminders: 0}
 
-/** Writes a letter and submits it for signature. @returns the id of the link */
+/**
+ * Creates a referral letter and submits it for signature, or saves it as a draft.
+ * @returns the referral's ID
+ */
 export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input: Letter): Promise<string> {
   const origin = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')
@@ -182,7 +192,10 @@ export async function correctLetter(tx: Tx, deps: Deps, id: string, version: num
   return submit(tx, deps, id, input, copies)
 }
 
-/** Sends what an agency gave back to the right one. @returns the id of the new link */
+/**
+ * Refers a matter that an agency returned as outside its remit to another agency.
+ * @returns the new referral's ID
+ */
 export async function passOn(tx: Tx, deps: Deps, id: string, version: number, input: Letter): Promise<string> {
   const {link, origin, others} = await lockForChange(tx, id, version, ({state}) => state === 'not-ours')
   const {copies, ...letter} = await written(tx, deps, {origin, others: [...others, link]}, input)
@@ -198,7 +211,10 @@ export async function passOn(tx: Tx, deps: Deps, id: string, version: number, in
   )
 }
 
-/** A letter without a typed number gets the next number when it is signed, so that none is lost to a draft. */
+/**
+ * Allocates the next letter number when none was entered. This happens at signing, so that drafts do not use up
+ * numbers.
+ */
 async function numbered(tx: Tx, {unitId}: LinkTable, on: Day) {
   await lockProvince(tx.db, unitId)
   const year = yearOf(on) + buddhistOffset
@@ -206,7 +222,10 @@ async function numbered(tx: Tx, {unitId}: LinkTable, on: Day) {
   return {year, number, letter: `${await letterPrefix(tx.db, tx.today)} (ศดธ.)/${number}`}
 }
 
-/** What follows from the decision on a letter. */
+/**
+ * Applies the outcome of a letter's approval request. An approved letter is numbered and marked as sent, and any other
+ * letter becomes a draft again.
+ */
 export async function letterEnded(
   tx: Tx,
   id: string,
@@ -223,9 +242,11 @@ export async function letterEnded(
   await followAgencies(tx)
 }
 
-// The files that go with a letter are copies of the matter's, under neutral names and without their metadata.
 
-/** The files of a matter and of those joined with it. What is sealed or was withdrawn is not among them. */
+/**
+ * Lists the files of a matter and its joined matters that can be enclosed with a referral. Sealed files and the files
+ * of withdrawn entries are excluded.
+ */
 export async function enclosable(db: Reader, {id, joinedToId}: MatterTable) {
   const ids = [joinedToId ?? id, ...idsOf(await joinedTo(db, joinedToId ?? id))]
   const withdrawn = idsOf(await notesOfKind(db, ids, ['mistaken']))
@@ -234,11 +255,14 @@ export async function enclosable(db: Reader, {id, joinedToId}: MatterTable) {
   return files.filter(({subject, subjectId}) => subject !== enclosureSubject && !withdrawn.includes(subjectId))
 }
 
-/** Whether one of its petitioners has not agreed that an agency learns who he is. */
+/** Whether any petitioner of the matter has not consented to being identified to an agency. */
 export const hidesSomebody = async (db: Reader, keys: Keys, origin: MatterTable): Promise<boolean> =>
   (await petitionersWith(db, keys, origin)).some((each) => !mayBeNamed(each) || each.mayShare === 0)
 
-/** The copies of the chosen files. What a picture or a scan shows, only the officer can see. */
+/**
+ * Copies the selected files under neutral names and without metadata, and validates them. If a petitioner must stay
+ * anonymous, the officer must confirm having checked the files, because Mukda cannot tell what an image shows.
+ */
 async function readEnclosures(
   db: Deps['db'],
   keys: Keys,
@@ -260,7 +284,7 @@ async function readEnclosures(
 
 type Copies = Awaited<ReturnType<typeof readEnclosures>>['copies']
 
-/** Replaces the files of a locked link that is not signed yet. */
+/** Replaces the enclosed files of an unsigned referral. The caller must have locked the referral. */
 async function enclose(tx: Tx, {keys}: Deps, link: LinkTable, copies: Copies): Promise<void> {
   if (copies.length === 0 && link.enclosedFiles === null) return
   for (const {id} of await filesOfRecord(tx.db, enclosureSubject, link.id)) await removeFile(tx, id)

@@ -1,4 +1,5 @@
-// The Service Link letter by mail: always without the informant, whom the agency reads on the page, on record.
+// Sends the Service Link letter by email. The email never names the informant: the agency reads those details on the
+// page, where access is recorded.
 
 import {can, translator} from '#core'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
@@ -34,7 +35,8 @@ export const linkMail: Dispatching = {
           : holdersOver(deps, ['centre-contact', 'unit-head'], link.agencyId),
       async contentFor(reader) {
         if (reader && !can(reader, 'open', linkSubject, link)) return null
-        // the petitioner may have been entered or corrected after the letter was written
+        // Check the text for names again, because the petitioner may have been entered or corrected after the letter
+        // was written.
         const origin = await originOf(db, link)
         const petitioners = await petitionersWith(db, keys, origin)
         const safe = (text: string) =>

@@ -1,4 +1,5 @@
-// The Service Link letter, the memorandum under which it goes up for signature, and the letter of a reminder.
+// The document templates for the Service Link letter, its reminder, and the memorandum that submits the letter for
+// signature.
 
 import {hash} from 'node:crypto'
 import {type Caller, type Deps, type Office, type Reader, translator} from '#core'
@@ -45,7 +46,10 @@ import type {LinkTable} from './tables.ts'
 const thai = translator('th')
 const longDay = (day: Day) => formatDay(day, 'th', 'long')
 
-/** The signer signs for the governor only under a recorded delegation, and otherwise in the signer's own post. */
+/**
+ * Builds the signature lines of a referral letter. The signer signs for the governor only under a recorded delegation,
+ * and otherwise in their own position.
+ */
 export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
   const letter = {unitId: link.unitId, day: link.sentOn ?? deps.clock.today(), matter: linkMatter}
   const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, letter.day)
@@ -62,7 +66,10 @@ export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
   return {lines: isDelegate ? delegated.signature : lines, lacksDelegation: delegated === null}
 }
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Checks that the caller may edit a referral, and returns the rules for editing its letter's wording.
+ * @throws Refusal not-found, forbidden
+ */
 export async function requireLinkAuthor(deps: Deps, db: Reader, caller: Caller, id: string): Promise<Authorship> {
   const link = await links.require(db, caller.ability, id, 'edit')
   return {
@@ -84,7 +91,8 @@ async function frameOf(deps: Deps, db: Reader, link: LinkTable, signature: strin
     back: linkPath(link.id),
     office: names.office,
     province: names.office.replace(/^สำนักงาน/, ''),
-    // Without a delegation the Chief can sign only a letter of the Provincial Office, and none of the province.
+    // Without a delegation, the Chief of the Provincial Office can sign only in the name of that office, not of the
+    // province.
     isOfficeLetter: signature.at(-1) === postOf('head-of-office', names),
     to: link.addressee,
     secrecy: isSecret ? 'ลับ' : null,
@@ -103,7 +111,7 @@ async function drawLetter(deps: Deps, db: Reader, link: LinkTable) {
   const frame = await frameOf(deps, db, link, (await linkSignature(deps, db, link)).lines)
   const model = {
     ...frame,
-    // A letter that an earlier release proposed keeps the head with which it went to its signer.
+    // A letter submitted under an earlier release keeps the letterhead that its signer saw.
     isOfficeLetter: frame.isOfficeLetter && (!request || namesOf(request)?.draftCode !== undefined),
     title: withheld('title', ''),
     letter: link.letter,
@@ -125,8 +133,8 @@ async function drawLetter(deps: Deps, db: Reader, link: LinkTable) {
 }
 
 /**
- * The kept paper has only places for the informant, who stays sealed, and for the officer's words, which stand in the link
- * alone. There nothing changes them once it is signed, but the hiding of a third person's data.
+ * The template of the referral letter. The archived copy has only placeholders for the informant's encrypted details
+ * and for the officer's text. That text is stored on the referral, where only a redaction can change it after signing.
  */
 export const letterForm: DocumentTemplate = {
   name: linkMatter,
@@ -138,15 +146,16 @@ export const letterForm: DocumentTemplate = {
   requireAuthor: requireLinkAuthor,
   hasPrivateScan: true,
   hasReplaceableNumber: true,
-  // The actions archive this template, so they cannot be imported at the top.
+  // Imported lazily to avoid a cycle, because the numbering actions import this template.
   recordNumber: async (tx, deps, id, numbered): Promise<void> =>
     (await import('./numbering.actions.ts')).numberLetter(tx, deps, id, numbered),
   unkept: async () => [],
 }
 
 /**
- * A reminder is archived under the id of its entry. It is issued at night, so its wording is edited beforehand: the id of
- * the link stands for the next reminder. As in the first letter, the link's title is filled in when it is shown.
+ * The template of a reminder, which is archived under its entry's ID. Reminders are issued at night, so the wording is
+ * edited in advance, with the referral's ID standing for the next reminder. The referral's title is inserted when the
+ * reminder is displayed.
  */
 export const reminderForm: DocumentTemplate = {
   name: 'link-reminder',
@@ -190,12 +199,18 @@ export const reminderForm: DocumentTemplate = {
   unkept: unarchivedIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
 }
 
-/** Draws the letter or a reminder from its record, in the office's wording. */
+/**
+ * Builds the view model of a referral letter or reminder from its current record, with the office's custom wording
+ * applied.
+ */
 export async function drawReworded(deps: Deps, template: DocumentTemplate, id: string) {
   return (await applyWording(deps.db, template.name, id, orNotFound(await template.draw(deps, deps.db, id)))).model
 }
 
-/** Returns the body without the informant if the office has a wording of its own, so that the signer reads it on screen. */
+/**
+ * Returns the letter's body, without the informant, for the signer to read on screen. Returns null unless the office
+ * has customised the wording.
+ */
 export async function rewordedLetter(deps: Deps, link: LinkTable) {
   if (isEarlierLetter(link) || !(await letterWordingId(deps.db, link))) return null
   const model = modelReadBy(filledIn(await drawReworded(deps, letterForm, link.id), letterFill(link)), () => false)
@@ -211,7 +226,10 @@ function enclosedLine(link: LinkTable): string | null {
   return parts.filter(Boolean).join(' และ') || null
 }
 
-/** Tells one wording of a letter from another. One without enclosures keeps the mark under which it was submitted. */
+/**
+ * Calculates the draft code, a short hash that identifies one version of a letter. Absent enclosures add nothing to the
+ * hash, so a letter without them keeps the code under which it was submitted.
+ */
 const markOf = (
   {addressee, asked, title, what, spot, soFar, informant, enclosures, enclosedFiles}: LinkTable,
   wordingId = '',
@@ -233,9 +251,10 @@ const routeTo = (office: Office): RouteTemplate => ({
 })
 
 /**
- * A decision is kept for good and read by whoever took part, while a matter may be handed over. So only the letter's draft
- * code is frozen. Its subject, addressee and text are printed for those who can read the letter at that time, unless the
- * letter is secret, because the memorandum bears no mark of secrecy.
+ * The approval type for referral letters. The request freezes only the letter's draft code, because its participants
+ * can read it permanently, whereas the matter may later be handed over to HR. The subject, addressee and text are
+ * printed for users who can currently read the letter. They are omitted for a confidential letter, because the
+ * memorandum has no confidentiality marking.
  */
 export const proposedLetter: ApprovalKind = {
   label: 'link.one',
@@ -248,7 +267,7 @@ export const proposedLetter: ApprovalKind = {
     const reference = matterNumber(await originOf(db, link))
     const isSecret = (await barsOf(db, link.matterId)).length > 0
     const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
-    // A request from before letters could be reworded keeps its last sentence.
+    // An approval request that predates custom wordings keeps its original last sentence.
     const [secret, ordinary] = letterWording === undefined ? ['หนังสือ', 'หนังสือแทนผู้ว่าราชการจังหวัด'] : ['หนังสือลับ', 'หนังสือ']
     const mark = markOf(link, letterWording)
     const draftCode = frozen ? frozen.draftCode : mark
@@ -266,7 +285,7 @@ export const proposedLetter: ApprovalKind = {
     const link = await links.one(db, ability, subjectId)
     const [last] = await decisionsOf(db, linkSubject, subjectId)
     if (!link || last?.id !== id || !namesOf(last)?.draftCode) return []
-    // After any other ending the letter may have been rewritten.
+    // Unless the request is open or approved, the letter may have been rewritten since it was submitted.
     if (!['open', 'approved'].includes(last.state) || (await barsOf(db, link.matterId)).length > 0) return []
     return [{kind: 'text', text: `ร่างหนังสือดังกล่าวมีถึง${link.addressee} เรื่อง ${link.title}`}]
   },

@@ -1,4 +1,5 @@
-// One form for a new letter, for its correction, and for sending on what came back.
+// The form shared by three actions: writing a referral letter, correcting it, and forwarding a returned referral to
+// another agency.
 
 import {can, type Deps, type Translate} from '#core'
 import {fileName, fileSize} from '#services/files'
@@ -26,7 +27,7 @@ import {linkCrumbs, openLink} from './opened.ts'
 import {signingOf} from './signer.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
-/** `link`: the one that is corrected or sent on. */
+/** The records that the letter form works on. `link` is the referral being corrected or forwarded. */
 type Occasion = {origin: MatterTable; link?: LinkTable}
 
 export function letterRoutes(router: Routes, deps: Deps): void {
@@ -95,7 +96,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     ...shared('new'),
     load: ofMatter,
     async values({origin}) {
-      // a further agency is told what the one before it was told
+      // A letter to a further agency is prefilled with the text of the previous letter.
       const last = (await linksOf(db, origin.id)).findLast((link) => !isEarlierLetter(link))
       return last ? textOf(last) : {title: origin.title, what: origin.what, spot: placeOf(origin), soFar: 'not-yet'}
     },

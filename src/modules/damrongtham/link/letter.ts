@@ -1,4 +1,4 @@
-// What the officer writes in a letter, and to whom it can go.
+// The possible recipients of a referral letter, and how they are addressed.
 
 import type {Deps, Reader} from '#core'
 import type {Problem} from '#lib'
@@ -18,14 +18,17 @@ export const agenciesOf = async (db: Reader, provinceId: string, today: Day) =>
   )
 type Agency = Awaited<ReturnType<typeof agenciesOf>>[number]
 
-/** To whom a letter to an agency is addressed. */
+/** Returns the title of an agency's head, which a letter uses as its addressee. */
 export async function headOf(deps: Deps, db: Reader, agencyId: string): Promise<string> {
   const names = await officeNames(deps, db, agencyId)
   const district = /^ที่(?:ทำการปกครอง|ว่าการ)(อำเภอ.+)$/.exec(names.unit)?.[1]
   return district ? `นาย${district}` : postOf('unit-head', names)
 }
 
-/** The chosen agency, or the body that was named; a name that stands in the register is that agency. */
+/**
+ * Resolves and validates the recipient: the selected agency, or an outside body entered by name. An entered name that
+ * matches a registered agency resolves to that agency.
+ */
 export function bodyOf(agencies: readonly Agency[], {agencyId, outside}: Pick<Letter, 'agencyId' | 'outside'>) {
   const agency = agencies.find(({id, name}) => (agencyId === null ? name === outside : id === agencyId))
   const problem = (field: string, key: string): Problem[] => [{field, message: {key}}]
@@ -37,6 +40,9 @@ export function bodyOf(agencies: readonly Agency[], {agencyId, outside}: Pick<Le
   return {agency, body: agencyName === null ? null : {agencyId: agency?.id ?? null, agencyName}, problems}
 }
 
-/** Each line of the setting is one kind of body: words that stand in such names, with commas between them. */
+/**
+ * Whether the named body is exempt from the governor's orders. Each line of `kinds` describes one type of body by
+ * comma-separated keywords that occur in its name.
+ */
 export const isExempt = (kinds: readonly string[], name: string): boolean =>
   kinds.flatMap((line) => line.split(',')).some((word) => word.trim() !== '' && name.includes(word.trim()))

@@ -1,7 +1,7 @@
-// The shipped wording of the Service Link letter, its reminder and its memorandum.
+// The default wording of the Service Link letter, its reminder and its memorandum.
 import {shippedBody} from '#services/documents'
 
-/** A letter that orders and a letter that asks have separate wordings. */
+/** The wording keys for a letter that gives an order and for a letter that requests cooperation. */
 export const letterKinds = {ordered: 'service-link', asked: 'service-link-asked'}
 
 type Frame = {province: string; asked: boolean; answerTo: string}
@@ -72,7 +72,7 @@ const requestText = `
   ด้วยศูนย์ดำรงธรรมจังหวัดได้รับเรื่องที่ {เลขที่เรื่อง} และได้จัดทำร่างหนังสือส่งต่อให้หน่วยงานที่เกี่ยวข้องพิจารณาดำเนินการแล้ว
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
 
-/** The text of requests that were proposed before the draft code moved to the foot. */
+/** The text of approval requests that were submitted before the draft code moved to the footer. */
 const earlierRequestText = `
   ศูนย์ดำรงธรรมจังหวัดได้จัดทำหนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ {เลขที่เรื่อง} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง {รหัสร่าง})
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`

@@ -1,4 +1,4 @@
-// The fields of a letter to an agency, and of what is entered on its link.
+// The form fields for a referral letter and for the entries recorded on a referral.
 
 import {proposedOnField} from '#services/approvals'
 import {correctionReason, field, type Input} from '#web'
@@ -28,11 +28,14 @@ export const letterFields = {
   proposedOn: proposedOnField,
   asDraft: field.checkbox({label: 'link.form.asDraft', help: 'link.form.asDraftHelp', optional: true}),
 }
-/** `namesake`: a part of a petitioner's name in the text means somebody else, or is an everyday word. */
+/**
+ * The input of the referral letter form. `namesake` confirms that a partial match with a petitioner's name in the text
+ * refers to someone else or is an ordinary word.
+ */
 export type Letter = Omit<Input<typeof letterFields>, Seldom> & Partial<Pick<Input<typeof letterFields>, Seldom>>
 type Seldom = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'proposedOn' | 'asDraft'
 
-/** Each kind of entry shows some of them. */
+/** All fields of a referral entry. Each type of entry shows a subset. */
 export const entryFields = {
   onDay: field.actDay({optional: true}),
   letter: field.text(100, {label: 'link.form.paperNumber', width: 'medium', optional: true}),

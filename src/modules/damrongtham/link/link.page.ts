@@ -28,7 +28,10 @@ import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
 export type Reader = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
 
-/** `paper`: the decision that waits for a signature. */
+/**
+ * Lists the actions that the user can take on a referral. `approvalRequest` is the request that awaits a signature, if
+ * any.
+ */
 export function actionsOf(
   link: LinkTable,
   origin: MatterTable,
@@ -82,7 +85,7 @@ export function correctionLinks(ability: Ability, link: LinkTable, entry: EntryT
   return {correct: correct ? `${path}/correction` : null, withdraw: withdraw ? `${path}/withdrawal` : null}
 }
 
-/** What the letter says. */
+/** Builds the labelled values that summarise a referral letter. */
 const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
   ...optionalFact(t('link.field.addressee'), link.addressee, {note: link.asked ? t('link.worded.request') : null}),
   ...optionalFact(t('link.field.title'), link.title),
@@ -95,7 +98,7 @@ const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
   ),
 ]
 
-/** For the view `damrongtham/link/_letter`. */
+/** Builds the model for the view `damrongtham/link/_letter`. */
 export const letterModel = async (deps: Deps, link: LinkTable, origin: MatterTable, t: Translate) => ({
   facts: letterFacts(link, origin, t),
   what: link.what,
@@ -121,7 +124,10 @@ export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reade
   ]
 }
 
-/** What the reader should know first. `request` tells how the last approval request ended, and with which remarks. */
+/**
+ * Builds the notice at the top of a referral's page. `request` holds the outcome and comments of the last approval
+ * request.
+ */
 export function noticeOf(
   link: LinkTable,
   entries: EntryTable[],
@@ -148,8 +154,7 @@ export function noticeOf(
   return link.agencyId === null && !link.receivedOn ? notice('info', t('link.notice.byPost'), null) : null
 }
 
-// Links on the page of their matter, and a letter on the page where it is signed.
-
+/** The section of a matter's page that lists its referrals. */
 export const linkSection: Section = async ({deps, caller, matter, may, lang, t}) => {
   const {db} = deps
   const all = await linksOf(db, matter.id)

@@ -88,7 +88,8 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     adapt({entry, all, act, sentOn, reportedOn}) {
       const today = deps.clock.today()
       const receivedOn = all.find(({kind}) => kind === 'receipt')?.onDay ?? sentOn
-      // an agency types only the day of its receipt; its other entries are of the day on which it made them
+      // An agency enters a date only for its receipt. Its other entries are dated automatically, so their dates cannot
+      // be corrected.
       const isCheck = entry.kind === 'accepted' || entry.kind === 'more'
       const ownDay = act?.isDated ? optionalActDayWithin((isCheck && reportedOn) || sentOn, today) : null
       const paperDay = entry.onPaper ? dayWithin(receivedOn, today) : ownDay

@@ -26,8 +26,13 @@ const eventOptions = {subject: linkSubject, event: 'damrongtham.link'} as const
 const yes = (is: number) => is === 1
 
 /**
- * `open`: its page and letter. `read`: its history and results too, which are not for the agency. `answer`: what the
- * agency does; `attend`: it is one's daily work there. `keep` and `settle`: as of a matter.
+ * The referral (Service Link) entity. Its permissions are:
+ * `open`: view the page and the letter.
+ * `read`: also view the history and rule results, which the agency may not see.
+ * `answer`: act for the agency.
+ * `attend`: handle referrals day to day as the agency's contact.
+ * `edit`: work on the referral at the centre.
+ * `settle`: take the actions reserved for the head of the centre.
  */
 export const links = entity('link', {
   ...eventOptions,
@@ -64,7 +69,8 @@ export const links = entity('link', {
       const approvalRequests = {matter: linkMatter, unitId: {$in: centre}}
       allow(proposerActions, 'Decision', approvalRequests)
       allow(['follow', 'record'], 'DecisionStep', approvalRequests)
-      // only the letter of a matter that concerns the Chief goes higher, and it passes nobody who cannot read it
+      // A letter goes above the Chief of the Provincial Office only if the matter concerns the Chief. It must then
+      // bypass everyone who cannot read the matter.
       if (centre.length > 0) return
       if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkMatter})
       if (above.length === 0 && mandates().length > 0)
@@ -90,7 +96,7 @@ export const linkRecords: Record<string, RecordKind> = {
   ...links.record,
   [enclosureSubject]: {
     label: 'link.field.enclosedFiles',
-    // a letter that was taken back may have gone to the wrong agency
+    // The enclosures of an ended referral are unreadable, because it may have been sent to the wrong agency.
     readable: (db, ability) =>
       canSome(ability, 'open', linkSubject) ? seen(db, ability).where('state', '<>', 'ended').select('link.id') : null,
   },
@@ -111,13 +117,13 @@ export const originOf = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
 export const linksOf = (db: Reader, matterId: string) =>
   db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
 
-/** Those that were written for a matter, wherever it has been joined. */
+/** Lists the referrals originally written for a matter, even if that matter has since been joined to another. */
 export const linksFrom = (db: Reader, originId: string) =>
   db.selectFrom('link').selectAll().where('originId', '=', originId).orderBy('id').execute()
 
 /**
- * Returns how the last approval request of each link in the state `returned` ended, by the link's id. That state also
- * holds drafts; a draft that was never proposed is left out.
+ * Maps each referral in the state `returned` to the outcome of its last approval request. Drafts that were never
+ * submitted also have that state, and are left out.
  */
 export async function lastEndings(
   db: Reader,
@@ -137,11 +143,11 @@ export async function lastEndings(
 
 export const entryById = (db: Reader, id: string) => rowById(db, 'linkEntry', id)
 
-/** The latest first. */
+/** Lists the entries of these referrals, newest first. */
 export const entriesOf = (db: Reader, linkIds: string[]) =>
   db.selectFrom('linkEntry').selectAll().where('linkId', 'in', linkIds).orderBy('id', 'desc').execute()
 
-/** Ask it while the province is locked. */
+/** Returns the year's next referral number. The caller must hold the province lock. */
 export async function nextNumber(db: Reader, unitId: string, year: number): Promise<number> {
   const last = await db
     .selectFrom('link')
@@ -154,7 +160,10 @@ export async function nextNumber(db: Reader, unitId: string, year: number): Prom
   return (last?.number ?? 0) + 1
 }
 
-/** Links that have yet to follow what became of one of these matters. */
+/**
+ * Lists the IDs of referrals that need updating because one of these matters was closed, joined, separated or handed
+ * over.
+ */
 export async function leftBehind(db: Reader, matterIds: string[]) {
   const joined = db
     .selectFrom('link')

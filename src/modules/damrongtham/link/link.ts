@@ -1,4 +1,5 @@
-// A link (Service Link) is one letter that sends a matter on to one agency, with all that follows from it.
+// A link (Service Link) is a referral: one letter that forwards a matter to one agency, with the replies and reminders
+// that follow.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
@@ -8,11 +9,11 @@ import type {LinkState, LinkTable} from './tables.ts'
 
 export const linkSubject = 'Link'
 export const entrySubject = 'LinkEntry'
-/** Of the files that go with a letter, by the id of its link. */
+/** The subject under which a letter's enclosed files are stored. The subject ID is the referral's ID. */
 export const enclosureSubject = 'LinkEnclosure'
-/** Its kind among the papers for decision. */
+/** The document type of a referral letter in approval requests. */
 export const linkMatter = 'service-link'
-/** Who may sign it, in the order in which they are asked. */
+/** The positions that may sign a referral letter, in order of preference. */
 export const signingOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
 
 export const linksPath = `${deskPath}/links`
@@ -22,19 +23,19 @@ export const newLinkPath = (matterId: string): string => `${matterPath(matterId)
 
 const draftStates: readonly LinkState[] = ['proposed', 'returned']
 export const liveStates: readonly LinkState[] = [...draftStates, 'sent', 'answered', 'not-ours']
-/** The next step is the centre's. */
+/** The referral states in which the centre must take the next step. */
 export const centreStates: readonly LinkState[] = ['returned', 'answered', 'not-ours']
 
 export const isDraft = ({state}: Pick<LinkTable, 'state'>): boolean => draftStates.includes(state)
 export const isLive = ({state}: Pick<LinkTable, 'state'>): boolean => liveStates.includes(state)
 export const isWithAgency = ({state}: Pick<LinkTable, 'state'>): boolean => state === 'sent' || state === 'answered'
 
-/** Its letter was not written here: the matter came with the opening balance. */
+/** Whether the referral was sent outside Mukda and imported with the matters that were open at the start. */
 export const isEarlierLetter = ({sentOn, signature}: LinkTable): boolean => sentOn !== null && signature === null
 export const isOverdue = ({state, dueOn}: Pick<LinkTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'sent' && dueOn !== null && dueOn < today
 
-/** A matter is sent on once it has been sorted. */
+/** Whether a matter can be referred to an agency. It must be open and already triaged. */
 export const isSendable = ({state}: Pick<MatterTable, 'state'>): boolean =>
   ['ours', 'sent', 'answered', 'checked'].includes(state)
 
@@ -45,11 +46,17 @@ export const isSameBody = (one: Body, other: Body): boolean =>
 export const mayBeNamed = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
   petitionerKind !== 'secret' && petitionerKind !== 'unnamed'
 
-/** Consent that was taken back since, or a wish for secrecy, counts at once. */
+/**
+ * Whether the letter discloses the informant. Withdrawn consent, or a later request for confidentiality, takes effect
+ * immediately.
+ */
 export const namesInformant = ({informant}: Pick<LinkTable, 'informant'>, origin: MatterTable): boolean =>
   mayBeNamed(origin) && (informant === 'needed' || (informant === 'agreed' && origin.mayShare === 1))
 
-/** What its links, the oldest first, make of an open matter. An agency that gave it back never had it. */
+/**
+ * Derives an open matter's state and responsible agency from its referrals, passed oldest first. An agency that
+ * returned the referral never counts as responsible.
+ */
 export function standingOf(all: readonly LinkTable[]): {state: MatterState; agencyId: string | null} {
   const links = all.filter(({past}) => past === 0)
   const some = (state: LinkState) => links.some((link) => link.state === state)
@@ -80,10 +87,10 @@ export function linkBadge(
   return {tone, label: t(`link.state.${state}`)}
 }
 
-/** The ids of each enclosed file's original and of its copy. */
+/** Lists a referral's enclosures as pairs of the original file's ID and its copy's ID. */
 export const enclosedIn = ({enclosedFiles}: LinkTable) => Object.entries<string>(readJson(enclosedFiles ?? '{}'))
 
-/** The officer's text, which the archived letter lacks, by the names of its passages. */
+/** Returns the officer's text, keyed by the placeholders that stand for it in the archived letter. */
 export const letterFill = ({title, what, spot, enclosures}: LinkTable) => ({
   title,
   what,

@@ -1,4 +1,4 @@
-// The links that the reader may open, by agency and due day.
+// The list of referrals that the user may open, ordered by agency and due date.
 
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'

@@ -1,4 +1,5 @@
-// Every change of a link locks its matter first, and leaves the matter in the state that follows from its links.
+// Shared steps for changing a referral. Every change locks the matter first, and afterwards derives the matter's state
+// from its referrals.
 
 import {differs, type NewRow, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
@@ -24,7 +25,10 @@ export async function restand(tx: Tx, matterId: string): Promise<void> {
   if (isOpen(matter) && differs(matter, standing)) await matters.change(tx, matter, standing, 'linked')
 }
 
-/** Takes back a letter that awaits its signature and is no longer what was submitted. @returns the change to its link */
+/**
+ * Recalls the approval request of a letter that awaits signature, for use when the letter has changed.
+ * @returns the changes to apply to the referral
+ */
 export async function recalled(tx: Tx, link: LinkTable): Promise<Partial<LinkTable>> {
   if (link.state !== 'proposed') return {}
   await withdrawRequest(tx, linkSubject, link.id)
@@ -33,7 +37,10 @@ export async function recalled(tx: Tx, link: LinkTable): Promise<Partial<LinkTab
 
 type Entered = Pick<EntryTable, 'kind'> & Partial<NewRow<'linkEntry'>>
 
-/** Adds an entry to a locked link, with what it changes there, as one event. @returns the entry's id */
+/**
+ * Adds an entry to a locked referral and applies `changes` to the referral, as one event.
+ * @returns the entry's ID
+ */
 export async function enter(tx: Tx, link: LinkTable, entry: Entered, changes: Partial<LinkTable> = {}) {
   if (isDraft(link) && changes.state === 'ended') await withdrawRequest(tx, linkSubject, link.id)
   if (changes.state === 'ended') await stopDispatches(tx.db, link.id)

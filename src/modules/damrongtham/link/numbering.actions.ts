@@ -1,4 +1,5 @@
-// The registry's number and date replace those that Mukda gave a Service Link letter or a reminder.
+// Replaces the number and date that Mukda gave a referral letter or reminder with those assigned by the office's
+// registry.
 import {type Deps, differs, type Tx} from '#core'
 import {invalidField, orNotFound} from '#lib'
 import {decisionsOf} from '#services/approvals'
@@ -18,7 +19,7 @@ const maxReminderNumberLength = 60
 /** Archives a further edition with the new number and date. Its text and signer stay as they were archived. */
 async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, id: string, numbered: Numbered) {
   const {letter, signedOn} = numbered
-  // A model that an earlier release archived lacks some fields of today's view.
+  // A model archived by an earlier release lacks some fields that the current view needs.
   const current = orNotFound(await template.draw(deps, tx.db, id)).model
   const archived = await lastModel<object>(tx.db, template.name, id)
   const model = {...current, isOfficeLetter: false, ...archived, letter, date: formatDay(signedOn, 'th', 'long')}
@@ -29,7 +30,10 @@ async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, i
   })
 }
 
-/** The deadlines follow the new date. @throws Refusal invalid: a date before the signature, or after a reply or reminder */
+/**
+ * Sets a referral letter's number and date, and recalculates its deadlines.
+ * @throws Refusal invalid if the date is before the signature, or after a reply or reminder
+ */
 export async function numberLetter(tx: Tx, deps: Deps, id: string, numbered: Numbered): Promise<void> {
   const {link} = await lockLink(tx, id)
   tx.require('edit', linkSubject, link)
@@ -46,7 +50,10 @@ export async function numberLetter(tx: Tx, deps: Deps, id: string, numbered: Num
   await archiveNumbered(tx, deps, letterForm, id, numbered)
 }
 
-/** @throws Refusal invalid: a number that is too long, or a date before the reminder was made */
+/**
+ * Sets a reminder's number and date.
+ * @throws Refusal invalid if the number is too long, or the date is before the reminder was issued
+ */
 export async function numberReminder(tx: Tx, deps: Deps, id: string, numbered: Numbered): Promise<void> {
   const {link} = await lockLink(tx, orNotFound(await entryById(tx.db, id)).linkId)
   tx.require('edit', linkSubject, link)

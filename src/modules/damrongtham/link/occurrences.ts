@@ -1,4 +1,5 @@
-// Derives from a link's entries which reminders the centre owed, and whether the agency's answer lapsed.
+// Derives from a referral's entries which reminders the centre owed, and whether the referral ended with its answer
+// overdue.
 import type {Occurrence} from '#core/rules'
 import {numberedOccurrence} from '#modules/compliance'
 import type {Day} from '#thai'
@@ -6,7 +7,10 @@ import type {LinkClock} from './clock.ts'
 import {asSent, type Course, type CourseEntry, replayEntry} from './course.ts'
 import type {JudgedLink} from './rule-subject.store.ts'
 
-/** A period in which the centre waited without news. `key` is the id of the entry that began the period, or `sent`. */
+/**
+ * A period in which the centre waited without an update from the agency. `key` is the ID of the entry that began the
+ * period, or `sent`.
+ */
 type Silence = {key: string; from: Day; endedOn: Day | null; reminders: CourseEntry[]}
 
 /** Returns the date of the act that an entry records. */
@@ -16,7 +20,10 @@ function actDayOf({matterClosedOn}: JudgedLink, {kind, onDay, firstIssuedOn}: Ju
   return otherDay && otherDay < onDay ? otherDay : onDay
 }
 
-/** Lists a link's periods without news, oldest first. The first period of an imported letter begins at the import. */
+/**
+ * Lists the periods in which a referral had no update from the agency, oldest first. For an imported referral, the
+ * first period begins at the import.
+ */
 export function listSilences(link: JudgedLink, clock: LinkClock): Silence[] {
   if (link.sentOn === null || link.matterOutcome === 'mistaken') return []
   const from = link.importedOn ?? link.sentOn
@@ -51,10 +58,13 @@ function selectAnsweringReminders(reminders: readonly CourseEntry[], from: Day, 
   return answering
 }
 
-/** An occurrence with the entry that answers it. */
+/** A required reminder, with the entry that fulfils it, if any. */
 type ReminderOccurrence = Occurrence & {entry: CourseEntry | undefined}
 
-/** Lists the reminders that were given or owed, and the next one. One entry answers one reminder of its own period. */
+/**
+ * Lists a referral's required reminders: those sent, those overdue and the next one. An entry fulfils only one
+ * reminder, within its own waiting period.
+ */
 export function reminderOccurrences(silences: readonly Silence[], clock: LinkClock, today: Day): ReminderOccurrence[] {
   const occurrences: ReminderOccurrence[] = []
   for (const {key, from, endedOn, reminders} of silences) {
@@ -64,7 +74,8 @@ export function reminderOccurrences(silences: readonly Silence[], clock: LinkClo
       const entry = entries[index]
       if (dueOn === null) break
       const wasOwed = endedOn === null || dueOn < endedOn
-      // Mukda may have reminded an agency whose answer had come and was not typed yet.
+      // Mukda may have reminded an agency whose answer had arrived but was not yet recorded. Such a reminder is
+      // ignored.
       if (!wasOwed && (!entry || entry.onDay > endedOn)) break
       occurrences.push({
         key: `${key}-${index + 1}`,
@@ -79,7 +90,10 @@ export function reminderOccurrences(silences: readonly Silence[], clock: LinkClo
   return occurrences
 }
 
-/** An answer that was already overdue when the letter ended stays a breach. Other links are judged by their own facts. */
+/**
+ * Returns a rule occurrence for an answer that was already overdue when the referral ended, so that it remains a
+ * breach. Other referrals get no occurrence and are checked against their own facts.
+ */
 export function lapsedAnswer(
   link: JudgedLink,
   silences: readonly Silence[],

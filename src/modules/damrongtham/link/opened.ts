@@ -4,7 +4,10 @@ import {links} from './link.store.ts'
 import {linkPath, linksPath} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
-/** The link of the address. @throws Refusal not-found; forbidden */
+/**
+ * Loads the referral whose ID is in the URL, and checks the user's permission for `action`.
+ * @throws Refusal not-found; forbidden
+ */
 export async function openLink(ctx: Ctx, {db}: Deps, action: Action<'Link'> = 'open'): Promise<LinkTable> {
   return links.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
 }

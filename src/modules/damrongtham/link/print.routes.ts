@@ -23,7 +23,10 @@ import {isDraft, isEarlierLetter, isWithAgency, letterFill, linkSubject, namesIn
 import {openLink} from './opened.ts'
 import type {LinkTable} from './tables.ts'
 
-/** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
+/**
+ * Returns whether an agency user may see the informant, which is allowed only while the agency has the referral. Each
+ * view is recorded in the audit trail.
+ */
 export async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: MatterTable): Promise<boolean> {
   const {caller} = ctx.state
   if (caller.actor.token) return false
@@ -51,7 +54,10 @@ export async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   await showUnlessHidden(ctx, deps, link, {template: letterForm, id: link.id, fill, since})
 }
 
-/** Tells the centre how to open a scan that is stored with the letter's approval request. */
+/**
+ * Builds a note that explains to the centre's staff how to get access to a restricted scan on the letter's approval
+ * request.
+ */
 async function closedScanNotes(ctx: Ctx, deps: Deps, link: LinkTable): Promise<Note[]> {
   const {caller} = ctx.state
   if (caller.actor.token || !can(caller.ability, 'edit', linkSubject, link)) return []
@@ -83,7 +89,7 @@ export async function showReminder(ctx: Ctx, deps: Deps): Promise<void> {
 
 type Shown = {template: DocumentTemplate; id: string; fill: Record<string, string>; since: Note[]}
 
-/** Shows the archived copy, unless its wording has text that was hidden since. */
+/** Shows a letter's archived copy. If the wording has since been redacted, the letter is rendered again instead. */
 async function showUnlessHidden(ctx: Ctx, deps: Deps, link: LinkTable, {template, id, fill, since}: Shown) {
   const may = () => false
   if (!link.sentOn || queryOf(ctx).as === 'scan' || !(await hasHiddenWording(deps.db, link.id)))

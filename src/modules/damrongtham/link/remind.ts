@@ -1,4 +1,4 @@
-// Agencies that stay silent are reminded each night.
+// The nightly job that reminds agencies that have not responded to a referral.
 
 import {type Deps, type Tx, transact} from '#core'
 import {archiveIssued} from '#services/documents'
@@ -18,7 +18,10 @@ function isOwed(clock: LinkClock, {lastNewsOn, reminders}: Pick<LinkTable, 'last
   return day !== null && day <= today
 }
 
-/** Gives each reminder whose day has come, also those of nights on which nothing ran. @returns how many */
+/**
+ * Issues every reminder that is due for a referral, including those missed on nights when the job did not run.
+ * @returns the number of reminders issued
+ */
 export async function remind(tx: Tx, deps: Deps, clock: LinkClock, id: string): Promise<number> {
   for (let input = 0; ; input += 1) {
     const {link} = await lockLink(tx, id)

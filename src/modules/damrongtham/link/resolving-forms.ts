@@ -1,4 +1,5 @@
-// The forms that resolve the results of a Service Link letter. A finder returns null if no form can help.
+// Finds the form in which a user can resolve a compliance result of a referral. Each finder returns null if no form
+// applies.
 import type {MendContext, ResolvingForm, RuleSubject} from '#core/rules'
 import {decisionsOf, findSignatureForm, penApproval, stepsOf} from '#services/approvals'
 import {linkClock, linkRules} from './clock.ts'

@@ -1,9 +1,12 @@
-// Reads links with the dates of their entries, for the rules.
+// Loads referrals, with the dates of their entries, for the compliance rules.
 import {type Batch, type Reader, readBatch, readInBatches} from '#core'
 import {idsOf} from '#lib'
 import {linkSubject} from './link.ts'
 
-/** A letter that was given up before it went out binds nobody. */
+/**
+ * Selects the referrals that the rules check. A letter that was abandoned before sending creates no obligation and is
+ * excluded.
+ */
 const judgedLinks = (db: Reader) =>
   db
     .selectFrom('link')

@@ -7,7 +7,10 @@ import {lapsedAnswer, listSilences, reminderOccurrences} from './occurrences.ts'
 import {linkResolvingForm} from './resolving-forms.ts'
 import {linksToEvaluate} from './rule-subject.store.ts'
 
-/** Each pause is counted from the day on which the reminder before it was due. */
+/**
+ * Calculates the due date of the next reminder. Each interval in `pauses` is counted from the due date of the previous
+ * reminder.
+ */
 export const reminderDay = (lastNewsOn: Day, input: number, pauses: readonly number[]): Day =>
   pauses.slice(0, input + 1).reduce(addDays, lastNewsOn)
 
@@ -60,7 +63,7 @@ export const linkRuleSubject: RuleSubject = {
   record: linkSubject,
   keeper: 'centre-head',
   mend: linkResolvingForm,
-  // Nobody reads the results of a hidden link.
+  // Assuming `hidden: 0` is safe, because no one can read the rule results of a hidden referral.
   mayMend: (ability, record) => can(ability, 'edit', linkSubject, {...record, hidden: 0}),
   async facts(deps, which, on = null) {
     const links = await linksToEvaluate(deps.db, which)
@@ -77,7 +80,7 @@ export const linkRuleSubject: RuleSubject = {
         facts: {
           matterReceivedOn: link.readyOn,
           sentOn: link.sentOn,
-          // an agency owes no answer to what the centre took back
+          // An agency owes no answer to a referral that the centre has withdrawn.
           agencyReceivedOn: link.state === 'sent' || link.reportedOn !== null ? link.countsFrom : null,
           agencyReportedOn: link.reportedOn,
           lastNewsOn: link.state === 'sent' ? link.lastNewsOn : null,

@@ -1,4 +1,5 @@
-// Who signs a letter: the first of the Chief, a deputy and the governor whom its matter does not concern.
+// Chooses who signs a letter: the Chief of the Provincial Office, a deputy governor or the governor, in that order,
+// skipping anyone whom the matter concerns.
 import type {Deps, Reader} from '#core'
 import {letterSignature, nameLine, officeNames, openDecision, postOf, stepsOf} from '#services/approvals'
 import type {Day} from '#thai'
@@ -6,7 +7,10 @@ import {barsOf, holdersOn} from '../concern/concern.store.ts'
 import {stops, unbarred} from '../concern/concern.ts'
 import {linkSubject, signingOffices} from './link.ts'
 
-/** `office` is null where the matter concerns them all. */
+/**
+ * Determines which position signs a matter's letters, and whom the matter concerns. `office` is null if it concerns
+ * every possible signer.
+ */
 export async function signingOf(db: Reader, matterId: string, day: Day) {
   const bars = await barsOf(db, matterId)
   const holders = bars.length > 0 ? await holdersOn(db, day) : []
@@ -14,16 +18,19 @@ export async function signingOf(db: Reader, matterId: string, day: Day) {
   const isConcerned = (office: string) =>
     bars.some(({post}) => post === office) ||
     (holders.some(({role}) => role === office) && !free.some(({role}) => role === office))
-  // a vacant Chief's post may have a stand-in; a province may have no deputy at all
+  // A vacant Chief's position may have an acting holder, but a province may have no deputy governor at all.
   const isThere = (office: string) => office !== 'deputy-governor' || free.some(({role}) => role === office)
   const office = signingOffices.find((each) => !isConcerned(each) && isThere(each)) ?? null
   const heads = holders.filter(({role}) => role === 'unit-head')
   return {
     office,
     isSecret: bars.length > 0,
-    /** Nobody signs in the name of a governor whom it concerns, and nobody is told to report to him. */
+    /**
+     * Whether the matter concerns the governor. If so, no one signs in the governor's name or is told to report to the
+     * governor.
+     */
     concernsGovernor: isConcerned('governor'),
-    /** A letter to an agency is addressed to its head. */
+    /** Whether the matter concerns the head of this agency, to whom a letter would be addressed. */
     concernsHeadOf: (agencyId: string | null) =>
       agencyId !== null &&
       bars.some(
@@ -35,8 +42,8 @@ export async function signingOf(db: Reader, matterId: string, day: Day) {
 type Letter = {unitId: string; day: Day; matter?: string}
 
 /**
- * Returns the signature of a letter that passes through no approval request. Where the matter concerns somebody, only
- * the post is printed, because the one known holder of an office may be that person.
+ * Builds the signature of a letter that needs no approval request. If the matter concerns an official, only the
+ * position is printed, because the known post holder may be that official.
  */
 export async function signatureInMatter(deps: Deps, db: Reader, matterId: string, letter: Letter) {
   const {office, isSecret} = await signingOf(db, matterId, letter.day)
@@ -45,7 +52,7 @@ export async function signatureInMatter(deps: Deps, db: Reader, matterId: string
   return {signerName: null, signature: [nameLine(), post]}
 }
 
-/** The decision that waits for a signature, with the office at which it waits. */
+/** Finds a referral's open approval request, with the position that must sign it. */
 export async function pendingApproval(db: Reader, linkId: string) {
   const approvalRequest = await openDecision(db, linkSubject, linkId)
   return approvalRequest && {...approvalRequest, office: (await stepsOf(db, approvalRequest.id))[0]?.office}

@@ -10,39 +10,48 @@ declare module '#core' {
 
 type Recorded = {id: string; recordedAt: string; recordedByName: string}
 
-/** `returned`: a draft, also one that was sent back or recalled. `not-ours`: the agency gave it back; then it is `passed-on` or `ended`. */
+/**
+ * The state of a referral. `returned` is any draft, including a letter that was sent back or recalled. `not-ours` means
+ * that the agency returned the referral as outside its remit; it then becomes `passed-on` or `ended`.
+ */
 export type LinkState = 'proposed' | 'returned' | 'sent' | 'answered' | 'not-ours' | 'checked' | 'passed-on' | 'ended'
 
 export type LinkTable = Recorded & {
-  /** The province. */
+  /** The ID of the province. */
   unitId: string
-  /** The matter that waits for it: the one it was written for (`originId`), or the one to which that was joined. */
+  /**
+   * The matter that the referral currently belongs to: either the original matter (`originId`), or the matter to which
+   * that was joined.
+   */
   matterId: string
   originId: string
-  /** Null for a body outside the register. */
+  /** The recipient's unit ID, or null for an outside body that is not a registered unit. */
   agencyId: string | null
   agencyName: string
   addressee: string
-  /** The governor cannot order this body. */
+  /** 1 if the governor has no authority to give orders to the recipient. */
   exempt: number
-  /** The letter asks and does not order. */
+  /** 1 if the letter is worded as a request instead of an order. */
   asked: number
   title: string
   what: string
   spot: string | null
-  /** What goes with it on paper, as the officer lists it. */
+  /** The officer's description of the physical enclosures. */
   enclosures: string | null
-  /** The files that go with it, as JSON: the id of each copy by that of its original. */
+  /** The enclosed files, as a JSON map from each original file's ID to its copy's ID. */
   enclosedFiles: Json<Record<string, string>> | null
   soFar: 'not-yet' | 'told' | 'advised'
-  /** Whether the agency learns who brought the matter, and why. */
+  /**
+   * Whether the petitioner is disclosed to the agency: not at all (`blank`), by consent (`agreed`), or out of necessity
+   * (`needed`).
+   */
   informant: 'blank' | 'agreed' | 'needed'
   state: LinkState
-  /** Its matter ended since: should that be opened again, this link says nothing of its state. */
+  /** 1 if the matter has since ended. If the matter is reopened, this referral no longer affects its state. */
   past: number
-  /** Its matter was handed over to HR. */
+  /** 1 if the matter was handed over to HR, which hides the referral. */
   hidden: number
-  /** Since when the centre could send it. */
+  /** The date from which the centre could have sent the referral. */
   readyOn: Day
   year: number | null
   number: number | null
@@ -51,18 +60,18 @@ export type LinkTable = Recorded & {
   signature: string | null
   sentOn: Day | null
   receivedOn: Day | null
-  /** The day of receipt, or the one that is taken for it. */
+  /** The actual or deemed date of receipt, from which the agency's time limit runs. */
   countsFrom: Day | null
   dueOn: Day | null
-  /** When the agency first answered or gave it back. */
+  /** The date on which the agency first answered or returned the referral. */
   reportedOn: Day | null
   lastNewsOn: Day | null
-  /** Since the last news. */
+  /** The number of reminders sent since `lastNewsOn`. */
   reminders: number
   version: number
 }
 
-/** What people enter through a form. */
+/** The types of referral entry that users record through a form. */
 export type ActName =
   | 'receipt'
   | 'progress'
@@ -80,16 +89,18 @@ export type EntryTable = Recorded & {
   kind: ActName | 'reminder' | 'moved' | 'dissolved' | 'matter-ended' | 'matter-withdrawn' | 'matter-joined'
   onDay: Day
   words: string | null
-  /** The centre entered it from the agency's letter. */
+  /** 1 if the centre recorded the entry from the agency's letter. */
   onPaper: number
-  /** Which reminder of this link it is. */
+  /** For a reminder, its sequence number within the referral. */
   nth: number | null
   /** The number of the agency's letter, or that of a reminder in the register of outgoing letters. */
   letter: string | null
   dueOn: Day | null
-  /** The right addressee, or the successor. */
+  /**
+   * The agency that should have the referral instead: the one suggested on return, or the successor of a closed agency.
+   */
   agencyId: string | null
   agencyName: string | null
-  /** To whom the informant was revealed. */
+  /** The account to which the informant was revealed. */
   accountId: string | null
 }

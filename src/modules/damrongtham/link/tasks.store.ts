@@ -1,4 +1,4 @@
-// The letters that wait for somebody, and their counts.
+// Lists and counts the referrals that await action, for users' tasks.
 import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {listed} from './link.store.ts'
@@ -52,7 +52,7 @@ export async function hasReadableLink(db: Reader, ability: Ability): Promise<boo
   return (await readable.limit(1).executeTakeFirst()) !== undefined
 }
 
-/** The sent links that `liveCounts` counts as overdue or as reminded, the first due first. */
+/** Lists the sent referrals that `countActiveLinksByState` counts as overdue or reminded, earliest due date first. */
 export const linksToChase = (db: Reader, ability: Ability, bucket: 'overdue' | 'reminded', today: Day, limit: number) =>
   db
     .selectFrom('link')

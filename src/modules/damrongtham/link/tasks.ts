@@ -5,7 +5,7 @@ import {type Bucket, lastEndings, overdueByAgency} from './link.store.ts'
 import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
 import {linksToChase, liveCounts, waitingFor} from './tasks.store.ts'
 
-/** The list has the others. */
+/** The maximum number of referrals shown as tasks. The rest appear only in the list of referrals. */
 const mostTasks = 30
 
 export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
@@ -24,7 +24,7 @@ export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
     }
     const taskKind = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
     const about = {key: 'link.task.about', values: {title, of: link.letter ?? ''}}
-    // a new letter is to be looked at now, not among what is due in weeks
+    // A new referral is listed by its arrival date, so that it gets attention now instead of near its due date.
     const isNew = taskKind === 'receipt' && !isOverdue(link, clock.today())
     const days = isNew ? {cameOn: link.sentOn ?? clock.today()} : {dueOn: link.dueOn}
     return {
@@ -66,7 +66,7 @@ export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
   ]
 }
 
-/** Which agencies are late with their answers; nothing of what the matters are about. */
+/** Lists the agencies with overdue answers for the Monday briefing, without any details of the matters. */
 export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'open', linkSubject)) return []
   const href = `${linksPath}?show=overdue`

@@ -1,4 +1,4 @@
-// Earlier matters of the same person, and matters like another.
+// Searches for earlier matters from the same petitioner, and for similar matters.
 import {type Ability, type Caller, type Deps, type Reader, recordSeen} from '#core'
 import {likeThese, searchText} from '#thai'
 import {matters} from '../matter/matter.store.ts'
@@ -6,7 +6,10 @@ import {type Identity, indexesOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {type Listed, latestIn, ofPerson} from './list.store.ts'
 
-/** To find a matter by a name is to learn who brought it, so the trail says who did. */
+/**
+ * Finds matters by the petitioner's name or phone number. A match reveals who brought the matter, so each match is
+ * recorded in the audit trail.
+ */
 export async function foundByPerson(
   deps: Deps,
   caller: Caller,
@@ -24,10 +27,13 @@ export async function foundByPerson(
 
 type Text = Pick<MatterTable, 'title' | 'what' | 'topic' | 'district' | 'subdistrict'>
 
-/** Fewer letters are part of too many texts. */
+/** The minimum length of a search text. Shorter strings match too many matters. */
 const fewest = 6
 
-/** Those with much the same words or with all that was typed, then those on the same topic in the same subdistrict. */
+/**
+ * Finds similar matters: first those whose text resembles or contains the given text, then those with the same topic
+ * and subdistrict.
+ */
 export async function similarTo(db: Reader, ability: Ability, text: Text, most: number): Promise<Listed[]> {
   const parts = [text.title, text.what].map((each) => searchText(each)).filter(({length}) => length >= fewest)
   const isPlaced = Boolean(text.topic && text.subdistrict)

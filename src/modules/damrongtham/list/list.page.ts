@@ -7,7 +7,7 @@ import {matterNumber, matterPath, matterStates, mattersPath, natures, stateBadge
 import type {Listed} from './list.store.ts'
 import {atOnce, filters, type ListQuery, listPath, nowhere} from './list.ts'
 
-/** Of a matter that was handed over only the number and the days are left. */
+/** Builds a row of the matter list. A matter that was handed over to HR shows only its number, dates and state. */
 export function itemOf(row: Listed, t: Translate) {
   const {id, state, receivedOn, toldOn} = row
   const known = {id, state, number: matterNumber(row), receivedOn, toldOn}
@@ -20,7 +20,7 @@ export function itemOf(row: Listed, t: Translate) {
   return {...known, href: matterPath(id), title, urgent: row.urgent === 1, topic, place, badge: stateBadge(row, t)}
 }
 
-/** A matter in two lines, as the partial `awaits` shows it. */
+/** Returns a function that summarises a matter in two lines for the partial `awaits`. */
 export const briefly = (lang: Lang) => (row: Listed) => {
   const {id, href, number, title, place, badge} = itemOf(row, translator(lang))
   const note = [formatDay(row.receivedOn, lang, 'short'), place, badge.label].filter(Boolean).join(' · ')

@@ -18,7 +18,7 @@ const view = 'damrongtham/list/index'
 
 export function matterListRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: mattersPath, view, page: (ctx) => loadList(ctx, deps, null)})
-  // by POST, so that no name stands in an address
+  // The search uses POST, so that no petitioner's name appears in a URL.
   formGroup(router, deps, {messages: 'desk'})('search', {
     postTo: mattersPath,
     fields: {person: field.hidden(z.unknown().transform((typed) => cleanText(String(typed ?? '')).slice(0, 240)))},
@@ -38,7 +38,7 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const params = person === null ? parseQuery(queryOf(ctx)) : {}
   const source = mattersSource(deps.db, caller.ability, params, t)
-  // The search for a petitioner has no address, so it offers no columns to sort or count by.
+  // A search by petitioner has no URL of its own, so it offers no columns for sorting or counting.
   const list = await arrangeList(ctx, person === null ? source : {...source, columns: []}, {pageSize: atOnce})
   const [rows, lists] = await Promise.all([
     person === null

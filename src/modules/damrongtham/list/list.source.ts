@@ -5,7 +5,10 @@ import {itemOf} from './list.page.ts'
 import {allListed, type Listed} from './list.store.ts'
 import type {ListQuery} from './list.ts'
 
-/** Of a matter that was handed over, the list shows only the number, the days and the state. */
+/**
+ * Builds a column getter that hides the value for matters handed over to HR, which show only their number, dates and
+ * state.
+ */
 const unlessHandedOver =
   (name: 'title' | 'topic' | 'district') =>
   (row: Listed): ColumnValue =>

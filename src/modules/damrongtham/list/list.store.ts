@@ -23,10 +23,16 @@ const shown = [
 
 export type Listed = Pick<MatterTable, (typeof shown)[number]>
 
-/** A matter that is closed to a reader is in his counts, never among his rows. */
+/**
+ * Replaces the permission `know` with `list`, because a matter from which the user is barred is counted but never
+ * listed.
+ */
 const forRows = (action: Action<'Matter'>) => (action === 'know' ? 'list' : action)
 
-/** Nearly all matters are the province's, so no index should look them up by it. */
+/**
+ * Builds a query for the matters that the user may access. The permission filter avoids indexes, because nearly all
+ * matters belong to the same province.
+ */
 export const mattersFor = (db: Reader, ability: Ability, action: Action<'Matter'> = 'read') =>
   db
     .selectFrom('matter')
@@ -37,7 +43,7 @@ type Values = Record<string, string | number | undefined>
 
 const maxTextLength = 5
 
-/** All that varies between two lists of one shape. */
+/** Converts the list's filters to query parameters. Lists with the same parameter names share one cached query. */
 export function valuesOf({q = '', year, state, district, ...same}: ListQuery): Values {
   const number = readNumber(q)
   const words = number ? [] : q.split(' ').filter(Boolean).slice(0, maxTextLength)
@@ -51,7 +57,10 @@ export function valuesOf({q = '', year, state, district, ...same}: ListQuery): V
   }
 }
 
-/** One more than a page shows, the latest first. What asks about the content finds no matter that was handed over. */
+/**
+ * Builds the query for one page of matters plus one extra row, newest first. Filters on content never match a
+ * handed-over matter.
+ */
 export function listQuery(db: Reader, ability: Ability, values: Values) {
   const {before, year, state, open, number, fiscalYear, ...content} = values
   let query = mattersFor(db, ability, Object.keys(content).length > 0 ? 'read' : 'know')
@@ -59,7 +68,7 @@ export function listQuery(db: Reader, ability: Ability, values: Values) {
   if (number !== undefined)
     query = query.where('unitId', 'in', provinces(db)).where(is('fiscalYear', fiscalYear)).where(is('number', number))
   if (year) query = query.where(is('fiscalYear', year))
-  // nearly all matters are closed, so a year finds them sooner
+  // Nearly all matters are closed, so the index on the year is more selective than the index on the state.
   if (state) query = query.where(year ? withoutIndex(is('state', state)) : is('state', state))
   if (open) query = query.where('state', 'in', openStates)
   if (before) query = query.where('id', '<', String(before))
@@ -68,11 +77,11 @@ export function listQuery(db: Reader, ability: Ability, values: Values) {
     else if (name === 'concern') query = query.where('concernAskedOn', 'is', null)
     else if (name.startsWith('word')) query = query.where(sql<boolean>`search_text like ${value} escape '!'`)
     else query = query.where(is(name, value))
-  // in the order of the ids, a number would be sought through its whole year
+  // A search by number is left unordered, because ordering by ID would make the database scan the whole year.
   return number === undefined ? query.orderBy('id', 'desc').limit(sql.lit(atOnce + 1)) : query
 }
 
-/** The index of the numbers begins with them. */
+/** A subquery for the province IDs, needed because the index on matter numbers starts with the province. */
 const provinces = (db: Reader) => db.selectFrom('unit').select('id').where('parentId', 'is', null)
 
 const queryFor = (ability: Ability) => cachedQuery((db, values: Values) => listQuery(db, ability, values))
@@ -83,7 +92,7 @@ export function listed(db: Reader, ability: Ability, query: ListQuery): Promise<
   return cache(ability, Object.keys(values).join(), () => queryFor(ability))(db, values)
 }
 
-/** The matters on all pages of the list. */
+/** Lists all matters that match the filters, without pagination. */
 export const allListed = (db: Reader, ability: Ability, {before: _, ...query}: ListQuery): Promise<Listed[]> =>
   listQuery(db, ability, valuesOf(query)).clearLimit().execute()
 
@@ -95,7 +104,10 @@ export const numbered = (db: Reader, ability: Ability, numbers: readonly MatterN
 
 export type Indexes = Pick<PetitionerTable, 'nameIndex' | 'phoneIndex' | 'otherPhoneIndex'>
 
-/** Never a secret one: to find it by a name would tell whose it is. */
+/**
+ * Lists matters by the blind indexes of a petitioner's name or phone. Matters of confidential petitioners are excluded,
+ * because a match would identify the petitioner.
+ */
 export function ofPerson(db: Reader, ability: Ability, indexes: Indexes, most: number) {
   const phones = [indexes.phoneIndex ?? '', indexes.otherPhoneIndex ?? '']
   const his = db

@@ -1,4 +1,4 @@
-// What is asked of the list of matters.
+// The filters and query parameters of the list of matters.
 
 import {idPattern} from '#lib'
 import {arabicDigits, cleanText} from '#thai'
@@ -10,7 +10,7 @@ export const atOnce = 50
 export const filters = ['state', 'year', 'district', 'topic', 'channel', 'nature', 'concern'] as const
 export type ListQuery = Partial<Record<(typeof filters)[number] | 'q' | 'before', string>>
 
-/** The `district` of matters without a place. */
+/** The value of the `district` filter that selects matters without a location. */
 export const nowhere = '-'
 
 export function parseQuery(query: Record<string, string>): ListQuery {
@@ -24,7 +24,7 @@ export const listPath = (params: Partial<Record<keyof ListQuery, string | undefi
 
 export type MatterNumber = {number: number; fiscalYear: number}
 
-/** `12/2570`, also `12/70` and in Thai digits. */
+/** Parses a matter number such as `12/2570` or `12/70`, in Arabic or Thai digits. */
 export function readNumber(text: string): MatterNumber | null {
   const [, number, year] = /^(\d{1,7}) ?\/ ?(\d{4}|\d{2})$/.exec(arabicDigits(cleanText(text))) ?? []
   return year ? {number: Number(number), fiscalYear: Number(year.padStart(4, '25'))} : null

@@ -1,4 +1,4 @@
-// What is worked out anew after a correction, as the forms show it before saving.
+// The derived values of a matter that correction forms preview before saving.
 import type {Deps, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import type {Consequence} from '#web'

@@ -21,15 +21,15 @@ import type {MatterTable, NoteTable} from './tables.ts'
 
 export type Entry = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'> & {number?: number}
 
-/** Write it whenever one of these changes. */
+/** Builds a matter's `searchText` column. Update that column whenever `title`, `what` or `spot` changes. */
 export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' | 'spot'>): string =>
   searchText(title, spot ?? '', what.slice(0, 2000))
 
 /**
- * Registers a matter under the next number of its fiscal year, unless it has one.
- * Whether the caller may is asked before.
- * It is closed at once to those whom it `concerns` or, where nobody has said so, to those whom its text mentions.
- * @returns it, and the receipt code, which is not stored
+ * Creates a matter under the next number of its fiscal year, unless `entry` has a number. The caller must check
+ * permission first. The people in `concerns` are barred from the matter immediately; if `concerns` is null, the people
+ * mentioned in its text are barred.
+ * @returns the matter and its receipt code, of which only a hash is stored
  */
 export async function beginMatter(
   tx: Tx,
@@ -71,13 +71,16 @@ export async function beginMatter(
   return {matter: await matters.locked(tx, id, null), code}
 }
 
-/** Puts on the sealed side what is not clean. @returns the rest, which may stand in the matter */
+/**
+ * Stores the uploads whose metadata could not be removed with the petitioner's sealed files.
+ * @returns the remaining uploads, which may be attached to the matter
+ */
 export const sealUnclean = (tx: Tx, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>
   setUncleanAside(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
 
 type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
 
-/** Adds a line to a locked matter. */
+/** Adds a note to a matter. The caller must have locked the matter. */
 export async function addNote(
   tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
@@ -91,7 +94,7 @@ export async function addNote(
   return subjectId
 }
 
-/** The trail holds no texts or files, so those of a withdrawn entry move into a note, which stays inside the office. */
+/** Moves the text and files of a withdrawn entry into an internal note, because the audit trail stores neither. */
 export async function noteFormerText(
   tx: Tx,
   deps: Pick<Deps, 'keys'>,

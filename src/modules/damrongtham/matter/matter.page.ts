@@ -22,7 +22,7 @@ export const placeOf = ({
 
 type Beside = {
   added: Awaited<ReturnType<Section>>[]
-  /** `from`: the number of the joined matter that it belongs to. */
+  /** The notes to show. For a note of a joined matter, `from` is that matter's number. */
   notes: (NoteTable & {from?: string})[]
   files: ShownFile[]
   noteFiles: Map<string, ShownFile[]>
@@ -31,7 +31,10 @@ type Beside = {
 const throughAgency: MatterState[] = ['new', 'sent', 'answered', 'checked', 'closed']
 const atCentre: MatterState[] = ['new', 'ours', 'closed']
 
-/** The stages of an agency show only while the matter is in one of them, because many matters never go there. */
+/**
+ * Builds a matter's progress indicator. The agency stages appear only while the matter is in one of them, because many
+ * matters never go to an agency.
+ */
 function matterStages({state, receivedOn, closedOn}: MatterTable, lang: Lang, t: Translate) {
   const days: Partial<Record<MatterState, string | null>> = {new: receivedOn, closed: closedOn}
   return stagesOf(atCentre.includes(state) ? atCentre : throughAgency, state, (stage) => {

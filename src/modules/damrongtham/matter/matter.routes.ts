@@ -20,24 +20,17 @@ import {matterNumber, matterPath, matterSubject, mattersPath, noteSubject} from 
 import {openMatter} from './opened.ts'
 import type {Section} from './section.ts'
 
-// What stands on the page of a matter beside its text and notes, in this order.
-
+/** The sections that a matter's page shows in addition to its text and notes, in display order. */
 const sections: Section[] = [
-  // desk
   petitionerSection,
   relatedSection,
   concernSection,
-  // sorting and telling
   sortingSection,
   tellingSection,
-  // service link
   linkSection,
-  // consumers
   consumerSection,
-  // in the field
   visitSection,
   outingSection,
-  // other systems
   outsideSection,
 ]
 

@@ -11,15 +11,20 @@ declare module '#core' {
 const eventOptions = {subject: matterSubject, event: 'damrongtham.matter'} as const
 
 /**
- * `know`: it is counted for him, whomever it concerns. `list`: its number and days. `read`: all of it, which nobody may
- * once it was handed over to HR. Bars take away all but the counts: see `concern/abilities.ts`.
- * `keep`: work on it. `settle`: what only the head of the centre does. An agency reads what it was sent, never the matter.
- * `count`: numbers by agency and topic.
+ * The matter entity. Its permissions are:
+ * `know`: have the matter included in one's totals, whomever it concerns.
+ * `count`: see statistics by agency and topic.
+ * `list`: see its number and dates.
+ * `read`: see all of it, which no one may after a handover to HR.
+ * `edit`: work on it.
+ * `settle`: take the actions reserved for the head of the centre.
+ * Access bars remove everything except the counts (see `concern/abilities.ts`). An agency reads only its referral,
+ * never the matter.
  */
 export const matters = entity('matter', {
   ...eventOptions,
   name: namesFrom('matter', matterNumber),
-  // what people wrote stands in the matter alone, where it can be hidden or handed over
+  // Free text is kept out of the audit trail, so that it can be redacted or handed over to HR.
   long: ['title', 'what', 'spot'],
   unlogged: ['searchText'],
   say: {urgent: (is) => is === 1, mayShare: (is) => is === 1, centreOnly: (is) => is === 1},
@@ -70,7 +75,7 @@ export const matterRecords: Record<string, RecordKind> = {
   },
 }
 
-/** Ask it while the province is locked. */
+/** Returns the fiscal year's next matter number. The caller must hold the province lock. */
 export async function nextNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
   const last = await db
     .selectFrom('matter')
@@ -83,7 +88,9 @@ export async function nextNumber(db: Reader, unitId: string, fiscalYear: number)
   return (last?.number ?? 0) + 1
 }
 
-/** For every query that counts or judges matters. */
+/**
+ * An SQL condition that excludes matters entered by mistake. Use it in every query for statistics or compliance checks.
+ */
 export const isGenuine = sql<SqlBool>`coalesce(matter.outcome, '') <> 'mistaken'`
 
 export const isNumberTaken = async (db: Reader, key: {unitId: string; fiscalYear: number; number: number}) =>

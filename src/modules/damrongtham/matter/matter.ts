@@ -1,4 +1,4 @@
-// A matter (เรื่องร้องทุกข์) is what somebody brings to the Damrongtham centre: a trouble, a question, a suggestion.
+// A matter (เรื่องร้องทุกข์) is a complaint, question or suggestion that someone brings to the Damrongtham centre.
 
 import type {Translate} from '#core'
 import type {Day} from '#thai'
@@ -13,7 +13,10 @@ export const matterPath = (id: string): string => `${mattersPath}/${id}`
 export const matterNumber = ({number, fiscalYear}: {number: number; fiscalYear: number}): string =>
   `${number}/${fiscalYear}`
 
-/** The centre's kinds of work. Channels, topics and degrees of importance are the office's own lists. */
+/**
+ * The fixed types of work that the centre does. Channels, topics and importance levels are configured by the office
+ * instead.
+ */
 export const natures = [
   'complaint',
   'consumer',
@@ -27,7 +30,10 @@ export const natures = [
 ] as const
 export type Nature = (typeof natures)[number]
 
-/** `secret`: the centre knows who he is, and nobody else may. `unnamed`: nobody knows. */
+/**
+ * The types of petitioner. Only the centre may know the identity of a `secret` petitioner, and an `unnamed` petitioner
+ * is anonymous.
+ */
 export const petitionerKinds = ['person', 'group', 'agency', 'secret', 'unnamed'] as const
 export type PetitionerKind = (typeof petitionerKinds)[number]
 
@@ -35,8 +41,9 @@ export const replyChannels = ['phone', 'letter', 'page', 'in-person', 'none'] as
 export type ReplyChannel = (typeof replyChannels)[number]
 
 /**
- * `ours`: the centre works on it, or has yet to send it on. `sent`: an agency has it. `answered`: the answer waits for
- * the centre's check. `checked`: it waits to be told and closed.
+ * The states of an open matter. `ours`: the centre is working on it or has yet to refer it. `sent`: it is with an
+ * agency. `answered`: the agency's answer awaits the centre's review. `checked`: the centre has yet to notify the
+ * petitioner and close the matter.
  */
 export const openStates = ['new', 'ours', 'sent', 'answered', 'checked'] as const
 export const matterStates = [...openStates, 'closed', 'joined', 'handed-over'] as const
@@ -46,14 +53,20 @@ export const isOpen = ({state}: {state: MatterState}): boolean => openStates.som
 
 type Days = {receivedOn: Day} & Record<'toldOn' | 'firstReceivedOn' | 'firstToldOn', Day | null>
 
-/** The time for an answer runs from the day on which the office first had the matter, in whichever of its groups. */
+/**
+ * Returns the start of the time limit for answering the petitioner, and the date of the first notification. The limit
+ * runs from the first receipt by any group of the office.
+ */
 export const answerClock = (matter: Days) => ({
   from: matter.firstReceivedOn ?? matter.receivedOn,
   toldOn: matter.firstToldOn ?? matter.toldOn,
 })
 
 export const outcomes = ['solved', 'advised', 'not-solved', 'withdrawn', 'in-court', 'referred', 'rejected'] as const
-/** `mistaken`: it should never have been entered, and is neither counted nor judged. */
+/**
+ * The outcome of a closed matter. A `mistaken` matter was entered in error, and is excluded from statistics and
+ * compliance checks.
+ */
 export type Outcome = (typeof outcomes)[number] | 'mistaken'
 
 export const stateBadge = ({state, outcome}: {state: MatterState; outcome: Outcome | null}, t: Translate) => ({
@@ -66,7 +79,10 @@ export const matterCrumbs = (matter: {id: string; number: number; fiscalYear: nu
   {label: matterNumber(matter), href: matterPath(matter.id)},
 ]
 
-/** What a petitioner added is his own, and a reopening is undone by closing. */
+/**
+ * Whether a note of this type can be withdrawn. A petitioner's own additions cannot, and a reopening is undone by
+ * closing the matter again.
+ */
 export const isWithdrawableNote = (kind: string): boolean => ['note', 'told', 'sorted', 'closed'].includes(kind)
 
 export const noteWithdrawalPath = (matterId: string, id: string): string =>

@@ -1,21 +1,26 @@
-// Who brought a matter. His name and contact are stored encrypted.
+// The petitioner is the person who brought a matter. The name and contact details are stored encrypted.
 import {blindIndex, type Keys, readJson, seal, unseal} from '#lib'
 import {bareName, phonesIn, searchText} from '#thai'
 import type {MatterTable, PetitionerTable} from './tables.ts'
 
 export type Identity = Record<'name' | 'address' | 'phone' | 'email', string | null>
 
-/** Of the files on the sealed side, by the id of their matter. No page lists them but that of a reveal. */
+/**
+ * The subject under which a petitioner's sealed files are stored, with the matter's ID. Only the page that reveals the
+ * petitioner lists these files.
+ */
 export const petitionerSubject = 'Petitioner'
 
-/** Whether he must stay unknown to those who read the matter. */
+/** Whether the petitioner is confidential or anonymous, and so must not be identifiable to the matter's readers. */
 export const isUnknown = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
   petitionerKind === 'secret' || petitionerKind === 'unnamed'
 
 const phoneIndexesOf = (row: PetitionerTable): string[] =>
   [row.phoneIndex, row.otherPhoneIndex].filter((index) => index !== null)
 
-/** The same name, and no other telephone. Two who gave no name are two people. */
+/**
+ * Whether two petitioners have the same name and no conflicting phone numbers. Petitioners without a name never match.
+ */
 export const isSamePerson = (one: PetitionerTable, other: PetitionerTable): boolean =>
   one.nameIndex !== null &&
   one.nameIndex === other.nameIndex &&
@@ -25,7 +30,10 @@ export const isSamePerson = (one: PetitionerTable, other: PetitionerTable): bool
 
 const purposeOf = (matterId: string) => `petitioner ${matterId}`
 
-/** The same for a name with or without its title, and for a number however it is spaced. */
+/**
+ * Builds the blind indexes of a petitioner's name and phone numbers, ignoring titles in the name and spacing in the
+ * numbers.
+ */
 export function indexesOf(keys: Keys, {name, phone}: Pick<Identity, 'name' | 'phone'>) {
   const index = (purpose: string, text: string) => (text === '' ? null : blindIndex(keys, purpose, text))
   const [first = '', second = ''] = phonesIn(phone ?? '')
@@ -43,7 +51,9 @@ export const sealedIdentity = (keys: Keys, matterId: string, identity: Identity)
   ...indexesOf(keys, identity),
 })
 
-/** Null when he gave none, or when the key file is no longer the one it was sealed with. */
+/**
+ * Decrypts a petitioner's identity. Returns null if none was given, or if it was encrypted with a different key file.
+ */
 export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTable): Identity | null {
   try {
     return identitySealed === null ? null : readJson<Identity>(unseal(keys, purposeOf(matterId), identitySealed))
@@ -52,7 +62,10 @@ export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTab
   }
 }
 
-/** The minutes after a reveal of the petitioner in which addressed letters, sealed files and scans can be opened. */
+/**
+ * The number of minutes for which addressed letters, sealed files and scans can be opened after the petitioner is
+ * revealed.
+ */
 export const revealMinutes = 15
 
 export const revealedSince = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()

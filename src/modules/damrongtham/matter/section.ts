@@ -12,8 +12,11 @@ export type Reading = {
   t: Translate
 }
 
-/** What the reader can do with the matter now. `next`: the matter waits for it. */
+/** A link to an action that the user can take on the matter. `next` marks the expected next step. */
 export type ActionLink = {name: string; label: string; href: string; next: boolean}
 
-/** What another noun adds to the page of a matter: above what is next, below it, beside it, and ways on. */
+/**
+ * Builds one feature's contribution to a matter's page: panels above the next step (`top`), below it (`main`) and in
+ * the sidebar (`aside`), and action links (`ways`).
+ */
 export type Section = (reading: Reading) => Promise<{top?: Panel; main?: Panel; aside?: Panel; ways?: ActionLink[]}>

@@ -12,12 +12,14 @@ declare module '#core' {
 type Recorded = {id: string; recordedAt: string; recordedByName: string}
 
 export type MatterTable = Recorded & {
-  /** The province. */
+  /** The ID of the province. */
   unitId: string
   fiscalYear: number
   number: number
   receivedOn: Day
-  /** Channel, topic, importance and places are words of the office's lists, as they were on the day. */
+  /**
+   * The channel, topic, importance and place are stored as text, copied from the office's lists at the time of entry.
+   */
   channel: string
   nature: Nature
   topic: string | null
@@ -30,14 +32,14 @@ export type MatterTable = Recorded & {
   spot: string | null
   petitionerKind: PetitionerKind
   replyWay: ReplyChannel
-  /** He agreed that the agency learns who he is. */
+  /** 1 if the petitioner consented to being identified to the agency. */
   mayShare: number
   state: MatterState
-  /** The agency that has it, or had it last. */
+  /** The agency that is handling the matter, or that handled it last. */
   agencyId: string | null
-  /** When the petitioner first heard of its progress or its end. */
+  /** The date on which the petitioner was first notified of progress or of the result. */
   toldOn: Day | null
-  /** For one that the HR group had first: when it came there, and when he first heard from there. */
+  /** For a matter that came from the HR group: the dates on which HR received it and first notified the petitioner. */
   firstReceivedOn: Day | null
   firstToldOn: Day | null
   outcome: Outcome | null
@@ -45,29 +47,34 @@ export type MatterTable = Recorded & {
   joinedToId: string | null
   /** The earlier matter that this one is about. */
   aboutId: string | null
-  /** When the centre last said whom it concerns; null while nobody has. */
+  /** The date on which the centre last recorded which officials the matter concerns, or null if it has not done so. */
   concernAskedOn: Day | null
-  /** 1: nobody here has sorted it yet, and the centre alone reads it. */
+  /** 1 if only the centre may read the matter, as when it has not been triaged yet. */
   centreOnly: number | null
   searchText: string
-  /** Since then only what is counted is left of it. */
+  /** The date on which the matter's content was destroyed, leaving only the data for statistics. */
   destroyedOn: Day | null
   version: number
 }
 
-/** The indexes find the earlier matters of the same person. */
+/**
+ * A matter's petitioner. The blind indexes of the name and phone are used to find the same person's earlier matters.
+ */
 export type PetitionerTable = {
   id: string
   matterId: string
   identitySealed: string | null
   nameIndex: string | null
   phoneIndex: string | null
-  /** Of the second number, where he gave two. */
+  /** The blind index of the petitioner's second phone number, if any. */
   otherPhoneIndex: string | null
   receiptHash: string
 }
 
-/** A dated line in a matter. Its words are `matter.kind.<kind>`; the petitioner reads only those that he was `told`. */
+/**
+ * A dated note on a matter, labelled by the message `matter.kind.<kind>`. The petitioner can read only notes of the
+ * kind `told`.
+ */
 export type NoteTable = Recorded & {
   matterId: string
   kind: 'note' | 'added' | 'told' | 'sorted' | 'closed' | 'reopened' | 'mistaken'

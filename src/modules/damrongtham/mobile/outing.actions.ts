@@ -29,7 +29,11 @@ function columnsOf({place, ...input}: PlanInput) {
   return {...input, district, subdistrict}
 }
 
-/** @returns its id @throws Refusal forbidden */
+/**
+ * Creates a planned outing of the mobile unit.
+ * @returns the outing's ID
+ * @throws Refusal forbidden
+ */
 export const planOuting = (tx: Tx, unitId: string, input: PlanInput): Promise<string> =>
   outings.add(tx, 'edit', {...columnsOf(input), unitId, state: 'planned'})
 
@@ -37,7 +41,7 @@ export async function correctOuting(tx: Tx, id: string, input: PlanInput, versio
   await outings.change(tx, await outings.lockForUpdate(tx, id, 'edit', version), columnsOf(input))
 }
 
-/** A cancelled outing comes back into the plan this way too. */
+/** Moves an outing to another date. This also restores a cancelled outing to the plan. */
 export async function postponeOuting(tx: Tx, id: string, {version, ...values}: PostponementInput): Promise<void> {
   const outing = await outings.lockForUpdate(tx, id, 'edit', version)
   if (outing.state === 'held') throw conflict('outing.problem.held')
@@ -48,7 +52,7 @@ export async function postponeOuting(tx: Tx, id: string, {version, ...values}: P
   await outings.change(tx, outing, {...values, state: 'planned', postponedFrom}, 'postponed')
 }
 
-/** Counts that were entered for the wrong outing go with it. */
+/** Cancels an outing and clears its results, which may have been entered for the wrong outing. */
 export async function cancelOuting(tx: Tx, id: string, {why, version}: CancellationInput): Promise<void> {
   const outing = await outings.lockForUpdate(tx, id, 'edit', version)
   if (outing.state === 'cancelled') throw conflict('outing.problem.cancelled')
@@ -60,7 +64,7 @@ export function assertReportable({state, onDay}: OutingTable, today: Day): void 
   if (onDay > today) throw conflict('outing.problem.notYet')
 }
 
-/** Records, or corrects, whom the outing served. */
+/** Records or corrects how many people an outing served, and marks the outing as held. */
 export async function reportOuting(tx: Tx, id: string, {people, remarks, ...input}: ResultInput) {
   const outing = await outings.lockForUpdate(tx, id, 'edit', input.version)
   assertReportable(outing, tx.today)
@@ -71,13 +75,19 @@ export async function reportOuting(tx: Tx, id: string, {people, remarks, ...inpu
   await savePictures(tx, input, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
 }
 
-/** A matter from the village is never refused for its outing: one that is unknown is left out. */
+/**
+ * Links a matter to the outing at which it was received. An unknown outing is ignored, so that it never causes the
+ * matter to be rejected.
+ */
 export async function tieToOuting(tx: Tx, {id, unitId}: MatterTable, {mobile}: {mobile: string | null}): Promise<void> {
   const outing = mobile && (await outings.one(tx.db, tx.ability, mobile))
   if (outing) await taken.add(tx, {matterId: id, outingId: outing.id}, 'taken-at-outing', {unitId})
 }
 
-/** Says at which outing a matter was taken after all, or at none. @throws Refusal not-found; forbidden; invalid */
+/**
+ * Changes the outing at which a matter was received, or unlinks the matter if `mobile` is null.
+ * @throws Refusal not-found; forbidden; invalid
+ */
 export async function retie(tx: Tx, matterId: string, mobile: string | null): Promise<void> {
   const matter = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (mobile && !(await outings.one(tx.db, tx.ability, mobile))) throw invalidField('mobile', 'form.choiceUnknown')

@@ -7,7 +7,9 @@ import {type OutingTable, serviceKey} from './outing.ts'
 
 const mostPeople = 100_000
 
-/** Each choice is a district and a subdistrict, with a space between them. */
+/**
+ * Builds the select field for an outing's location. Each value is a district and a subdistrict, separated by a space.
+ */
 export function placeField(places: Lists['places'], own?: OutingTable) {
   const listed = places.flatMap(({district, subdistricts}) => subdistricts.map((name) => `${district} ${name}`))
   const keys = [...new Set([...listed, ...(own ? [`${own.district} ${own.subdistrict}`] : [])])]

@@ -29,7 +29,8 @@ const servicesOf = (served: Served) => ({
 
 function actionsOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
   const link = (name: string, href = `${outingPath(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
-  // its link is opened before leaving for a village without a line
+  // The new-matter form is offered before the outing too, so that officers can open it before going to a village with
+  // no connection.
   const matter = link('matter', `${mattersPath}/new?mobile=${id}`)
   const edit = link('edit')
   const result = link('result')
@@ -42,7 +43,7 @@ function actionsOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
     : {next: [matter, result], otherWays: [edit, postponement, cancel]}
 }
 
-/** For its page and its sheet. */
+/** Builds the model for an outing's page and its printout. */
 export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[], {today, lang, keeps}: Reader) {
   const t = translator(lang)
   const {id, state, onDay, postponedFrom, villages, people} = outing
@@ -78,7 +79,7 @@ export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[]
   }
 }
 
-/** The plan of a fiscal year with its totals, for its page and its sheet. */
+/** Builds the list and totals of a fiscal year's outings, for the page and its printout. */
 export function yearPage(year: number, all: OutingTable[], taken: Taken, {today, lang}: Reader) {
   const t = translator(lang)
   const matters = Map.groupBy(taken, ({outingId}) => outingId)

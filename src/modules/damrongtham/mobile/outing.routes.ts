@@ -140,7 +140,7 @@ export function outingRoutes(router: Routes, deps: Deps): void {
   router.get(outingPath(':id'), (ctx) => showOuting(ctx, deps))
   router.get(`${outingPath(':id')}/print`, async (ctx) => {
     const page = await readOuting(ctx, deps, 'th')
-    // the sheet goes to other offices, and the words of a matter may name people
+    // The printout goes to other offices, so it omits the matters' titles, which may name people.
     const matters = page.matters.map(({named, topic, badge}) => ({named, topic, badge}))
     const sheet = {...page, matters, crumbs: [], back: outingPath(page.id)}
     await showDocument(ctx, deps, 'damrongtham/mobile/sheet', sheet)

@@ -26,7 +26,10 @@ export const outings = entity('outing', {
   },
 })
 
-/** Told in the matter's history alone, and without the outing: its village must not outlast a hand-over to HR. */
+/**
+ * Links matters to the outings at which they were received. Events appear only in the matter's history and omit the
+ * outing, so that the village cannot be traced after a handover to HR.
+ */
 export const taken = withEvents('outingMatter', {
   subject: matterSubject,
   of: 'matterId',
@@ -49,7 +52,10 @@ export const unreportedBefore = (db: Reader, ability: Ability, year: number) =>
 export const outingsOfYear = (db: Reader, ability: Ability, year: number) =>
   outingsBetween(db, ability, fiscalYearStart(year), fiscalYearEnd(year))
 
-/** Without those that were handed over to HR: the village would tell who spoke. */
+/**
+ * Lists the matters received at these outings. Matters handed over to HR are excluded, because the village could
+ * identify the complainant.
+ */
 export const mattersTaken = (db: Reader, ability: Ability, outingIds: readonly string[]) =>
   db
     .selectFrom('outingMatter')

@@ -14,20 +14,20 @@ declare module '#core' {
 
 export type OutingTable = {
   id: string
-  /** The province. */
+  /** The ID of the province. */
   unitId: string
   onDay: Day
   district: string
   subdistrict: string
   villages: string
-  /** One person on each line. */
+  /** The names of the officers who take part, one per line. */
   officers: string
   state: 'planned' | 'held' | 'cancelled'
-  /** The day for which it was planned at first. */
+  /** The date originally planned, if the outing was postponed. */
   postponedFrom: Day | null
-  /** Why it was last postponed or cancelled. */
+  /** The reason for the latest postponement or cancellation. */
   why: string | null
-  /** Each person counts once here, and in `served` (JSON) once for each service he had. */
+  /** The number of distinct people served. In `served` (JSON), a person counts once for each service received. */
   people: number | null
   served: Json<Served> | null
   remarks: string | null
@@ -44,12 +44,15 @@ export type Served = [service: string, count: number][]
 
 export const servedIn = ({served}: Pick<OutingTable, 'served'>): Served => readJson(served ?? '[]')
 
-/** The office's list, and what an outing has counted though it has left the list since. */
+/**
+ * Lists the services for an outing's form: the office's list, plus any delisted service that the outing has already
+ * counted.
+ */
 export const servicesFor = (listed: readonly string[], outing: OutingTable): string[] => [
   ...new Set([...listed, ...servedIn(outing).map(([service]) => service)]),
 ]
 
-/** Not by its place in the list, which may change while the form is open. */
+/** Derives a service's form key from its name, because its position in the list may change while the form is open. */
 export const serviceKey = (service: string): string => createHash('sha256').update(service).digest('hex').slice(0, 8)
 export const serviceField = (service: string): string => `served-${serviceKey(service)}`
 

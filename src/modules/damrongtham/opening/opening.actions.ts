@@ -26,7 +26,10 @@ import {type OpeningRow, openingColumns, openingPath, openingRow, rowProblems} f
 
 type Office = {unitId: string; lists: Lists; agencies: Awaited<ReturnType<typeof agenciesOf>>}
 
-/** @throws Refusal not-found */
+/**
+ * Builds the workbook import for the matters that were open when the office started using Mukda.
+ * @throws Refusal not-found
+ */
 export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Intake & {form: TableForm}> {
   const today = deps.clock.today()
   const unitId = requireEditableProvince(ability)
@@ -67,14 +70,17 @@ export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Inta
 const petitionerIn = ({name, phone, address, petitionerKind}: OpeningRow) => ({
   ...{name, phone, address, email: null, mayShare: false},
   petitionerKind: petitionerKind ?? 'person',
-  // he has no code for the public page
+  // An imported petitioner has no receipt code, so the public page cannot be the reply channel.
   replyWay: phone || address ? null : ('none' as const),
 })
 
 const keyOf = ({receivedOn, title, nameIndex}: {receivedOn: string; title: string; nameIndex: string | null}) =>
   `${receivedOn} ${nameIndex} ${searchText(title)}`
 
-/** Neither a matter that the sender may not read nor a petitioner is compared, since that would confirm a guess. */
+/**
+ * Lists the fields in which a row differs from the stored matter. Petitioner details, and matters that the uploader may
+ * not read, are never compared, because the result would confirm a guess.
+ */
 async function differences({db, ability}: Tx, row: OpeningRow, id: string): Promise<string[]> {
   const matter = await matters.one(db, ability, id)
   if (!matter) return []
@@ -86,7 +92,7 @@ async function differences({db, ability}: Tx, row: OpeningRow, id: string): Prom
 
 async function addRows(tx: Tx, deps: Deps, office: Office, fresh: OpeningRow[]) {
   const {unitId} = office
-  // those that keep their numbers go first, so that no other row takes one
+  // Rows that keep their own number are imported first, so that no other row is given that number.
   const unnumbered: OpeningRow[] = []
   for (const row of fresh.toSorted((one, other) => one.receivedOn.localeCompare(other.receivedOn))) {
     const own = readNumber(row.reference ?? '')
@@ -101,7 +107,7 @@ async function addRows(tx: Tx, deps: Deps, office: Office, fresh: OpeningRow[]) 
 async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row: OpeningRow, number?: number) {
   const {reference, receivedOn, title, topic, subdistrict, toldOn, sentOn, letter, answeredOn} = row
   const {identity, columns} = petitionerFrom(petitionerIn(row))
-  // one that may be the HR group's waits to be sorted, out of sight
+  // An unreferred matter whose topic may belong to HR waits for triage, visible only to the centre.
   const isSorted = sentOn !== null || !(await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
   const entry = {
     ...{unitId, receivedOn, title, topic, subdistrict, toldOn, urgent: 0, ...columns, ...(number && {number})},

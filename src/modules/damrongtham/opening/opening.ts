@@ -1,4 +1,4 @@
-// The table of the matters that were open when the office began with Mukda: its columns, and what a row must hold.
+// The columns and row validation for importing the matters that were open when the office started using Mukda.
 import type {z} from 'zod'
 import type {Problem} from '#lib'
 import {type Column, vocabularyOf} from '#lib/tables'
@@ -48,7 +48,9 @@ export function openingColumns(lists: Lists, agencies: Column['kind']): Column[]
   ]
 }
 
-/** What contradicts itself in a row. */
+/**
+ * Checks an imported row for dates out of order, incomplete referral details and a subdistrict outside its district.
+ */
 export function rowProblems(row: OpeningRow, lists: Lists, today: Day): Problem[] {
   const {receivedOn, agencyId, outside, letter, sentOn, answeredOn, answer} = row
   const together = (group: object, isNeeded = Object.values(group).some(Boolean)) =>

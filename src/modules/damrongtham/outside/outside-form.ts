@@ -1,4 +1,4 @@
-// The columns of another system's workbook, and what each row must hold.
+// The columns and row schema for importing matters from an external system's workbook.
 import {z} from 'zod'
 import {translator} from '#core'
 import {type Column, type TableForm, vocabularyOf} from '#lib/tables'
@@ -27,7 +27,10 @@ export const rowInput = z.object({
 export type RowInput = z.infer<typeof rowInput>
 export type Field = keyof RowInput
 
-/** `chosen`: the headings under which the office writes its own workbook for that system. */
+/**
+ * Defines the import columns for an external system's workbook. `chosen` holds the headings that the office uses in its
+ * own export to that system.
+ */
 export function outsideForm(
   system: string,
   chosen: Headings | null,

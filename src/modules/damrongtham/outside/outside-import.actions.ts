@@ -1,4 +1,5 @@
-// Takes a workbook of another system, whole or not at all. A row that is a matter here gives that matter its number.
+// Imports an external system's workbook, either completely or not at all. A row that matches an existing matter adds
+// its external number to that matter.
 
 import type {Caller, Deps, Tx} from '#core'
 import {notFound, type Problem} from '#lib'
@@ -18,7 +19,10 @@ import {headingsIn, layoutOf, mattersLike, numbersKeyed} from './outside.store.t
 import {keyOf, type Outside, requireEditableProvince, systemPath} from './outside.ts'
 import {districtOf, type Field, outsideForm, type RowInput, rowInput} from './outside-form.ts'
 
-/** @throws Refusal not-found */
+/**
+ * Builds the workbook import for one external system.
+ * @throws Refusal not-found
+ */
 export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}: About): Promise<Intake<Field>> {
   const {db} = deps
   const today = deps.clock.today()
@@ -37,7 +41,7 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
       await wholeTable(table, form.columns, async (_, row) => {
         const {given, problems, verdict} = rows[table.rows.indexOf(row)]!
         if (verdict.is !== 'known') return {problems}
-        // a matter that the sender may not read is not compared, since that would confirm a guess
+        // A matter that the uploader may not read is not compared, because the result would confirm a guess.
         const matter = verdict.matterId && (await matters.one(tx.db, tx.ability, verdict.matterId))
         return {problems, known: differingFields(given, matter || {})}
       })
@@ -119,7 +123,10 @@ function verdictOn(input: RowInput, there: Known, deps: Deps, wrong: Wrong): Ver
   return {is: 'added'}
 }
 
-/** It came on the same day under the same title or from the same person, and nothing says that it is another. */
+/**
+ * Whether a row matches a matter: the receipt date is equal, the title or petitioner is equal, and neither location nor
+ * petitioner conflicts.
+ */
 function isSame(input: RowInput, matter: Like, {keys}: Deps): boolean {
   if (input.receivedOn !== matter.receivedOn) return false
   const row = {...input, ...indexesOf(keys, input)}

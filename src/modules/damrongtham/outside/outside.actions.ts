@@ -7,7 +7,9 @@ import {type Headings, keyOf, type Outside, type OutsideNumber} from './outside.
 
 type Changes = Partial<Pick<OutsideNumber, 'reference' | 'keyedOn' | 'keyedVersion'>>
 
-/** Write it while the province is locked. */
+/**
+ * Creates or updates a matter's number and entry status in an external system. The caller must hold the province lock.
+ */
 export async function putNumber(tx: Tx, outside: Outside, matterId: string, changes: Changes): Promise<void> {
   const there = await numberIn(tx.db, matterId, outside.systemName)
   const {reference} = changes
@@ -18,12 +20,16 @@ export async function putNumber(tx: Tx, outside: Outside, matterId: string, chan
   else await outsideNumbers.add(tx, {...outside, matterId, keyedVersion: 0, ...input}, verb)
 }
 
-/** `seen`: the version of the matter that he keyed there, if he did. `was`: that of its number, where he saw one. */
+/**
+ * An update to one matter's external record. `seen` is the matter version that the user entered in the external system,
+ * or null. `was` is the version of the external number's row that the form showed.
+ */
 export type Ticked = {id: string; seen: number | null; reference?: string | null; field: string; was?: number}
 
 /**
- * Keeps numbers and ticks, all or none. A matter that changed after he saw it stays to be keyed.
- * @throws Refusal invalid: another matter has the number; conflict
+ * Saves external numbers and marks matters as entered in the external system, all or none. A matter that changed after
+ * the user saw it remains pending.
+ * @throws Refusal invalid if another matter has the number; conflict
  */
 export async function saveNumbers(tx: Tx, outside: Outside, all: readonly Ticked[]): Promise<void> {
   await lockProvince(tx.db, outside.unitId)
@@ -31,7 +37,7 @@ export async function saveNumbers(tx: Tx, outside: Outside, all: readonly Ticked
   const owners = new Map((await numbersKeyed(tx.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]))
   const problems: Problem[] = []
   for (const {id, seen, reference, field, was} of all) {
-    // handed over since the list was shown
+    // Skip a matter that was handed over to HR after the list was displayed.
     if (!(await matters.one(tx.db, tx.ability, id))) continue
     const matter = await matters.lockForUpdate(tx, id, 'edit', null)
     if (was !== undefined && was !== ((await numberIn(tx.db, id, outside.systemName))?.version ?? 0))
@@ -47,7 +53,10 @@ export async function saveNumbers(tx: Tx, outside: Outside, all: readonly Ticked
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** @throws Refusal conflict: a colleague chose meanwhile */
+/**
+ * Saves the column headings of the export to an external system.
+ * @throws Refusal conflict if another user changed them in the meantime
+ */
 export async function chooseColumns(tx: Tx, outside: Outside, headings: Headings, version: number): Promise<void> {
   tx.require('edit', 'OutsideLayout', outside)
   await lockProvince(tx.db, outside.unitId)

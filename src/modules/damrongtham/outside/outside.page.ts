@@ -56,7 +56,8 @@ export function waitingPage(
     action: after ? `${here}&after=${after}` : here,
     form,
     items: shown.map((row, at) => {
-      // after a refusal the tick still means what he saw
+      // When the form is redisplayed after an error, the checkbox keeps the matter version that the user originally
+      // saw.
       const mine = ticked.find((each) => each.startsWith(`${row.id}.`))
       return {
         id: row.id,

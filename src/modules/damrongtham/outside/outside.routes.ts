@@ -53,7 +53,7 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
       return {...waitingPage({...names, rows, total, after}, state, t), tabs: centreTabs(ability, outsidePath, t)}
     },
     async run(tx, {outside}, {keyed, numbers}) {
-      // a tick is the id of a matter with the version that was shown
+      // Each checkbox value is a matter ID, a dot and the matter version that was displayed.
       const ticks = keyed.filter((tick) => /^\w{26}\.\d{1,9}$/.test(tick))
       const seen = new Map(ticks.map((tick) => [tick.slice(0, 26), Number(tick.slice(27))]))
       const typed = new Map(numbers.map(({key, number}) => [key, number]))
@@ -129,13 +129,16 @@ const headingFields = Object.fromEntries(sheetFields.map((name) => [name, headin
 const numberRows = (keys: string[]) =>
   field.rows({keys, fieldsOf: () => ({number: field.hidden(referenceField)}), nameOf: (_, id) => numberField(id)})
 
-/** Only numbers that he changed are written. */
+/** Lists the IDs of the matters whose external number the user changed in the form. */
 const changedNumbers = (body: State['body']) =>
   Object.keys(body)
     .flatMap((name) => /^number-(\w{26})$/.exec(name)?.[1] ?? [])
     .filter((id) => body[numberField(id)] !== (body[`was-${id}`] ?? ''))
 
-/** The system of the address, or the first. @throws Refusal not-found */
+/**
+ * Resolves the external system named in the URL, defaulting to the first configured system.
+ * @throws Refusal not-found
+ */
 async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const unitId = requireEditableProvince(ctx.state.caller.ability)
   const systems = await readSetting(db, 'centre.outsideSystems', clock.today())
@@ -156,7 +159,7 @@ async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
     const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)
     const barred = new Set(idsOf(await barredAmong(deps.db, idsOf(some), [])))
     for (const row of some) {
-      // whoever is shut out here may read the other system
+      // Restricted text is withheld, because a person who is barred in Mukda may have access to the external system.
       const isWithheld = barred.has(row.id) || row.centreOnly === 1
       const hide = (text: string) =>
         isWithheld ? t('outside.withheld') : withoutUnknown(text, byMatter.get(row.id) ?? [])

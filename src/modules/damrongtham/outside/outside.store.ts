@@ -61,7 +61,10 @@ export const numbersKeyed = (db: Reader, outside: Outside, keys: readonly string
     .where('referenceKey', 'in', ['', ...keys])
     .execute()
 
-/** New matters, and those changed since they were keyed. One that was joined before it was keyed never goes there. */
+/**
+ * Selects the matters to enter in an external system: new matters, and those changed since they were entered. A matter
+ * that was joined to another before being entered is excluded.
+ */
 const waiting = (db: Reader, ability: Ability, {unitId, systemName}: Outside) =>
   db
     .selectFrom('matter')
@@ -86,7 +89,7 @@ export async function countWaiting(db: Reader, ability: Ability, outside: Outsid
   return Number(count)
 }
 
-/** The newest first. */
+/** Lists a page of the matters that still have to be entered or updated in an external system, newest first. */
 export const listWaiting = (db: Reader, ability: Ability, outside: Outside, after: string | null, limit: number) =>
   waiting(db, ability, outside)
     .selectAll('matter')
@@ -98,7 +101,7 @@ export const listWaiting = (db: Reader, ability: Ability, outside: Outside, afte
 
 export type Waiting = Awaited<ReturnType<typeof listWaiting>>[number]
 
-/** The matters that the rows of a workbook may mean: those of their days, and those with their numbers. */
+/** Lists the matters that imported rows might match, by receipt date or by matter number. */
 export const mattersLike = (db: Reader, {unitId, systemName}: Outside, days: string[], numbers: number[]) =>
   db
     .selectFrom('matter')

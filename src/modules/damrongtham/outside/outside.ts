@@ -1,4 +1,5 @@
-// What other systems, such as 1567, know of a matter. Nothing reaches them by itself: people key it there.
+// Tracks which matters have been entered in external systems, such as 1567. Nothing is sent automatically: officers
+// enter the matters there by hand.
 import {type Ability, branches, can, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
@@ -12,7 +13,7 @@ declare module '#core' {
       id: string
       unitId: string
       systemName: string
-      /** `Headings` as JSON. */
+      /** The export's column headings (`MatterExportHeadings`), as JSON. */
       headings: string
       recordedAt: string
       recordedByName: string
@@ -26,16 +27,16 @@ export type OutsideNumber = {
   matterId: string
   unitId: string
   systemName: string
-  /** Its number there. */
+  /** The matter's number in the external system. */
   reference: string | null
   referenceKey: string | null
   keyedOn: Day | null
-  /** The version of the matter that was keyed; 0: none yet. */
+  /** The version of the matter that was last entered in the external system, or 0 if it has not been entered. */
   keyedVersion: number
   version: number
 }
 
-/** One other system, for one province. */
+/** Identifies an external system as used by one province. */
 export type Outside = {unitId: string; systemName: string}
 
 export const outsidePath = `${deskPath}/outside`
@@ -43,13 +44,16 @@ export const systemPath = (system: string, end = ''): string =>
   `${outsidePath}${end}?system=${encodeURIComponent(system)}`
 export const numberPath = (matterId: string): string => `${matterPath(matterId)}/outside`
 
-/** The same however a number is spaced or its digits are written. */
+/** Normalises an external number for comparison: Arabic digits, no spaces and lower case. */
 export const keyOf = (reference: string): string => arabicDigits(reference).replace(/\s/g, '').toLowerCase()
 
 export const longestReference = 40
 export const referenceField = optionalNumberText(longestReference)
 
-/** The province whose matters he works on. @throws Refusal not-found */
+/**
+ * Returns the ID of the province whose matters the user may edit.
+ * @throws Refusal not-found
+ */
 export function requireEditableProvince(ability: Ability): string {
   const unitId = branches(ability, 'know', matterSubject)
     ?.flatMap(({values}) => values)
@@ -58,7 +62,7 @@ export function requireEditableProvince(ability: Ability): string {
   return unitId
 }
 
-/** The columns of the workbook. Who the petitioner is never goes out. */
+/** The columns of the exported workbook. The petitioner's identity is never exported. */
 export const sheetFields = [
   'ours',
   'reference',
@@ -76,11 +80,14 @@ export const sheetFields = [
 ] as const
 export type SheetField = (typeof sheetFields)[number]
 
-/** A column without a heading is left out. */
+/** The heading of each export column. A column whose heading is null is not exported. */
 export type Headings = Record<SheetField, string | null>
 
 export const headingOf = (field: string, t: Translate): string => t(`outside.column.${field}`)
 
-/** What people wrote may name others, so it goes out only when the office chooses so. */
+/**
+ * Returns the default export headings. A matter's text may name other people, so it is exported only if the office
+ * enables that column.
+ */
 export const usualHeadings = (t: Translate) =>
   Object.fromEntries(sheetFields.map((field) => [field, field === 'what' ? null : headingOf(field, t)])) as Headings

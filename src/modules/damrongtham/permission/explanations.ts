@@ -1,4 +1,5 @@
-// The explanations that a delayed request owes. The rule and the tasks read the same list.
+// Calculates the explanation letters that are owed for a delayed permit application. The compliance rule and the tasks
+// use the same list.
 import type {Deps, Reader} from '#core'
 import {type IntervalOccurrence, intervalOccurrences, type Round, recordsBeginOf} from '#modules/compliance'
 import type {Day} from '#thai'
@@ -13,11 +14,14 @@ export type RequestTimeline = {
   recordsBeginOn: Day | null
 }
 
-/** Whether the manual's last day passed without a decision. */
+/** Whether the due date set by the citizens' manual passed without a decision. */
 export const wasDelayed = ({dueOn, decidedOn}: RequestTable, today: Day): boolean =>
   dueOn !== null && dueOn < today && dueOn < (decidedOn ?? today)
 
-/** Reads the day on which the centre's records begin. Only delayed requests need that day. */
+/**
+ * Reads the date on which the centre's records begin. Returns null if no application is delayed, because only delayed
+ * applications need that date.
+ */
 export async function readRecordsBegin({clock, modules}: Deps, db: Reader, requests: readonly RequestTable[]) {
   const today = clock.today()
   if (!requests.some((request) => wasDelayed(request, today))) return null
@@ -43,7 +47,7 @@ export function explanationOccurrences({
   })
 }
 
-/** Lists the occurrences with their deadlines. */
+/** Lists the required explanations of a delay, each with its due date. */
 export function explanationRounds(timeline: RequestTimeline): Round[] {
   const {request, law} = timeline
   return explanationOccurrences(timeline).map((occurrence) => ({

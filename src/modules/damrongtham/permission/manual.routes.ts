@@ -70,7 +70,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** In the centre's public portal. */
+/** Registers the list of citizens' manuals in the centre's public portal. */
 export function publicManualRoutes(router: Routes, deps: Deps): void {
   router.get(publicManualsPath, async (ctx) => {
     const t = translatorFor(ctx)

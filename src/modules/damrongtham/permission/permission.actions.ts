@@ -15,7 +15,10 @@ import {delays, delaysOf, manualOf, manuals, nextRequestNumber, requests} from '
 import {type Case, contactPurpose, hasResultLetter, listIn} from './permission.ts'
 import type {DelayTable, RequestTable} from './tables.ts'
 
-/** Takes a request, and notes at once that it is complete or what it lacks. @returns its id */
+/**
+ * Registers a permit application, and issues the note that confirms it is complete or lists the missing documents.
+ * @returns the application's ID
+ */
 export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, input: RequestInput): Promise<string> {
   const manual = await manuals.lockForUpdate(tx, manualId, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
@@ -50,7 +53,10 @@ export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Pro
   return {request, manual, delays, law, recordsBeginOn, today: deps.clock.today()}
 }
 
-/** @throws Refusal not-found, forbidden, conflict, invalid */
+/**
+ * Records the named processing step on a permit application.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
 export async function takeRequestStep(
   tx: Tx,
   deps: Deps,
@@ -62,13 +68,12 @@ export async function takeRequestStep(
   await takeStep(tx, deps, named(requestSteps, name), {...it, today: tx.today}, it.request.version, body)
 }
 
-// Corrections of a request. A paper that was issued stays; a corrected one is its next edition.
 
 type RequestStep = Taken & {changes?: Partial<RequestTable>; delay?: DelayTable}
 
 const endings = {granted: 'decision', refused: 'decision', returned: 'return', withdrawn: 'withdrawal'}
 
-/** In their order, each with what undoes it. */
+/** Lists the recorded steps of a permit application in order, each with the changes that would undo it. */
 export function stepsTaken({request, delays: letters, today}: Case): RequestStep[] {
   const {gaps, lacking, completeOn, decision, toldOn} = request
   const step = (name: string, more: Partial<RequestStep>) => ({name, label: `permission.step.${name}.title`, ...more})
@@ -82,7 +87,7 @@ export function stepsTaken({request, delays: letters, today}: Case): RequestStep
   } as const
   if (decision === 'mistaken') return [{name: 'mistake', label: 'permission.decision.mistaken', changes: undecided}]
   const ending = decision && endings[decision]
-  // `toldOn` is the day from which an ended request is kept
+  // `toldOn` is set because the retention period of an ended application starts on that date.
   const mistaken = {state: 'ended', decision: 'mistaken', decidedOn: today, toldOn: today} as const
   const unsupplied = {state: 'incomplete', lacking: gaps, completeOn: null, dueOn: null} as const
   return [
@@ -100,13 +105,16 @@ async function lockRequest(tx: Tx, id: string, version: number | null): Promise<
   return request
 }
 
-/** Withdraws a step with those that rest on it. @throws Refusal not-found; forbidden; conflict */
+/**
+ * Withdraws a step of a permit application, together with the later steps that depend on it.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const requestStepWithdrawal = requests.withdrawal({
   lock: lockRequest,
   async apply(tx, request, {step, reason}: StepWithdrawal, {deps}) {
     const more = {unitId: request.unitId, reason}
     const later = stepsFrom(stepsTaken(await caseOf(deps, tx.db, request)), step)
-    // nothing rests on a letter about a delay
+    // No other step depends on a delay letter, so it is withdrawn alone.
     const steps = later[0]?.delay ? later.slice(0, 1) : later.toReversed()
     for (const {delay} of steps)
       if (delay) await delays.change(tx, delay, {withdrawnOn: tx.today}, 'step-withdrawn', more)
@@ -114,7 +122,11 @@ export const requestStepWithdrawal = requests.withdrawal({
   },
 })
 
-/** A request that moves to another fiscal year gets the next number there. @throws Refusal not-found; forbidden; conflict */
+/**
+ * Corrects a permit application and archives new editions of its documents, keeping the earlier editions. An
+ * application that moves to another fiscal year gets that year's next number.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const requestCorrection = requests.correction({
   lock: lockRequest,
   async apply(tx, request, {contact, reason, ...input}: RequestCorrection, {deps}) {
@@ -140,7 +152,10 @@ export const requestCorrection = requests.correction({
   },
 })
 
-/** @throws Refusal not-found; forbidden; conflict */
+/**
+ * Corrects a letter that explains a delay, and archives a new edition of it.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const delayCorrection = delays.correction({
   parent: lockRequest,
   version: 'parent',
@@ -151,14 +166,21 @@ export const delayCorrection = delays.correction({
   },
 })
 
-/** @returns its id */
+/**
+ * Publishes the first edition of a citizens' manual.
+ * @returns the manual's ID
+ */
 export async function publishManual(tx: Tx, input: ManualInput): Promise<string> {
   const unitId = (await provinceUnit(tx.db)) ?? ''
   const row = {...input, unitId, edition: 1, state: 'current', publishedOn: tx.today} as const
   return manuals.add(tx, 'edit', row, 'published')
 }
 
-/** A change is the next edition, also of one that was withdrawn. @returns its id @throws Refusal conflict */
+/**
+ * Publishes the next edition of a current or withdrawn manual. An unchanged current manual keeps its edition.
+ * @returns the ID of the current edition
+ * @throws Refusal conflict
+ */
 export async function reviseManual(tx: Tx, id: string, input: ManualInput): Promise<string> {
   const old = await manuals.lockForUpdate(tx, id, 'edit', null)
   if (old.state === 'replaced') throw conflict('manual.replaced')

@@ -1,4 +1,4 @@
-// The fields of a manual, and of a request at the counter.
+// The form fields for a citizens' manual and for a permit application.
 
 import {roundField} from '#modules/compliance'
 import type {Day} from '#thai'
@@ -25,7 +25,7 @@ export const manualFields = {
 }
 export type ManualInput = Input<typeof manualFields>
 
-/** `papers`: those that the manual asks for. */
+/** Builds the fields for a new permit application. `documents` are the documents that the manual requires. */
 export const requestFields = (documents: string[], today: Day | null) => ({
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: true}),
@@ -37,7 +37,7 @@ export type RequestInput = Input<ReturnType<typeof requestFields>>
 
 const laterDay = field.omissible(field.actDay())
 
-/** Those of a step that was not taken are left out. */
+/** The fields for correcting a permit application. The form omits the fields of steps that have not been recorded. */
 export const requestCorrectionFields = {
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: 'centreCorrection.contactHelp', optional: true}),

@@ -32,7 +32,7 @@ export const tabsOf = (current: 'open' | 'ended' | 'manuals', t: Translate) => (
 export const feeOf = ({fee}: ManualTable, t: Translate): string =>
   fee === 0 ? t('manual.free') : `${formatBaht(fee)} ${t('form.moneyUnit')}`
 
-/** All that the public reads of a manual. */
+/** Builds the view model of a citizens' manual, with only its public information. */
 export const manualModel = (manual: ManualTable, t: Translate) => ({
   name: manual.title,
   steps: listIn(manual.steps),
@@ -48,7 +48,7 @@ export const manualModel = (manual: ManualTable, t: Translate) => ({
   ],
 })
 
-/** Null when the key file is no longer the one it was sealed with. */
+/** Decrypts the applicant's contact details. Returns null if they were encrypted with a different key file. */
 function contactOf(keys: Keys, {id, contactSealed}: RequestTable): string | null {
   try {
     return unseal(keys, contactPurpose(id), contactSealed)

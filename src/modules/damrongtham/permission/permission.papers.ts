@@ -1,4 +1,5 @@
-// The note of the counter, the reasons for a delay, and the result.
+// The document templates for a permit application: the note of receipt, the letter explaining a delay, and the result
+// letter.
 import type {Caller, Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {heading, text} from '#services/approvals'
@@ -18,7 +19,11 @@ const about = (request: RequestTable) => ({
   back: requestPath(request.id),
 })
 
-/** A scan may show the applicant's sealed address, which programs never get. @throws Refusal not-found, forbidden */
+/**
+ * Loads an application that the caller may edit. API tokens are rejected, because a scan may show the applicant's
+ * otherwise encrypted address.
+ * @throws Refusal not-found, forbidden
+ */
 async function requireEditable(db: Reader, {ability, actor}: Caller, id: string) {
   const request = await requests.require(db, ability, id, 'edit')
   if (request.destroyedOn || actor.token) throw notFound()
@@ -40,7 +45,8 @@ function note(request: RequestTable, manual: ManualTable): [Leaf] {
           ผู้ยื่นคำขอ: applicant,
           เรื่อง: manual.title,
           หน่วยงานผู้พิจารณา: manual.agency,
-          // A request that is entered late can be older than the edition, which its note then cannot cite.
+          // An application that is entered late can predate the manual's edition, in which case the note does not cite
+          // that edition.
           คู่มือสำหรับประชาชน:
             manual.publishedOn > receivedOn ? null : `ฉบับที่ ${manual.edition} ประกาศเมื่อ ${longDay(manual.publishedOn)}`,
           ระยะเวลา: `${manual.days} วัน นับแต่เอกสารครบถ้วน`,

@@ -135,7 +135,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     ...shared,
     ...correctionForm(deps, delayCorrection),
     fields: delayCorrectionFields,
-    // A correction that is sent without the round keeps the stored choice.
+    // If the submitted correction omits `roundCountsFrom`, the stored value is kept.
     adapt: ({entry}, {method, state}) =>
       method === 'POST' && state.body.roundCountsFrom === undefined
         ? {
@@ -156,7 +156,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
         delays[at + 1]?.explainedOn ?? request.decidedOn ?? today,
       ]),
   })
-  // last, because `:step` would match the addresses above too
+  // Registered last, because `:step` would also match the paths above.
   form('step', {
     path: `${one}/:step`,
     async load(ctx: Ctx) {
@@ -190,7 +190,8 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     values: () => ({receivedOn: deps.clock.today()}),
     lead: ({title}) => ({title}),
     check({papers, supplyBy, receivedOn}, manual) {
-      // a manual that is no longer current is refused as that
+      // Skip validation for a manual that is no longer current, so that the request is rejected for that reason
+      // instead.
       if (manual.state !== 'current') return []
       if (!papers || listIn(manual.papers).every((document) => papers.includes(document))) return []
       if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]

@@ -30,7 +30,10 @@ const subject: Subject = {
   },
 }
 
-/** The most days before any letter, counted from the letter before it or, for the first, from the manual's last day. */
+/**
+ * Returns the longest gap in days before any explanation letter, counted from the previous letter or, for the first
+ * letter, from the manual's due date.
+ */
 const longestSilence = (dueOn: Day | null, letters: readonly Day[]): number =>
   Math.max(0, ...letters.map((day, at) => daysBetween(letters[at - 1] ?? dueOn ?? day, day)))
 

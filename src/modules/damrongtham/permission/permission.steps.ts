@@ -1,4 +1,5 @@
-// What follows the counter. No step can ask for a paper that the first note did not name.
+// The processing steps of a permit application after its receipt. No step can request a document that the note of
+// receipt did not list as missing.
 
 import {roundField, suggestLinkedRound} from '#modules/compliance'
 import {archiveIssued} from '#services/documents'
@@ -41,7 +42,10 @@ const documentsStep = step({
   },
 })
 
-/** A letter that was sent before the decision can still be entered after the decision, or after a later letter. */
+/**
+ * The step that records a letter explaining a delay. A letter sent before the decision can still be entered after the
+ * decision, or after a later letter.
+ */
 const delay = step({
   offered: (it) =>
     isLate(it)
@@ -64,7 +68,7 @@ const delay = step({
   },
 })
 
-/** It can be put right until the applicant was told. */
+/** The step that records the decision. The decision can be changed until the applicant has been notified. */
 const decision = step({
   offered: ({request}) => (request.state === 'complete' ? 'next' : request.state === 'decided' && 'also'),
   fields: (it) => ({

@@ -54,7 +54,7 @@ export const delays = withEvents('permissionDelay', {
   own: ['recordedAt', 'recordedByName'],
 })
 
-/** Everybody may read these. */
+/** Lists the current citizens' manuals. They are public, so no permission is checked. */
 export const currentManuals = (db: Reader) =>
   db.selectFrom('permissionManual').selectAll().where('state', '=', 'current').execute()
 
@@ -73,7 +73,10 @@ export const requestOf = (db: Reader, id: string) => rowById(db, 'permissionRequ
 
 export const delayOf = (db: Reader, id: string) => rowById(db, 'permissionDelay', id)
 
-/** Reads the letters in the order of their dates, which can differ from the order of entry. */
+/**
+ * Lists the delay letters of these applications by date, which can differ from the order of entry. Withdrawn letters
+ * are excluded.
+ */
 export const delaysOf = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('permissionDelay')
@@ -84,7 +87,7 @@ export const delaysOf = (db: Reader, ids: readonly string[]) =>
     .orderBy('id')
     .execute()
 
-/** Ask it while the province is locked. */
+/** Returns the fiscal year's next application number. The caller must hold the province lock. */
 export async function nextRequestNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
   const {last} = await db
     .selectFrom('permissionRequest')
@@ -97,7 +100,7 @@ export async function nextRequestNumber(db: Reader, unitId: string, fiscalYear: 
 
 const openStates = ['incomplete', 'complete', 'decided'] as const
 
-/** The latest first. */
+/** Lists a page of open or ended permit applications, newest first. */
 export function requestsListed(db: Reader, ability: Ability, ended: boolean, before: string | null, most: number) {
   const all = requests
     .all(db, ability)
@@ -138,7 +141,7 @@ export function requestsToEvaluate(db: Reader, which: Batch) {
   return readBatch(all, 'id', which)
 }
 
-/** The licensing agency of each manual, where the register knows its name. */
+/** Maps each manual's ID to the unit ID of its licensing agency, if a registered unit has that agency's name. */
 export async function agenciesOfManuals(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('permissionManual as manual')

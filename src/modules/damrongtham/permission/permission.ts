@@ -1,4 +1,4 @@
-// A request for a permission, made at the one-stop counter under one edition of a public manual.
+// A permit application, made at the one-stop counter under one edition of a citizens' manual.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'

@@ -1,4 +1,4 @@
-// The shipped wording of the letters about a request for a permission: its result, and the reasons for a delay.
+// The default wording of the letters that give a permit application's result or explain its delay.
 import {lines} from '#services/approvals'
 import {type Letters, longDay, numbered} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'

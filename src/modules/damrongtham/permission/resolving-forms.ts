@@ -1,4 +1,4 @@
-// The forms that resolve the results of a request for a permission.
+// Finds the form in which a user can resolve a compliance result of a permit application.
 import type {RuleSubject} from '#core/rules'
 import {roundFormPath} from '#modules/compliance'
 import {counterRules, lawOf} from '../counter/law.ts'

@@ -10,16 +10,16 @@ declare module '#core' {
 
 type Recorded = {id: string; recordedAt: string; recordedByName: string}
 
-/** One edition of a public manual. Its words never change. */
+/** One edition of a citizens' manual. The text of an edition never changes. */
 export type ManualTable = Recorded & {
   unitId: string
-  /** The first edition; null in that one. */
+  /** The ID of the manual's first edition, or null if this is the first edition. */
   firstId: string | null
   edition: number
   state: 'current' | 'replaced' | 'withdrawn'
   title: string
   agency: string
-  /** Steps and papers are lists, as JSON. */
+  /** The procedure's steps and, in `papers`, the required documents, each as a JSON list. */
   steps: string
   papers: string
   days: number
@@ -37,12 +37,14 @@ export type RequestTable = Recorded & {
   applicant: string
   contactSealed: string
   receivedOn: Day
-  /** The manual's papers that were missing at the counter, and those of them that still are; as JSON. */
+  /**
+   * The required documents that were missing on receipt (`gaps`) and those still missing (`lacking`), as JSON lists.
+   */
   gaps: string
   lacking: string
   supplyBy: Day | null
   completeOn: Day | null
-  /** By the manual. */
+  /** The due date for the decision, calculated from the manual's time limit. */
   dueOn: Day | null
   decidedOn: Day | null
   decision: 'granted' | 'refused' | 'returned' | 'withdrawn' | 'mistaken' | null
@@ -56,11 +58,14 @@ export type RequestTable = Recorded & {
 export type DelayTable = Recorded & {
   requestId: string
   explainedOn: Day
-  /** The date from which the round that the letter answers counts. Null if no round was chosen. */
+  /** The start date of the reporting interval that this letter covers, or null if the user chose no interval. */
   roundCountsFrom: Day | null
   why: string
   expectedOn: Day | null
-  /** It was entered by mistake. The row stays for the paper that was issued under its id. */
+  /**
+   * The date on which the letter was withdrawn as a mistake. The row remains because an archived document refers to its
+   * ID.
+   */
   withdrawnOn: Day | null
   letter: string | null
 }

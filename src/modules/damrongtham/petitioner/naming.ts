@@ -1,4 +1,4 @@
-// What leaves the centre must not tell who its petitioners are.
+// Detects and redacts petitioners' identifying details in text that leaves the centre.
 
 import type {Problem} from '#lib'
 import {
@@ -14,7 +14,10 @@ import {problemAt} from '#web/fields'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {Petitioner} from './petitioner.store.ts'
 
-/** A house may be the place of the trouble, so it counts only for somebody who must stay unknown. */
+/**
+ * Finds the petitioners' identifying details in a text. An address counts only for confidential or anonymous
+ * petitioners, because it may also be the location of the problem.
+ */
 export const mentionsIn = (text: string, petitioners: readonly Petitioner[]): Mention[] =>
   petitioners.flatMap(({identity, ...matter}) => {
     if (!identity) return []
@@ -24,8 +27,9 @@ export const mentionsIn = (text: string, petitioners: readonly Petitioner[]): Me
   })
 
 /**
- * For each text that names one of them, with the words that do. `isNamesake`: parts of a name mean somebody else.
- * It is left out where the form cannot say so; a bare first name passes there, as it may be an everyday word.
+ * Returns a validation problem for each text that identifies a petitioner, quoting the matches. `isNamesake` confirms
+ * that partial matches refer to someone else. Omit it if the form has no such checkbox; a first name alone is then
+ * accepted, since it may be an ordinary word.
  */
 export function namingProblems(
   texts: Record<string, string | null | undefined>,
@@ -43,7 +47,10 @@ export function namingProblems(
   })
 }
 
-/** A wording may not call a petitioner by title and first name either, even one whose name the agency may learn. */
+/**
+ * Validates that a letter's wording identifies no petitioner. A title with a first name is rejected too, even if the
+ * agency may know that petitioner's name.
+ */
 export const wordingProblems = (text: string, petitioners: readonly Petitioner[]): Problem[] =>
   mentionProblems('text', [
     ...mentionsIn(cleanText(text), petitioners),
@@ -60,7 +67,10 @@ function mentionProblems(field: string, found: readonly Mention[]): Problem[] {
 export const withoutUnknown = (text: string, petitioners: readonly Petitioner[]): string =>
   withoutMentions(text, mentionsIn(text, petitioners.filter(isUnknown)))
 
-/** Gives words as the petitioner of a matter may read them: without the others who are joined with him. */
+/**
+ * Returns a function that gives the text as one matter's petitioner may read it, with the petitioners of the other
+ * joined matters redacted.
+ */
 export function redactForEach(text: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
   const readBy = withoutOthers(
     text,

@@ -32,7 +32,11 @@ import {notesOfKind} from '../telling/telling.store.ts'
 import {withoutUnknown} from './naming.ts'
 import {moveToSealedSide, petitionersWith} from './petitioner.store.ts'
 
-/** The head also gets the sealed files. @throws Refusal forbidden; invalid; conflict: nothing is known of him */
+/**
+ * Decrypts a petitioner's identity and records the reason in the audit trail. The head of the centre also gets access
+ * to the sealed files.
+ * @throws Refusal forbidden; invalid; conflict if there is nothing to reveal
+ */
 export async function revealPetitioner(tx: Tx, keys: Keys, id: string, {reason}: {reason: string}) {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   const identity = identityOf(keys, await petitionerOf(tx.db, id))
@@ -43,7 +47,10 @@ export async function revealPetitioner(tx: Tx, keys: Keys, id: string, {reason}:
   return {identity, hasFiles: files.length > 0}
 }
 
-/** The old code ends. Who left nothing by which to know him cannot show that the matter is his. */
+/**
+ * Issues a new receipt code and invalidates the old code. This is refused for an anonymous petitioner, who cannot prove
+ * that the matter is theirs.
+ */
 export async function replaceCode(tx: Tx, keys: Keys, id: string, {reason}: {reason: string}): Promise<string> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   const row = await petitionerOf(tx.db, id)
@@ -56,13 +63,19 @@ export async function replaceCode(tx: Tx, keys: Keys, id: string, {reason}: {rea
   return code
 }
 
-/** What is not typed stays, so nobody has to see it in order to correct it. */
+/**
+ * Merges corrected details into the stored identity. Blank fields keep their value unless marked for erasure, so a
+ * correction needs no reveal.
+ */
 const merged = (was: Identity | null, input: Partial<ContactInput>) =>
   Object.fromEntries(
     identityParts.map((part) => [part, input[part] ?? (input.erase?.includes(part) ? null : (was?.[part] ?? null))]),
   ) as Identity
 
-/** Only the head ends a secrecy. */
+/**
+ * Validates a correction of a petitioner's details. Only the head of the centre may lift a petitioner's
+ * confidentiality.
+ */
 export function contactProblems(
   ability: Ability,
   matter: MatterTable,
@@ -83,10 +96,10 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: C
   const problems = contactProblems(tx.ability, matter, was, input)
   if (problems.length > 0) throw invalid(problems)
   const {identity, columns} = petitionerFrom({...input, ...merged(was, input)})
-  // what a lost key has sealed stays until something is typed in its place
+  // An identity encrypted with a lost key is kept until new details replace it.
   if (identity || was) await petitioners.update(tx, row, identity ? sealedIdentity(keys, id, identity) : noIdentity)
   await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
-  // the files were chosen while he had less to hide
+  // The enclosures were selected when the petitioner required less privacy, so they are removed.
   if (columns.mayShare < matter.mayShare || (isUnknown(columns) && !isUnknown(matter)))
     await dropEnclosures(tx, matter, 'all')
   if (!isUnknown(columns)) return
@@ -94,9 +107,11 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: C
   await hideFromAgencies(tx, keys, matter)
 }
 
-// What was stored before a petitioner had to stay unknown gets the protection that it would get today.
 
-/** Null: its key is lost, or its kind is no longer accepted. */
+/**
+ * Makes a copy of a stored file without its metadata. Returns null if the file cannot be cleaned, its key is lost, or
+ * its type is no longer accepted.
+ */
 async function cleanCopyOf({db}: Tx, keys: Keys, file: FileTable) {
   try {
     const uploads = await Array.fromAsync(uploadsFrom({db, keys}, [file]))
@@ -108,7 +123,10 @@ async function cleanCopyOf({db}: Tx, keys: Keys, file: FileTable) {
   }
 }
 
-/** Nothing is deleted: a file moves to the sealed side, and a clean copy takes its place where one can be made. */
+/**
+ * Protects the files that were stored before a petitioner became confidential. Each original moves to the petitioner's
+ * sealed files, and a copy without metadata replaces it where possible. Nothing is deleted.
+ */
 export async function sealStoredFiles(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
   const additions = await notesOfKind(tx.db, [matter.id], ['added'])
   const files = [
@@ -121,7 +139,7 @@ export async function sealStoredFiles(tx: Tx, keys: Keys, matter: MatterTable): 
     await moveToSealedSide(tx.db, file.id, matter.id)
     matters.tell(tx, matter, 'file-sealed')
     const owner = {subject: file.subject, subjectId: file.subjectId, unitId: file.unitId, sealWith: keys}
-    // with its type given, a size limit that was lowered since does not refuse it
+    // Passing `mediaType` prevents the copy from being rejected by a size limit that has since been lowered.
     if (copy)
       await storeFile(tx, {
         ...owner,
@@ -132,13 +150,19 @@ export async function sealStoredFiles(tx: Tx, keys: Keys, matter: MatterTable): 
   }
 }
 
-/** Takes those who must stay unknown out of what agencies read of a locked matter. */
+/**
+ * Redacts confidential petitioners' details from a matter's referrals, which agencies can read. The caller must have
+ * locked the matter.
+ */
 export async function hideFromAgencies(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
   const petitioners = await petitionersWith(tx.db, keys, matter)
   await hideInLinks(tx, matter.joinedToId ?? matter.id, (text) => withoutUnknown(text, petitioners))
 }
 
-/** Indexes the stored petitioners anew. One who cannot be unsealed keeps the indexes that he has. */
+/**
+ * A job that rebuilds the petitioners' blind indexes. A petitioner whose identity cannot be decrypted keeps the
+ * existing indexes.
+ */
 export const renewPetitionerKeys: JobRunner = async (deps, run) => {
   await renewKeys(deps, run, 'petitioner', (row) => {
     const identity = identityOf(deps.keys, row)

@@ -17,7 +17,7 @@ export async function petitionersOf(db: Reader, keys: Keys, matterIds: readonly 
 
 export type Petitioner = Awaited<ReturnType<typeof petitionersOf>>[number]
 
-/** The petitioner of a matter, and those of all matters that are dealt with together with it. */
+/** Lists the petitioners of a matter and of all matters joined with it, with their decrypted identities. */
 export async function petitionersWith(
   db: Reader,
   keys: Keys,
@@ -28,7 +28,7 @@ export async function petitionersWith(
   return petitionersOf(db, keys, [leadId, ...joined.map((row) => row.id)])
 }
 
-/** Moves a stored file out of the sight of those who read the matter. */
+/** Moves a stored file to the petitioner's sealed files, which the matter's ordinary readers cannot open. */
 export const moveToSealedSide = (db: Writer, fileId: string, matterId: string) =>
   db
     .updateTable('file')

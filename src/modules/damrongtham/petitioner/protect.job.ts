@@ -1,4 +1,5 @@
-// Runs once after the upgrade that made joined petitioners separate people and sealed the files of unknown ones.
+// A one-time upgrade job. It gives the petitioners of joined matters their own notifications, and seals the files of
+// confidential and anonymous petitioners.
 
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
@@ -14,7 +15,10 @@ import {redactForEach} from './naming.ts'
 import {hideFromAgencies, sealStoredFiles} from './petitioner.actions.ts'
 import {petitionersWith} from './petitioner.store.ts'
 
-/** Each joined matter gets what was told since it was joined. One that was joined to a closed matter goes on alone. */
+/**
+ * Copies to each joined matter the notifications sent since it was joined. A matter that was joined to an already
+ * closed matter is separated again.
+ */
 async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {
   const {db} = tx
   const petitioners = await petitionersWith(db, deps.keys, lead)
@@ -36,7 +40,10 @@ async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: st
   if (lead.outcome === 'withdrawn') await passLeadOn(tx, deps.keys, lead)
 }
 
-/** `lastTellingId`: later tellings were written by this version, and have reached those whom they were meant for. */
+/**
+ * Runs the upgrade for every affected matter. Notifications after the payload's `lastTellingId` are skipped, because
+ * the upgraded code has already copied them.
+ */
 export const protectPetitioners: JobRunner = async (deps, {caller, signal, payload}) => {
   const ids = await mattersToProtect(deps.db)
   for (const id of ids) {
@@ -44,7 +51,8 @@ export const protectPetitioners: JobRunner = async (deps, {caller, signal, paylo
     await transact(deps, caller, async (tx) => {
       const matter = await matters.locked(tx, id, null)
       const leads = (await joinedTo(tx.db, id)).length > 0
-      // what joined petitioners added was stored with the leading matter, and nothing says whose it is
+      // Earlier releases stored joined petitioners' additions on the leading matter without an author, so one protected
+      // petitioner is enough to seal them all.
       if ((leads ? await petitionersWith(tx.db, deps.keys, matter) : [matter]).some(isUnknown)) {
         await sealStoredFiles(tx, deps.keys, matter)
         await hideFromAgencies(tx, deps.keys, matter)

@@ -1,4 +1,4 @@
-// Numbers by agency and topic: all that internal audit reads of the centre's matters.
+// Matter counts by agency and topic. This is the only data about the centre's matters that internal audit can read.
 
 import {type Ability, canSome, type Reader, type Translate, translator} from '#core'
 import {sum} from '#lib'
@@ -22,7 +22,9 @@ type Named = ReturnType<typeof totalsOf> & {name: string}
 
 const mostFirst = (one: Named, other: Named) => other.all - one.all || inThaiOrder(one.name, other.name)
 
-/** What went to a group counts for its office. */
+/**
+ * Counts the matters of a period by agency and topic. A matter referred to a group counts towards that group's office.
+ */
 export async function readAgencies(db: Reader, ability: Ability, days: Pick<Period, 'from' | 'until'>, t: Translate) {
   const [groups, units] = await Promise.all([countByAgency(db, ability, days), unitDirectory(db)])
   return [...Map.groupBy(groups, ({agencyId}) => units.get(agencyId ?? '')?.officeId ?? '')]
@@ -68,7 +70,10 @@ export function agenciesPage(agencies: Agencies, year: number, today: Day, t: Tr
 
 const mostInPanel = 5
 
-/** Where risks are scored: one agency's topics, or the agencies with most matters, since the last fiscal year began. */
+/**
+ * Panels for the risk assessment pages. They show one agency's topics, or the agencies with the most matters, since the
+ * start of the previous fiscal year.
+ */
 export const riskPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id}, lang) => {
   if (!canSome(ability, 'count', matterSubject)) return []
   const t = translator(lang)

@@ -1,4 +1,4 @@
-// Derives from the dates in a matter's letters and consumer dispute on which days the matter had its answer.
+// Determines on which dates a matter counted as answered, from the dates of its referrals and its consumer dispute.
 import type {Reader} from '#core'
 import {idsOf} from '#lib'
 import type {Day} from '#thai'
@@ -17,7 +17,10 @@ const stateAfterEntry: Partial<Record<EntryTable['kind'], LinkState>> = {
   'matter-joined': 'ended',
 }
 
-/** Reads the reopenings and handovers, after which earlier answers no longer count. Ids are in the order of entry. */
+/**
+ * Reads a matter's reopenings and handovers, after which earlier answers no longer count. Their IDs sort in order of
+ * entry.
+ */
 const readRestarts = (db: Reader, matterId: string) =>
   db
     .selectFrom('handover')

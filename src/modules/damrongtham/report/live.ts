@@ -1,4 +1,5 @@
-// How long the centre took, as a live page. It counts ended matters only: one that left the count would tell of a hand-over.
+// A live page with the centre's processing times. It counts only closed matters, because an open matter that vanished
+// from the count would reveal a handover to HR.
 
 import {partsShown} from '#lib'
 import type {LivePage} from '#services/live-pages'

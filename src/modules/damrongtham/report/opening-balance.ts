@@ -14,8 +14,8 @@ import {
 } from './sent-report.ts'
 
 /**
- * Finds the latest sending of the last period that ended before `period`. September and its year end together, and
- * then a month is compared with the month and a year with the year.
+ * Finds the most recently sent report for the last period before `period`. September and its fiscal year end on the
+ * same date, so a month is then compared with the month, and a year with the year.
  */
 async function findLastSending(db: Reader, provinceId: string, period: Period) {
   const {numbered, onPaper} = await readLastSendings(db, provinceId, period)
@@ -32,7 +32,10 @@ async function findLastSending(db: Reader, provinceId: string, period: Period) {
   return sendings.sort((one, other) => rank(one).localeCompare(rank(other))).at(-1)
 }
 
-/** Names only totals, because a topic would tell what a single matter is about. */
+/**
+ * Describes how a recount differs from the sent report. It gives only totals, because a topic could reveal what a
+ * single matter is about.
+ */
 function describeLateEntries(sent: MatterCounts | null, recount: MatterCounts, t: Translate): string {
   if (!sent) return t('centreReport.opening.onPaper')
   const changes = differencesOf(sent, recount)
@@ -42,8 +45,9 @@ function describeLateEntries(sent: MatterCounts | null, recount: MatterCounts, t
 }
 
 /**
- * Returns null if the balances agree, or if no closing balance is known. The explanation of an `earlier` edition is
- * proposed again while both balances are the same.
+ * Finds a difference between a period's opening balance and the last reported closing balance, and proposes an
+ * explanation. Returns null if they agree or no closing balance is known. The explanation of an `earlier` edition is
+ * reused if neither balance has changed.
  */
 export async function findOpeningDifference(
   db: Reader,

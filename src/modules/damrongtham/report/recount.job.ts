@@ -1,4 +1,5 @@
-// Earlier releases counted an answer from the day on which it was typed. This job moves all of them to their true dates.
+// Earlier releases counted an agency's answer from the date on which it was entered. This job rebuilds the matters'
+// timelines with the actual dates.
 import {type Deps, type Reader, transact, yieldToEventLoop} from '#core'
 import {type JobRunner, lastAttempt, planJob} from '#services/jobs'
 import {matters} from '../matter/matter.store.ts'
@@ -6,7 +7,10 @@ import {recordStandings} from './standing.store.ts'
 
 export const recountJob = 'damrongtham.recount'
 
-/** A destroyed matter no longer has the records from which its timeline was derived. */
+/**
+ * Selects the matters that have a referral or a consumer dispute. Destroyed matters are excluded, because the records
+ * behind their timelines are gone.
+ */
 const selectAnswerableMatters = (db: Reader) =>
   db
     .selectFrom('matter')
@@ -19,7 +23,10 @@ const selectAnswerableMatters = (db: Reader) =>
       ]),
     )
 
-/** Plans the job unless it has succeeded. When the queue has forgotten that run, a further run changes nothing. */
+/**
+ * Schedules the recount job unless it has already succeeded. The job is idempotent, so it is harmless if it runs again
+ * after the queue has pruned that result.
+ */
 export async function planRecount({db}: Deps): Promise<void> {
   if ((await lastAttempt(db, recountJob))?.result) return
   if (await selectAnswerableMatters(db).limit(1).executeTakeFirst())

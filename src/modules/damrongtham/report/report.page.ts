@@ -1,4 +1,4 @@
-// The same numbers for the page, the papers and the workbook.
+// Formats the centre's report, so that the page, the printed documents and the workbook show the same figures.
 
 import type {Translate} from '#core'
 import type {Unrecorded} from '#services/settings'
@@ -47,7 +47,7 @@ function gridOf({rows, total}: MatterCounts, columns: readonly (keyof Counts)[],
   }
 }
 
-/** For the partials `paper/table` and `number-table`. */
+/** Formats a table of counts for the partials `paper/table` and `number-table`. */
 export const shownGrid = ({head, rows}: {head: string[]; rows: (string | number)[][]}) => ({
   head: head.map((text, at) => ({text, number: at > 0})),
   rows: rows.map((row) =>
@@ -61,14 +61,14 @@ export const shownGrid = ({head, rows}: {head: string[]; rows: (string | number)
 
 const isMovement = (column: string) => column === 'returned' || column === 'left'
 
-/** The two columns of movements appear only in a period that has such a movement. */
+/** Lists the progress columns to show. `returned` and `left` appear only if their totals are above zero. */
 const listProgressColumns = ({total}: MatterCounts) =>
   progressColumns.filter((name) => !isMovement(name) || total[name] > 0)
 
 export const describeOpeningDifference = (difference: OpeningDifference | null, t: Translate): string[] =>
   difference ? [t('centreReport.opening.difference', difference)] : []
 
-/** Says why matters returned or left. */
+/** Describes, by cause, how many matters re-entered or left the centre's workload. */
 export const describeMovements = ({movements}: MatterCounts, t: Translate): string[] =>
   Object.entries(movements).flatMap(([name, count]) => (count > 0 ? t(`centreReport.movement.${name}`, {count}) : []))
 
@@ -91,7 +91,7 @@ export const notesOf = ({period, counts, openingDifference, unrecorded}: ReportP
 ]
 
 export function sheetOf(read: ReportPageData, sending: readonly string[], lang: Lang, t: Translate) {
-  // The movements come last, so that the other columns have the same place in every workbook.
+  // `returned` and `left` come last, so that the other columns have the same position in every workbook.
   const columns = listProgressColumns(read.counts).sort(
     (one, other) => Number(isMovement(one)) - Number(isMovement(other)),
   )

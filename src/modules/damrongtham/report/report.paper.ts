@@ -1,4 +1,5 @@
-// The table on paper: alone, under the memo to the governor, or under the letter to the ministry.
+// The printed versions of the centre's report: the table alone, with the memorandum to the governor, or with the letter
+// to the ministry.
 
 import {can, type Deps, type Reader, translator} from '#core'
 import {notFound} from '#lib'
@@ -67,7 +68,10 @@ const summaryText = `ประจำ{รอบรายงาน} {เหตุ�
 const memoText = `ศูนย์ดำรงธรรม{จังหวัด}ขอรายงานผลการดำเนินงาน${summaryText}`
 const letterText = `{จังหวัด}ขอรายงานผลการดำเนินงานของศูนย์ดำรงธรรม{จังหวัด} ${summaryText}`
 
-/** A report has no record until it is sent, so its wording is stored under an id that is made of its period. */
+/**
+ * Derives an ID for a draft report from its period. A report has no row until it is sent, so its custom wording is
+ * stored under this ID.
+ */
 export const draftIdOf = (period: Period): string => periodKey(period).replace('-', '').padStart(26, '0')
 
 function periodOfDraft(id: string, today: Day): Period | null {
@@ -81,7 +85,7 @@ function citeReport(kind: ReportDocumentKind, {memoNumber, letterNumber, sentOn}
   return `ตาม${document} ลงวันที่ ${formatDay(sentOn, 'th', 'long')} `
 }
 
-/** Without `sent` it is a draft, whose number is blank. */
+/** Builds the print model of the centre's report. Without `sent`, the document is a draft with a blank number. */
 export async function drawReport(
   deps: Deps,
   db: Reader,
@@ -130,11 +134,16 @@ export async function drawReport(
   return {model, wording: kind === 'print' ? undefined : wording, named: []}
 }
 
-/** What would be sent today: all matters of the province, whoever asks. */
+/**
+ * Counts all matters of the province for a period, regardless of the user's permissions. These are the figures that
+ * would be sent today.
+ */
 export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
   tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
 
-/** `replaced` is the sending that a correction overwrites, and which the corrected documents cite. */
+/**
+ * Defines the template of one report document. `replaced` is the sent report that a correction supersedes and cites.
+ */
 export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentReport): DocumentTemplate => ({
   name: `centre-report-${kind}`,
   view: 'damrongtham/report/print',

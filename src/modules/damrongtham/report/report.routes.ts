@@ -55,7 +55,10 @@ function provinceOf(ability: Ability, action: 'read' | 'edit'): string {
   return unitId
 }
 
-/** For `?month=owed`: the first month without a sending or, before any is on record, the last one that has ended. */
+/**
+ * Resolves `?month=owed` to the first month whose report has not been sent. If no sent report is on record, it resolves
+ * to the previous month.
+ */
 async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<Period> {
   const today = clock.today()
   const day = (await owedMonth(db, provinceOf(ability, 'read'), today)) ?? addMonths(today, -1)
@@ -154,9 +157,8 @@ function sendingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-// What is said beside the table of a period: that it was sent and what differs since, or that no sending is on record.
 
-/** A sent report beside the province's numbers of today. */
+/** Compares a sent report with the province's current figures for the same period. */
 function compared(report: SentReport, now: MatterCounts) {
   const {sentOn, memoNumber, letterNumber, reason} = report
   const counts = countsSent(report)
@@ -182,7 +184,10 @@ type State = {
   openingDifference: OpeningDifference | null
 }
 
-/** Null while the period lasts. */
+/**
+ * Builds the notice that says whether the period's report was sent and what has changed since. Returns null until the
+ * period has ended.
+ */
 function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
   if (!sent && onPaper) {
     const title = t('centreReport.sent.onPaper', {day: onPaper.sentOn, letterNumber: onPaper.letterNumber})
@@ -198,13 +203,13 @@ function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
   }
 }
 
-/** The same as plain lines, for papers and the workbook. */
+/** Returns the notice about the report's sending status as plain lines, for printed documents and the workbook. */
 function sendingLines(state: State, t: Translate): string[] {
   const notice = sendingNotice(state, t)
   return notice ? [...(notice.title ? [notice.title] : []), notice.text, ...notice.items.map(({text}) => text)] : []
 }
 
-/** What the centre can do about it. */
+/** Lists the links for sending, correcting or recording the period's report, depending on its status. */
 function sendingLinks(
   period: Period,
   {sent, onPaper, unrecorded, openingDifference, isEnded, isToday}: State,
@@ -234,8 +239,8 @@ export function reportRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * A period that was sent has the numbers that went out. Only the centre may ask for today's instead (`?view=today`),
- * before it sends a correction.
+ * Loads the report for the period in the URL. A period whose report was sent shows the figures as sent. Only the centre
+ * may request the current figures instead (`?view=today`), to prepare a correction.
  * @throws Refusal not-found
  */
 async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
@@ -277,12 +282,12 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps, kind: ReportDocumentKind): Promise<void> {
   const read = await readReport(ctx, deps, translator('th'))
   const since = sendingLines({...read, isToday: false}, translatorFor(ctx)).map((text) => ({text, href: null}))
-  // the lines are about the latest edition
+  // The status lines describe the latest edition, so they are omitted when a specific edition is requested.
   if (read.report && !read.isToday)
     return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
   const drawn = await drawReport(deps, deps.db, kind, read)
   if (kind === 'print') return showDocument(ctx, deps, reportForms.print.view, drawn.model, since)
-  // A draft has the counts that this reader sees on the page.
+  // A draft prints the same counts that this user sees on the page.
   await showIssued(ctx, deps, {...reportForms[kind], draw: async () => drawn}, draftIdOf(read.period), {since})
 }
 

@@ -1,4 +1,4 @@
-// Each count is one statement, however many matters there are.
+// The queries for the centre's reports. Each count takes a single SQL statement, regardless of the number of matters.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Action, type Reader, translator, visible, withoutIndex} from '#core'
@@ -9,7 +9,9 @@ import {matterSubject} from '../matter/matter.ts'
 import {centreRecords} from '../records-begin.store.ts'
 import type {Group, Period, PlaceGroup} from './report.ts'
 
-/** The matters that a reader knows of, or all of a province for the report that goes out in its name. */
+/**
+ * The matters to count: those that a user's permissions allow, or all matters of a province for its official report.
+ */
 type Scope = Ability | {provinceId: string}
 
 const inScope = (scope: Scope) =>
@@ -17,7 +19,7 @@ const inScope = (scope: Scope) =>
     ? sql<SqlBool>`matter.unit_id = ${scope.provinceId}`
     : visible(scope, 'know', matterSubject, 'matter')
 
-/** The matters that had come by the end of a period, as they stood then. */
+/** Selects the matters received by the end of a period, with their status on its last date. */
 const standingAt = (db: Reader, among: Expression<SqlBool>, {until}: Period) =>
   db
     .selectFrom('matter')
@@ -34,7 +36,10 @@ const count = sql<number>`count(*)`.as('count')
 const isWithHr = (day: Day) => sql<SqlBool>`matter.id in (select matter_id from handover
   where handed_on <= ${day} and (came_on is null or came_on > ${day}))`
 
-/** One expression serves both ends of a period, so a closing balance is always the next opening balance. */
+/**
+ * An SQL expression for a matter's status on a date. Both ends of a period use it, so a closing balance always equals
+ * the next opening balance.
+ */
 const statusOn = (span: 'standing' | 'opening', day: Day) =>
   sql<Group['progress']>`case when ${isWithHr(day)} then 'handed-over'
     when ${sql.ref(`${span}.closedOn`)} > ${day} then 'working' else ${sql.ref(`${span}.progress`)} end`
@@ -68,7 +73,7 @@ export async function countMatters(db: Reader, scope: Scope, period: Period): Pr
   return counted(rows).map(({atStart, atEnd, ...row}) => ({...row, before: atStart, progress: atEnd}))
 }
 
-/** What the table counts as received. */
+/** Selects the matters that the report counts as received in a period, excluding joined and handed-over matters. */
 const received = (db: Reader, ability: Ability, action: Action<'Matter'>, period: Period) =>
   standingAt(db, visible(ability, action, matterSubject, 'matter'), period)
     .where('matter.receivedOn', '>=', period.from)
@@ -83,7 +88,7 @@ export const countPlaces = async (db: Reader, ability: Ability, period: Period):
       .execute(),
   )
 
-/** The matters that came in a period and went to an agency, as they stand today. */
+/** Counts the referred matters received in a period, by their current agency, topic, state and outcome. */
 export async function countByAgency(db: Reader, ability: Ability, {from, until}: Pick<Period, 'from' | 'until'>) {
   const rows = await db
     .selectFrom('matter')
@@ -99,7 +104,7 @@ export async function countByAgency(db: Reader, ability: Ability, {from, until}:
   return counted(rows)
 }
 
-/** The matters of a province that were ended in a period, for nobody in particular. */
+/** Lists a province's matters that were closed in a period, without checking permissions. */
 export const endedIn = (db: Reader, provinceId: string, {from, until}: Period) =>
   db
     .selectFrom('matter')

@@ -1,4 +1,4 @@
-// The centre's numbers of a month or a fiscal year.
+// The centre's matter statistics for a month or a fiscal year.
 import {type Figure, partsShown, sum} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
 import type {Lists} from '../lists.ts'
@@ -7,7 +7,10 @@ import {deskPath, type Nature, natures} from '../matter/matter.ts'
 export const reportsPath = `${deskPath}/reports`
 export const agenciesPath = `${reportsPath}/agencies`
 
-/** `month` is `YYYY-MM`, or null for the whole fiscal year. `until` is its last day, or today while it lasts. */
+/**
+ * A reporting period. `month` is `YYYY-MM`, or null for a whole fiscal year. `until` is the end date, or today if the
+ * period has not ended.
+ */
 export type Period = {year: number; month: string | null; from: Day; until: Day}
 
 export function yearPeriod(year: number, today: Day): Period {
@@ -17,7 +20,7 @@ export function yearPeriod(year: number, today: Day): Period {
 
 const mostYearsBack = 50
 
-/** What cannot be read, or has not begun, is replaced by the present month. */
+/** Parses a reporting period from query parameters. An invalid or future period falls back to the current month. */
 export function periodOf({year, month}: {year?: string; month?: string}, today: Day): Period {
   const isYearInRange = (it: number) =>
     Number.isInteger(it) && it <= fiscalYearOf(today) && it > fiscalYearOf(today) - mostYearsBack
@@ -31,7 +34,10 @@ export function periodOf({year, month}: {year?: string; month?: string}, today: 
 export const reportPath = ({year, month}: Pick<Period, 'year' | 'month'>, end = ''): string =>
   `${reportsPath}${end}?${month ? `month=${month}` : `year=${year}`}`
 
-/** Official reports know three: ดำเนินการ, รายงาน, ยุติเรื่อง. */
+/**
+ * Maps matter states to the three statuses of official reports: in progress (ดำเนินการ), reported (รายงาน) and closed
+ * (ยุติเรื่อง). Joined matters are counted separately.
+ */
 export const progressOf = {
   new: 'working',
   ours: 'working',
@@ -40,7 +46,7 @@ export const progressOf = {
   checked: 'reported',
   closed: 'closed',
   joined: 'joined',
-  // The days on which HR had a matter are read from its handovers.
+  // This state needs no status of its own, because the periods in which HR had a matter are read from its handovers.
   'handed-over': 'working',
 } as const
 
@@ -48,7 +54,10 @@ export type Progress = (typeof progressOf)[keyof typeof progressOf]
 
 export const isPending = (progress: string): boolean => progress === 'working' || progress === 'reported'
 
-/** carried + received + returned = all = working + reported + closed + left */
+/**
+ * The report's progress columns, which satisfy: carried + received + returned = all = working + reported + closed +
+ * left.
+ */
 export const progressColumns = [
   'carried',
   'received',
@@ -60,15 +69,18 @@ export const progressColumns = [
   'left',
 ] as const
 
-/** The kinds of work divide what was received. */
+/** One row of the report. The counts by type of work add up to `received`. */
 export type Counts = Record<(typeof progressColumns)[number] | Nature, number>
 
-/** Returns the closing balance. */
+/** Returns the closing balance: the number of matters still pending at the end of the period. */
 export const countPending = ({working, reported}: Counts): number => working + reported
 
 export const zeroCounts = Object.fromEntries([...progressColumns, ...natures].map((name) => [name, 0])) as Counts
 
-/** Matters with the same status before a period (`before`) and at its end (`progress`). */
+/**
+ * A count of matters that share a topic, a type, a status before the period (`before`) and a status at its end
+ * (`progress`).
+ */
 export type Group = {
   topic: string | null
   nature: Nature
@@ -92,7 +104,7 @@ function countsOf(groups: readonly Group[]): Counts {
 const countWith = (groups: readonly Group[], side: 'before' | 'progress', status: Group['progress']) =>
   sum(groups.map((group) => (group[side] === status ? group.count : 0)))
 
-/** Divides the columns `returned` and `left` by cause. The causes are not shown by topic. */
+/** Breaks down the columns `returned` and `left` by cause, as totals across all topics. */
 export const countMovements = (groups: readonly Group[]) => ({
   reopened: countWith(groups, 'before', 'closed'),
   separated: countWith(groups, 'before', 'joined'),
@@ -101,7 +113,10 @@ export const countMovements = (groups: readonly Group[]) => ({
   handedOver: countWith(groups, 'progress', 'handed-over'),
 })
 
-/** The words of the office's list, then those that it no longer has, then null if any has none. */
+/**
+ * Orders row names: first the office's list, then names that are no longer listed, then null if any matter has no
+ * value.
+ */
 function namesOf(listed: readonly string[], found: readonly (string | null)[]): (string | null)[] {
   const others = found.filter((name) => name !== null).sort()
   return [...new Set([...listed, ...others, ...(found.includes(null) ? [null] : [])])]
@@ -135,7 +150,10 @@ function sharesOf(groups: readonly PlaceGroup[], by: 'district' | 'subdistrict',
   return names.map((name, at): Share => ({name, count: counts[at] ?? null}))
 }
 
-/** A district whose number is hidden has no subdistricts, as they would add up to it. */
+/**
+ * Builds matter counts by district and subdistrict, suppressing small counts. A suppressed district lists no
+ * subdistricts, because their sum would reveal its count.
+ */
 export const originsOf = (groups: readonly PlaceGroup[], places: Lists['places'], least: number) =>
   sharesOf(
     groups,

@@ -1,5 +1,5 @@
-// The reports that were sent, and those that are owed.
-// The monthly reporting of a province as one record under the province's id, since a report that is owed has no row.
+// Stores the centre's sent reports and finds those still owed. An owed report has no row, so a province's monthly
+// reporting is treated as one record with the province's ID.
 import {type Ability, canSome, entity, type Reader, type RecordKind, rowById, visible, withEvents} from '#core'
 import {readJson} from '#lib'
 import {addMonths, type Day} from '#thai'
@@ -16,7 +16,7 @@ export const sentReports = entity('centreReport', {
   subject: sentReportSubject,
   event: 'damrongtham.report',
   name: 'memoNumber',
-  // the papers that are kept with it have the numbers and the first day
+  // Not logged, because the archived documents already contain the counts and the date of first sending.
   unlogged: ['counts', 'firstSentOn'],
   say: {openingDifference: (json) => readJson<{explanation: string}>(json).explanation},
   page: {
@@ -92,7 +92,7 @@ export async function readLastSendings(db: Reader, unitId: string, {year, from}:
   return {numbered: [...monthly, ...yearly], onPaper}
 }
 
-/** The monthly reports that went out, numbered here or on paper, the earliest first. */
+/** Lists the monthly reports that were sent, whether issued in Mukda or recorded from paper, earliest first. */
 export const sendings = (db: Reader, unitId: string) =>
   db
     .selectFrom('centreReport')
@@ -106,8 +106,9 @@ export const sendings = (db: Reader, unitId: string) =>
     .execute()
 
 /**
- * The first day of the first month whose report had not gone out by `day`; null before any has. Reports without
- * `firstSentOn` do not start the count, because in their time a month that was sent on paper could not be recorded.
+ * Returns the start date of the first month whose report had not been sent by `day`, or null if no report had been
+ * sent. Reports without `firstSentOn` do not start the sequence, because they predate the recording of reports sent on
+ * paper.
  */
 export async function owedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
   const rows = await sendings(db, unitId)

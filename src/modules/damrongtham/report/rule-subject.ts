@@ -20,7 +20,7 @@ export const reportingRuleSubject = calendarDuty({
   action: 'correct',
   keeper: 'centre-head',
   hears: [sentReportSubject],
-  // a report without `firstSentOn` neither starts the count nor is judged
+  // A report without `firstSentOn` is not checked, and does not start the sequence of required months.
   rows: async (db, id) =>
     (await sendings(db, id)).map((row) => ({...row, id, day: row.firstSentOn && `${row.period}-01`})),
   facts: ({endsOn, row, rows}) =>
@@ -34,7 +34,8 @@ export const reportingRuleSubject = calendarDuty({
     const period = periodOf({month: startsOn.slice(0, 7)}, today)
     if (today <= endsOn) return {waitsFor: 'period'}
     const isUnrecorded = (await unrecordedIn(db, period, today))?.isWhole
-    // The earliest sending counts, so the form for a report on paper also corrects a late result.
+    // The earliest sending date counts, so recording a report sent on paper can also resolve a result that shows it as
+    // late.
     return reportPath(period, isPast || isUnrecorded ? '/from-paper' : '/sending')
   },
   task: 'calendarDuty.task.centreReport',

@@ -18,13 +18,21 @@ async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void>
   await lockProvince(tx.db, unitId)
 }
 
-/** `seen` is the fingerprint of the numbers on the form; a program sends none. `version` is 0 for the first sending. */
+/**
+ * The input for sending a report. `seen` is the fingerprint of the figures shown on the form, which API clients may
+ * omit. `version` is 0 for the first sending.
+ */
 type Sending = {seen: string | null; version: number; reason: string | null; openingDifference: string | null} & Signed
 
-/** Of a report that was signed before it is recorded. Empty numbers are taken from the register. */
+/**
+ * The details of a report that was signed before being recorded. Blank document numbers are taken from the register.
+ */
 type Signed = OriginalInput & {sentOn?: Day | null; memoNumber?: string | null; letterNumber?: string | null}
 
-/** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
+/**
+ * Records a period's report as sent: numbers the memorandum and the letter, and archives them with the table.
+ * @throws Refusal forbidden, conflict, invalid
+ */
 export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Period, input: Sending) {
   await lockPeriod(tx, unitId, period)
   if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
@@ -73,7 +81,7 @@ type OnPaper = {
   version: number
 }
 
-/** Records, corrects or removes the entry of a month whose report was not numbered here. */
+/** Records, corrects or removes the entry for a monthly report that was sent outside Mukda. */
 export async function recordPaperReport(tx: Tx, unitId: string, period: Period, {remove, version, ...sent}: OnPaper) {
   await lockPeriod(tx, unitId, period)
   const earlier = await paperReportOf(tx.db, tx.ability, period)

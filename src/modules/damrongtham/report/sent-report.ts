@@ -1,4 +1,5 @@
-// The table of a month or a year as it was sent. It holds counts alone, so it is the same for every reader.
+// A snapshot of the centre's monthly or yearly report as it was sent. It contains only counts, so every user sees the
+// same figures.
 import {hash} from 'node:crypto'
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
@@ -15,7 +16,7 @@ declare module '#core' {
   }
 }
 
-/** The latest sending of a period. Earlier ones remain as editions of its papers. */
+/** The most recently sent report for a period. Earlier versions remain as editions of its archived documents. */
 export type SentReport = {
   id: string
   unitId: string
@@ -26,11 +27,14 @@ export type SentReport = {
   /** `OpeningDifference` as JSON. */
   openingDifference: string | null
   sentOn: Day
-  /** A correction leaves it alone. Null for a report from before this day was kept. */
+  /**
+   * The date on which the report was first sent, which corrections do not change. Null for reports that predate this
+   * column.
+   */
   firstSentOn: Day | null
   memoNumber: string
   letterNumber: string
-  /** Why it was sent again. */
+  /** The reason for sending a corrected report. */
   reason: string | null
   recordedAt: string
   recordedByName: string
@@ -40,12 +44,15 @@ export type SentReport = {
 type ReadSentCounts = (json: string) => AcceptedBy<typeof sentCountsSchema, MatterCounts>
 export const readSentCounts = frozenJsonReader('sent counts', sentCountsSchema) as ReadSentCounts
 
-/** A month's report that went out without being numbered here, so that its table is not known. */
+/** A monthly report that was sent outside Mukda, so its full table of counts is unknown. */
 export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumber' | 'reason' | 'openingDifference'> & {
   closingBalance: number | null
 }
 
-/** An opening balance that differs from the closing balance which the letter `letterNumber` reported for the day `until`. */
+/**
+ * A mismatch between a period's opening balance and the closing balance as of `until`, which was reported in letter
+ * `letterNumber`.
+ */
 const openingDifferenceSchema = z.object({
   openingBalance: z.number(),
   closingBalance: z.number(),
@@ -80,14 +87,17 @@ export function countsSent({counts}: SentReport): MatterCounts {
 
 export const hasEnded = ({until}: Period, today: Day): boolean => until < today
 
-/** Equal for equal numbers, whichever topics the office lists and in whatever order. */
+/** Hashes a report's counts. Empty topics and the order of topics do not affect the hash. */
 export const fingerprint = ({rows, joined, handedOver}: MatterCounts): string =>
   hash(
     'sha256',
     JSON.stringify([rows.flatMap((row) => (row.all > 0 ? JSON.stringify(row) : [])).sort(), joined, handedOver]),
   )
 
-/** Totals only: a difference by topic would tell what a single late or handed-over matter is about. */
+/**
+ * Lists the totals that differ between a sent report and the current counts. Topics are not compared, because that
+ * could reveal the topic of a single late or handed-over matter.
+ */
 export function differencesOf(sent: MatterCounts, now: MatterCounts) {
   return [
     ...progressColumns.map((column) => ({column, sent: sent.total[column], now: now.total[column]})),

@@ -1,4 +1,4 @@
-// Stores each matter's timeline, so that a past month says what was true at its end.
+// Stores each matter's status timeline, so that the report for a past month reflects the status at that month's end.
 import {isDeepStrictEqual} from 'node:util'
 import {insertMany, type Reader, type Recorded, readInBatches, type Tx} from '#core'
 import {newId, type Problem} from '#lib'
@@ -17,7 +17,7 @@ declare module '#core' {
   }
 }
 
-/** `toDay` is the last day of the span. */
+/** A stored span of a matter's timeline. `toDay` is its inclusive end date. */
 type Standing = Span & {id: string; matterId: string; toDay: Day}
 
 const selectSpans = (db: Reader, matterIds: readonly string[]) =>
@@ -27,7 +27,10 @@ const selectSpans = (db: Reader, matterIds: readonly string[]) =>
     .where('matterId', 'in', matterIds)
     .orderBy('fromDay')
 
-/** A matter that was withdrawn as a mistake keeps its timeline, because the withdrawal is no closing and can be undone. */
+/**
+ * Selects the matters whose timelines to update. A matter withdrawn as a mistake is skipped and keeps its timeline,
+ * because the withdrawal is not a closing and can be undone.
+ */
 const selectMatters = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('matter')
@@ -47,8 +50,8 @@ const selectMatters = (db: Reader, ids: readonly string[]) =>
     .where(isGenuine)
 
 /**
- * Makes the changes that were just written to these matters count from `day`, the true date of the act.
- * Returns whether any timeline changed.
+ * Updates the timelines of matters that have just changed, effective from `day`, the actual date of the act. Returns
+ * whether any timeline changed.
  */
 export async function recordStandings({db}: Tx, ids: string[], day: Day): Promise<boolean> {
   const spansByMatter = Map.groupBy(await readInBatches(ids, (some) => selectSpans(db, some)), ({matterId}) => matterId)
@@ -71,7 +74,10 @@ export async function recordStandings({db}: Tx, ids: string[], day: Day): Promis
   return rows.length > 0
 }
 
-/** Makes a corrected topic or kind of work count for as long as the wrong value did. */
+/**
+ * Applies a corrected topic or type of work to the timeline retroactively, for the whole period that had the wrong
+ * value.
+ */
 export async function recordCorrectedKind(tx: Tx, id: string): Promise<void> {
   const spans = await selectSpans(tx.db, [id]).execute()
   await recordStandings(
@@ -81,7 +87,10 @@ export async function recordCorrectedKind(tx: Tx, id: string): Promise<void> {
   )
 }
 
-/** Follows every change of a matter, a letter or a dispute. A dispute has the id of its matter. */
+/**
+ * Updates the timelines after events on matters, referrals or consumer disputes. A dispute has the same ID as its
+ * matter.
+ */
 export async function updateStandings(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const linkIds = events.flatMap(({subject, subjectId}) => (subject === linkSubject ? subjectId : []))
   const matterIds = events.flatMap(({subject, subjectId}) => (subject === linkSubject ? [] : subjectId))
@@ -91,7 +100,10 @@ export async function updateStandings(tx: Tx, events: readonly Recorded[]): Prom
   await recordStandings(tx, [...new Set([...matterIds, ...links.map(({matterId}) => matterId)])], tx.today)
 }
 
-/** Checks that a stated date lies between the last day on which a matter entered or left the centre's work, and today. */
+/**
+ * Validates the date of an act on a matter. It must be between today and the last date on which the matter entered or
+ * left the centre's workload.
+ */
 export async function validateActDay(
   {db, today}: {db: Reader; today: Day},
   {id, receivedOn}: Pick<MatterTable, 'id' | 'receivedOn'>,

@@ -1,19 +1,19 @@
-// A matter's timeline: how the matter stood from day to day, by the true dates of the acts.
+// A matter's timeline: its status, topic and type over time, based on the actual dates of the acts.
 import {differs} from '#core'
 import type {Day} from '#thai'
 import type {Nature} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {isPending, type Progress, progressOf} from './report.ts'
 
-/** A span lasts until the next span begins. */
+/** A period in which a matter's status, topic and type are constant. It lasts until the next span begins. */
 export type Span = {fromDay: Day; topic: string | null; nature: Nature; progress: Progress; closedOn: Day | null}
 
-/** A timeline covers all days, because a matter's date of receipt may be corrected. */
+/** The start of every timeline. It is far in the past because a matter's receipt date may be corrected. */
 const firstDay: Day = '1900-01-01'
 
 const findSpan = (spans: Span[], day: Day) => spans.findLast(({fromDay}) => fromDay <= day)
 
-/** Makes a span begin on `day`. */
+/** Splits the span that contains `day`, so that a new span begins on that date. */
 function splitSpan(spans: Span[], day: Day): Span[] {
   const span = findSpan(spans, day)
   return !span || span.fromDay === day ? spans : spans.toSpliced(spans.indexOf(span) + 1, 0, {...span, fromDay: day})
@@ -25,13 +25,16 @@ const changeSpansFrom = (spans: Span[], day: Day, changes: Partial<Span>): Span[
 export const mergeEqualSpans = (spans: Span[]): Span[] =>
   spans.filter(({fromDay: _, ...values}, index) => differs(spans[index - 1] ?? {}, values))
 
-/** Returns the day since which a value of the timeline has been unchanged. */
+/** Returns the date on which the value selected by `read` last changed in the timeline. */
 export function findLastChange(spans: Span[], read: (span: Span) => unknown): Day {
   const values = spans.map(read)
   return spans.findLast((_, index) => values[index] !== values[index - 1])?.fromDay ?? firstDay
 }
 
-/** A closing that is dated before the matter's reopening corrects the former closing, which then no longer counts. */
+/**
+ * Removes an earlier closing from the timeline if the new closing is dated before the reopening, since it then corrects
+ * that closing.
+ */
 function dropCorrectedClosing(spans: Span[], closedOn: Day): Span[] {
   const formerDay = findSpan(spans, closedOn)?.closedOn
   if (!formerDay) return spans
@@ -47,7 +50,7 @@ export function applyMatter(spans: Span[], matter: MatterColumns, day: Day): Spa
   const status = {progress: progressOf[matter.state], closedOn}
   const last = spans.at(-1)
   if (!last) return [{fromDay: firstDay, ...kind, ...status}]
-  // No earlier month may tell what a matter that went to HR was about.
+  // Erase the topic from the whole timeline, so that past reports do not reveal what a handed-over matter was about.
   if (matter.state === 'handed-over') return changeSpansFrom(spans, firstDay, {...kind, topic: null})
   const sorted = differs(last, kind) ? changeSpansFrom(spans, day, kind) : spans
   if (closedOn && closedOn !== last.closedOn)
@@ -58,7 +61,7 @@ export function applyMatter(spans: Span[], matter: MatterColumns, day: Day): Spa
   return isUnchanged ? sorted : changeSpansFrom(sorted, fromDay, status)
 }
 
-/** Tells whether a matter had its answer on a day. The result changes only on `days`. */
+/** Says whether a matter counted as answered on a given date. `days` lists the only dates on which that can change. */
 export type AnswerHistory = {days: Day[]; isAnsweredOn(day: Day): boolean}
 
 /** Divides the time in which a matter was pending into 'in progress' and 'reported'. */

@@ -41,7 +41,11 @@ type Sorting = Omit<Versioned<typeof sortingFields>, 'asksConcern' | 'sortedOn' 
 
 const unanswered: Concern = {bars: null, problems: []}
 
-/** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
+/**
+ * Triages a matter: classifies it and records who should handle it. A matter for the HR group keeps its state until it
+ * is handed over.
+ * @throws Refusal not-found; forbidden; conflict; invalid
+ */
 export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting, concern = unanswered) {
   const {end, nature, topic, importance, urgent, words: text, elsewhere, version} = input
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
@@ -66,7 +70,7 @@ export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting,
   if (end === 'hr' && text !== null) await addNote(tx, deps, matter, {kind: 'note', onDay, words: text})
   const kind = {nature, topic, importance, urgent: Number(urgent)}
   if (concern.bars) await answerConcern(tx, matter, concern.bars)
-  // one for the HR group waits for its hand-over out of sight
+  // A matter for the HR group is visible only to the centre until it is handed over.
   const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: tx.today})}
   await matters.change(tx, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted', {
     after: {sortedOn: onDay},

@@ -81,7 +81,10 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
 
 const locationAfter = (end: string, {id}: MatterTable) => (end === 'hr' ? handoverPath : matterPath)(id)
 
-/** The page insists on an answer where there is none yet. A program that does not know the question may leave it open. */
+/**
+ * Reads from the triage form which officials the matter concerns. The web form requires an answer if none is recorded,
+ * but an API client that omits `asksConcern` may leave it open.
+ */
 async function concernIn(db: Reader, day: Day, matter: MatterTable, input: Partial<SortingInput>): Promise<Concern> {
   const standing = (await barsOf(db, matter.id)).filter(isSettled)
   const concern = await readConcern({db, provinceId: matter.unitId, day}, input, standing)

@@ -1,4 +1,4 @@
-// The first look at a matter: what it is about, and whose it is.
+// Triage is the centre's first review of a matter, which decides its topic and who should handle it.
 import {readSetting} from '#services/settings'
 import {below} from '../desk/matter-form.ts'
 import {handoverPath, mayHandOver} from '../handover/handover.ts'
@@ -7,7 +7,10 @@ import type {MatterTable} from '../matter/tables.ts'
 
 export const sortingPath = (id: string): string => below(id, 'sorting')
 
-/** Once it is the centre's, it ends by being closed. */
+/**
+ * Lists the possible triage outcomes. A matter that the centre has already accepted cannot be ended by triage, and must
+ * be closed instead.
+ */
 export const endsFor = ({state}: Pick<MatterTable, 'state'>) =>
   state === 'new' ? (['ours', 'advised', 'referred', 'hr'] as const) : (['ours', 'hr'] as const)
 

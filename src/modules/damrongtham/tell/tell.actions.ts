@@ -1,4 +1,4 @@
-// What a petitioner does himself, without an account.
+// The actions that petitioners take on the public portal, without an account.
 
 import {type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
@@ -20,7 +20,10 @@ import type {answerFields, TellInput} from './tell.ts'
 
 const sameLetterDays = 30
 
-/** The same letter from the same sender is joined to the first at once. Either way he gets a code of his own. */
+/**
+ * Registers a matter from the public portal and returns a new receipt code. A recent duplicate from the same sender is
+ * joined to the first submission automatically.
+ */
 export async function sendMatter(tx: Tx, deps: Deps, input: TellInput): Promise<{code: string}> {
   const unitId = await provinceUnit(tx.db)
   if (unitId === null) throw notFound()
@@ -41,7 +44,9 @@ export async function sendMatter(tx: Tx, deps: Deps, input: TellInput): Promise<
   return {code}
 }
 
-/** His own matter, and then each that the one before was joined to. */
+/**
+ * Returns a matter followed by the matters to which it was successively joined. The last element is the leading matter.
+ */
 export async function joinChainOf(db: Reader, own: MatterTable): Promise<MatterTable[]> {
   const chain = [own]
   for (let id = own.joinedToId; id !== null && !chain.some((matter) => matter.id === id); ) {
@@ -52,7 +57,10 @@ export async function joinChainOf(db: Reader, own: MatterTable): Promise<MatterT
   return chain
 }
 
-/** It is stored with his own matter, also while that is joined. @throws Refusal conflict: it has ended, or is HR's */
+/**
+ * Adds a petitioner's text and files to their own matter, even if it is joined to another.
+ * @throws Refusal conflict if the matter has ended or was handed over to HR
+ */
 export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, files: readonly CleanedUpload[] = []) {
   const matter = await matters.locked(tx, id, null)
   if (!isOpen((await joinChainOf(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
@@ -60,7 +68,11 @@ export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, 
   await addNote(tx, deps, matter, {kind: 'added', words: text, uploads, onDay: await receivedNow(tx.db, deps.clock)})
 }
 
-/** Unless all is well, his answer waits for the centre as anything else that he adds. @throws Refusal conflict */
+/**
+ * Records whether the result helped the petitioner. Anything other than a plain 'yes' is also added as a note for the
+ * centre to read.
+ * @throws Refusal conflict
+ */
 export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: Input<typeof answerFields>) {
   const matter = await matters.locked(tx, id, null)
   await writeHelped(tx, matter, helped)

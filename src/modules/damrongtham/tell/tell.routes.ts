@@ -29,7 +29,7 @@ import {tellPortal} from './tell.portal.ts'
 import {matterByReceipt} from './tell.store.ts'
 import {additionFields, answerFields, petitionerProblems, placeField, tellFields} from './tell.ts'
 
-// Strangers are shown nothing of a matter but its number, days and agency, and what was written for them.
+// The public portal shows only a matter's number, dates, progress and agency, and the text written for the petitioner.
 
 const settingsOf = ({db, clock}: Deps) => readSettings(db, ['office.name', 'report.open'], clock.today())
 
@@ -38,7 +38,10 @@ async function formDetails(deps: Deps) {
   return {office: setting('office.name'), hasReport: setting('report.open') === 'on', isStaffed: await isStaffed(deps)}
 }
 
-/** State and agency are those of the matter that leads; what he was told and asked stands in his own. */
+/**
+ * Loads the progress that a petitioner sees. The state and agency come from the leading matter, and the notifications
+ * and feedback from the petitioner's own matter.
+ */
 async function standing(deps: Deps, own: MatterTable, now: MatterTable) {
   const {db} = deps
   const isUntold = isOpen(now) && answerClock(own).toldOn === null && own.replyWay !== 'none'
@@ -69,7 +72,7 @@ async function progressPage(deps: Deps, following: Following<MatterTable & Sende
   const isHandedOver = now.state === 'handed-over'
   const {isAsked, ...stands} = isHandedOver ? nothing : await standing(deps, sender, now)
   const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
-  // what he typed comes back even when it can no longer be kept
+  // A rejected form is shown again with the petitioner's input, even if it can no longer be submitted.
   const form = (name: string, fields: Fields, isOffered: boolean) =>
     isOffered || (sent.form === name && sent.formState.values) ? addingForm(name, fields, 'tell', sent, t) : null
   return {
@@ -92,7 +95,7 @@ async function progressPage(deps: Deps, following: Following<MatterTable & Sende
 }
 
 export function tellRoutes(router: Routes, deps: Deps): void {
-  // these are read also while the portal is closed
+  // The citizens' manuals stay available even while the portal is closed.
   publicManualRoutes(router, deps)
   portalRoutes(router, deps, {
     portal: tellPortal,

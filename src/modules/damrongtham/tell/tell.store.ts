@@ -15,7 +15,10 @@ export async function matterByReceipt(db: Reader, receiptHash: string) {
 export const matterById = (db: Reader, id: string) =>
   db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-/** Open matters under this title, with what tells their petitioners apart. */
+/**
+ * Lists the open matters with this title received since a date, with the fields needed to detect a duplicate
+ * submission.
+ */
 export const openUnder = (db: Reader, title: string, since: Day) =>
   db
     .selectFrom('matter')

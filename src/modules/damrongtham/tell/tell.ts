@@ -1,4 +1,4 @@
-// What the public page asks.
+// The form fields and validation of the centre's public portal.
 import type {Problem} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
@@ -16,7 +16,10 @@ const shortText = (max: number, widget: {kind?: 'tel'; width?: 'medium'} = {}) =
     optionalText(max).transform((text) => text && cleanText(text)),
   )
 
-/** One list, so that it needs no script: each district, then its subdistricts. */
+/**
+ * Builds the location field as a single list of districts, each followed by its subdistricts, so that it works without
+ * JavaScript.
+ */
 export function placeField(districts: Lists['places']) {
   const places = districts.flatMap(({district, subdistricts}) =>
     [null, ...subdistricts].map((subdistrict) => ({
@@ -59,7 +62,10 @@ export const answerFields = {
   comment: field.textarea(longest, {rows: 3, optional: true}),
 }
 
-/** What was typed is never dropped or kept against what was chosen. */
+/**
+ * Validates the contact details against the chosen petitioner type and reply channel. Conflicting input is rejected
+ * instead of being silently dropped or stored.
+ */
 export function petitionerProblems({
   petitionerKind,
   replyWay,

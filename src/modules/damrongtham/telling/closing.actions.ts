@@ -31,7 +31,10 @@ export const endingProblems = ({outcome, words: text, elsewhere}: Ending, hasRes
   ),
 ]
 
-/** @throws Refusal not-found; forbidden; conflict; invalid */
+/**
+ * Validates the closing form and closes the matter with the chosen outcome.
+ * @throws Refusal not-found; forbidden; conflict; invalid
+ */
 export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing) {
   const matter = await matters.lockForUpdate(tx, id, 'edit', input.version)
   tx.require(closedBy(matter), matterSubject, matter)
@@ -48,16 +51,19 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing
       'telling.problem.day',
       !!closedOn && (closedOn > tx.today || closedOn < matter.receivedOn),
     ),
-    // the sub-committee is owed what mediation did not settle
+    // A dispute that mediation did not settle must go to the sub-committee, so it cannot be closed as unsolved.
     ...problemIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
     ...endingProblems(input, (await resultOf(tx.db, id)) !== undefined),
   ]
   if (problems.length > 0) throw invalid(problems)
-  // the page shows these words from now on, so whoever looks there has been told
+  // The public page shows the closing text from now on, so a petitioner who uses that page counts as notified.
   await end(tx, deps, matter, input, (await replyChannelsOf(deps, tx.db, matter)).includes('page') ? 'page' : null)
 }
 
-/** Closes a locked matter. `way`: he is told now. */
+/**
+ * Closes a matter that the caller has locked. If `channel` is set, a new result is also recorded as a notification to
+ * the petitioner.
+ */
 export async function end(
   tx: Tx,
   deps: Deps,
@@ -70,7 +76,7 @@ export async function end(
   const closedOn = ending.closedOn ?? tx.today
   const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const own = await redactFor(tx, deps, matter, text)
-  // it leaves its group, but is still about the same people
+  // Closing detaches a joined matter from its lead. It still concerns the same people, so the access bars are copied.
   if (matter.state === 'joined') await addBars(tx, matter, await barsOf(tx.db, matter.id))
   if ((outcome === 'withdrawn' || outcome === 'mistaken') && matter.state !== 'joined')
     await passLeadOn(tx, deps.keys, matter, closedOn)
@@ -81,14 +87,17 @@ export async function end(
   if (result && (await wasTold(tx.db, matter.id, own))) return
   const isNews = !needsNoText(outcome, result !== undefined)
   if (result && isNews) await lapseResultsOf(tx, matter.id)
-  // The public page shows a text only from the day on which it is typed.
+  // A notification on the public page cannot be backdated, because it appears only once it is entered.
   const toldOn = channel === 'page' ? tx.today : closedOn
   if (channel && isNews)
     await writeTelling(tx, deps, matter, {what: 'result', way: channel, onDay: toldOn, words: text})
   else await addNote(tx, deps, matter, {kind: 'closed', onDay: closedOn, words: own})
 }
 
-/** @throws Refusal not-found; forbidden; conflict */
+/**
+ * Reopens a closed matter and voids the result that the petitioner was given.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export async function reopenMatter(
   tx: Tx,
   deps: Deps,

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {answerClock} from '../matter/matter.ts'
 import {tellingRule} from './telling.ts'
 
-/** The last day on which the petitioner of a matter is answered in time. */
+/** Returns a function that calculates the due date for answering a matter's petitioner. */
 export async function answerDeadline(
   deps: Deps,
   db: Reader = deps.db,

@@ -1,4 +1,4 @@
-// The letter to a petitioner. It is kept without his name and address.
+// The letter that notifies a petitioner. It is archived without the petitioner's name and address.
 
 import type {Deps, Reader} from '#core'
 import {orNotFound} from '#lib'
@@ -59,7 +59,7 @@ export const tellingLetter: DocumentTemplate = {
     const author = await requireMatterAuthor(deps, db, caller, matterId)
     return {...author, href: letterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
   },
-  // The actions archive this template, so they cannot be imported at the top.
+  // Imported lazily to avoid a cycle, because the actions import this template.
   recordNumber: async (tx, deps, id, numbered): Promise<void> =>
     (await import('./telling.actions.ts')).numberTelling(tx, deps, id, numbered),
   hasPrivateScan: true,

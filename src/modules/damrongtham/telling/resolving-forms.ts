@@ -1,4 +1,5 @@
-// The forms that resolve the results of a matter under the rules on answering and routing.
+// Finds the form in which a user can resolve a matter's compliance result under the rules on answering and routing
+// complaints.
 import {can, rowById} from '#core'
 import type {MendContext, RuleSubject} from '#core/rules'
 import {handoverPath, mayHandOver} from '../handover/handover.ts'
@@ -13,7 +14,10 @@ function routingPath(matter: MatterTable): string | null {
   return mayHandOver(matter) ? handoverPath(matter.id) : null
 }
 
-/** A late answer leads to its correction if somebody typed its date. Otherwise an earlier answer can be entered. */
+/**
+ * Returns the correction form of a late notification whose date was entered by hand. Otherwise returns the form for
+ * recording a notification, which can be backdated.
+ */
 async function findAnswerPath({id, toldOn}: MatterTable, {deps, isPast}: MendContext): Promise<string> {
   const tellings = isPast ? await tellingsOf(deps.db, [id]) : []
   const first = tellings.find(({onDay, way, withdrawnOn}) => onDay === toldOn && way !== 'page' && !withdrawnOn)

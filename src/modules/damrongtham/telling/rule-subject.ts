@@ -1,4 +1,4 @@
-// The rules on answering and routing a complaint hold for the centre's matters too.
+// Applies the compliance rules on answering and routing complaints to the centre's matters.
 
 import {can, type Reader} from '#core'
 import type {RuleSubject} from '#core/rules'

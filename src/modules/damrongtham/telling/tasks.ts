@@ -1,4 +1,4 @@
-// What waits for the centre itself: to sort, to tell, to close, to read.
+// The centre's tasks: triaging matters, notifying petitioners, closing matters and reading petitioners' messages.
 
 import {type Caller, can, type Deps} from '#core'
 import type {Task} from '#services/tasks'
@@ -8,13 +8,16 @@ import {answerDeadline} from './deadline.ts'
 import {unanswered, untoldJoined, waitingMatters} from './telling.store.ts'
 import {closedBy} from './telling.ts'
 
-/** The others are in the list of matters. */
+/** The maximum number of tasks per query. Further matters appear only in the list of matters. */
 const most = 40
 const recentDays = 90
 
 type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
 
-/** The form of each step. Sorting and reading begin on the page of the matter, which has the petitioner's text. */
+/**
+ * The form that each task opens. Triage and reading tasks open the matter's page instead, because it shows the
+ * petitioner's text.
+ */
 const forms: Record<string, string> = {tell: 'telling', result: 'telling', close: 'closing'}
 
 const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day | null; cameOn?: Day}): Task => ({

@@ -27,7 +27,10 @@ import {
 } from './telling.store.ts'
 import {type Helped, type TellingChannel, type TellingTable, tellable, tellingChannels, thai} from './telling.ts'
 
-/** The ways by which he can be reached. The page counts only for one who said that he would look there. */
+/**
+ * Lists the channels by which a matter's petitioner can be notified. The public page is included only if the petitioner
+ * chose it.
+ */
 export async function replyChannelsOf({keys, clock}: Deps, db: Reader, matter: MatterTable): Promise<TellingChannel[]> {
   const identity = identityOf(keys, await petitionerOf(db, matter.id))
   const reaches = {
@@ -39,25 +42,28 @@ export async function replyChannelsOf({keys, clock}: Deps, db: Reader, matter: M
   return tellingChannels.filter((channel) => reaches[channel])
 }
 
-/** Whether he has heard these words. */
+/** Whether the matter's petitioner has already been notified with this text. */
 export const wasTold = async (db: Reader, matterId: string, text: string): Promise<boolean> =>
   (await notesOfKind(db, [matterId], ['told'])).some((note) => searchText(note.words) === searchText(text))
 
-/** Words as the petitioner of a matter may read them. */
+/** Returns the text as this matter's petitioner may read it, with the petitioners of joined matters redacted. */
 export const redactFor = async ({db}: Tx, {keys}: Deps, matter: MatterTable, text: string): Promise<string> =>
   redactForEach(text, await petitionersWith(db, keys, matter))(matter.id)
 
 export const problemIf = (field: string, key: string, isSo: boolean): Problem[] =>
   isSo ? [{field, message: {key}}] : []
 
-/** @throws Refusal not-found; forbidden; conflict; invalid */
+/**
+ * Validates and records that the petitioner was notified of progress or of the result.
+ * @throws Refusal not-found; forbidden; conflict; invalid
+ */
 export async function tell(tx: Tx, deps: Deps, id: string, input: Telling): Promise<void> {
   const {what, way, letter, alone = false, version} = input
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const hasResult = (await resultOf(tx.db, id)) !== undefined
   if (!tellable(matter, hasResult).includes(what))
     throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
-  // free words could give away the answer that waits for its check
+  // While an agency's answer awaits review, a standard text is used, because free text could disclose that answer.
   const text = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
   const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
@@ -73,7 +79,10 @@ export async function tell(tx: Tx, deps: Deps, id: string, input: Telling): Prom
 
 type TellingInput = Pick<TellingTable, 'what' | 'way' | 'onDay'> & {words: string; letter?: string | null}
 
-/** Of a locked matter. Unless it is for him `alone`, all that are joined to it get it too. Nobody reads another's name. */
+/**
+ * Stores a notification on a locked matter and, unless `alone` is set, copies it to the joined matters. Each copy has
+ * the other petitioners' details redacted.
+ */
 export async function writeTelling(
   tx: Tx,
   deps: Deps,
@@ -88,7 +97,7 @@ export async function writeTelling(
   const id = await tellings.add(tx, {...told, matterId, noteId, stands}, 'told', {unitId})
   if (told.way === 'letter') await archiveIssued(tx, deps, tellingLetter, id, {on: told.onDay})
   const first = (toldOn: string | null) => (toldOn !== null && toldOn < told.onDay ? toldOn : told.onDay)
-  // its version moves on in any case, so that a second tab is told
+  // Always update the matter to increase its version, so that a form open in another tab gets a conflict.
   await matters.update(tx, await matters.locked(tx, matterId, null), {toldOn: first(matter.toldOn)})
   for (const joined of alone ? [] : await joinedTo(tx.db, matterId))
     await passOn(tx, deps, joined.id, {what: told.what, onDay: told.onDay, stands, words: textOf(joined.id)}, id)
@@ -96,7 +105,10 @@ export async function writeTelling(
 
 type Passed = Pick<TellingTable, 'what' | 'onDay' | 'stands'> & {words: string}
 
-/** Puts a telling of the leading matter on the page of a joined one, where it stays when that is parted. */
+/**
+ * Copies a notification from the leading matter to a joined matter's public page. The copy remains if the matters are
+ * later separated.
+ */
 export async function passOn(
   tx: Tx,
   deps: Deps,
@@ -113,7 +125,10 @@ export async function passOn(
   if (matter.toldOn === null) await matters.change(tx, matter, {toldOn: onDay}, 'told')
 }
 
-/** His answer about the result of a locked matter. @throws Refusal conflict: none was told, or he has answered */
+/**
+ * Stores the petitioner's feedback on the result of a locked matter.
+ * @throws Refusal conflict if no result was notified, or feedback is already recorded
+ */
 export async function writeHelped(tx: Tx, matter: MatterTable, helped: Helped): Promise<void> {
   const result = await resultOf(tx.db, matter.id)
   if (!result) throw conflict('telling.problem.noResult')
@@ -131,33 +146,38 @@ export async function note(tx: Tx, deps: Deps, id: string, text: string, uploads
   await addNote(tx, deps, await matters.lockForUpdate(tx, id, 'edit', null), {kind: 'note', words: text, uploads})
 }
 
-/** The result of a matter no longer stands, nor that of those joined to it. */
+/** Marks the notified result of a matter, and of the matters joined to it, as no longer current. */
 export async function lapseResultsOf(tx: Tx, matterId: string): Promise<void> {
   for (const result of await resultsWith(tx.db, matterId)) await tellings.update(tx, result, {stands: 0})
 }
 
-/** A matter that goes to an agency again will have another result. */
+/**
+ * Voids the notified results of those matters that have been referred to an agency again, because they will get a new
+ * result.
+ */
 export async function lapseResults(tx: Tx, matterIds: string[]): Promise<void> {
   for (const {matterId} of await overtakenResults(tx.db, matterIds)) await lapseResultsOf(tx, matterId)
 }
 
-// Tellings and notes that were mistyped, or put on the wrong matter.
 
 type Change = {telling: Partial<TellingTable>; note: Partial<NoteTable>; verb: string; reason: string}
 
-/** Changes a telling with its note, and works out anew when its petitioner first heard. */
+/** Updates a notification and its note, and recalculates the date on which the petitioner was first notified. */
 async function changeTelling(tx: Tx, row: TellingTable, {telling, note, verb, reason}: Change): Promise<void> {
   const matter = await matters.locked(tx, row.matterId, null)
   const more = {unitId: matter.unitId, reason}
   const changed = await notes.update(tx, await notes.locked(tx, row.noteId, null), note)
   await tellings.change(tx, row, telling, verb, {...changed, ...more})
   const days = (await tellingsOf(tx.db, [matter.id])).flatMap(({onDay, withdrawnOn}) => (withdrawnOn ? [] : onDay))
-  // a telling by the HR group has no row here
+  // Keep an earlier date, because a notification by the HR group has no row in this table.
   if (matter.toldOn && matter.toldOn < row.onDay) days.push(matter.toldOn)
   await matters.change(tx, matter, {toldOn: days.sort()[0] ?? null}, 'changed', more)
 }
 
-/** No petitioner reads it any more. @throws Refusal not-found; forbidden; conflict */
+/**
+ * Withdraws a note. If the note is a notification, its copies are withdrawn too, and petitioners no longer see it.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const noteWithdrawal = notes.withdrawal({
   parent: editableMatter,
   version: 'none',
@@ -172,7 +192,10 @@ export const noteWithdrawal = notes.withdrawal({
   },
 })
 
-/** @throws Refusal not-found; forbidden; conflict */
+/**
+ * Corrects a notification's date, letter number or feedback. The date is also corrected on its copies.
+ * @throws Refusal not-found; forbidden; conflict
+ */
 export const tellingCorrection = tellings.correction({
   parent: editableMatter,
   version: 'parent',

@@ -1,4 +1,5 @@
-// The fields of telling, asking and closing. Sorting shares some.
+// The form fields for notifying a petitioner, recording feedback and closing a matter. The triage form reuses some of
+// them.
 
 import type {Translate} from '#core'
 import type {Day} from '#thai'
@@ -28,7 +29,7 @@ export const tellingFields = {
   onDay: field.actDay({label: 'telling.onDay'}),
   letter: field.text(120, {label: 'matter.field.toldLetter', help: 'telling.letterHelp', optional: true}),
 }
-/** `alone`: it is not for those whose matters are joined to his. */
+/** The input for notifying a petitioner. `alone` stops the notification from being copied to joined matters. */
 export type Telling = Omit<Versioned<typeof tellingFields>, 'alone'> & {alone?: boolean}
 
 export const askingFields = {

@@ -11,13 +11,16 @@ import {answerDeadline} from './deadline.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
 import {closedBy, copyPath, correctionPath, endsOf, letterPath, type TellingTable, tellable, thai} from './telling.ts'
 
-/** Why it was closed, where that has not been told yet. */
+/**
+ * Returns the closing note of a closed matter, or null if there is none, as when the closing text was recorded as a
+ * notification.
+ */
 export async function closingText({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
   const last = state === 'closed' ? (await notesOfKind(db, [id], ['closed', 'reopened'])).at(-1) : undefined
   return last?.kind === 'closed' ? last.words : null
 }
 
-/** The last answer of each agency that the centre has accepted. */
+/** Joins into one text the latest answer of each referral that the centre has accepted. */
 async function checkedAnswers(db: Reader, matterId: string): Promise<string> {
   const ids = (await linksOf(db, matterId)).flatMap(({id, state, past}) => (state === 'checked' && !past ? id : []))
   const answers = ids.length > 0 ? (await entriesOf(db, ids)).filter(({kind}) => kind === 'answer') : []
@@ -25,7 +28,7 @@ async function checkedAnswers(db: Reader, matterId: string): Promise<string> {
   return [...new Map(inOrder.map(({linkId, words: text}) => [linkId, text])).values()].join('\n')
 }
 
-/** What there is to tell, for the officer to begin from. */
+/** Suggests the text of a notification for the matter's current state, for the officer to edit. */
 export async function usualText(deps: Deps, matter: MatterTable): Promise<string> {
   const {state, agencyId} = matter
   if (state === 'closed') return (await closingText(deps, matter)) ?? ''
@@ -68,7 +71,10 @@ export const tellingSection: Section = async ({deps, matter, may, t}) => {
   }
 }
 
-/** The forms that are open, each with whether the matter waits for it. `isBusy`: with a letter or a dispute. */
+/**
+ * Lists the available forms, each with a flag for whether it is the expected next step. `isBusy` means that a referral
+ * or consumer dispute is in progress.
+ */
 function tellingActionsOf(
   matter: MatterTable,
   settles: boolean,

@@ -38,8 +38,10 @@ import {usualText} from './telling.page.ts'
 import {hasRevealed, joinedTo, resultOf, tellingForLetter, tellingsOf, withCopies} from './telling.store.ts'
 import {closedBy, copyPath, correctionPath, endsOf, letterPath, longest, tellable, whyOnlyWithdrawn} from './telling.ts'
 
-// A letter as it is kept, and the copy for the post, which alone has his name and address.
-
+/**
+ * Registers the routes for the archived letter to a petitioner and for its mailing copy. Only the mailing copy shows
+ * the name and address.
+ */
 function letterRoutes(router: Routes, deps: Deps): void {
   router.get(letterPath(':id', ':telling'), async (ctx) => {
     const {tellingId, withdrawnOn} = await letterAt(ctx, deps, 'read')
@@ -68,7 +70,10 @@ async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
   return {...matter, tellingId: telling.id, withdrawnOn: telling.withdrawnOn}
 }
 
-/** In place of the form. @returns false unless he has just given his reason */
+/**
+ * Shows the addressed copy of a letter instead of the form that asks for a reason.
+ * @returns false unless the user has recently revealed the petitioner
+ */
 async function showCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
   const {db, keys, clock} = deps
   const {id, tellingId} = await letterAt(ctx, deps, 'edit')
@@ -198,7 +203,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, tellingCorrection),
     fields: correctionFields,
     adapt: ({receivedOn, entry: {way, what}}) => ({
-      // nobody typed the day on which it appeared on the public page
+      // The date of a notification on the public page is set automatically, so it cannot be corrected.
       onDay:
         way === 'page' ? null : {...dayWithin(receivedOn, deps.clock.today()), widget: correctionFields.onDay.widget},
       ...(way !== 'letter' && {letter: null}),
@@ -210,5 +215,8 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
   letterRoutes(router, deps)
 }
 
-/** What he typed comes back even when somebody else has done it meanwhile. */
+/**
+ * Widget settings that keep the text field on the form, so that the user's input is shown again even if someone else
+ * has completed the step meanwhile.
+ */
 const textOnly = {words: {max: longest, optional: false}}

@@ -18,7 +18,7 @@ export const tellings = withEvents('telling', {
 export const tellingsOf = (db: Reader, matterIds: string[]) =>
   db.selectFrom('telling').selectAll().where('matterId', 'in', matterIds).orderBy('id').execute()
 
-/** A telling, and what of it was put on the pages of joined matters, also of those that were parted since. */
+/** Lists a notification and its copies on joined matters, including matters that have since been separated. */
 export const withCopies = (db: Reader, id: string) =>
   db
     .selectFrom('telling')
@@ -28,17 +28,17 @@ export const withCopies = (db: Reader, id: string) =>
     .orderBy('id')
     .execute()
 
-/** The result that he was told, unless it has been overtaken. */
+/** Finds the notification of a matter's current result. A superseded result is not returned. */
 export const resultOf = (db: Reader, matterId: string) =>
   db.selectFrom('telling').selectAll().where('matterId', '=', matterId).where('stands', '=', 1).executeTakeFirst()
 
-/** The standing results of a matter and of those joined to it. */
+/** Lists the current result notifications of a matter and of the matters joined to it. */
 export async function resultsWith(db: Reader, matterId: string) {
   const ids = [matterId, ...(await joinedTo(db, matterId)).map(({id}) => id)]
   return (await tellingsOf(db, ids)).filter(({stands}) => stands === 1)
 }
 
-/** Results of matters that have gone to an agency since. */
+/** Lists the result notifications of those matters that have since been referred to an agency. */
 export const overtakenResults = (db: Reader, matterIds: string[]) =>
   db
     .selectFrom('telling')
@@ -101,7 +101,7 @@ const editableMatters = (db: Reader, ability: Ability) =>
     .select((select) => hasResult(select).as('hasResult'))
     .where(visible(ability, 'edit', matterSubject, 'matter'))
 
-/** Open matters that wait to be sorted, told or closed; the oldest first. */
+/** Lists the open matters that await triage, a notification or closing, oldest first. */
 export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
   editableMatters(db, ability)
     .where('state', 'in', openStates)
@@ -116,7 +116,10 @@ export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
     .limit(most)
     .execute()
 
-/** Joined matters whose petitioner has heard nothing, where the leading one owes no word that would reach him too. */
+/**
+ * Lists the joined matters whose petitioner has never been notified. A matter is skipped if its lead still owes a first
+ * notification, which would be copied to it.
+ */
 export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
   editableMatters(db, ability)
     .where('state', '=', 'joined')
@@ -135,7 +138,10 @@ export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
     .limit(most)
     .execute()
 
-/** Matters whose petitioner wrote last, and closed ones whose result he has not heard. */
+/**
+ * Lists the matters whose latest note is from the petitioner, and the closed matters whose petitioner has not been
+ * notified of the result.
+ */
 export const unanswered = (db: Reader, ability: Ability, since: Day, most: number) =>
   editableMatters(db, ability)
     .innerJoin('matterNote as note', 'note.matterId', 'matter.id')
@@ -164,7 +170,10 @@ export const unanswered = (db: Reader, ability: Ability, since: Day, most: numbe
     .limit(most)
     .execute()
 
-/** A matter that was handed over is judged as a docket. */
+/**
+ * Loads a batch of matters for the compliance rules. Handed-over matters are excluded, because they are checked as HR
+ * dockets.
+ */
 export function mattersToJudge(db: Reader, which: Batch) {
   const query = db
     .selectFrom('matter')

@@ -1,4 +1,5 @@
-// A telling: the petitioner hears how far his matter is, or its result. Its words are a note of the matter.
+// A notification (table `telling`) informs a petitioner of a matter's progress or result. Its text is stored as a note
+// on the matter.
 import {type Translate, translator} from '#core'
 import type {Day} from '#thai'
 import {matterPath, type Outcome, outcomes} from '../matter/matter.ts'
@@ -15,16 +16,22 @@ export type TellingTable = {
   matterId: string
   noteId: string
   what: 'progress' | 'result'
-  /** `unknown`: it came with the opening balance. */
+  /** The channel by which the petitioner was notified. It is `unknown` for imported matters. */
   way: TellingChannel | 'unknown'
   onDay: Day
   letter: string | null
-  /** It is the result, until the matter is taken up again or ends otherwise. */
+  /**
+   * 1 if this notification is the matter's current result. It becomes 0 when the matter is reopened or gets a different
+   * result.
+   */
   stands: number
   helped: Helped | null
-  /** The telling of the leading matter that it repeats. */
+  /** The original notification, if this one was copied to a joined matter. */
   copyOfId: string | null
-  /** It was entered by mistake. The row stays for the paper that was issued under its id. */
+  /**
+   * The date on which the notification was withdrawn as a mistake. The row remains because an archived letter may refer
+   * to its ID.
+   */
   withdrawnOn: Day | null
   recordedAt: string
   recordedByName: string
@@ -42,7 +49,7 @@ export const routingRule = 'interior/complaint-routed'
 
 export const longest = 8000
 
-/** Records and papers are in Thai, whatever the language of the page. */
+/** Translates a message into Thai. Records and documents are always in Thai, regardless of the page's language. */
 export const thai: Translate = (key, values) => translator('th')(key, values)
 
 export const copyPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/copy`
@@ -50,14 +57,17 @@ export const correctionPath = (matterId: string, id: string): string =>
   `${matterPath(matterId)}/telling/${id}/correction`
 export const letterPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/print`
 
-/** What may be told now. The result of a matter that an agency has is not known before its answer was checked. */
+/**
+ * Lists what the petitioner can be notified of now: progress, the result, or both. A referred matter has no result
+ * until the centre has accepted the agency's answer.
+ */
 export function tellable({state}: Pick<MatterTable, 'state'>, hasResult: boolean): TellingTable['what'][] {
   if (state === 'handed-over') return []
   if (state === 'closed') return hasResult ? [] : ['result']
   return (state === 'ours' || state === 'checked') && !hasResult ? ['progress', 'result'] : ['progress']
 }
 
-/** How it may end now. */
+/** Lists the outcomes with which a matter can be closed in its current state. */
 export function endsOf({state}: Pick<MatterTable, 'state'>): readonly Outcome[] {
   if (state === 'sent' || state === 'answered' || state === 'joined') return ['withdrawn']
   if (state === 'new') return ['withdrawn', 'in-court', 'rejected']
@@ -66,6 +76,9 @@ export function endsOf({state}: Pick<MatterTable, 'state'>): readonly Outcome[] 
 
 export const whyOnlyWithdrawn = ({state}: Pick<MatterTable, 'state'>) => (state === 'joined' ? 'joined' : 'sent')
 
-/** The action that closes it. */
+/**
+ * Returns the permission needed to close a matter. Any officer may close requests for advice or information, and only
+ * the head of the centre may close other matters.
+ */
 export const closedBy = ({nature}: Pick<MatterTable, 'nature'>) =>
   nature === 'advice' || nature === 'information' ? 'edit' : 'settle'

@@ -42,7 +42,10 @@ export const courseFields = {
 
 type CourseInput = Input<typeof courseFields>
 
-/** @param named how many places are taken */
+/**
+ * Validates a course's dates, organiser and number of places.
+ * @param named the number of places already taken
+ */
 export const checkCourse = (input: Partial<CourseInput>, named: number) => [
   ...backwards(input),
   ...(input.provider === 'other' && input.organiser === null ? [problemAt('organiser', 'form.required')] : []),
@@ -55,7 +58,11 @@ async function columnsOf(tx: Tx, unitId: string, input: CourseInput) {
   return {...input, unitId, fiscalYear}
 }
 
-/** @returns its id @throws Refusal forbidden, invalid */
+/**
+ * Adds a course to the development plan of its fiscal year.
+ * @returns the course's ID
+ * @throws Refusal forbidden, invalid
+ */
 export const planCourse = async (tx: Tx, unitId: string, input: CourseInput): Promise<string> =>
   courses.add(tx, 'edit', {...(await columnsOf(tx, unitId, input)), state: 'planned'})
 
@@ -66,12 +73,12 @@ async function lockCourse(tx: Tx, id: string, action: Action<'Course'>, version:
   return course
 }
 
-/** The files of those who passed follow. */
+/** Corrects a course, and updates the training entries in the personnel files of those who passed it. */
 export async function correctCourse(tx: Tx, id: string, typed: CourseInput, version: number): Promise<void> {
   const course = await lockCourse(tx, id, 'edit', version)
   await assertOpen(tx.db, course)
   const named = await participantsOf(tx.db, id)
-  // naming somebody leaves the version as it is, so the places are counted again under the lock
+  // Nominations do not change the course's version, so the places are counted again under the lock.
   const problems = checkCourse(typed, named.filter(takesPlace).length)
   if (problems.length > 0) throw invalid(problems)
   const input = await columnsOf(tx, course.unitId, typed)
@@ -90,7 +97,10 @@ export async function cancelCourse(tx: Tx, id: string, reason: string, version: 
   await courses.change(tx, course, {state: 'cancelled', reason}, 'cancelled')
 }
 
-/** Two fields for each participant. Somebody who was named while the form was open is not in it, and has no result. */
+/**
+ * Builds a result field and a certificate field for each participant. Someone nominated while the form was open is
+ * missing from the submission and gets no result.
+ */
 export const resultRows = (people: readonly (Participant & Parameters<typeof fullName>[0])[], sent: object) =>
   field.rows({
     keys: idsOf(people),
@@ -111,7 +121,7 @@ export const resultFields = {
   reason: field.textarea(2000, {rows: 2, optional: true, help: true}),
 }
 
-/** To correct a result needs a reason. */
+/** Validates that a reason is given when an existing result is changed. */
 export function checkResults({rows = [], reason}: Partial<Input<typeof resultFields>>, people: readonly Participant[]) {
   const corrects = people.some(
     (it) =>
@@ -122,7 +132,10 @@ export function checkResults({rows = [], reason}: Partial<Input<typeof resultFie
 
 type ParticipantResult = Pick<Participant, 'result' | 'certificate'>
 
-/** Records or corrects the results, also after the year is closed. Whoever has no result stays as he is. */
+/**
+ * Records or corrects a course's results, even after the year is closed. Participants without a result in the input are
+ * left unchanged.
+ */
 export async function recordResults(tx: Tx, id: string, input: Versioned<typeof resultFields>): Promise<void> {
   const course = await lockCourse(tx, id, 'edit', input.version)
   if (course.endsOn > tx.today) throw conflict('course.problem.notOver')
@@ -136,7 +149,9 @@ export async function recordResults(tx: Tx, id: string, input: Versioned<typeof 
   await settle(tx, course, await participantsOf(tx.db, id), results, input.reason)
 }
 
-/** Who these officials were on the first day of the course, or are today if it is still to come. */
+/**
+ * Loads the officials' units, positions and levels on the course's start date, or today if the course has not started.
+ */
 async function postsAt(tx: Tx, {startsOn}: Course, ids: string[]) {
   const posts = await postsHeldOn(tx.db, ids, startsOn < tx.today ? startsOn : tx.today)
   return new Map(
@@ -144,7 +159,10 @@ async function postsAt(tx: Tx, {startsOn}: Course, ids: string[]) {
   )
 }
 
-/** Brings posts, results and the entries in the files into step with the course. */
+/**
+ * Updates the participants' positions and results, and the training entries in their personnel files, to match the
+ * course.
+ */
 async function settle(
   tx: Tx,
   course: Course,
@@ -166,7 +184,10 @@ async function settle(
   await recordTraining(tx, {...course, organiser}, filed, why ?? thai('course.filed.result'))
 }
 
-/** Takes back a cancellation, or all results with their entries in the files. Nobody takes back his own result. */
+/**
+ * Returns a cancelled or held course to `planned`, removing all results and their entries in the personnel files. Users
+ * cannot remove their own result.
+ */
 export async function reopenCourse(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const course = await courses.lockForUpdate(tx, id, 'edit', version)
   await assertOpen(tx.db, course)
@@ -183,14 +204,16 @@ export async function reopenCourse(tx: Tx, id: string, reason: string, version: 
   )
 }
 
-// Names people for a course, and takes a name back.
 
-/** A line as it is pasted from a letter: perhaps numbered, perhaps with the number of the post in brackets. */
+/**
+ * Strips the list number from a name pasted from a letter. The name may be followed by a position number in brackets.
+ */
 const readLine = (line: string) => ({line, name: line.replace(/^[\d๐-๙]+[.)\s]\s*/, '')})
 
 /**
- * Finds the listed officials within the actor's units. An official who has left is found only if in service on `day`.
- * @throws Refusal invalid, with every line that is wrong
+ * Resolves a list of names, one per line, to officials in the user's units. An official who has left is found only if
+ * in service on `day`.
+ * @throws Refusal invalid, listing every unknown or ambiguous line
  */
 export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: string, day: Day): Promise<string[]> {
   const rows = list.split(/[\r\n]+/).flatMap((line) => (line.trim() ? [readLine(line.trim())] : []))
@@ -217,7 +240,10 @@ export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: stri
   return found.flatMap(({ids}) => idsOf(ids))
 }
 
-/** Whoever is named already stays named once. @throws Refusal not-found, forbidden, invalid, conflict */
+/**
+ * Nominates officials for a course, skipping those already nominated.
+ * @throws Refusal not-found, forbidden, invalid, conflict
+ */
 export async function namePeople(tx: Tx, id: string, planned: readonly string[], names: string): Promise<void> {
   const course = await lockCourse(tx, id, 'read', null)
   if (!canSome(tx.ability, 'name', participantSubject)) throw forbidden()
@@ -247,7 +273,7 @@ export async function withdrawName(tx: Tx, courseId: string, id: string): Promis
   if (participant.courseId !== courseId) throw notFound()
   await assertOpen(tx.db, course)
   if (participant.result !== 'named') throw conflict('course.problem.judged')
-  // the row that gave the record its name is gone afterwards
+  // Record the name in the course's history, because it cannot be looked up once the participant's row is deleted.
   const {name} = (await officialsOf(tx.db, [participant.officialId])).get(participant.officialId) ?? {}
   courses.tell(tx, course, 'withdrawn', {after: {participant: name}})
   await participants.remove(tx, participant, 'withdrawn')

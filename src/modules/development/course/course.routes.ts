@@ -110,7 +110,8 @@ export function courseRoutes(router: Routes, deps: Deps): void {
           planned: null,
           names: field.parsedBy(field.textarea(longestList, {help: true, rows: 8}), optionalText(longestList)),
         }
-      // somebody who was ticked may have been named meanwhile
+      // Existing participants are valid choices too, because a ticked candidate may have been nominated in the
+      // meantime.
       const named = (await participantsOf(deps.db, course.id)).map(({officialId}) => officialId)
       const known = choices([...idsOf(candidates), ...named])
       return {planned: field.custom({kind: 'checkboxes', options, optional: true}, known)}
@@ -129,7 +130,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     values: ({state, cost, people}) =>
       Object.fromEntries([
         ['cost', cost],
-        // at first most have passed, and only the others need a choice
+        // Results default to 'passed' on first entry, because most participants pass.
         ...people.map(({id, result}) => [`result-${id}`, state === 'planned' ? 'passed' : result]),
         ...people.map(({id, certificate}) => [`certificate-${id}`, certificate]),
       ]),

@@ -5,7 +5,9 @@ import {nameColumns} from '../names.store.ts'
 import {planSubject} from '../plan/plan.ts'
 import {type Course, courseSubject, participantSubject} from './course.ts'
 
-/** All, whoever asks: for places, and for the files. */
+/**
+ * Lists all participants of a course without checking permissions, for counting places and updating personnel files.
+ */
 export const participantsOf = (db: Reader, courseId: string) =>
   db.selectFrom('courseParticipant').selectAll().where('courseId', '=', courseId).orderBy('id').execute()
 
@@ -22,7 +24,10 @@ export const participantsFor = (db: Reader, ability: Ability, action: Action<'Co
     .orderBy('official.sortKey')
     .execute()
 
-/** People whose agreed plan, as far as the reader sees it, has what the course teaches, and who are not named yet. */
+/**
+ * Lists the officials who are not yet nominated and whose agreed individual plan includes the need that the course
+ * covers. Only plans that the user may read are considered.
+ */
 export const candidatesFor = (db: Reader, ability: Ability, {id, need, fiscalYear}: Course) =>
   db
     .selectFrom('individualPlan')
@@ -58,7 +63,7 @@ const unjudged = cachedQuery(
       ),
 )
 
-/** Courses that are over and lack a result which the reader can give. */
+/** Lists the finished courses that lack a result which the user may record. */
 export const coursesToJudge = (db: Reader, ability: Ability, today: Day) =>
   unjudged(db, {
     rows: visible(ability, 'edit', courseSubject, 'course'),

@@ -1,4 +1,4 @@
-// A course of the year's plan, and the people who are named for it.
+// A training course in the year's development plan, and the participants nominated for it.
 import {canSome, entity, type Translate} from '#core'
 import type {Day} from '#thai'
 import {namedAfterOfficial} from '../names.store.ts'
@@ -10,11 +10,14 @@ declare module '#core' {
   }
 }
 
-/** `ocsc` is สำนักงาน ก.พ. */
+/** The types of course provider. `ocsc` is the Office of the Civil Service Commission (สำนักงาน ก.พ.). */
 export const providers = ['own', 'ocsc', 'other'] as const
-/** As in the personnel file. */
+/** The types of training, which match those of a training entry in the personnel file. */
 export const trainingKinds = ['course', 'seminar', 'visit', 'online'] as const
-/** `named`: no result yet. Who passed or failed went. */
+/**
+ * A participant's possible results. `named` means nominated, with no result yet. Both `passed` and `failed` count as
+ * attendance.
+ */
 export const results = ['named', 'passed', 'failed', 'absent'] as const
 
 declare module '#core' {
@@ -25,9 +28,9 @@ declare module '#core' {
 }
 
 export type Course = Recorded & {
-  /** The province. */
+  /** The ID of the province. */
   unitId: string
-  /** That of its first day. */
+  /** The fiscal year in which the course starts. */
   fiscalYear: number
   title: string
   need: string | null
@@ -48,7 +51,7 @@ export type Course = Recorded & {
   reason: string | null
 }
 
-/** Unit, post and level are those of the course's first day. */
+/** A course participant, with the unit, position and level held on the course's start date. */
 export type Participant = Recorded & {
   courseId: string
   officialId: string
@@ -75,7 +78,10 @@ export const courses = entity('course', {
   },
 })
 
-/** Everybody reads a course, so what became of one person has a history of its own. Nobody records his own result. */
+/**
+ * The course participant entity. It has its own history, because everyone can read a course but not individual results.
+ * Users cannot record their own result.
+ */
 export const participants = entity('courseParticipant', {
   subject: participantSubject,
   event: 'development.participant',

@@ -1,4 +1,4 @@
-// The steps of a year's decorations, and what each asks for.
+// The steps of the yearly nomination for royal decorations, and the form fields of each step.
 
 import {z} from 'zod'
 import {type Caller, can, canSome, type Tx} from '#core'
@@ -19,7 +19,6 @@ import {type Family, type Proposal, proposals} from './decoration.ts'
 import {type Listed, listedOfficials, listOf, thisYear, type View} from './list.ts'
 import {holds, usualName} from './reach.ts'
 
-// The form beneath a year's list. Each view asks for what its own step needs.
 
 const decorations = plainOptions(decorationNames)
 
@@ -49,13 +48,16 @@ const onward: Partial<Record<View, Name[]>> = {
   announced: ['reason'],
 }
 
-/** The steps that a view offers beside its usual one, with their fields. */
+/** The alternative steps that each view of the list offers besides its default step, with their fields. */
 const otherSteps: Partial<Record<View, Record<string, Name[]>>> = {
   proposed: {drop: ['whyDropped'], change: ['decoration', 'ground']},
   sent: {drop: ['whyDropped'], back: ['reason']},
 }
 
-/** Shows the fields of all steps of a view, and reads those of the chosen step. */
+/**
+ * Adapts the form below the decorations list to a view. It shows the fields of all the view's steps, but parses only
+ * those of the chosen step.
+ */
 export function fieldsOfView(view: View, body: Record<string, unknown>): object {
   const others = Object.entries(otherSteps[view] ?? {})
   const usual = onward[view] ?? []
@@ -75,18 +77,24 @@ export function checkStep({sentOn, grantedOn}: StepInput, year: number, today: D
   return grantedOn && grantedOn > today ? [problemAt('grantedOn', 'decoration.problem.notYet')] : []
 }
 
-/** An account that is not tied to a file is recognised by its name. */
+/**
+ * Whether a row of the list is about the acting user. An account that is not linked to an official is matched by name.
+ */
 export const isOwnRow = (actor: Caller['actor'], officialId: string, name: string): boolean =>
   actor.officialId ? officialId === actor.officialId : isSamePerson({name}, actor)
 
-/** Nobody acts on his or her own row. */
+/** Whether the user may act on a row of the decorations list. Users can never act on their own row. */
 export const mayActOn = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: Listed): boolean =>
   !isOwnRow(actor, career.id, career.name) && can(ability, 'edit', 'DecorationProposal', career)
 
-/** `within` narrows the list as it was shown. */
+/** Identifies the displayed list. `within` repeats the filter that the user applied. */
 type Which = {year: number; view: View; within?: (row: Listed) => boolean}
 
-/** Takes the ticked rows of one view a step further, all or none. @returns how many @throws Refusal */
+/**
+ * Applies the chosen step to the ticked rows of one view, all or none.
+ * @returns the number of rows
+ * @throws Refusal
+ */
 export async function advance(
   tx: Tx,
   {year, view, within = () => true}: Which,
@@ -113,7 +121,7 @@ export async function advance(
   return rows.length
 }
 
-/** Two who act on one list do so one after the other. */
+/** Locks the user's provinces, so that concurrent changes to a list run one after the other. */
 async function lockProvinces({db, actor}: Tx): Promise<void> {
   const units = actor.grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId) || [])
   const provinces = await Promise.all(units.map((id) => provinceOfUnit(db, id)))
@@ -122,7 +130,10 @@ async function lockProvinces({db, actor}: Tx): Promise<void> {
 
 type Choice = {decoration: string; ground: string}
 
-/** Proposes each row for the table's class or for HR's choice. The choice replaces the class of a row that is proposed already. */
+/**
+ * Nominates each row for the class that HR chose or, without a choice, the class from the eligibility table. A choice
+ * replaces the class of an existing nomination.
+ */
 async function propose(tx: Tx, year: number, rows: Listed[], wholeList: Listed[], choice: Choice | null) {
   const occupied = new Set(wholeList.flatMap(({id, proposal}) => (proposal ? id : [])))
   const problems: Problem[] = []
@@ -148,7 +159,10 @@ async function change(tx: Tx, rows: Listed[], input: Partial<Proposal>, state: P
   for (const {proposal} of rows) await proposals.change(tx, proposal!, {...input, state}, state)
 }
 
-/** The gazette writes the entry in each file, unless somebody has typed it there already. */
+/**
+ * Marks nominations as announced in the Royal Gazette, and adds each decoration to the personnel file unless it is
+ * already there.
+ */
 async function announce(tx: Tx, rows: Listed[], input: {gazette: string; grantedOn: Day}): Promise<void> {
   const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > input.grantedOn)
   if (early) {
@@ -162,7 +176,9 @@ async function announce(tx: Tx, rows: Listed[], input: {gazette: string; granted
   await recordDecorations(tx, granted, input.grantedOn, input.gazette)
 }
 
-/** Each goes back by one step, and what its gazette wrote leaves the file. */
+/**
+ * Reverts each nomination by one step. Reverting an announcement also removes the decoration from the personnel file.
+ */
 async function takeBack(tx: Tx, rows: Listed[], reason: string): Promise<void> {
   for (const proposal of rows.flatMap((row) => row.proposal ?? [])) {
     const isAnnounced = proposal.state === 'announced'

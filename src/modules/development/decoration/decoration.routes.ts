@@ -47,7 +47,6 @@ import {
 } from './list.ts'
 import {citation, highestOf, type Terms, termsOf} from './reach.ts'
 
-// The rows of a year's list in words, the form of each view, and the table by which it was made.
 
 const heads = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
 
@@ -83,7 +82,7 @@ const certaintyOf = (lang: Lang, t: Translate) =>
     `${citationIn(lang, citation.instrument)} · ${citation.note[lang]}`,
   )
 
-/** The table as facts: for each level its classes with their conditions. */
+/** Formats the eligibility table for display: for each level, its decoration classes and their conditions. */
 function tableOf({ladders, serviceYears, medalYears}: Terms, t: Translate) {
   const of = (key: string, values: Record<string, string | number>) => t(`decoration.table.${key}`, values)
   return [
@@ -114,7 +113,7 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     path: decorationsPath,
     async load(ctx: Ctx) {
       const request = await readRequest(ctx, deps)
-      // the list is also for those who only read
+      // Only POST requires the edit permission, because read-only users open this list too.
       if (ctx.method === 'POST' && !canSome(ctx.state.caller.ability, 'edit', 'DecorationProposal')) throw forbidden()
       return request
     },

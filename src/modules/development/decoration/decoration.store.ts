@@ -1,8 +1,8 @@
 import {type Ability, cached, cachedRows, type Reader, visible} from '#core'
 
 /**
- * Those of a year, and earlier ones that are still under way. Of all units, since a proposal follows somebody who moves:
- * show only those of officials whom the reader keeps.
+ * Lists a year's nominations and earlier nominations that are still pending. All units are included, because a
+ * nomination follows an official who moves, so the caller must filter by the officials that the user may see.
  */
 export const proposalsUpTo = (db: Reader, year: number) =>
   db
@@ -17,7 +17,10 @@ export const yearsProposed = cached(
     (await db.selectFrom('decorationProposal').select('year').distinct().execute()).map(({year}) => year),
 )
 
-/** How many proposals of earlier years are under way for the officials whom the reader keeps, by year and state. */
+/**
+ * Counts the pending nominations of earlier years, by year and state, for the officials whose files the user may
+ * export.
+ */
 export const countOpenBefore = (db: Reader, ability: Ability, year: number) =>
   cachedRows(
     db,

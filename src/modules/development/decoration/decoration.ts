@@ -1,4 +1,4 @@
-// A proposal for a royal decoration, from the year's list to the gazette.
+// A nomination for a royal decoration, tracked from the year's list to its announcement in the Royal Gazette.
 import {canSome, entity} from '#core'
 import type {Day} from '#thai'
 import type {NavEntry} from '#web'
@@ -17,10 +17,13 @@ declare module '#core' {
 
 export const states = ['proposed', 'sent', 'announced', 'dropped'] as const
 
-/** Somebody may be proposed for one of each in a year. */
+/** The category of a decoration. An official may be nominated for one order and one medal per year. */
 export type Family = 'order' | 'medal'
 
-/** `year` is a Buddhist calendar year. `ground`: why it was proposed although the table does not give it. */
+/**
+ * A nomination for a decoration. `year` is a Buddhist calendar year. `ground` is HR's reason for departing from the
+ * eligibility table.
+ */
 export type Proposal = {
   id: string
   unitId: string
@@ -50,7 +53,8 @@ export const proposals = entity('decorationProposal', {
   page: {
     label: 'decoration.one',
     messages: 'decoration',
-    // the reasons name pay and penalties, so only those read them who keep whole files
+    // The eligibility reasons mention salary and penalties, so only roles that maintain full personnel files may read
+    // them.
     abilities({allow, has, units}) {
       const hr = ['hr-head', 'hr-officer'] as const
       if (has(...hr)) allow(['read', 'edit'], 'DecorationProposal', {unitId: {$in: units(...hr)}})

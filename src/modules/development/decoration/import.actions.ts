@@ -22,7 +22,7 @@ import {usualName} from './reach.ts'
 
 export const importPath = `${decorationsPath}/import`
 export const maxRows = 5000
-/** A year of two digits is read as one of so many past years. */
+/** A two-digit year is interpreted as falling within this many years before today. */
 const maxCareerYears = 50
 
 const commonSpellings = [
@@ -75,7 +75,11 @@ const tableForm = (today: Day): TableForm => ({
 
 const rowFields = {decoration: field.text(255), validFrom: field.date(), gazette: field.text(255, {optional: true})}
 
-/** A class is granted only once, so a row is known if the official's file has its class. @throws Refusal forbidden */
+/**
+ * Builds the workbook import of past decorations. A class is granted only once, so a row is a duplicate if the
+ * official's file already has that class.
+ * @throws Refusal forbidden
+ */
 export async function decorationsIntake(
   {db, keys, clock}: Deps,
   {ability}: Caller,
@@ -107,7 +111,8 @@ export async function decorationsIntake(
         if (entry) return {known: differingFields({validFrom, gazette}, {...entry, ...entry.details})}
         await addDecoration({decoration, validFrom, gazette})
         const enteredOn = await readAppointmentDay(tx.db, officialId)
-        // Service elsewhere may explain an earlier decoration, so the row is taken.
+        // A decoration dated before the first appointment is imported with a warning, because earlier service elsewhere
+        // may explain it.
         const note = {key: 'decoration.note.beforeService', values: {day: enteredOn}}
         return {data: officialId, noted: validFrom < enteredOn ? note : undefined}
       })

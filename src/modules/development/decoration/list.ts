@@ -1,4 +1,4 @@
-// The list of a year: who was proposed and how far that is, and what the table says of all others.
+// Builds a year's decorations list: the status of each nomination, and the eligibility of all other officials.
 
 import {type Ability, cached, type Reader, type SqlCondition, visible} from '#core'
 import type {Message} from '#lib'
@@ -11,7 +11,10 @@ import {holds, medalFor, orderFor, termsOf, type Verdict} from './reach.ts'
 export const views = ['reach', 'not', ...states] as const
 export type View = (typeof views)[number]
 
-/** `why` of a proposal under way: what has come to stand against it. */
+/**
+ * A row of the decorations list. `why` holds the eligibility reasons or, for a pending nomination, the objections that
+ * have arisen since.
+ */
 export type Listed = {
   id: string
   view: View
@@ -20,19 +23,25 @@ export type Listed = {
   decoration: string | null
   why: Message[]
   proposal: Proposal | null
-  /** What the table says, if HR chose a class for a pending proposal that the table does not give. */
+  /** The eligibility table's verdict, if HR overrode it with another class in a pending nomination. */
   overridden?: Verdict | undefined
 }
 
 export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
 
-/** Today's files say nothing of earlier years than the last, whose gazette may still be to come. */
+/**
+ * Whether eligibility is calculated for a year: only last year, whose announcement may be pending, this year and next
+ * year. Current personnel files cannot show eligibility in earlier years.
+ */
 export const isEvaluatedYear = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
 
-/** The day whose posts and units a year's list shows: the day of the ceremony. */
+/** Returns the year's ceremony date. The decorations list shows positions and units as of that date. */
 export const referenceDay = (year: number): Day => termsOf(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
 
-/** Returns the reference day once it has passed. Until then a list follows the present files. */
+/**
+ * Returns the year's ceremony date if it has passed. Until then it returns undefined, and the list uses current
+ * personnel data.
+ */
 export const pastReferenceDay = (year: number, today: Day): Day | undefined =>
   referenceDay(year) < today ? referenceDay(year) : undefined
 
@@ -44,13 +53,19 @@ export const careerUpTo = (career: Career, year: number): Career => ({
   decorations: career.decorations.filter(({on}) => !on || thisYear(on) <= year),
 })
 
-/** The file does not know of an earlier year's proposal until its gazette. */
+/**
+ * Makes an official ineligible while an earlier year's nomination is pending. The personnel file shows that decoration
+ * only after its announcement.
+ */
 const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict =>
   earlier
     ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
     : verdict
 
-/** HR's reason overrides the table, but no reason allows a class that was granted in an earlier year. */
+/**
+ * Lists the objections to a pending nomination. A reason from HR overrides the eligibility table, but never allows a
+ * class that was granted in an earlier year.
+ */
 function findObjections(
   {state, year, decoration, ground}: Proposal,
   career: Career,
@@ -65,13 +80,16 @@ function findObjections(
 
 function findOverriddenVerdict({state, decoration, ground}: Proposal, verdict: Verdict | null): Verdict | undefined {
   if ((state !== 'proposed' && state !== 'sent') || ground === null || verdict?.decoration === decoration) return
-  // The table has no verdict on the medal until its years of service are full.
+  // The verdict on the service medal is null until the required years of service are complete.
   return verdict ?? {decoration: null, why: []}
 }
 
 export const listedOfficials = (ability: Ability) => visible(ability, 'export', 'Official', 'official')
 
-/** Row by row, so that a page need not hold the files of a whole province. */
+/**
+ * Yields the rows of a year's decorations list one by one, to avoid holding a whole province's personnel files in
+ * memory.
+ */
 export async function* listOf(
   db: Reader,
   officials: SqlCondition,
@@ -102,10 +120,13 @@ export async function* listOf(
     }
 }
 
-/** `at` is the place in the whole list. */
+/** An index entry for one row. `at` is the row's position in the full list. */
 type Place = {at: number; officialId: string; name: string; family: Family}
 
-/** Who is in each view, by unit. This takes every file, so readers with the same officials share it. */
+/**
+ * Builds an index of the decorations list, grouped by view and unit. It reads every personnel file, so it is cached for
+ * users who see the same officials.
+ */
 export const placesOf = cached(async (db, officials: SqlCondition, year: number, today: Day) => {
   const groups = new Map<string, {view: View; unitId: string; listedIn: string; places: Place[]}>()
   let at = 0

@@ -1,4 +1,5 @@
-// Which class somebody reaches in a year, or why none, by the table in force.
+// Determines which decoration class an official is eligible for in a year, or why none, from the eligibility table in
+// force.
 
 import type {Message} from '#lib'
 import {wordKey} from '#lib/tables'
@@ -6,7 +7,10 @@ import {type Career, countedFrom, decorationClasses, decorationNames, serviceMed
 import table from '#rules/parameters/decorations.json' with {type: 'json'}
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
 
-/** All its conditions must hold. A class may have several steps, of which one is enough. Pay is in baht. */
+/**
+ * One way to qualify for a class, all of whose conditions must be met. A class may have several alternatives. `salary`
+ * is in baht.
+ */
 type Step = {
   class: string
   levelYears?: number
@@ -29,7 +33,7 @@ type Version = {
 export const {citation} = table
 const versions: readonly Version[] = table.versions
 
-/** `countedOn`: the day by which years must be full. */
+/** The eligibility criteria for one year. `countedOn` is the date by which the required years must be complete. */
 export type Terms = Version & {year: number; ceremonyOn: Day; countedOn: Day}
 
 export function termsOf(year: number): Terms | null {
@@ -49,7 +53,7 @@ const spellings = new Map(
   ),
 )
 
-/** The usual name of a decoration that is written in full or short; null for any other. */
+/** Returns the canonical name of a decoration from its full or abbreviated name, or null if it is not recognised. */
 export const usualName = (text: string): string | null =>
   spellings.get(text) ??
   spellings.get(wordKey(text)) ??
@@ -63,28 +67,34 @@ const rankOf = (text: string): number => decorationClasses.indexOf(usualName(tex
 const buddhistYear = (day: Day) => yearOf(day) + buddhistOffset
 const why = (key: string, values: Message['values'] = {}): Message => ({key: `decoration.why.${key}`, values})
 
-/** The highest class that the file has. */
+/** Returns the highest decoration class in an official's file, or null if there is none. */
 export const highestOf = ({decorations}: Career) =>
   decorations.filter(({name}) => rankOf(name) >= 0).sort((a, b) => rankOf(b.name) - rankOf(a.name))[0] ?? null
 
-/** Whether he has this decoration, or a higher class. */
+/** Whether the official already has this decoration or a higher class. */
 export const holds = ({decorations}: Career, decoration: string): boolean =>
   decorations.some(({name}) =>
     decoration === serviceMedal ? usualName(name) === serviceMedal : rankOf(name) >= rankOf(decoration),
   )
 
-/** Years from a first day are full at the end of the day before its anniversary, or later by the time out of service. */
+/**
+ * Returns the date on which `years` of service from `since` are complete: the day before the anniversary, postponed by
+ * any breaks in service.
+ */
 const fullOn = ({breaks = []}: Career, since: Day, years: number): Day =>
   addDays(addYears(countedFrom(since, breaks), years), -1)
 
-/** Names the times that were left out, because the first day alone no longer explains the count. */
+/** Describes the breaks in service that were deducted, because the start date alone would not explain the result. */
 const breakNotes = ({breaks = []}: Career): Message[] =>
   breaks.flatMap(({from, backOn}) => {
     if (backOn === null) return []
     return [from === null ? why('breakUnknown', {backOn}) : why('break', {from, backOn})]
   })
 
-/** `why`: what it rests on, or without a decoration all that is missing. */
+/**
+ * The result of an eligibility check. `why` lists the conditions met or, if `decoration` is null, the reasons for
+ * ineligibility.
+ */
 export type Verdict = {decoration: string | null; why: Message[]}
 
 export function orderFor(career: Career, terms: Terms): Verdict {
@@ -116,7 +126,7 @@ export function orderFor(career: Career, terms: Terms): Verdict {
   }
 }
 
-/** What stands against any class. */
+/** Lists the reasons that disqualify an official from every class. */
 function barsOf(career: Career, {year, countedOn, serviceYears}: Terms): Message[] {
   const years = serviceYears[career.personnelType] ?? 0
   const servedOn = fullOn(career, career.enteredOn, years)
@@ -165,7 +175,10 @@ function conditionsOf(step: Step, career: Career, {year, countedOn}: Terms) {
   return all
 }
 
-/** Null for those who have the medal, or have not served long enough to be considered. */
+/**
+ * Checks eligibility for the service medal. Returns null if the official is not a civil servant, has not served long
+ * enough, or already has the medal.
+ */
 export function medalFor(career: Career, {medalYears: years, ceremonyOn}: Terms): Verdict | null {
   const {personnelType, enteredOn, stands, penalties} = career
   if (personnelType !== 'ข้าราชการ' || fullOn(career, enteredOn, years) > ceremonyOn || holds(career, serviceMedal))

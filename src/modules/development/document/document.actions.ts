@@ -34,8 +34,10 @@ async function assertHasContent(db: Reader, {unitId, matter, year}: DocumentKey)
 }
 
 /**
- * Proposes the document as its records stand. After an approval this is an amendment, and `note` must give the reason.
- * @returns the id of the request @throws Refusal not-found, forbidden, invalid, conflict
+ * Submits the document for approval, built from the current records. After an approval this is an amendment, and `note`
+ * must give the reason.
+ * @returns the approval request's ID
+ * @throws Refusal not-found, forbidden, invalid, conflict
  */
 export async function proposeDocument(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
   const document = await documents.lockForUpdate(tx, id, 'propose', null)
@@ -61,7 +63,10 @@ export async function restoreApproval(tx: Tx, deps: Deps, id: string): Promise<v
   documents.tell(tx, document, 'returned')
 }
 
-/** Finds the approval of a paper entry. @throws Refusal conflict if an amendment has followed that approval */
+/**
+ * Locks the document and finds the approval that was recorded from paper by this entry.
+ * @throws Refusal conflict if an amendment has followed that approval
+ */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
   const document = await documents.locked(tx, entry.subjectId, null)
   return {document, ...findPaperApproval(await readRequests(tx.db, document), entry)}

@@ -1,4 +1,4 @@
-// The development plan and the decorations list on the approval route.
+// The approval types for the development plan and the decorations list.
 
 import {translator} from '#core'
 import {namedOfficials} from '#modules/personnel'
@@ -43,7 +43,8 @@ export const documentApprovals: Record<Matter, ApprovalKind> = {
       citation.certainty === 'confirmed'
         ? undefined
         : t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
-    // A governor who is on the list may sign it, because the list grants nothing. A listed typist needs a second person.
+    // A governor who is on the list may sign it, because the list grants nothing. A listed user who records the
+    // signature needs a second person to verify it.
     async stake({db, actor}, id) {
       const document = await findDocument(db, {id})
       const proposals = document ? await listedProposals(db, document.unitId, document.year) : []

@@ -30,7 +30,7 @@ export const documentCrumbs = ({matter, year}: DocumentKey, t: Translate) =>
     ? yearCrumbs(year, t)
     : [{label: t('decoration.titleOf', {year}), href: `${decorationsPath}?year=${year}`}]
 
-/** Draws the text that would be proposed now, in the office's wording. */
+/** Builds the text that would be submitted for approval now, with the office's custom wording. */
 export const drawDraft = async (db: Reader, {id, matter}: YearDocument) =>
   orNotFound(await drawRequest(db, documentApprovals[matter], id))
 

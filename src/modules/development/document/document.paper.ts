@@ -1,4 +1,4 @@
-// The printed plan or list, as it was signed or as a draft.
+// The printed development plan or decorations list, either as signed or as a draft.
 import type {Deps, Reader} from '#core'
 import {
   type ApprovalRequest,
@@ -43,13 +43,19 @@ export async function buildDraftSheet(deps: Deps, id: string, text: Text) {
   return buildSheet(id, text, [nameLine(name), postOf('governor', await officeNames(deps, deps.db, text.unitId))])
 }
 
-/** The wording stays editable after an approval, because it is then the wording of the next amendment. */
+/**
+ * Checks that the caller may edit the document's wording. It stays editable after an approval, because it then applies
+ * to the next amendment.
+ */
 export const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
   const {unitId} = await documents.require(db, ability, id, 'propose')
   return {record: {subject: documentSubject, subjectId: id, unitId}, href: documentPath(id), stage: 'draft'}
 }
 
-/** Draws the latest signed text. A request is still open at the moment when its signed text is archived. */
+/**
+ * Builds the print model of the latest signed text. The open request is checked too, because a signed text is archived
+ * before its request closes.
+ */
 async function drawSigned(_: Deps, db: Reader, id: string) {
   const {open, approved} = await readRequests(db, {id})
   for (const request of open ? [open, ...approved] : approved) {

@@ -79,7 +79,7 @@ export const drawDocument: ApprovalKind['draw'] = async (db, id, frozenNames) =>
   const {say: freezeName, usedNames: names} = nameFreezer(frozenNames)
   const province = freezeName(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
   const body = await (matter === planMatter ? buildPlan : buildList)(db, document, province, freezeName)
-  // The number is frozen so that a request does not count its own approval.
+  // The amendment number is frozen, so that it does not increase when this request is approved.
   const amendment = freezeName('amendment', String((await readRequests(db, document)).approved.length))
   const title = markAmendment(documentTitle(document), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}

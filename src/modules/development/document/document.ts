@@ -9,7 +9,9 @@ export const listMatter = 'decoration-list'
 export const matters = [planMatter, listMatter] as const
 export type Matter = (typeof matters)[number]
 
-/** `year` is the fiscal year of a plan, and the calendar year of a list. */
+/**
+ * Identifies a document. `year` is the fiscal year of a development plan, or the calendar year of a decorations list.
+ */
 export type DocumentKey = {unitId: string; matter: Matter; year: number}
 export type YearDocument = Recorded & DocumentKey
 

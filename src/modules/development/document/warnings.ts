@@ -8,7 +8,10 @@ import {figuresOf} from '../year/year.store.ts'
 import {findDocument, readRequests} from './document.store.ts'
 import {type DocumentKey, planMatter} from './document.ts'
 
-/** A routing slip passes through many hands, so it does not spell out pay or discipline. */
+/**
+ * Matches the reasons that involve salary or discipline. They are not spelled out, because many people read an approval
+ * slip.
+ */
 const privateReasons = /^decoration\.why\.(penalty|suspended|salary|paid)/
 
 function describeProposal({proposal, career, why, overridden}: Listed, t: Translate): string[] {
@@ -37,7 +40,7 @@ export async function readDocumentWarnings({db, clock}: Deps, id: string, t: Tra
   return rows.flatMap((row) => describeProposal(row, t))
 }
 
-/** Returns a question for each row that HR's list warns of. */
+/** Returns a confirmation question for each nomination that has an objection. */
 export const askAboutObjections = (rows: Listed[]): Message[] =>
   rows
     .filter(({why}) => why.length > 0)

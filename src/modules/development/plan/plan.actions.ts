@@ -35,13 +35,16 @@ import {
   plans,
 } from './plan.ts'
 
-/** What is left of its year. */
+/** Returns the period from today to the end of a fiscal year, or the whole year if it is not the current year. */
 export const restOfYear = (fiscalYear: number, today: string) => ({
   startsOn: fiscalYearOf(today) === fiscalYear ? today : fiscalYearStart(fiscalYear),
   endsOn: fiscalYearEnd(fiscalYear),
 })
 
-/** The one plan of an official in a year, locked; begun if there is none. @throws Refusal forbidden, conflict */
+/**
+ * Locks an official's individual plan for a year, creating the plan if it does not exist.
+ * @throws Refusal forbidden, conflict
+ */
 async function planFor(tx: Tx, officialId: string, fiscalYear: number, appraisalId: string | null): Promise<Plan> {
   const there = await planOfYear(tx.db, officialId, fiscalYear)
   if (there) return plans.lockForUpdate(tx, there.id, 'write', null)
@@ -56,7 +59,7 @@ async function planFor(tx: Tx, officialId: string, fiscalYear: number, appraisal
   return plans.locked(tx, await insertOrRefuse({execute}, () => conflict('refusal.changed')), null)
 }
 
-/** What one agreed to is no longer what stands there: both are asked again. */
+/** Returns a changed plan to draft, so that the official and the superior must both agree again. */
 async function reopen(tx: Tx, plan: Plan, more: EventExtras = {}): Promise<void> {
   const anew = {state: 'draft', officialAgreedOn: null, superiorAgreedOn: null, superiorAgreedBy: null} as const
   if (plan.state === 'draft') await plans.update(tx, plan, {})
@@ -78,8 +81,9 @@ async function addNeeds(tx: Tx, plan: Plan, needs: Partial<Activity>[]): Promise
 }
 
 /**
- * Begins this year's plan with the gaps of an appraisal, or adds those it lacks. Without one named it is the actor's own
- * plan, from his last appraisal if he has any. @returns the plan's id
+ * Creates this year's individual plan from an appraisal's competency gaps, or adds the missing gaps to the existing
+ * plan. If `appraisalId` is null, it uses the user's own plan and latest appraisal, if any.
+ * @returns the plan's ID
  */
 export async function beginPlan(tx: Tx, appraisalId: string | null): Promise<string> {
   const {officialId: own} = tx.actor
@@ -115,7 +119,7 @@ async function unsettled(tx: Tx, plan: Plan, id: string): Promise<Activity> {
   return activity
 }
 
-/** Adds an activity, or changes one. Every form carries the version of the whole plan. */
+/** Adds an activity to a plan, or updates it if `activityId` is set. `version` is the version of the whole plan. */
 export async function writeActivity(
   tx: Tx,
   id: string,
@@ -124,7 +128,7 @@ export async function writeActivity(
   version: number,
 ) {
   const plan = await plans.lockForUpdate(tx, id, 'write', version)
-  // the history lists the columns in this order
+  // The keys are reordered because the history lists changes in this order.
   const {need, method, ...rest} = typed
   const input = {need, method, ...rest}
   if (activityId === null) await activities.add(tx, {...input, planId: id, progress: 'open'}, 'activity-added')
@@ -142,7 +146,7 @@ export async function removeActivity(tx: Tx, id: string, activityId: string, ver
   await reopen(tx, plan)
 }
 
-/** Why a plan cannot be agreed yet, as the key of a message. */
+/** Returns the message key that says why a plan cannot be agreed yet, or null if it can. */
 export function hindranceOf(all: readonly Activity[]): string | null {
   if (all.length === 0) return 'individualPlan.problem.empty'
   return all.some(({way}) => way === null) ? 'individualPlan.problem.noWay' : null
@@ -159,7 +163,7 @@ async function agreed(tx: Tx, plan: Plan, labels: Partial<Plan>, verb: string): 
 
 const stateOf = (all: readonly Activity[]) => (all.every(isSettled) ? 'done' : 'agreed')
 
-/** The official or his superior agrees to the plan as he saw it, in either order. */
+/** Records that the official or the superior agrees to this version of the plan. Either may agree first. */
 export async function agreePlan(tx: Tx, id: string, version: number): Promise<void> {
   const plan = await plans.lockForUpdate(tx, id, 'read', version)
   if (can(tx.ability, 'accept', planSubject, plan)) return agreed(tx, plan, {officialAgreedOn: tx.today}, 'accepted')
@@ -167,7 +171,7 @@ export async function agreePlan(tx: Tx, id: string, version: number): Promise<vo
   await agreed(tx, plan, {superiorAgreedOn: tx.today, superiorAgreedBy: tx.actor.name}, 'approved')
 }
 
-/** For people without an account: both signed the printed plan. */
+/** Records that both parties signed the printed plan, for people without an account. */
 export async function agreeOnPaper(tx: Tx, deps: Deps, id: string, signedOn: Day, version: number): Promise<void> {
   const plan = await plans.lockForUpdate(tx, id, 'transcribe', version)
   if (signedOn > tx.today) throw invalidField('signedOn', 'individualPlan.problem.future')
@@ -186,7 +190,10 @@ export const followFields = {
   hours: field.integer(1, 2000, {optional: true, help: true}),
 }
 
-/** The official tells how far he is; only superior or HR find an activity done, or move it into next year's plan. */
+/**
+ * Records an activity's progress. The official may report progress, but only the superior or HR may mark the activity
+ * as done or move it to next year's plan.
+ */
 export async function followActivity(
   tx: Tx,
   id: string,
@@ -209,7 +216,7 @@ export async function followActivity(
   else await plans.change(tx, plan, {state}, state === 'done' ? 'done' : 'resumed')
 }
 
-/** Next year's plan keeps the activity once somebody has agreed to it there. */
+/** Removes the copy of a moved activity from next year's plan, unless someone has already agreed to that plan. */
 async function removeMovedCopy(tx: Tx, {officialId, fiscalYear}: Plan, {need, way}: Activity): Promise<void> {
   const next = await planOfYear(tx.db, officialId, fiscalYear + 1)
   if (next?.state !== 'draft') return
@@ -219,7 +226,10 @@ async function removeMovedCopy(tx: Tx, {officialId, fiscalYear}: Plan, {need, wa
   if (copy) await removeActivity(tx, next.id, copy.id, next.version)
 }
 
-/** HR begins the plans of people who have no account and no appraisal here. @returns their ids */
+/**
+ * Creates plans for the listed officials. HR uses this for people who have no account or appraisal in Mukda.
+ * @returns the plans' IDs
+ */
 export async function beginPlansOf(tx: Tx, year: Year, names: string): Promise<string[]> {
   const ids = []
   for (const officialId of await officialsIn(tx, year, names, fiscalYearStart(year.fiscalYear)))
@@ -227,7 +237,7 @@ export async function beginPlansOf(tx: Tx, year: Year, names: string): Promise<s
   return ids
 }
 
-/** Takes back the agreement and keeps the follow-ups; a draft that nobody worked on is removed. */
+/** Withdraws the agreement to a plan, keeping its progress reports. An empty, unused draft is deleted instead. */
 export const planWithdrawal = plans.withdrawal({
   action: 'transcribe',
   async apply(tx, plan, {reason}: Reasoned) {
@@ -238,11 +248,10 @@ export const planWithdrawal = plans.withdrawal({
   },
 })
 
-// A plan goes with its official: to another unit, and to whoever heads it.
 
 type Official = {id: string; unitId: string}
 
-/** @returns the columns of a plan that say where each of these officials works today, and under whom */
+/** Returns each official's current unit and superiors, as the columns of an individual plan. */
 export async function placesOf(db: Reader, officials: Official[], today: Day) {
   if (!officials[0]) return []
   const above = await superiorsIn(db, officials[0].unitId, today)
@@ -256,7 +265,10 @@ export async function placesOf(db: Reader, officials: Official[], today: Day) {
   }))
 }
 
-/** What was agreed stays agreed under a new superior. */
+/**
+ * A job that updates active plans to each official's current unit and superior. An agreed plan stays agreed under a new
+ * superior.
+ */
 export const followSuperiors: JobRunner = async (deps, {caller}) => {
   const open = await runningPlans(deps.db, fiscalYearOf(deps.clock.today()))
   const officials = open.map(({officialId, worksIn}) => ({id: officialId, unitId: worksIn}))

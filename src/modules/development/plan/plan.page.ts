@@ -1,4 +1,4 @@
-// A plan as its page and its paper show it.
+// The view models for the page and the printout of an individual development plan.
 
 import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
 import {directoryOn, formerOfficialNames, postsHeldOn} from '#modules/personnel'
@@ -33,7 +33,10 @@ export const planCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => 
   {label: t('individualPlan.one'), href: yearPath(fiscalYear, '/plans')},
 ]
 
-/** The official is shown with the post and unit of the day of agreement, and at the latest of the year's last day. */
+/**
+ * Loads a plan's activities and its official's details as of the date of agreement, but no later than the end of the
+ * plan's year.
+ */
 async function whole(db: Reader, plan: Plan, today: Day) {
   const day = reportingDay(plan.fiscalYear, plan.officialAgreedOn ?? today)
   const [all, [official]] = await Promise.all([activitiesOf(db, plan.id), postsHeldOn(db, [plan.officialId], day)])

@@ -123,9 +123,10 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     adapt(plan, {state: {caller, body}}) {
       const offered = can(caller.ability, 'settle', it.planSubject, plan) ? it.findings : ['running']
       return {
-        // all findings are read, so that the action can say who may settle
+        // The schema accepts every status, including those not offered, so that the action can explain who may complete
+        // an activity.
         progress: field.parsedBy(field.radios(offered, 'individualPlan.progress'), act.followFields.progress.schema),
-        // a program may send the hours of a course too
+        // The hours field is hidden for a course, but is still accepted from an API client that sends it.
         ...(plan.activity.method === 'course' && !body.hours && {hours: null}),
       }
     },
@@ -151,7 +152,10 @@ function planFormRoutes(router: Routes, deps: Deps): void {
 
 const perPage = 100
 
-/** Reads the officials' units on a day. A plan's own unit does not tell, because an unfinished plan follows its official. */
+/**
+ * Reads the names of the officials' units on a date. The plan's own `unitId` cannot be used, because it changes when
+ * the official moves.
+ */
 async function readUnitNames(db: Reader, plans: it.Plan[], day: Day) {
   const units = await directoryOn(db, day)
   const posts = await postsHeldOn(

@@ -20,7 +20,10 @@ export const planOfYear = (db: Reader, officialId: string, fiscalYear: number) =
 export const activitiesOf = (db: Reader, planId: string) =>
   db.selectFrom('planActivity').selectAll().where('planId', '=', planId).orderBy('id').execute()
 
-/** The last told form of an official, or one by its id, with what it says he has to learn; only for who reads its result. */
+/**
+ * Finds a released appraisal, by its ID or as an official's latest, with the development needs that it identifies.
+ * Returns null unless the user may read its result.
+ */
 export async function appraisalWithGaps(db: Reader, ability: Ability, by: 'id' | 'officialId', id: string, today: Day) {
   const form = await toldAppraisals(db, ability)
     .select(['appraisal.id', 'appraisal.officialId'])
@@ -113,7 +116,10 @@ const hasPlans = whoHas((db) =>
     .where((is) => is('officialAgreedOn', 'is', null).or('state', 'in', ['proposed', 'agreed'])),
 )
 
-/** Plans that wait for the reader's word, or whose activities he has to follow up; `dueOn` is the earliest of these. */
+/**
+ * Lists the plans that await the user's agreement or follow-up. `dueOn` is the earliest end date of a plan's unfinished
+ * activities.
+ */
 export async function plansWaiting(db: Reader, ability: Ability, today: Day) {
   const rules = [...ability.rulesFor('accept', planSubject), ...ability.rulesFor('approve', planSubject)]
   if (!(await hasPlans(db, rules))) return []
@@ -121,7 +127,10 @@ export async function plansWaiting(db: Reader, ability: Ability, today: Day) {
   return waitingPlans(db, {accept: may('accept'), approve: may('approve'), today})
 }
 
-/** The courses of the year for which the official is named, and those that teach what his plan has. */
+/**
+ * Lists the year's courses for which the plan's official is nominated, and the planned courses that cover one of
+ * `needs`.
+ */
 export const coursesFor = (db: Reader, {officialId, fiscalYear}: Plan, needs: string[]) =>
   db
     .selectFrom('course')
@@ -135,7 +144,7 @@ export const coursesFor = (db: Reader, {officialId, fiscalYear}: Plan, needs: st
     .orderBy('startsOn')
     .execute()
 
-/** Plans that are not done or whose year is not over, with where their officials work now. */
+/** Lists the plans that are unfinished or whose year has not ended, each with its official's current unit. */
 export const runningPlans = (db: Reader, fiscalYear: number) =>
   db
     .selectFrom('individualPlan')
@@ -145,8 +154,10 @@ export const runningPlans = (db: Reader, fiscalYear: number) =>
     .where((is) => is.or([is('state', '!=', 'done'), is('fiscalYear', '>=', fiscalYear)]))
     .execute()
 
-// A plan ends with its year, finished or not, and goes with its activities.
-
+/**
+ * Disposal of individual plans. Retention runs from the end of a plan's fiscal year, even if it is unfinished, and its
+ * activities are deleted with it.
+ */
 export const disposablePlans = deletedWhole('individualPlan', {
   subject: planSubject,
   endedOn: ({fiscalYear}) => fiscalYearEnd(fiscalYear),

@@ -1,4 +1,4 @@
-// The individual development plan: what one official is to learn in a year, agreed between him and his superior.
+// An individual development plan sets out what an official is to learn in a year, as agreed with their superior.
 
 import {type Ability, canSome, type DefineAbilities, entity, withEvents} from '#core'
 import {servingOfficial} from '#modules/performance'
@@ -13,7 +13,9 @@ declare module '#core' {
 }
 
 export const methods = ['work', 'others', 'course'] as const
-/** What a follow-up can find. `moved`: it goes on in next year's plan. */
+/**
+ * The statuses that a follow-up can give an activity. `moved` means that the activity continues in next year's plan.
+ */
 export const findings = ['running', 'done', 'moved'] as const
 
 declare module '#core' {
@@ -28,15 +30,18 @@ export type Plan = Recorded & {
   unitId: string
   fiscalYear: number
   appraisalId: string | null
-  /** Null: the governor. */
+  /** The official's superior, or null if the superior is the governor. */
   superiorId: string | null
   superiorName: string
   upperId: string | null
-  /** `proposed`: one of the two has agreed. `done`: every activity is done or moved. */
+  /**
+   * `proposed` means that only one of the official and the superior has agreed. `done` means that every activity is
+   * completed or moved to next year.
+   */
   state: 'draft' | 'proposed' | 'agreed' | 'done'
   officialAgreedOn: Day | null
   superiorAgreedOn: Day | null
-  /** Who agreed then, whoever is the superior now. */
+  /** The name of the superior who agreed, who may differ from the current superior. */
   superiorAgreedBy: string | null
 }
 
@@ -62,8 +67,9 @@ export const isAgreed = ({state}: Plan): boolean => state === 'agreed' || state 
 export const mayListPlans = (ability: Ability): boolean => canSome(ability, 'read', planSubject)
 
 /**
- * The official, those above him and HR read a plan. He `accept`s it and his superior `approve`s it; HR may `transcribe`
- * that both signed on paper. Superior and HR `settle` an activity. Nobody does any of these three for himself.
+ * The permissions on individual plans. The official, their superiors and HR may read a plan. The official agrees with
+ * `accept`, and the superior with `approve`. HR may record signatures on paper (`transcribe`). The superior and HR may
+ * complete an activity (`settle`). No one may approve, transcribe or settle their own plan.
  */
 const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor, tied}) => {
   const {officialId} = actor

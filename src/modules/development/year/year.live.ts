@@ -1,4 +1,5 @@
-// The plan of a year and its report, for everybody: counts, and no person.
+// The live pages of a year's development plan and report. Anyone may read them, so they contain counts and no personal
+// data.
 
 import type {Reader, Translate} from '#core'
 import {differencesOf} from '#services/approvals'
@@ -11,7 +12,7 @@ import {periodOf} from '../requested-year.ts'
 import {type Figures, figuresOf, needsOf, type Year} from './year.store.ts'
 import {reportingDay} from './year.ts'
 
-/** Cut off, not rounded: a share just under the measure must not look like it. */
+/** Formats a percentage, truncated to two decimals, so that a value just below the target is not rounded up to it. */
 const percentOf = (part: number, whole: number): string =>
   String(Number((BigInt(part) * 10_000n) / BigInt(whole)) / 100)
 
@@ -40,7 +41,7 @@ export async function readPlanSections(db: Reader, year: Year, on: Day, t: Trans
   const needs = await needsOf(db, null, year, on)
   const smallest = await readSetting(db, 'integrity.smallestShown', on)
   const people = (count: number) => (count < smallest ? t('development.needs.few', {smallest}) : String(count))
-  // the order of small counts would tell what their words hide
+  // Suppressed small counts sort as equal, because their order would reveal their relative sizes.
   const gaps = needs.gaps.toSorted(
     (a, b) => Math.max(b.people, smallest - 1) - Math.max(a.people, smallest - 1) || a.need.localeCompare(b.need, 'th'),
   )

@@ -20,7 +20,7 @@ import {type Figures, figuresOf, needsOf, type Year, yearPlanOf} from './year.st
 import {developmentPath, reportingDay, yearPath, yearSubject} from './year.ts'
 
 const documents = {plan: planPage, report: counting(courseRecords, reportPage)}
-/** Needs that people wrote themselves are many, and most stand on one form only. */
+/** Limits the needs shown, because free-text needs are numerous and most occur in only one appraisal. */
 const mostNeeds = 40
 
 export function yearRoutes(router: Routes, deps: Deps): void {

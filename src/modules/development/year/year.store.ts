@@ -1,4 +1,4 @@
-// The counts of a year: needs, courses, plans, and the hours in people's files.
+// A year's development statistics: needs, courses, individual plans and the training hours in personnel files.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, cached, hasId, type Reader} from '#core'
@@ -22,7 +22,7 @@ const unitsOf = (db: Reader, {unitId}: Pick<Year, 'unitId'>) =>
 const staffOf = (db: Reader, year: Year) =>
   db.selectFrom('official').where('official.unitId', 'in', unitsOf(db, year)).where('status', '!=', leftService)
 
-/** The ids of the officials who served in a province on a day, whoever has come or gone since. */
+/** Returns the IDs of the officials who served in a province on a date, regardless of later arrivals and departures. */
 export const staffOn = cached(async (db: Reader, unitId: string, day: Day) => {
   const units = idsOf(await unitsOf(db, {unitId}).execute())
   return new Set(idsOf(await postedOn(db, units, day)))
@@ -39,7 +39,10 @@ export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
     .where('fiscalYear', '=', fiscalYear)
     .executeTakeFirst()
 
-/** The day of the plan's first approval, or else the day from which it had its aims and a course that is not cancelled. */
+/**
+ * Returns the date on which the year's plan counts as complete: its first approval or, without one, the date from which
+ * it had both aims and an uncancelled course.
+ */
 export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
   const plan = await yearPlanOf(db, year)
   const course = await db
@@ -57,9 +60,9 @@ export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
 }
 
 /**
- * The needs of a year come from each person's last appraisal of the year before; in an office's first year with
- * appraisals, from those of the year itself. People who left before the year began are not counted, and a later
- * departure changes nothing. Nobody is counted once a round of the appraisals' year is destroyed.
+ * Counts a year's development needs from each person's last appraisal of the previous year, or of the same year if the
+ * previous year has no appraisals. People who left before the year began are excluded, but later departures are not.
+ * Nothing is counted once an appraisal round of the source year has been destroyed.
  */
 export const needsOf = (db: Reader, ability: Ability | null, {unitId, fiscalYear}: Year, today: Day) =>
   needs(db, ability, unitId, fiscalYear, reportingDay(fiscalYear, today))
@@ -111,7 +114,7 @@ const counted = (rows: {need: string; officialId: string}[]) =>
     .map(([need, of]) => ({need, people: new Set(of.map(({officialId}) => officialId)).size}))
     .sort((a, b) => b.people - a.people || a.need.localeCompare(b.need, 'th'))
 
-/** With how many were named, went and passed. */
+/** Lists a year's courses with the numbers of people who were nominated, attended and passed. */
 async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
   const ofYear = db.selectFrom('course').where('course.unitId', '=', unitId).where('fiscalYear', '=', fiscalYear)
   const [all, counts] = await Promise.all([
@@ -130,7 +133,10 @@ async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
   })
 }
 
-/** The hours of training in the files, and of other activities that were done, by official. */
+/**
+ * Sums each official's development hours in a year, from the training entries in the personnel file and completed plan
+ * activities other than courses.
+ */
 export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<unknown>) {
   const isAmong = (column: string) =>
     Array.isArray(people) ? sql<SqlBool>`${sql.ref(column)} in (${sql.join(people)})` : hasId(people, sql.ref(column))
@@ -173,7 +179,10 @@ export async function measuresOn(db: Reader, day: Day) {
   return {days, hoursPerDay, percent}
 }
 
-/** How many people a province has in a year, and the hours of each who has any. It goes through all their files. */
+/**
+ * Returns a province's headcount for a year and the development hours per official. It is cached because it reads every
+ * personnel file.
+ */
 const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number, isOver: boolean) => {
   const year = {unitId, fiscalYear}
   const end = fiscalYearEnd(year.fiscalYear)
@@ -190,7 +199,7 @@ const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number,
   return {hours, people}
 })
 
-/** All that the page of a year and its papers count. */
+/** Loads all statistics for a year's development page and printed documents. */
 export const figuresOf = (db: Reader, {unitId, fiscalYear}: Year, today: Day) => figures(db, unitId, fiscalYear, today)
 
 const figures = cached(async (db: Reader, unitId: string, fiscalYear: number, today: Day) => {
@@ -218,7 +227,7 @@ const figures = cached(async (db: Reader, unitId: string, fiscalYear: number, to
     courses,
     measures,
     staff: Number(people.count),
-    /** Plans that were destroyed: they and their hours are not counted. */
+    /** The number of destroyed plans. These plans and their hours are missing from the other figures. */
     deleted,
     developed: hours.size,
     reached: [...hours.values()].filter((sum) => sum >= measures.days * measures.hoursPerDay).length,

@@ -16,7 +16,7 @@ export type Recorded = {id: string; recordedAt: string; recordedByName: string; 
 
 declare module '#core' {
   interface Database {
-    /** Amounts are satang. `staffBudget` is what the measure of the budget is a share of. */
+    /** A year's development aims and budget, in satang. The budget target is a percentage of `staffBudget`. */
     developmentYear: Recorded & {
       unitId: string
       fiscalYear: number
@@ -57,7 +57,10 @@ export const years = entity('developmentYear', {
 export const isClosed = async (db: Reader, unitId: string, fiscalYear: number): Promise<boolean> =>
   Boolean((await dutyOfYear(db, unitId, 'development', fiscalYear))?.closedOn)
 
-/** @throws Refusal conflict: the year of this duty is closed */
+/**
+ * Asserts that the development duty of this fiscal year has not been closed.
+ * @throws Refusal conflict
+ */
 export async function assertOpen(db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) {
   if (await isClosed(db, unitId, fiscalYear)) throw conflict('development.problem.closed')
 }

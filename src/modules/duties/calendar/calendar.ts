@@ -1,4 +1,5 @@
-// The office's year: who does what in each month. The words are data, dated by the fiscal year from which they hold.
+// The office's annual calendar of who does what in each month. The entries come from a data file, versioned by fiscal
+// year.
 
 import type {Deps} from '#core'
 import year from '#rules/parameters/office-year.json' with {type: 'json'}

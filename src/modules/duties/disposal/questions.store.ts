@@ -1,4 +1,5 @@
-// A question that was answered goes with its answer, also with the one in general words.
+// Disposal of ethics questions. A question is deleted together with its answer and the general advice published from
+// it.
 import {deletedWhole, wipe} from '#services/disposal'
 import {fiscalYearOf} from '#thai'
 import {questionSubject} from '../ethics/ethics.ts'
@@ -6,7 +7,7 @@ import {questionSubject} from '../ethics/ethics.ts'
 export const disposableQuestions = deletedWhole('ethicsQuestion', {
   subject: questionSubject,
   endedOn: ({answeredOn, withdrawnOn}) => answeredOn ?? withdrawnOn,
-  // here who typed it is who asked
+  // For a question, `recordedByName` is the person who asked it.
   words: async ({recordedByName}) => [recordedByName],
   async clear(tx, {id, unitId, askedOn, withdrawnOn}) {
     await wipe(tx, {[questionSubject]: [id]})

@@ -1,5 +1,5 @@
-// The end of a year: its destruction, or its removal.
-// Of a year that is destroyed only its row stays, closed and empty, so that it cannot be opened anew or copied from.
+// Destroys a duty year after its retention period, or removes a year opened by mistake. A destroyed year keeps its row,
+// closed and empty, so that it cannot be reopened or copied.
 import {type Ability, type Reader, type Tx, translator, type Writer} from '#core'
 import {idsOf} from '#lib'
 import {forgetResults, periodId} from '#modules/compliance'
@@ -11,7 +11,7 @@ import {calendarDuties} from '../office-year.ts'
 import {opennessFacts} from '../openness/year-facts.ts'
 import {pmqaRuleSubject} from '../pmqa/rule-subject.ts'
 
-/** The tables whose rows go with their year, each before those to which it points. */
+/** The tables whose rows are deleted with a duty year. Each table precedes the tables that it references. */
 export const tablesOfYear = [
   'disclosure',
   'disclosureScore',
@@ -24,16 +24,19 @@ export const tablesOfYear = [
   'dutyItem',
 ] as const
 
-/** The live pages that are drawn from what a year of a kind holds. */
+/** The live pages that are generated from each type of duty's records. */
 const pagesOf: Partial<Record<DutyKind, string[]>> = {ethics: ['ethics-code', 'ethics-report'], pmqa: ['pmqa-score']}
 
 const there = (db: Reader, ability: Ability) => duties.all(db, ability).where('destroyedOn', 'is', null)
 
-/** Without spaces, as a hold names it. */
+/** Formats a duty year's reference without spaces, as it is entered in a legal hold. */
 const referenceOf = ({kind, fiscalYear}: DutyTable): string =>
   `${translator('th')(`duty.kind.${kind}`).replace(/ \(.*/, '')}/${fiscalYear}`
 
-/** Whether a year that is open has one of its live pages as evidence, and could not close without. */
+/**
+ * Whether an open duty year uses one of this year's live pages as evidence, and so needs this year's data in order to
+ * close.
+ */
 async function isNeeded(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<boolean> {
   const found = await db
     .selectFrom('dutyEvidence')
@@ -48,7 +51,10 @@ async function isNeeded(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Prom
   return found !== undefined
 }
 
-/** Settled actions of a plan are copied into the next year as it opens and removed at once, but their events hold them. */
+/**
+ * Lists the IDs of finished PMQA actions that were copied into the next year when it opened and then removed
+ * immediately. Their events still contain this year's data.
+ */
 export async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<string[]> {
   const next = kind === 'pmqa' && (await dutyOfYear(db, unitId, kind, fiscalYear + 1))
   if (!next) return []
@@ -68,7 +74,7 @@ export async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: Duty
 async function destroy(tx: Tx, id: string): Promise<void> {
   const {db} = tx
   const duty = await duties.locked(tx, id, null)
-  // the rules still ask for these when they judge the ethics of the same year
+  // Keep these facts, because the compliance rules still need them to check the same year's ethics duty.
   const more = duty.kind === 'openness' ? await opennessFacts(db, duty.unitId, duty.fiscalYear) : {}
   await wipe(tx, {
     [dutySubject]: [id],
@@ -87,7 +93,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   })
 }
 
-/** Its kept papers name the owners of its items. */
+/** Collects all texts of a duty year, including its archived documents, which name the owners of its items. */
 async function textsOf(db: Reader, id: string): Promise<string[]> {
   const rows: {id: string}[] = []
   for (const table of tablesOfYear)
@@ -111,7 +117,7 @@ export const disposableYears: Disposable = {
       .execute()
     const found = []
     for (const duty of closed) {
-      // a year can be closed before it is over
+      // Use the later date, because a duty year can be closed before the fiscal year ends.
       const endedOn = [duty.closedOn ?? until, fiscalYearEnd(duty.fiscalYear)].sort()[1] ?? until
       if (endedOn <= until && !(await isNeeded(db, duty)))
         found.push({id: duty.id, reference: referenceOf(duty), endedOn})
@@ -129,10 +135,9 @@ export const disposableYears: Disposable = {
   destroy,
 }
 
-// What hangs on a year that was opened by mistake.
-
+/** The tables that hold users' work. A year with rows in any of them cannot be removed as opened by mistake. */
 const work = ['dutyEvidence', 'disclosure', 'disclosureScore', 'ethicsActivity', 'ethicsPlannedActivity'] as const
-/** Opening a year can fill these by itself, from its list or from the year before. */
+/** The tables that opening a year can fill automatically, from its checklist or from the previous year. */
 const drafts = ['pmqaAnswer', 'pmqaAssessment', 'ethicsYear', 'dutyItem'] as const
 
 export async function hasWork(db: Reader, dutyId: string): Promise<boolean> {

@@ -1,4 +1,5 @@
-// The standards and the advice given, for everybody who works in the province; his own questions with their answers.
+// The ethics advice page for everyone who works in the province: the ethical standards, published advice, and the
+// user's own questions with their answers.
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {showDeleted} from '#services/disposal'

@@ -1,4 +1,4 @@
-// Breaches of conduct that are no offence, each with one of the three measures.
+// Routes for recording breaches of the code of conduct that are not disciplinary offences, each with the measure taken.
 
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
@@ -27,7 +27,10 @@ const breachFields = ({clock}: Deps) => ({
   reason: field.textarea(2000, {optional: true, help: 'misconduct.reasonHelp'}),
 })
 
-/** Whom the address is about, and the breach if it names one. @throws Refusal */
+/**
+ * Loads the official in the URL, or the breach in the URL with its official, and checks the edit permission.
+ * @throws Refusal
+ */
 async function opened(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   const {id, official} = ctx.params

@@ -1,4 +1,4 @@
-// Finds how far a year's plan or report is on its way to the signer.
+// Determines the approval status of a year's ethics plan or report.
 import type {Reader} from '#core'
 import {conflict} from '#lib'
 import {decisionsOf} from '#services/approvals'
@@ -7,8 +7,9 @@ import {ethicsYearOf} from './ethics.store.ts'
 import {type DocumentKind, ethicsDocuments} from './ethics.ts'
 
 /**
- * `request` is the open or approved request that has frozen the text. `requests` are all of them, the latest first.
- * `signed` is the latest of the `approvals`, and stays in force while an amendment is drafted or proposed.
+ * Reads the approval status of an ethics plan or report. `request` is the open or approved request that has frozen the
+ * text, and `requests` lists all requests, newest first. `signed` is the latest of the `approvals`, and stays in force
+ * while an amendment is drafted or submitted.
  */
 export async function readDocumentState(db: Reader, dutyId: string, kind: DocumentKind) {
   const {matter, column} = ethicsDocuments[kind]
@@ -20,7 +21,10 @@ export async function readDocumentState(db: Reader, dutyId: string, kind: Docume
   return {state: approvedId ? 'approved' : unapproved, request, requests, approvals, signed: approvals[0]} as const
 }
 
-/** @throws Refusal conflict if the document is proposed or approved */
+/**
+ * Asserts that the ethics plan or report is still a draft.
+ * @throws Refusal conflict if the document is submitted or approved
+ */
 export async function assertDraft(db: Reader, dutyId: string, kind: DocumentKind): Promise<void> {
   if ((await readDocumentState(db, dutyId, kind)).state !== 'draft') throw conflict('ethics.problem.frozen')
 }

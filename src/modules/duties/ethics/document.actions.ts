@@ -1,4 +1,4 @@
-// Proposes and amends the ethics plan and the yearly report, and corrects their approval from paper.
+// Submits and amends the ethics plan and the yearly report, and corrects approvals that were recorded from paper.
 
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
@@ -39,10 +39,17 @@ export async function findProposalObstacle(db: Reader, duty: DutyTable, kind: Do
   return (await openDecision(db, dutySubject, duty.id)) ? 'ethics.problem.waiting' : null
 }
 
-/** `earlier` is the paper on which the document was signed already. */
+/**
+ * The input for submitting a document. `earlier` holds the signature details if the document was already signed on
+ * paper.
+ */
 type Proposal = Routing & {earlier?: Input<typeof approvalFields>}
 
-/** @returns the request's id. @throws Refusal */
+/**
+ * Submits the ethics plan or report for approval, or records its earlier approval on paper.
+ * @returns the approval request's ID
+ * @throws Refusal
+ */
 export async function proposeDocument(tx: Tx, deps: Deps, dutyId: string, kind: DocumentKind, input: Proposal) {
   const {matter, act} = ethicsDocuments[kind]
   const duty = await lockEthicsYear(tx, dutyId)
@@ -64,7 +71,10 @@ export async function amendDocument(tx: Tx, dutyId: string, kind: DocumentKind, 
   await setApprovedRequest(tx, dutyId, kind, null, reason)
 }
 
-/** Gives up the draft of an amendment. @throws Refusal conflict if there is no such draft */
+/**
+ * Discards a draft amendment and restores the signed edition.
+ * @throws Refusal conflict if there is no such draft
+ */
 export async function abandonAmendment(tx: Tx, dutyId: string, kind: DocumentKind): Promise<void> {
   const {unitId} = await lockEthicsYear(tx, dutyId)
   const year = await ethicsYearOf(tx.db, dutyId)
@@ -78,7 +88,8 @@ export function definePaperApproval(kind: DocumentKind): PaperAct {
   async function lockApproval(tx: Tx, entry: {id: string; subjectId: string}) {
     const duty = whileOpen(await duties.locked(tx, entry.subjectId, null))
     const {state, requests, signed, approvals} = await readDocumentState(tx.db, duty.id, kind)
-    // Ids ascend, and a paper entry is written just before its request.
+    // IDs sort chronologically and a paper entry is written just before its request, so the first later request belongs
+    // to this entry.
     if (state === 'proposed' || !signed || signed !== requests.findLast(({id}) => id > entry.id))
       throw conflict('decision.earlier.superseded')
     return {duty, decisionId: signed.id, previousDay: approvals[1]?.closedOn}

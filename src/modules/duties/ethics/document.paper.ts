@@ -46,7 +46,7 @@ const shippedWording = {
     {ผลการดำเนินงาน}`,
 }
 
-/** Programs read the report's JSON as the blocks of a live page, with one block for each heading. */
+/** Converts document blocks to live-page blocks, one per heading. API clients read the report's JSON in that format. */
 function toPageBlocks(blocks: readonly DocumentBlock[]): Block[] {
   const sections: Block[] = []
   for (const block of blocks) {
@@ -69,7 +69,7 @@ async function drawContent(
 ): Promise<Record<string, DocumentBlock[]>> {
   if (kind === 'plan')
     return {กิจกรรมตามแผน: toDocumentBlocks([{table: drawPlanTable(await readPlannedActivities(db, id), thai)}])}
-  // The report covers the whole year, and follows the office's latest statement of when its records begin.
+  // A far-future date makes the report cover the whole year and use the latest setting for when the records begin.
   const blocks = await ethicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
   return {ผลการดำเนินงาน: toDocumentBlocks(blocks ?? [])}
 }

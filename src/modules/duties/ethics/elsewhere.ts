@@ -1,4 +1,5 @@
-// Ethics on other pages: breaches in the file of an official, questions on the first page.
+// Ethics content on other pages: the panel of conduct breaches in a personnel file, and unanswered questions as tasks
+// on the home page.
 import {type Caller, can, canSome, type Deps, translator} from '#core'
 import {idsOf} from '#lib'
 import {signerNotes} from '#services/from-paper'

@@ -22,7 +22,10 @@ export const responsibleFields = {
   remarks: field.textarea(4000, {optional: true, help: 'ethics.forAllHelp'}),
 }
 
-/** @param version of what was there; 0 for nothing */
+/**
+ * Records who is responsible for ethics in a year.
+ * @param version the version of the existing record, or 0 if there is none
+ */
 export async function nameResponsible(
   tx: Tx,
   dutyId: string,
@@ -59,7 +62,7 @@ export async function addActivity(tx: Tx, dutyId: string, input: Activity): Prom
   await activities.add(tx, {...input, dutyId, unitId}, 'held', await namePlannedActivity(tx, dutyId, input.plannedId))
 }
 
-/** Null removes it. */
+/** Corrects a recorded ethics activity, or removes it if `input` is null. */
 export async function changeActivity(tx: Tx, dutyId: string, id: string, version: number, input: Activity | null) {
   await lockEthicsYear(tx, dutyId)
   const row = await activities.locked(tx, id, version, {dutyId})
@@ -69,8 +72,8 @@ export async function changeActivity(tx: Tx, dutyId: string, id: string, version
 }
 
 /**
- * Records that the report was sent. If it is sent again, the first letter and its day still count. A report that was not
- * proposed in Mukda is archived as it is now, without a signature.
+ * Records that the ethics report was sent. If it is sent again, the first letter and its date still count. A report
+ * that was not submitted for approval in Mukda is archived as it is now, without a signature.
  */
 export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sentOn: Day; letter: string}) {
   await lockEthicsYear(tx, dutyId)
@@ -93,7 +96,7 @@ export async function advise(tx: Tx, id: string, version: number, input: {answer
   await questions.change(tx, row, {...input, ...by}, 'answered')
 }
 
-/** The report counts as not sent. What was archived of it stays as an earlier edition. */
+/** Withdraws the record that the ethics report was sent. The archived report remains as an earlier edition. */
 export async function withdrawSending(tx: Tx, dutyId: string, reason: string): Promise<void> {
   await lockEthicsYear(tx, dutyId)
   const year = await ethicsYearOf(tx.db, dutyId)
@@ -101,7 +104,10 @@ export async function withdrawSending(tx: Tx, dutyId: string, reason: string): P
   await ethicsYears.change(tx, year, {sentOn: null, letter: null}, 'sending-withdrawn', {reason})
 }
 
-/** Advice is taken back by those who give it, and a question without advice by whoever asked it. */
+/**
+ * Whether the user may withdraw an ethics question or its answer. Advisers may withdraw an answer, and the asker may
+ * withdraw an unanswered question.
+ */
 export const mayWithdraw = ({ability, actor}: Pick<Tx, 'ability' | 'actor'>, row: RowOf<'ethicsQuestion'>): boolean =>
   row.answer === null
     ? !row.withdrawnOn && row.accountId === actor.accountId
@@ -117,17 +123,20 @@ export const adviceWithdrawal = questions.withdrawal({
   },
 })
 
-// Who may order a measure for a breach of conduct: a superior of the official, never he himself.
 
 const act = 'misconduct-ordered'
 
 type Official = {officialId: string; unitId: string; name: string}
 
-/** No measure is ordered on screen, so a keeper who is that superior records his own. */
+/**
+ * Defines who may order a measure for a breach of conduct: a superior of the official, never the official. Measures are
+ * ordered only on paper, so an HR user who is that superior may record their own order.
+ */
 export const superiorPower = (typing: Typing, {unitId, ...official}: Official): Power => ({
   concerned: [official],
   allowsTypist: true,
-  // a new breach gets another id when its form is sent again after the comparison
+  // Refer to the official instead of the breach, because a new breach gets a different ID when its form is resubmitted
+  // after verification.
   about: {subject: 'Official', subjectId: official.officialId, href: officialPath(official.officialId)},
   async holders(day) {
     const [post] = await postsHeldOn(typing.db, [official.officialId], day)
@@ -137,7 +146,10 @@ export const superiorPower = (typing: Typing, {unitId, ...official}: Official): 
 
 type Order = {id: string; measure: string; orderedBy: string; orderedOn: Day}
 
-/** It takes the place of the one noted before. @throws Refusal invalid at `orderedBy` */
+/**
+ * Records who ordered the measure for a breach, replacing any signature recorded earlier.
+ * @throws Refusal invalid at `orderedBy`
+ */
 export async function noteMeasure(tx: Tx, deps: Deps, official: Official, order: Order) {
   const {id, measure, orderedBy, orderedOn} = order
   const on = {subjectId: id, unitId: official.unitId}

@@ -36,7 +36,10 @@ export const activities = withEvents('ethicsActivity', {
   known: ['title'],
 })
 
-/** Read by who asked and by those who answer. The trail says only that it was asked and answered. */
+/**
+ * The ethics question entity, readable by the asker and the advisers. The audit trail records only that a question was
+ * asked and answered, without any text.
+ */
 export const questions = entity('ethicsQuestion', {
   subject: questionSubject,
   event: 'duties.advice',
@@ -55,7 +58,7 @@ export const questions = entity('ethicsQuestion', {
   },
 })
 
-/** The official reads his own, and never keeps them. */
+/** The conduct breach entity. Officials can read their own breaches, but can never edit them. */
 export const breaches = entity('ethicsBreach', {
   subject: breachSubject,
   event: 'duties.misconduct',
@@ -147,7 +150,10 @@ const withoutAnswer = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 export const unanswered = (db: Reader, ability: Ability) =>
   withoutAnswer(db, {rows: visible(ability, 'read', questionSubject, 'ethicsQuestion')})
 
-/** For counting. */
+/**
+ * Loads the ethics questions (`asked`) and conduct breaches (`found`) of a period, with only the columns needed for
+ * statistics.
+ */
 export async function casesBetween(db: Reader, unitId: string, from: Day, to: Day) {
   const query = db.selectFrom('ethicsQuestion').select('answeredOn').where('unitId', '=', unitId)
   const found = db.selectFrom('ethicsBreach').select('measure').where('unitId', '=', unitId)
@@ -173,7 +179,7 @@ export const provinceOfOfficial = cachedQuery((db: Reader, {id}: {id: string}) =
     .where('official.id', '=', id),
 )
 
-/** With the province they work in. */
+/** Maps each official's ID to their full name and their province's ID (`unitId`). */
 export async function officialsNamed(db: Reader, ids: readonly string[]) {
   const rows = await db
     .selectFrom('official')
@@ -185,15 +191,17 @@ export async function officialsNamed(db: Reader, ids: readonly string[]) {
 }
 
 /**
- * The records begin when HR first names who is responsible, or with an earlier breach. Activities do not count, as
- * those of past years are entered without the breaches of that time; nor do questions, which HR does not enter.
+ * Determines when the ethics records begin: when HR first recorded who is responsible, or at an earlier breach.
+ * Activities are ignored, because past activities get entered without that period's breaches. Questions are ignored
+ * because HR does not enter them.
  */
 export const ethicsRecordSource: RecordSource = {
   setting: 'records.ethics',
   async firstDays(db) {
     const [firstUse] = await firstDaysIn(db.selectFrom('ethicsYear'), 'recordedAt')
     const breaches = await firstDaysIn(db.selectFrom('ethicsBreach').where('retractedOn', 'is', null), 'orderedOn')
-    // Later days are left out, so that a quiet year does not make the first use look like an entry made afterwards.
+    // Dates after the first use are omitted, so that a long gap without breaches does not make the first use look like
+    // a backdated entry.
     return firstUse ? [...breaches.filter((day) => day < firstUse), firstUse] : breaches
   },
 }

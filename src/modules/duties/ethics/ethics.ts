@@ -1,4 +1,5 @@
-// Ethics: what the office does for it in a year, what officials ask, and breaches of conduct that are no offence.
+// Ethics records: the office's yearly activities, officials' questions, and breaches of conduct that are not
+// disciplinary offences.
 import editions from '#rules/parameters/ethics-standards.json' with {type: 'json'}
 import type {Day} from '#thai'
 
@@ -7,7 +8,10 @@ export const activityKinds = ['activity', 'training', 'clean-thailand'] as const
 export const documentKinds = ['plan', 'report'] as const
 export type DocumentKind = (typeof documentKinds)[number]
 
-/** The two documents of a year. `act` names an approval from paper, and `column` holds the approved request. */
+/**
+ * The definitions of the ethics plan and the yearly report. `act` names the approval when it is recorded from paper,
+ * and `column` stores the approved request's ID.
+ */
 export const ethicsDocuments = {
   plan: {
     matter: 'ethics-plan',
@@ -25,7 +29,7 @@ export const ethicsDocuments = {
   },
 } as const
 
-/** The Civil Service Act knows no other, and no fine (EC-05). */
+/** The measures for a breach of conduct. The Civil Service Act allows no others, and no fines (EC-05). */
 export const measures = ['warning', 'weighed', 'development'] as const
 
 export const standardsOn = (day: Day) => editions.findLast(({from}) => from <= day) ?? (editions[0] as Edition)
@@ -41,7 +45,7 @@ declare module '#core' {
   }
 }
 
-/** `unitId` is the province. */
+/** The columns shared by all ethics tables. `unitId` is the province's ID. */
 type Own = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
 type YearTable = Own & {
@@ -85,15 +89,15 @@ type QuestionTable = Own & {
   answer: string | null
   answeredOn: Day | null
   answeredByName: string | null
-  /** The advice in general words, which everybody reads. */
+  /** A general version of the advice, which all staff can read. */
   forAll: string | null
-  /** It was asked by mistake, and counts nowhere. */
+  /** The date on which the question was withdrawn as a mistake. Withdrawn questions are not counted. */
   withdrawnOn: Day | null
 }
 
 type BreachTable = Own & {
   officialId: string
-  /** In the words of its day. */
+  /** The text of the breached standard, as worded when the breach was recorded. */
   standard: string
   what: string
   measure: (typeof measures)[number]

@@ -1,4 +1,4 @@
-// Ethics on the page of its year.
+// The hooks that add ethics content and checks to a duty year.
 import {canSome, type Reader} from '#core'
 import {decisionPath, knownDecision, openDecision} from '#services/approvals'
 import {readSetting} from '#services/settings'
@@ -10,7 +10,10 @@ import {activitiesOf, ethicsYearOf, ethicsYears} from './ethics.store.ts'
 import {breachesPath, breachSubject, type DocumentKind, ethicsDocuments, ethicsPath, ethicsYearPath} from './ethics.ts'
 import {describeOutcome, readPlanProgress} from './plan.ts'
 
-/** Whether the province sends a report of its own is not certain (EC-03). */
+/**
+ * Whether the province sends its own ethics report. This is a setting, because it is uncertain whether a province must
+ * do so (EC-03).
+ */
 export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
   (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
 

@@ -11,7 +11,8 @@ import {freezePlan, readSignedPlan} from './plan.ts'
 export const plannedFields = {
   kind: activityFields.kind,
   title: activityFields.title,
-  // The form accepts only days of the fiscal year, so a distant day needs no question.
+  // A plain date field suffices: the form accepts only dates in the fiscal year, so a distant date needs no
+  // confirmation.
   plannedOn: field.date(),
   target: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'}),
 }
@@ -24,13 +25,16 @@ export async function planActivity(tx: Tx, dutyId: string, input: Planned): Prom
   return plannedActivities.add(tx, {...input, dutyId, unitId}, 'planned')
 }
 
-/** A null `input` removes the planned activity. An activity that carried it out stays, outside the plan. */
+/**
+ * Changes a planned activity, or removes it if `input` is null. A recorded activity that carried it out remains, as an
+ * unplanned activity.
+ */
 export async function changePlannedActivity(tx: Tx, {dutyId, id, version}: Target, input: Planned | null) {
   await lockEthicsYear(tx, dutyId)
   await assertDraft(tx.db, dutyId, 'plan')
   const row = await plannedActivities.locked(tx, id, version, {dutyId})
   if (input) return plannedActivities.change(tx, row, input, 'corrected')
-  // An activity of the signed plan returns if the amendment is given up, so the references to it stay.
+  // Keep the references to an activity of the signed plan, because it is restored if the amendment is abandoned.
   if (!(await readSignedPlan(tx.db, dutyId))?.some((each) => each.id === id)) await detachActivities(tx, row)
   await plannedActivities.remove(tx, row, 'struck')
 }
@@ -40,7 +44,7 @@ async function detachActivities(tx: Tx, {dutyId, id}: Target) {
     if (activity.plannedId === id) await activities.change(tx, activity, {plannedId: null}, 'corrected')
 }
 
-/** Makes the planned activities those of the signed plan again. The caller has locked the year. */
+/** Resets the planned activities to those of the signed plan. The caller must have locked the year. */
 export async function restoreSignedPlan(tx: Tx, dutyId: string, unitId: string): Promise<void> {
   const signed = new Map((await readSignedPlan(tx.db, dutyId))?.map((row) => [row.id, row]))
   for (const row of await readPlannedActivities(tx.db, dutyId)) {
@@ -56,7 +60,10 @@ export async function restoreSignedPlan(tx: Tx, dutyId: string, unitId: string):
     await plannedActivities.add(tx, {...row, dutyId, unitId}, 'planned', {}, id)
 }
 
-/** The outcome is no part of the signed plan, so it needs no amendment. A null reason withdraws the statement. */
+/**
+ * Records why a planned activity was not held, or clears that if the reason is null. Outcomes are not part of the
+ * signed plan, so no amendment is needed.
+ */
 export async function recordNotHeld(tx: Tx, {dutyId, id, version}: Target, notHeldReason: string | null) {
   await lockEthicsYear(tx, dutyId)
   const row = await plannedActivities.locked(tx, id, version, {dutyId})

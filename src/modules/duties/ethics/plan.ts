@@ -1,4 +1,4 @@
-// The planned activities of a year, and what became of each.
+// A year's planned ethics activities and their outcomes.
 
 import type {Reader, Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
@@ -16,7 +16,7 @@ export const readPlanRows = frozenJsonReader<AcceptedBy<typeof signedPlanSchema,
   signedPlanSchema,
 )
 
-/** Returns the planned activities as the JSON that a request freezes. */
+/** Serialises the planned activities as the JSON snapshot that is stored with an approval request. */
 export const freezePlan = (plan: PlanRow[]): string =>
   JSON.stringify(plan, ['id', 'kind', 'title', 'plannedOn', 'target', 'notHeldReason'])
 
@@ -29,7 +29,10 @@ export async function readSignedPlan(db: Reader, dutyId: string): Promise<PlanRo
   return rows.map((row) => ({...row, notHeldReason: (current.find(({id}) => id === row.id) ?? row).notHeldReason}))
 }
 
-/** A planned activity counts as held only if a recorded activity refers to it. */
+/**
+ * Returns the planned activities with the date on which each was held. A planned activity counts as held only if a
+ * recorded activity refers to it.
+ */
 export async function readPlanProgress(db: Reader, dutyId: string, plan?: PlanRow[] | null) {
   const activities = await activitiesOf(db, dutyId)
   const rows: PlanRow[] = plan ?? (await readPlannedActivities(db, dutyId))
@@ -57,7 +60,7 @@ export function drawPlanTable(plan: PlanRow[], t: Translate) {
   }
 }
 
-/** Returns the report's comparison with the plan, or no block for a year without a plan. */
+/** Builds the report section that compares the activities held with the plan. It is empty for a year without a plan. */
 export async function drawPlanProgress(db: Reader, dutyId: string, t: Translate) {
   const plan = await readPlanProgress(db, dutyId, await readSignedPlan(db, dutyId))
   if (plan.length === 0) return []

@@ -1,4 +1,4 @@
-// What the office tells of its work on ethics: two live pages, and the second as the yearly report.
+// Two live pages on the office's ethics work: the code of conduct, and a summary that also serves as the yearly report.
 import {deletedOfYear} from '#services/disposal'
 import type {Block, LivePage} from '#services/live-pages'
 import {unrecordedOf} from '#services/settings'
@@ -10,7 +10,7 @@ import {drawPlanProgress, drawPlanTable, readSignedPlan} from './plan.ts'
 
 type EthicsReportRequest = Omit<Parameters<LivePage>[0], 'deps'>
 
-/** Null until the year names who is responsible. */
+/** Loads the content shared by both ethics pages. Returns null until the year records who is responsible for ethics. */
 async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) {
   const duty = await dutyOfYear(db, provinceId, 'ethics', fiscalYear)
   const year = duty && (await ethicsYearOf(db, duty.id))
@@ -24,7 +24,8 @@ async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) 
     ...[staff, citizens].map((count) => count.toLocaleString('en')),
   ])
   const period = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
-  // These pages do not use `counting`, which would also hide what is true of a year without records.
+  // The usual wrapper for unrecorded periods is not used here, because it would also hide content that is valid for a
+  // year without records.
   const unrecorded = await unrecordedOf(db, ethicsRecordSource, period, t)
   const blocks = (withoutActivities: string): Block[] => [
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},

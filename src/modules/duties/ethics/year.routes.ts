@@ -33,7 +33,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       verb: t('dutyItem.save'),
     }),
   })
-  /** A day that fits the year and does not lie ahead. */
+  /** Builds a field for a date that satisfies `fits` and is not in the future. */
   const pastDay = (fits: (day: Day) => boolean, error: string) =>
     field.parsedBy(
       field.actDay(),
@@ -125,7 +125,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     values: ({row}) => row,
     version: ({row}) => row.version,
     run(tx, {duty, row}, {remove, ...input}, {version, ctx}) {
-      // A program that does not know the plan leaves the activity's place in the plan unchanged.
+      // If an API client omits `plannedId`, the activity keeps its link to the planned activity.
       const {plannedId} = ctx.state.body.plannedId === undefined ? row : input
       return changeActivity(tx, duty.id, row.id, version, remove ? null : {...input, plannedId})
     },

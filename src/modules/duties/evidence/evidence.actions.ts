@@ -11,13 +11,19 @@ import {drawLive} from './live.ts'
 
 const mostEvidence = 100
 
-/** A link may come with files: a picture of the page on its day. */
+/**
+ * The input for adding evidence to a duty item. A link may come with files, such as a screenshot of the linked page.
+ */
 export type NewEvidence =
   | {form: 'file'; title: string; onDay?: Day; uploads: readonly Upload[]}
   | {form: 'link'; title: string; onDay?: Day; url: string; uploads?: readonly Upload[]}
   | {form: 'page'; page: string; fiscalYear: number}
 
-/** @returns its id; for a live page that the item has already, the id of that. @throws Refusal */
+/**
+ * Adds a file, link or live page as evidence for a duty item.
+ * @returns the evidence's ID, or the existing ID if the item already has that live page
+ * @throws Refusal
+ */
 export async function addEvidence(tx: Tx, deps: Deps, itemId: string, input: NewEvidence): Promise<string> {
   const item = await lockItem(tx, itemId, 'answer')
   const there = (await evidenceOf(tx.db, 'itemId', itemId)).filter(({withdrawnOn}) => withdrawnOn === null)
@@ -39,14 +45,17 @@ async function addPage(tx: Tx, deps: Deps, item: ItemTable, input: NewEvidence &
   return evidence.add(tx, {...input, title, onDay: tx.today, itemId: item.id, dutyId: item.dutyId}, 'evidenced')
 }
 
-/** It stays, with the reason. An item that was done by it alone is open again. */
+/**
+ * Marks evidence as withdrawn, keeping its row and the reason. A completed item is reopened if this was its only
+ * evidence or its published evidence.
+ */
 export const evidenceWithdrawal = evidence.withdrawal({
   parent: (tx, id) => lockItem(tx, id, 'answer'),
   version: 'none',
   async apply(tx, row, {reason}: Reasoned, {parent: item}) {
     if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
     await evidence.change(tx, row, {withdrawnOn: tx.today, reason}, 'withdrawn')
-    // a file that colleagues may no longer open cannot stay public
+    // Unpublish the file too: it must not stay public when colleagues can no longer open it.
     const edition = await latestOf(tx.db, item.id)
     const wasPublic = edition?.state === 'standing' && edition.evidenceId === row.id
     if (wasPublic)

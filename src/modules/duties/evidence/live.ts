@@ -1,4 +1,5 @@
-// A live page as evidence: drawn anew while its year is open, and kept as a paper when that closes.
+// A live page used as evidence is generated from current data while its duty year is open, and archived when the year
+// closes.
 import {type Deps, type Reader, translator} from '#core'
 import {officeNames} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
@@ -9,7 +10,7 @@ import {readPublishedBlocks} from '../openness/disclosure.store.ts'
 
 type Which = Pick<EvidenceTable, 'page' | 'fiscalYear'>
 
-/** Null where the page is gone, or has nothing to tell. */
+/** Generates a live page's blocks for a fiscal year. Returns null if the page no longer exists or has no content. */
 export async function drawLive(deps: Deps, db: Reader, provinceId: string, {page, fiscalYear}: Which) {
   const live = livePagesOf(deps).get(page ?? '')
   if (!live || fiscalYear === null) return null
@@ -17,7 +18,7 @@ export async function drawLive(deps: Deps, db: Reader, provinceId: string, {page
   return live({deps, db, provinceId, fiscalYear, readPublished, on: deps.clock.today(), t: translator('th')})
 }
 
-/** For the view `duties/sheet`. */
+/** Builds the model for the print view `duties/sheet`. */
 export async function sheetOf(
   deps: Deps,
   db: Reader,

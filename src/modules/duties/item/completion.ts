@@ -1,20 +1,23 @@
 import type {Module, Reader} from '#core'
 import type {Day} from '#thai'
 
-/** A record that finishes the items of a yearly duty whose list names it in `doneBy`. */
+/**
+ * A rule that marks a duty item as done automatically when another record exists. A checklist item refers to it by name
+ * in `doneBy`.
+ */
 export type Completion = {
-  /** The subjects of the events that can change its day. */
+  /** The event subjects that trigger a recalculation of the completion date. */
   hears: readonly string[]
   /**
-   * The day on which it was done, or null.
-   * @param earlier the day found before, for a record whose own day moves each time it is written
+   * Returns the date on which the work was completed, or null if it is not complete.
+   * @param earlier the previously found date, for use when the record's own date changes with every save
    */
   dayOf(db: Reader, year: {unitId: string; fiscalYear: number}, earlier: Day | null): Promise<Day | null>
 }
 
 declare module '#core' {
   interface Module {
-    /** By the names that lists use in `doneBy`. */
+    /** The module's automatic completions of duty items, keyed by the names that checklists use in `doneBy`. */
     completions?: Record<string, Completion>
   }
 }

@@ -9,13 +9,19 @@ import {mostItems} from '../list/list.ts'
 import {type Completion, completionsOf} from './completion.ts'
 import {type Owner, possibleOwners} from './owner.store.ts'
 
-/** @throws Refusal conflict: the year is closed */
+/**
+ * Returns the duty year if it is still open.
+ * @throws Refusal conflict if the year is closed
+ */
 export function whileOpen(duty: DutyTable): DutyTable {
   if (duty.closedOn) throw conflict('duty.isClosed')
   return duty
 }
 
-/** Locks an item and, first, its year, so that nothing changes while the year closes. @throws Refusal */
+/**
+ * Locks a duty item, after locking its year so that the item cannot change while the year is being closed.
+ * @throws Refusal
+ */
 export async function lockItem(tx: Tx, id: string, action: 'answer' | 'edit', version: number | null = null) {
   const seen = orNotFound(await items.one(tx.db, tx.ability, id))
   const duty = await duties.locked(tx, seen.dutyId, null)
@@ -32,7 +38,7 @@ async function ownerNamed(tx: Tx, provinceId: string, id: string, dueDays: (Day 
   return owner
 }
 
-/** Hands items of one year to somebody. Without `dueOn` they keep their days. */
+/** Assigns items of one duty year to an owner. Without `dueOn`, the items keep their due dates. */
 export async function assignItems(tx: Tx, dutyId: string, ids: string[], ownerId: string, dueOn: Day | null = null) {
   const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   const those = (await itemsOf(tx.db, dutyId)).filter(({id}) => ids.includes(id))
@@ -51,7 +57,7 @@ export async function passItem(tx: Tx, id: string, ownerId: string): Promise<voi
 
 type Own = {title: string; demands: string[]; ownerId: string; dueOn: Day}
 
-/** An item that no list has. Such codes begin with `+`, which those of a list cannot. */
+/** Adds an extra item that is not on the checklist. Its code begins with `+`, which checklist codes cannot. */
 export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own): Promise<string> {
   const {unitId, kind} = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   const {name} = await ownerNamed(tx, unitId, input.ownerId, [input.dueOn])
@@ -63,7 +69,10 @@ export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own):
   return items.add(tx, null, row, 'added', {after: {owner: name}})
 }
 
-/** The words of a listed item are changed with its list. */
+/**
+ * Changes an item's owner and due date and, for an extra item, its text. A checklist item's text is changed by editing
+ * the checklist.
+ */
 export async function changeItem(tx: Tx, id: string, version: number, {title, demands, ...input}: Own) {
   const item = await lockItem(tx, id, 'edit', version)
   const {name} = await ownerNamed(tx, item.unitId, input.ownerId, item.state === 'open' ? [input.dueOn] : [])
@@ -71,7 +80,10 @@ export async function changeItem(tx: Tx, id: string, version: number, {title, de
   await items.change(tx, item, {...input, ...own}, 'changed', {after: {owner: name}})
 }
 
-/** An item that demands something else is open again, with the ticks that still apply. */
+/**
+ * Builds the changes for an item with a new definition. Requirements that still exist stay met, and a completed item is
+ * reopened if it now has unmet requirements.
+ */
 export function reworded<Asked extends Pick<ItemTable, 'demands'>>(item: ItemTable, definition: Asked) {
   const demands = readJson(definition.demands)
   const met = readJson(item.met).filter((each) => demands.includes(each))
@@ -92,7 +104,10 @@ async function whyNotDone(tx: Tx, item: ItemTable, met: readonly string[]): Prom
   ]
 }
 
-/** Whoever finishes an item that has no owner becomes it. @throws Refusal invalid: unmet demands, or no evidence */
+/**
+ * Saves an item's answer and optionally marks it as done. A user who completes an unassigned item becomes its owner.
+ * @throws Refusal invalid if it is marked as done with unmet requirements or no evidence
+ */
 export async function answerItem(
   tx: Tx,
   id: string,
@@ -114,13 +129,18 @@ export async function answerItem(
   else await items.change(tx, item, {...changes, ...(item.state === 'done' && reopened)}, 'answered')
 }
 
-/** Marks it done with all its demands met, for a kind that has seen to them itself. */
+/**
+ * Marks an item as done with all its requirements met. For types of duty that check the requirements in their own form.
+ */
 export async function finishItem(tx: Tx, id: string, answer?: string): Promise<void> {
   const item = await lockItem(tx, id, 'answer')
   await answerItem(tx, id, null, {answer: answer ?? item.answer, met: readJson(item.demands), done: true})
 }
 
-/** @throws Refusal conflict: a record has finished it */
+/**
+ * Returns the item if its state can be changed manually.
+ * @throws Refusal conflict if a record has completed it automatically
+ */
 function whileByHand(item: ItemTable): ItemTable {
   if (item.recordOn) throw conflict('dutyItem.hasRecord')
   return item
@@ -143,8 +163,10 @@ export async function reopenItem(tx: Tx, id: string, version: number | null = nu
   await items.change(tx, item, reopened, 'reopened')
 }
 
-// Keeps items in step with the records that finish them. The state is stored, so pages ask for nothing more.
-
+/**
+ * Updates the items that other records complete automatically. The state is stored, so that pages need no further
+ * queries.
+ */
 async function follow(tx: Tx, completions: Map<string, Completion>): Promise<void> {
   for (const found of await itemsDoneBy(tx.db, [...completions.keys()])) {
     const {unitId, fiscalYear, recordOn} = found
@@ -158,7 +180,10 @@ async function follow(tx: Tx, completions: Map<string, Completion>): Promise<voi
   await tx.flush()
 }
 
-/** A year that is opened, reopened or brought up to its list looks at all its records. */
+/**
+ * Creates the listener that updates automatically completed items. Any event on a duty year, such as opening it or
+ * updating its checklist, rechecks every completion.
+ */
 export const followEvents =
   (deps: Deps) =>
   (tx: Tx, events: readonly Recorded[]): Promise<void> => {
@@ -167,7 +192,7 @@ export const followEvents =
     return follow(tx, new Map(completionsOf(deps.modules).filter(([, completion]) => isHeard(completion))))
   }
 
-/** For the years that were open before items followed their records. */
+/** A job that applies automatic completions to the years that were already open before this feature existed. */
 export const followRecords: JobRunner = async (deps, {caller}) => {
   await transact(deps, caller, (tx) => follow(tx, new Map(completionsOf(deps.modules))))
   return {}

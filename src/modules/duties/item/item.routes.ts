@@ -27,7 +27,7 @@ import {itemRows} from './standing.ts'
 const hasOwnAnswer = async (db: Reader, {duty, item}: OpenedItem): Promise<boolean> =>
   item.listed === 1 && Boolean(await works[item.kind]?.ownAnswer?.(db, duty))
 
-/** The action checks who was chosen. */
+/** Builds the select field for an item's owner. The action, not the field, validates the choice. */
 const ownerField = (owners: Owner[]) =>
   field.custom({kind: 'select', label: 'dutyItem.field.owner', options: ownerOptions(owners)}, requiredText(26))
 
@@ -106,7 +106,7 @@ export function itemRoutes(router: Routes, deps: Deps): void {
     check: ({doneOn}) => daysAhead({doneOn}, deps),
     model: async ({item, duty, t}, {page}) => (demandsOf(item).length > 0 ? doubted(await page(), duty, t) : page()),
     run(tx, {item}, input, {version}) {
-      // the ticks count the demands as they were on the page
+      // The checkboxes are submitted as indexes, so the requirements must not have changed since the form was shown.
       assertUnchanged(item, version)
       return answerItem(tx, item.id, item.version, input)
     },
@@ -174,7 +174,10 @@ async function evidenceShown({deps, caller, duty, may, t, item}: OpenedItem, row
   })
 }
 
-/** Which record has finished the item, or will. A name that no module knows finishes nothing. */
+/**
+ * Builds the notice that names the record which has completed the item, or will. Returns null if no module defines the
+ * item's `doneBy`.
+ */
 function recordNotice({item: {doneBy, recordOn, state}, deps, t}: OpenedItem) {
   if (!completionsOf(deps.modules).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null

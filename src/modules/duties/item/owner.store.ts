@@ -1,4 +1,4 @@
-// Who can own an item, and whether its owner is still there.
+// Queries for who can own a duty item, and whether an owner has left.
 import {type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {leftService} from '#modules/personnel'
@@ -6,12 +6,15 @@ import {holders} from '#services/accounts'
 import {type Day, inThaiOrder} from '#thai'
 import {insiders} from '../duty.store.ts'
 
-/** For a query that joins `account` and its `official`. */
+/**
+ * An SQL condition that is true if the account is closed or its official has left the service. The query must join
+ * `account` and `official`.
+ */
 export const hasLeft = sql<SqlBool>`(account.closed_at is not null or coalesce(official.status, '') = ${leftService})`
 
 export type Owner = {id: string; name: string; unit: string | null; officialId: string | null}
 
-/** Those who work in the province, as officials or by a role. */
+/** Lists the accounts that can own a duty item: the province's officials, and others who hold a role in it. */
 export async function possibleOwners(db: Reader, provinceId: string, day: Day): Promise<Owner[]> {
   const units = db.selectFrom('unit').select('id').where('provinceId', '=', provinceId)
   const rows = await db

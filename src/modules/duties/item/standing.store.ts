@@ -1,4 +1,4 @@
-// Items with their owners and the number of their evidence, in one query.
+// Loads summaries of duty items, each with its owner and evidence count, in one query.
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
 import type {Day} from '#thai'
 import {itemSubject} from '../duty.ts'
@@ -47,7 +47,7 @@ const laggingRows = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition;
     .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), hasLeft])),
 )
 
-/** Open items that are late or have nobody to do them. */
+/** Lists the open duty items that are overdue, unassigned, or owned by someone who has left. */
 export const lagging = (db: Reader, ability: Ability, action: 'read' | 'edit', today: Day) =>
   laggingRows(db, {rows: visible(ability, action, itemSubject, 'dutyItem'), today})
 

@@ -1,4 +1,4 @@
-// How items stand, in words.
+// Formats and counts the statuses of duty items.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {itemPath} from '../duty.ts'
@@ -11,7 +11,9 @@ export const isLate = ({state, dueOn}: Pick<Standing, 'state' | 'dueOn'>, today:
 
 export const isOrphan = ({state, owner, ownerLeft}: Standing) => state === 'open' && (!owner || Boolean(ownerLeft))
 
-/** Says each word once, for a year may have hundreds of items. */
+/**
+ * Builds the table rows for duty items. Each label is translated only once, because a year may have hundreds of items.
+ */
 export function itemRows(all: readonly Standing[], today: Day, t: Translate) {
   const badges = new Map(Object.entries(tones).map(([is, tone]) => [is, {tone, label: t(`dutyItem.state.${is}`)}]))
   const nobody = t('dutyItem.nobody')

@@ -1,18 +1,22 @@
-// A list that is an earlier year's, or was not read in its source, says so wherever somebody judges by it.
+// Warnings for a checklist that comes from an earlier year or has not been verified against its source. They appear
+// wherever the checklist is used for assessment.
 
 import {type Translate, translator} from '#core'
 import type {Note} from '#services/documents'
 import {callout} from '#web'
 import type {DutyTable} from '../duty.ts'
 
-/** Their assessors issue a new list each year; the other kinds rest on laws that stay. */
+/**
+ * Whether the duty's assessors issue a new checklist each year. The other duties are based on laws that do not change
+ * yearly.
+ */
 export const isIssuedYearly = ({kind}: DutyTable): boolean => kind === 'openness' || kind === 'pmqa'
 
 const isOutdated = (duty: DutyTable): boolean => isIssuedYearly(duty) && duty.listYear < duty.fiscalYear
 
 export const isDoubted = (duty: DutyTable): boolean => duty.listCertainty !== 'confirmed' || isOutdated(duty)
 
-/** For the partial `callout`. */
+/** Builds the warning about an unconfirmed or outdated checklist for the partial `callout`, or returns null. */
 export function doubtOf(duty: DutyTable, t: Translate) {
   if (!isDoubted(duty)) return null
   const {listCertainty, listSource: source, listYear, fiscalYear, listEditedOn: day} = duty
@@ -24,13 +28,16 @@ export function doubtOf(duty: DutyTable, t: Translate) {
   return callout('info', title.filter(Boolean).join(' · '), text.filter(Boolean).join(' · '))
 }
 
-/** Above a form, unless that was refused. */
+/** Adds the checklist warning above a form, unless the form is already showing an error. */
 export const doubted = <Page extends {refused: object | null}>(page: Page, duty: DutyTable, t: Translate) => ({
   ...page,
   refused: page.refused ?? doubtOf(duty, t),
 })
 
-/** The doubt as a note that is printed with a document, until the office names the source of its list. */
+/**
+ * Returns the checklist warning as a note to print with a document. It disappears once the office confirms the
+ * checklist's source.
+ */
 export function doubtNotes(duty: DutyTable, t: Translate): Note[] {
   const textIn = (language: Translate) => {
     const doubt = doubtOf(duty, language)

@@ -1,4 +1,5 @@
-// Changes to a year's list. No item is ever deleted, so its answer, evidence and editions stay.
+// Changes to a duty year's checklist. Items are never deleted, so their answers, evidence and published editions
+// remain.
 import {type Caller, type Deps, differs, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Table} from '#lib/tables'
@@ -18,7 +19,10 @@ import {type ChosenPages, listForm, listInTable} from './workbook.ts'
 export const unanswered = ({id, unitId, kind}: DutyTable) =>
   ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
 
-/** A code is unique in its year, also while two items swap theirs and when a dropped item still has it. */
+/**
+ * Renames the items whose codes the new checklist needs. Codes must stay unique within a year, even while two items
+ * swap codes or a dropped item still has the code.
+ */
 async function freeCodes(tx: Tx, all: readonly ItemTable[], {added, kept}: Differences) {
   const wanted = new Set([...added, ...kept.map(({listed}) => listed)].map(({code}) => code))
   const used = new Set([...wanted, ...all.map(({code}) => code)])
@@ -30,14 +34,17 @@ async function freeCodes(tx: Tx, all: readonly ItemTable[], {added, kept}: Diffe
     else await items.change(tx, item, {code}, 'relisted')
     next.set(item.code, next.get(item.code) ?? code)
   }
-  // an action of PMQA's plan names its item by the code
+  // A PMQA improvement action refers to its item by code, so that reference is updated too.
   for (const action of all) {
     const gap = next.get(gapOf(action) ?? '')
     if (gap && gap !== gapOf(action)) await items.update(tx, action, {more: JSON.stringify({gap})})
   }
 }
 
-/** The caller has locked the year and recorded its event. @returns the ids of the new items */
+/**
+ * Applies checklist changes to a year's items. The caller must have locked the year and recorded its event.
+ * @returns the IDs of the new items
+ */
 export async function applyDifferences(tx: Tx, duty: DutyTable, changes: Differences): Promise<string[]> {
   await freeCodes(tx, await itemsOf(tx.db, duty.id), changes)
   for (const {item, listed, otherwise} of changes.kept) {
@@ -54,7 +61,7 @@ export async function applyDifferences(tx: Tx, duty: DutyTable, changes: Differe
   )
 }
 
-/** PMQA's scores were reviewed by the list as it is. */
+/** Whether the checklist can no longer be edited, because PMQA scores have been reviewed against it. */
 export const isFixed = async (db: Reader, duty: DutyTable): Promise<boolean> =>
   duty.kind === 'pmqa' && hasReached((await standingNow(db, duty)).stage, 'reviewed')
 
@@ -62,7 +69,10 @@ export async function assertEditable(db: Reader, duty: DutyTable): Promise<void>
   if (await isFixed(db, whileOpen(duty))) throw conflict('dutyList.problem.reviewed')
 }
 
-/** A list whose source is emptied is again only as certain as the file from which it began. */
+/**
+ * Builds the column changes for a checklist's source. Entering a source confirms the checklist, and clearing it
+ * restores the certainty of the original checklist file.
+ */
 function withSource(tx: Tx, deps: Deps, duty: DutyTable, source?: string | null): Partial<DutyTable> {
   const confirmation = {listConfirmedOn: tx.today, listConfirmedByName: tx.actor.name}
   if (source) return {listSource: source, listYear: duty.fiscalYear, listCertainty: 'confirmed', ...confirmation}
@@ -113,7 +123,10 @@ export async function listIntake(deps: Deps, {ability}: Caller, {id = ''}: About
   }
 }
 
-/** A new code goes before the first higher one. @returns the item's id */
+/**
+ * Adds or updates one checklist item. A new code is placed before the first higher code.
+ * @returns the item's ID
+ */
 async function putEntry(tx: Tx, context: ListContext, entry: Entry & {dueOn: Day}, item?: ItemTable) {
   const {code, dueOn} = entry
   const others = context.items.filter((each) => isListed(each) && each.id !== item?.id)
@@ -129,7 +142,7 @@ async function putEntry(tx: Tx, context: ListContext, entry: Entry & {dueOn: Day
   return item?.id ?? added
 }
 
-/** The code of an item that was dropped brings that item back. */
+/** Adds an item to a year's checklist. Using the code of a dropped item restores that item. */
 export async function addListed(tx: Tx, deps: Deps, dutyId: string, input: Entry & {ownerId: string; dueOn: Day}) {
   const context = await editList(tx, deps, dutyId)
   if (context.items.length >= mostItems) throw invalidField('title', 'dutyItem.tooMany', {most: mostItems})
@@ -139,7 +152,7 @@ export async function addListed(tx: Tx, deps: Deps, dutyId: string, input: Entry
   return id
 }
 
-/** Also takes an item that was dropped, or added without a code, into the list. */
+/** Changes a checklist item's code and text. A dropped item or an extra item thereby becomes part of the checklist. */
 export async function rewordItem(tx: Tx, deps: Deps, {id, dutyId}: ItemTable, version: number, entry: Entry) {
   const context = await editList(tx, deps, dutyId)
   const item = await items.locked(tx, id, version)

@@ -1,4 +1,4 @@
-// What the office says of a listed item, in a form or in a row of a workbook.
+// The fields and validation of a checklist item, whether entered in a form or imported from a workbook row.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {type Problem, readJson} from '#lib'
 import {livePagesOf} from '#services/live-pages'
@@ -10,7 +10,10 @@ import type {DutyTable, ItemTable} from '../duty.ts'
 import {formulaOf} from '../pmqa/standing.ts'
 import {type Listed, listFor, titleKey} from './list.ts'
 
-/** What an entry is read against. Only PMQA has levels. */
+/**
+ * Loads what is needed to validate checklist entries: the year's items, the available live pages and, for PMQA, the
+ * categories and levels.
+ */
 export async function listContext(deps: Deps, db: Reader, duty: DutyTable) {
   const items = await itemsOf(db, duty.id)
   const live = livePagesOf(deps)
@@ -21,7 +24,10 @@ export async function listContext(deps: Deps, db: Reader, duty: DutyTable) {
 }
 export type ListContext = Awaited<ReturnType<typeof listContext>>
 
-/** ITA's manuals write `o2`, `O 2` and `O2`. */
+/**
+ * Normalises an item code. The manuals of the Integrity and Transparency Assessment (ITA) write the same code as `o2`,
+ * `O 2` and `O2`.
+ */
 const tidyCode = (text: string): string => arabicDigits(text).replace(/^(?:ข้อ ?)?o ?(?=\d)/i, 'O')
 const isCode = (code: string | null) => code === null || /^[\p{L}\d]\S*$/u.test(code)
 const codeField = field.text(20, {label: 'dutyItem.field.code', width: 'short'})
@@ -70,7 +76,10 @@ export type Entry = Input<ReturnType<typeof entryFields>>
 
 export const noPage = 'none'
 
-/** Lets the keeper state the generated page of each ITA item whose title is new. An empty field accepts the proposal. */
+/**
+ * Builds a field for choosing the live page of each ITA item whose title is new. An empty field accepts the suggested
+ * page.
+ */
 export function pageChoiceFields(list: readonly Listed[] = [], context?: ListContext) {
   const {items = [], pages = () => []} = context ?? {}
   const knownTitles = new Set(items.map(({title}) => titleKey(title)))
@@ -88,7 +97,10 @@ export function pageChoiceFields(list: readonly Listed[] = [], context?: ListCon
   })
 }
 
-/** What scoring needs. A claim is stored under its check point's words, so these must differ within an item. */
+/**
+ * Validates that a PMQA entry has a category and check points for every level. Check points must be unique within an
+ * item, because claims are stored by their text.
+ */
 export function checkEntry({code, levels = []}: Partial<Entry>, {categories}: ListContext): Problem[] {
   if (categories.length === 0) return []
   const all = levels.flatMap(({points = []}) => points)
@@ -104,14 +116,17 @@ export function checkEntry({code, levels = []}: Partial<Entry>, {categories}: Li
   ]
 }
 
-/** An item as its form and its row show it. */
+/** Converts a checklist item to the values of its form and its workbook row. */
 export function entryValues({code, title, demands, page, more}: Listed): Record<string, string | null> {
   const {points} = readJson<{points?: unknown}>(more)
   const levels = (Array.isArray(points) ? points : []).map((each, at) => [pointsName(at), [each].flat().join('\n')])
   return {code, title, page, demands: readJson<string[]>(demands).join('\n'), ...Object.fromEntries(levels)}
 }
 
-/** What an entry does not say stays as it `was`. A live page brings its year and the pages that go with it. */
+/**
+ * Builds an item's columns from an entry, keeping from `was` whatever the entry does not specify. Choosing a live page
+ * also sets its year offset and companion pages.
+ */
 export function listedFrom(entry: Entry, was: ItemTable | undefined, {deps, duty, items}: ListContext) {
   const {code, title, demands, page, levels} = entry
   const usual =

@@ -1,4 +1,4 @@
-// What a changed list would do to a year, in sentences.
+// Describes in sentences how a changed checklist would affect a duty year's items.
 import {livePagesOf} from '#services/live-pages'
 import type {ItemTable} from '../duty.ts'
 import {editionsOf} from '../openness/disclosure.store.ts'

@@ -1,4 +1,4 @@
-// The office keeps a year's list: item by item, or all at once from a workbook.
+// Routes for editing a duty year's checklist, item by item or by uploading a workbook.
 import {can, type Deps} from '#core'
 import {idPattern, notFound, Refusal} from '#lib'
 import {readingPanel, receiving, sentOf, storedTable, tableIn, tableUpload} from '#services/imports'
@@ -90,7 +90,8 @@ export function listFormRoutes(router: Routes, deps: Deps): void {
       ...sourceOf(year),
       ...Object.fromEntries(year.list.map(({position, page}) => [field.rowField('page', position), page ?? noPage])),
     }),
-    // both only grow, so their sum tells that the list or the reading has changed since the preview
+    // Both versions only increase, so their sum changes if the checklist or the upload's interpretation has changed
+    // since the preview.
     version: ({duty, sent}) => duty.version + sent.version,
     view: 'duties/list-preview',
     model: async (year, {page}, ctx) => ({

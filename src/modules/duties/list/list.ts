@@ -1,4 +1,5 @@
-// The items of a kind of duty, as dated files: `<kind>/<fiscal year>.json` among the rules or in the office's own folder.
+// Loads each duty's checklist from `<kind>/<fiscal year>.json`, either supplied in `rules/duties` or placed in the
+// office's data folder.
 import {hash} from 'node:crypto'
 import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs'
 import {join} from 'node:path'
@@ -26,10 +27,10 @@ const listFile = z.strictObject({
         code: z.string().regex(/^[^\s+]\S{0,19}$/),
         title: trimmedText(240),
         demands: z.array(trimmedText(1000)).max(50).default([]),
-        // 29 February is not a day of every year
+        // Validated against a non-leap year, because 29 February does not occur every year.
         due: z.string().refine((due) => isDay(`2001-${due.replace(/^\+/, '')}`), 'MM-DD, +MM-DD'),
         page: trimmedText(60).nullable().default(null),
-        // without a default, so that a list that does not use it keeps its hash
+        // No default value, so that the hashes of checklists without this field do not change.
         doneBy: trimmedText(60).optional(),
         yearsBack: z.int().min(0).max(10).default(0),
         more,
@@ -40,7 +41,7 @@ const listFile = z.strictObject({
     .refine((all) => new Set(all.map(({code}) => code)).size === all.length, 'code × 2'),
 })
 
-/** `due` is a day of the fiscal year, with `+` of the next one. */
+/** Converts `MM-DD` to a date in the given fiscal year, or `+MM-DD` to a date in the following fiscal year. */
 export function dueIn(fiscalYear: number, due: string): Day {
   const monthDay = due.replace(/^\+/, '')
   return `${fiscalYear - buddhistOffset + Number(due !== monthDay) - Number(monthDay >= '10')}-${monthDay}`
@@ -48,7 +49,10 @@ export function dueIn(fiscalYear: number, due: string): Day {
 
 const shipped = fileURLToPath(new URL('../../../../rules/duties', import.meta.url))
 
-/** The latest file that is not after the year; the office's own before a shipped one of the same year. */
+/**
+ * Finds the latest checklist file up to this fiscal year. The office's own file takes precedence over a supplied file
+ * of the same year.
+ */
 function fileFor({config}: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
   return [join(config.dataDir, 'duties', kind), join(shipped, kind)]
     .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => ({folder, name})) : []))
@@ -70,7 +74,10 @@ type ListFile = NonNullable<ReturnType<typeof fileFor>>
 
 const cache = cacheFor<Deps['config'], List>(50)
 
-/** The list for a year, in the columns that keep it. @throws Refusal conflict: there is none, or its file is wrong */
+/**
+ * Loads a duty's checklist for a fiscal year, shaped as database columns.
+ * @throws Refusal conflict if there is no checklist file, or it is invalid
+ */
 export function listFor(deps: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
   const file = fileFor(deps, kind, fiscalYear)
   if (!file) throw new Refusal('conflict', {key: 'duty.noList', values: {year: fiscalYear}})
@@ -108,7 +115,10 @@ function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
 export type List = ReturnType<typeof readList>
 export type Listed = List['items'][number]
 
-/** What an owner has answered to. A due day is the office's own once the year is open. */
+/**
+ * Whether a checklist entry changes what the item requires, or restores a dropped item. Due dates are ignored, because
+ * the office manages them once the year is open.
+ */
 export const asksOtherwise = (item: ItemTable, listed: Listed): boolean =>
   item.state === 'dropped' || (['title', 'demands', 'more'] as const).some((name) => item[name] !== listed[name])
 
@@ -117,9 +127,9 @@ export const isListed = ({listed, state}: ItemTable): boolean => listed === 1 &&
 export const titleKey = (title: string): string => title.replace(/\s/g, '').toLowerCase()
 
 /**
- * Finds the item that each entry of a new list continues. Lists are renumbered from year to year, so the title counts
- * before the code. ITA's list is also reworded, so its items are recognised by their page or a similar title too.
- * `recognised` leaves out the pairs that share only their code.
+ * Matches each entry of a new checklist to the existing item that it continues. Checklists are renumbered from year to
+ * year, so titles take precedence over codes. ITA items also get reworded, so they are matched by live page or similar
+ * title too. `recognised` excludes the pairs that share only a code.
  */
 export function counterparts<Entry extends Titled>(
   items: readonly ItemTable[],
@@ -147,7 +157,7 @@ export function counterparts<Entry extends Titled>(
   return {all, recognised}
 }
 
-/** What taking over a list would do to a year's items. */
+/** Compares a year's items with a new checklist, and returns the items that would be added, kept and dropped. */
 export function differences(items: readonly ItemTable[], list: readonly Listed[]) {
   const itemOf = counterparts(items, list).all
   const staying = new Set(itemOf.values())

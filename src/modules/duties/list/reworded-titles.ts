@@ -1,6 +1,8 @@
-// Recognises an item of ITA's list after a new manual has reworded its title. The keeper checks the result in a preview.
+// Matches ITA checklist items whose titles a new manual has reworded. The user checks the matches in a preview.
 
-/** `page` is undefined while nobody has stated which generated page the item has. */
+/**
+ * The fields by which checklist items are matched. `page` is undefined if the item's live page has not been specified.
+ */
 export type Titled = {code: string; title: string; page?: string | null | undefined}
 
 export type PageOption = {value: string; label: string}
@@ -10,10 +12,13 @@ const sameCodeBonus = 0.15
 /** A match is ambiguous unless its score exceeds that of every rival by this much. */
 const minLead = 0.05
 
-/** A plan and its report have almost the same title, as have the procedure, channel and statistics of complaints. */
+/**
+ * Patterns for statistics, reports and channels. Titles of different types never match, because a plan and its report,
+ * or a complaint procedure and its statistics, have nearly identical titles.
+ */
 const documentTypes = [/สถิติ/, /^(รายงาน|สรุป|ผล)|รายงานผล/, /^(ข้อมูล)?ช่องทาง/]
 
-/** Years, punctuation and common words say nothing about an item's subject. */
+/** Matches years, punctuation and common words, which are ignored because they say nothing about an item's subject. */
 const filler =
   /ประจำปี(งบประมาณ)?|ปีงบประมาณ|ปีที่ผ่านมา|พ\.ศ\.|รายงาน(ผล)?|ดำเนิน(งาน)?|ปฏิบัติ|หน่วยงาน|ข้อมูล|การ|ความ|และ|ของ|[^\p{L}\p{M}]/gu
 
@@ -34,7 +39,10 @@ function compareTitles(one: ParsedTitle, other: ParsedTitle): number {
   return shared && shared / Math.sqrt(one.trigrams.size * other.trigrams.size)
 }
 
-/** Pairs an entry with an item if each is clearly the other's best match. An item is also known by its page's title. */
+/**
+ * Pairs an entry with an item if each is clearly the other's best match. The title of an item's live page is compared
+ * too.
+ */
 export function matchRewordedTitles<Item extends Titled, Entry extends Titled>(
   items: Item[],
   entries: Entry[],

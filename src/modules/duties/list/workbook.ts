@@ -1,4 +1,4 @@
-// A year's list as a table, with a row for each item.
+// Exports and imports a duty year's checklist as a workbook with one row per item.
 import {invalidField, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import type {Column, Table, TableForm, Vocabulary} from '#lib/tables'
@@ -51,7 +51,10 @@ export function workbookOfList(context: ListContext) {
   return writeWorkbook({sheet: 'รายการ', headings, widths: columns.map((_, at) => (at ? 50 : 8)), rows})
 }
 
-/** Manuals give each demand a row, beside a code and a title that are merged or repeated. */
+/**
+ * Merges consecutive rows of the same item. Manuals put each requirement in its own row, with the code and title merged
+ * or repeated.
+ */
 function joinedRows({rows}: Table, columns: readonly Column[]): Table['rows'] {
   const joined: Table['rows'][number][] = []
   for (const row of rows) {
@@ -67,10 +70,13 @@ function joinedRows({rows}: Table, columns: readonly Column[]): Table['rows'] {
   return joined
 }
 
-/** The pages that the keeper chose in the preview, by the item's position. Null means that the item has no page. */
+/** The live pages that the user chose in the preview, keyed by item position. Null means that the item has no page. */
 export type ChosenPages = ReadonlyMap<number, string | null>
 
-/** @throws Refusal invalid at `file`, with every wrong cell */
+/**
+ * Parses an uploaded table into checklist items.
+ * @throws Refusal invalid at `file`, listing every invalid cell
+ */
 export async function listInTable(table: Table, context: ListContext, chosenPages?: ChosenPages): Promise<Listed[]> {
   const {columns} = listForm(context)
   const fields = entryFields(context)
@@ -90,11 +96,12 @@ export async function listInTable(table: Table, context: ListContext, chosenPage
   let dueOn = context.items[0]?.dueOn ?? fiscalYearEnd(context.duty.fiscalYear)
   return entries.map((entry, position) => {
     const item = all.get(entry)
-    // outside PMQA a code with another title may mean something else, which the old page and demands would not fit
+    // Except in PMQA, the same code with a different title may be an unrelated item, so it does not inherit the old
+    // page and requirements.
     const was = item?.kind === 'pmqa' ? item : recognised.get(entry)
     const page = entry.page === undefined ? (was?.page ?? null) : entry.page
     const demands = was && entry.values.demands === undefined ? readJson(was.demands) : entry.demands
-    // a new item is due with the one above it
+    // A new item takes the due date of the item above it.
     dueOn = item?.dueOn ?? dueOn
     return {...listedFrom({...entry, page, demands}, was, context), position, dueOn}
   })

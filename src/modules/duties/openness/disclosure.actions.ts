@@ -12,7 +12,10 @@ import {answerItem, lockItem, reopened} from '../item/item.actions.ts'
 import {disclosures, latestOf, scores, scoresOf} from './disclosure.store.ts'
 import {type MissingPart, type Part, pagesOf, type ScoreTable} from './disclosure.ts'
 
-/** Draws what would be published of an item today. Without the item's own page, its further pages are not published. */
+/**
+ * Generates the content that would be published for an item today. If its main live page is empty, the companion pages
+ * are omitted too.
+ */
 export async function produce(deps: Deps, db: Reader, item: ItemTable, year: number) {
   const parts: Part[] = []
   const missing: MissingPart[] = []
@@ -29,13 +32,19 @@ export async function produce(deps: Deps, db: Reader, item: ItemTable, year: num
 
 const markOf = (content: Part[]) => hash('sha256', JSON.stringify(content), 'base64url').slice(0, 12)
 
-/** For the form beside a preview, so that nothing goes out that was not shown there. */
+/**
+ * Builds a hidden field with the hashes of the previewed content, so that only content that the user has seen gets
+ * published.
+ */
 export const seenField = (shown: Part[][]) => ({name: 'seen', value: shown.map(markOf).join(' ')})
 
-/** `met`: the demands that the self-check found met; with all of them the item is done. */
+/**
+ * The self-check submitted when publishing. `met` lists the requirements found met, and the item is done if all of them
+ * are.
+ */
 type Checked = {version: number | null; met: string[]}
 
-/** A program has no preview, and sends no `seen`. */
+/** The hashes of the previewed content. API clients have no preview and omit `seen`. */
 type Seen = {seen?: string | null}
 
 async function lockOwnItem(tx: Tx, id: string, version: number | null): Promise<ItemTable> {
@@ -75,7 +84,10 @@ async function putOut(
   await answerItem(tx, item.id, null, {answer: item.answer, met, done, doneOn: item.doneOn ?? publishedOn})
 }
 
-/** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
+/**
+ * Publishes a snapshot of an item's live pages, and adds those pages as its evidence.
+ * @throws Refusal
+ */
 export async function publishPages(tx: Tx, deps: Deps, id: string, {version, met, seen}: Checked & Seen) {
   const item = await lockOwnItem(tx, id, version)
   const {parts: content} = await produce(deps, tx.db, item, (await dutyById(tx.db, item.dutyId)).fiscalYear)
@@ -85,7 +97,7 @@ export async function publishPages(tx: Tx, deps: Deps, id: string, {version, met
   await putOut(tx, item, {url: null, pages: content.map(({name}) => name), content}, met)
 }
 
-/** Several that are not public yet, all or none. `checked`: each was found to meet all its demands. */
+/** Publishes several unpublished items, all or none. `checked` confirms that each item meets all its requirements. */
 export async function publishAll(
   tx: Tx,
   deps: Deps,
@@ -99,7 +111,7 @@ export async function publishAll(
   }
 }
 
-/** Whether the item has this link as evidence already, with its picture. */
+/** Whether the item already has this link as evidence, with a screenshot. */
 export async function isPictured(db: Reader, itemId: string, url: string): Promise<boolean> {
   const same = (await evidenceOf(db, 'itemId', itemId)).filter((row) => row.url === url && row.withdrawnOn === null)
   const ids = idsOf(same)
@@ -108,7 +120,11 @@ export async function isPictured(db: Reader, itemId: string, url: string): Promi
 
 type Linked = Checked & {url: string; uploads: readonly Upload[]; publishedOn?: Day | null}
 
-/** The link is never fetched. Its picture is evidence, and stays inside the office. @throws Refusal */
+/**
+ * Publishes a link for an item. Mukda never fetches the link. Its screenshot is stored as internal evidence and is not
+ * published.
+ * @throws Refusal
+ */
 export async function publishLink(
   tx: Tx,
   deps: Deps,
@@ -121,13 +137,16 @@ export async function publishLink(
   await putOut(tx, item, {url, pages: pagesOf(item).map(({page}) => page), content: [], publishedOn}, met)
 }
 
-/** Evidence that can be published. The picture of a link is not among it. */
+/** Lists an item's file evidence, which can be published. Screenshots of links are excluded. */
 export const fileEvidenceOf = async (db: Reader, itemId: string) =>
   (await evidenceOf(db, 'itemId', itemId)).filter(({form, withdrawnOn}) => form === 'file' && !withdrawnOn)
 
 type Filed = Checked & {evidenceId: string | null; uploads: readonly Upload[]}
 
-/** Publishes files that the item has as evidence, or new ones, which become it. @throws Refusal */
+/**
+ * Publishes an item's existing file evidence, or new uploads, which are added as evidence.
+ * @throws Refusal
+ */
 export async function publishFiles(tx: Tx, deps: Deps, id: string, {version, met, uploads, ...chosen}: Filed) {
   const item = await lockOwnItem(tx, id, version)
   const evidenceId = chosen.evidenceId ?? (await addEvidence(tx, deps, id, {form: 'file', title: item.title, uploads}))
@@ -136,7 +155,11 @@ export async function publishFiles(tx: Tx, deps: Deps, id: string, {version, met
   await putOut(tx, item, {url: null, pages: pagesOf(item).map(({page}) => page), content: [], evidenceId}, met)
 }
 
-/** Also in a closed year: what should not be public cannot wait for a reopening. @throws Refusal */
+/**
+ * Withdraws a published edition. This works in a closed year too, because removing content from the public cannot wait
+ * for a reopening.
+ * @throws Refusal
+ */
 export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason: string): Promise<void> {
   const seen = orNotFound(await items.one(tx.db, tx.ability, itemId))
   const duty = await duties.locked(tx, seen.dutyId, null)
@@ -145,7 +168,7 @@ export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason
   if (row.state !== 'standing') throw conflict('openness.problem.notStanding')
   await disclosures.change(tx, row, {state: 'withdrawn', withdrawnOn: tx.today, reason}, 'unpublished')
   if (!duty.closedOn && item.state === 'done') await items.change(tx, item, reopened, 'reopened')
-  // a form that was opened before must not publish it again unawares
+  // Increase the item's version, so that a form opened earlier cannot accidentally publish it again.
   else await items.update(tx, item, {})
 }
 
@@ -168,7 +191,11 @@ export function requireLink({url}: {url: string | null}): void {
 
 type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
-/** `version` is 0 for who saw none. A reason in place of the score removes it. @throws Refusal */
+/**
+ * Records the assessor's score for an item, or removes it if `input` is a reason. `version` is 0 if the form showed no
+ * score.
+ * @throws Refusal
+ */
 export async function recordScore(
   tx: Tx,
   itemId: string,

@@ -1,4 +1,4 @@
-// Publishing one item, taking it back, and its score.
+// Routes for publishing a single openness item, withdrawing it, and recording its score.
 import type {Deps, Translate} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
@@ -38,7 +38,7 @@ import {disclosurePath, pagesOf, readPublishedParts} from './disclosure.ts'
 import {measuresOfYear} from './measure/measure.ts'
 import {describeMissingPart, partsModel} from './parts.page.ts'
 
-/** The part of a form that puts it among the disclosures of an item. */
+/** Returns the common options of an item's disclosure forms: path, loader, heading and success message. */
 const ofDisclosure = (deps: Deps, name: string, below = '') => ({
   path: disclosurePath(':id', name + below),
   load: (ctx: Ctx) => openedItem(ctx, deps, 'edit', 'openness'),
@@ -50,11 +50,11 @@ const ofDisclosure = (deps: Deps, name: string, below = '') => ({
   flash: `openness.said.${name}`,
 })
 
-/** The self-check is part of all forms that publish. */
+/** Builds the requirement checkboxes that every publishing form includes. */
 const selfCheck = ({item}: OpenedItem) => ({met: metField(demandsOf(item))})
 const selfCheckWidget = ({item}: OpenedItem) => ({met: demandsOf(item).length > 0 ? {help: 'openness.help.met'} : null})
 
-/** What would be published today, and which of the item's pages have nothing to tell. */
+/** Builds the preview of what would be published today, with a warning about live pages that have no content. */
 async function previewOf({deps, item, duty, t}: OpenedItem) {
   if (pagesOf(item).length === 0) throw notFound()
   const {parts, missing} = await produce(deps, deps.db, item, duty.fiscalYear)

@@ -26,7 +26,7 @@ const withoutContent = [
   'reason',
 ] as const
 
-/** The newest first. */
+/** Lists the published editions of an item or a duty year, without their content, newest first. */
 export const editionsOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('disclosure').select(withoutContent).where(by, '=', id).orderBy('edition', 'desc').execute()
 
@@ -51,7 +51,7 @@ export async function standingOf(db: Reader, dutyId: string) {
   return items.map((item) => ({item, latest: ofItems.get(item.id)?.[0], score: scored.get(item.id)}))
 }
 
-/** All that anybody may read. */
+/** Selects a province's current editions, which are the only ones that the public may read. */
 const standing = (db: Reader, provinceId: string) =>
   db
     .selectFrom('disclosure')

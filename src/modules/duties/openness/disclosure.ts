@@ -1,4 +1,5 @@
-// What the office shows the public for an item of ITA's list: a kept copy of live pages, files, or a link.
+// A disclosure is what the office publishes for an item of the Integrity and Transparency Assessment (ITA): a snapshot
+// of live pages, files, or a link.
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader, type Json, readJson} from '#lib'
 import type {Block} from '#services/live-pages'
@@ -16,25 +17,33 @@ declare module '#core' {
 
 type OfItem = {id: string; itemId: string; dutyId: string; recordedAt: string; recordedByName: string; version: number}
 
-/** One edition. An item has at most one that stands, and only that one is public. */
+/**
+ * One edition of a disclosure. An item has at most one current (`standing`) edition, and only that edition is public.
+ */
 type DisclosureTable = OfItem & {
   edition: number
-  /** The item's on that day: a changed list may give its code to something else. */
+  /**
+   * The item's title at publication. It is stored because a changed checklist may reuse the item's code for something
+   * else.
+   */
   title: string | null
   state: 'standing' | 'replaced' | 'withdrawn'
   publishedOn: Day
   url: string | null
-  /** The evidence whose files are public with it. */
+  /** The evidence whose files this edition publishes. */
   evidenceId: string | null
-  /** JSON: the names of the live pages that it holds, or that its link stands for. */
+  /** The names of the live pages that this edition contains, or that its link replaces, as JSON. */
   pages: Json<string[]>
-  /** JSON: its parts as they were on the day. A link has none. */
+  /** The snapshot of the live pages at publication, as JSON. It is an empty list for a link or files. */
   content: string
   withdrawnOn: Day | null
   reason: string | null
 }
 
-/** Of a hundred. The office explains a score, and the assessor then gives the final one. */
+/**
+ * The assessor's score for an item, out of 100. The office may respond with an explanation, after which the assessor
+ * gives the final score.
+ */
 export type ScoreTable = OfItem & {
   score: number
   remark: string | null
@@ -72,11 +81,16 @@ const ofItem = z.object({
 export type Window = {name: string; from: Day; until: Day}
 type OfYear = Pick<DutyTable, 'more' | 'fiscalYear'>
 
-/** The calendar that the office entered, for this year or for the one that handed on its list. */
+/**
+ * Returns the assessment calendar that the office entered, either for this year or for the earlier year whose checklist
+ * was carried over.
+ */
 export const ownCalendar = ({more}: OfYear): {year: number; windows: Window[]} | undefined =>
   readJson<{calendar?: {year: number; windows: Window[]}}>(more).calendar
 
-/** The assessment's calendar: the office's, or else that of the list. */
+/**
+ * Lists the phases of the ITA assessment with their dates, from the office's own calendar or else from the checklist.
+ */
 export function windowsOf(duty: OfYear): Window[] {
   const own = ownCalendar(duty)
   const dayOf = (day: string) => (own ? addYears(day, duty.fiscalYear - own.year) : dueIn(duty.fiscalYear, day))
@@ -86,9 +100,9 @@ export function windowsOf(duty: OfYear): Window[] {
 
 export const publishingEnd = (windows: Window[]) => windows.find(({name}) => name === 'publish')?.until
 
-/** The item's own live page, then those that are published with it where they have something to tell. */
+/** Lists an item's main live page, followed by the companion pages that are published with it if they have content. */
 export const pagesOf = ({page, yearsBack, more}: Pick<ItemTable, 'page' | 'yearsBack' | 'more'>) =>
   page === null ? [] : [{page, yearsBack}, ...(ofItem.safeParse(readJson(more)).data?.also ?? [])]
 
-/** Whether the year still owes the item to the public. */
+/** Whether the item must be published, which is so unless it was waived or dropped. */
 export const isOwed = ({state}: Pick<ItemTable, 'state'>): boolean => state === 'open' || state === 'done'

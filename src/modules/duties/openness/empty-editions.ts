@@ -1,4 +1,4 @@
-// Finds public editions that show no figure. Earlier releases published such pages as ready.
+// Finds published editions that contain no figures. Earlier releases treated such pages as ready to publish.
 
 import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
 import type {Reading} from '../work-of-kind.ts'
@@ -14,7 +14,10 @@ function lacksFigures(blocks: Block[]): boolean {
   return cells.includes('*') && !cells.some((cell) => /\d/.test(cell))
 }
 
-/** Returns the ids of the items whose own page, as the public sees it today, has only a note or hidden numbers. */
+/**
+ * Returns the IDs of the items whose published main page shows only a note about missing records, or only suppressed
+ * numbers.
+ */
 export async function findEmptyEditions({deps, t}: Reading, by: 'itemId' | 'dutyId', id: string): Promise<string[]> {
   const itemIds: string[] = []
   for (const {itemId, content} of await readPublicContents(deps.db, by, id)) {

@@ -1,4 +1,5 @@
-// The office's public page. It reads kept copies, and of the records only the day on which they begin.
+// The public disclosure pages. They show published snapshots, and consult the live records only for the date on which
+// those records begin.
 
 import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
@@ -25,7 +26,10 @@ export const openRoutes: DefinePages = (router, deps) => {
 export const hasPublished = async ({db}: Deps): Promise<boolean> =>
   (await publicYears(db, (await provinceUnit(db)) ?? '')).length > 0
 
-/** The latest year where the address names none. @throws Refusal not-found */
+/**
+ * Loads the published items of the year in the URL, defaulting to the latest published year.
+ * @throws Refusal not-found
+ */
 async function yearIn(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const t = translatorFor(ctx)
@@ -66,7 +70,10 @@ const doubted = ({text, table, ...block}: Block): Block => ({
   ...(table && {table: {...table, rows: table.rows.map((row) => row.map(unknownForNone))}}),
 })
 
-/** An edition may have been published with figures for a time that turns out not to be recorded. */
+/**
+ * Adds a warning to published figures that cover a period which turned out not to be recorded, and replaces their
+ * 'none' with 'not recorded'.
+ */
 async function withinRecords(deps: Deps, content: Part[]): Promise<Part[]> {
   const today = {db: deps.db, on: deps.clock.today(), t: thai}
   for (const part of content) {

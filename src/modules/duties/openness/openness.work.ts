@@ -1,4 +1,4 @@
-// What openness adds to the pages of a year and of an item.
+// The hooks that add disclosure content to the pages of the openness duty's year and items.
 
 import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
@@ -63,7 +63,8 @@ export const opennessHooks: DutyKindHooks = {
         },
       ),
     )
-    // confirming the items says nothing of the calendar that came with them
+    // Confirming a checklist's items does not confirm its calendar, so the calendar is flagged until the office enters
+    // this year's dates.
     const isBorrowed = ownCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isDoubted(duty))
     if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
     const producible = may.keep && waiting.some(({item}) => item.page !== null)

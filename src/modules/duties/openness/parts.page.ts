@@ -1,11 +1,15 @@
-// The parts of an edition for the partial `duties/openness/parts`: the same for the public and for the preview.
+// Formats a disclosure's content for the partial `duties/openness/parts`, which both the public page and the preview
+// use.
 import type {Deps, Translate} from '#core'
 import {type Block, livePagesOf} from '#services/live-pages'
 import type {MissingPart, Part} from './disclosure.ts'
 
 const figure = /^([\d,.*-]*|ไม่มี|ไม่ได้บันทึก)$/
 
-/** A table of figures stays a table on a phone; in one of words each row becomes a card. */
+/**
+ * Builds a table's view model. On a phone, a numeric table (`ofFigures`) stays a table, and each row of a text table
+ * becomes a card.
+ */
 function tableOf({head, rows}: NonNullable<Block['table']>, label: string) {
   const numbers = head.map((_, at) => at > 0 && rows.every((row) => figure.test(row[at] ?? '')))
   return {

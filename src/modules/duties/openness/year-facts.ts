@@ -1,4 +1,4 @@
-// What the rules ask about a year's openness.
+// The facts about a year's public disclosures that the compliance rules check.
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
@@ -13,7 +13,10 @@ export type OpennessFacts = {
   giftReportPublishedOn: Day | null
 }
 
-/** All null while the year is not opened. What was withdrawn was not published. A destroyed year keeps them. */
+/**
+ * Loads a year's disclosure facts, which are all null until the duty year is opened. Withdrawn items count as
+ * unpublished. A destroyed year returns the facts saved at its destruction.
+ */
 export async function opennessFacts(db: Reader, provinceId: string, fiscalYear: number): Promise<OpennessFacts> {
   const duty = await dutyOfYear(db, provinceId, 'openness', fiscalYear)
   if (!duty) return {disclosureClosesOn: null, disclosureItemsUnpublished: null, giftReportPublishedOn: null}
@@ -31,8 +34,8 @@ export type Edition = Awaited<ReturnType<typeof editionsOf>>[number]
 const byDate = (one: Edition, other: Edition) => one.publishedOn.localeCompare(other.publishedOn)
 
 /**
- * Finds the edition that dates a published item, among its editions with the newest first. A withdrawal before the list
- * closed cancels all editions up to then.
+ * Finds the edition that gives an item its publication date, from its editions sorted newest first. A withdrawal on or
+ * before the deadline cancels that edition and all earlier ones.
  */
 function firstEdition(editions: Edition[], closesOn: Day | null): Edition | undefined {
   const cancelled = editions.findIndex(
@@ -41,7 +44,10 @@ function firstEdition(editions: Edition[], closesOn: Day | null): Edition | unde
   return (cancelled < 0 ? editions : editions.slice(0, cancelled)).toSorted(byDate)[0]
 }
 
-/** What a year has published, by `day` if that is given. `latest` is the edition that dates the item published last. */
+/**
+ * Summarises what a duty year has published, as of `day` if given. `latest` is the first valid edition of the item that
+ * was published last.
+ */
 export async function publicationsOf(db: Reader, duty: DutyTable, day?: Day) {
   const [items, editions] = await Promise.all([itemsOf(db, duty.id), editionsOf(db, 'dutyId', duty.id)])
   const wasOwedOn = (item: ItemTable, deadline: Day) =>

@@ -1,4 +1,4 @@
-// All items of a year at once: their addresses, scores and calendar, and publishing those that are ready.
+// Routes for a whole openness year: the list of public URLs and scores, the assessment calendar, and bulk publishing.
 import {type Deps, type Tx, translator} from '#core'
 import {once, readJson} from '#lib'
 import {listRoutes} from '#services/lists'
@@ -35,9 +35,11 @@ const itemsField = (codes: readonly string[]) =>
     choices(codes).refine((chosen) => chosen.length > 0, 'openness.problem.none'),
   )
 
-// The year's own calendar of the assessment, in place of the one that came with its list.
 
-/** Items that were due at the end of publishing move with it. */
+/**
+ * Saves the year's own assessment calendar, replacing the checklist's calendar. Items that were due on the old
+ * publishing deadline move to the new deadline.
+ */
 async function setCalendar(tx: Tx, id: string, version: number, windows: Window[]): Promise<void> {
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
   const more = JSON.stringify({...readJson<object>(duty.more), calendar: {year: duty.fiscalYear, windows}})
@@ -68,7 +70,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
     path: publicationPath(':id'),
     async load(ctx) {
       const year = await openedYear(ctx, deps, 'edit', 'openness')
-      // drawn only when the form is shown
+      // The previews are generated lazily, because they are needed only when the form is displayed.
       return {...year, previews: once(() => previewsOf(year))}
     },
     fields: {
@@ -86,7 +88,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
       }))
       return {items: {options}}
     },
-    // what was withdrawn goes out again only when somebody ticks it
+    // Withdrawn items are not preselected, so that they are republished only by explicit choice.
     values: async ({previews}) => ({
       items: (await previews()).ready.filter(({latest}) => !latest).map(({item}) => item.code),
     }),
@@ -150,7 +152,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** What would be published today of the items that are still owed. */
+/** Generates previews of the required items that have a live page and are not yet published. */
 async function previewsOf({deps, duty}: OpenedYear) {
   const waiting = (await standingOf(deps.db, duty.id)).filter(
     ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',

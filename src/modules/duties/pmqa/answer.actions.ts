@@ -1,4 +1,5 @@
-// What is done at one item: its answer, an action for its gap, and both as a new year takes them over.
+// Actions on a single PMQA item: answering it, planning an improvement action for its gap, and carrying both over to a
+// new year.
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} from '#lib'
@@ -16,20 +17,28 @@ import {type Criterion, gapOf, type Standing} from './standing.ts'
 
 const thai = translator('th')
 
-/** @throws Refusal not-found: the item is none that is scored */
+/**
+ * Returns the PMQA criterion for a duty item.
+ * @throws Refusal not-found if the item is not a scored item
+ */
 export function criterionIn({asked}: Standing, itemId: string): Criterion {
   return orNotFound(asked.find(({item}) => item.id === itemId))
 }
 
-/** In place of a piece of evidence: a check point is met, and its evidence is to come. */
+/** The form value for a check point that is claimed as met but has no evidence yet. */
 export const bare = 'bare'
 export const pageChoice = (page: string): string => `page:${page}`
 
-/** `field`: where a problem with it is told. `by`: the id of evidence, an offered page, or `bare`. */
+/**
+ * A claim that a check point is met. `field` is the form field for errors. `by` is an evidence ID, a suggested live
+ * page, or `noEvidenceChoice`.
+ */
 type Claim = {point: string; field: string; by: string}
 export type NewAnswer = Texts & {ties: string[]; claims: Claim[]; done: boolean; version: number}
 
-/** What is wrong with the texts together. */
+/**
+ * Validates that an answer's texts together fit the page limit and, if the item is marked as done, that none is empty.
+ */
 export function textProblems(input: Partial<Texts>, done: boolean): Problem[] {
   const lines = answerParts.map((part) => printedLineCount([input[part] ?? null]))
   const all = lines.reduce((sum, each) => sum + each)
@@ -50,7 +59,11 @@ async function evidenceFor(tx: Tx, deps: Deps, criterion: Criterion, fiscalYear:
   return addEvidence(tx, deps, criterion.item.id, live)
 }
 
-/** An offered live page that is chosen for a check point becomes the item's evidence. @throws Refusal */
+/**
+ * Saves the answer to a PMQA item. A suggested live page that is chosen for a check point is added to the item's
+ * evidence.
+ * @throws Refusal
+ */
 export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: NewAnswer): Promise<void> {
   const {dutyId, unitId, state} = await lockItem(tx, itemId, 'answer')
   const standing = await standingById(tx.db, dutyId)
@@ -59,7 +72,7 @@ export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: New
   if ((criterion.answer?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const problems = textProblems(input, input.done)
   if (problems.length > 0) throw invalid(problems)
-  // While the form hides the check points, their claims stay for the day when the list is confirmed.
+  // While the form hides the check points, keep the stored claims for when the checklist is confirmed.
   const isHidden = !standing.computed && input.claims.length === 0
   const claims: Claims = isHidden ? readJson(criterion.answer?.claims ?? '{}') : {}
   for (const claim of input.claims)
@@ -73,7 +86,11 @@ export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: New
 
 export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: Day}
 
-/** The action is an item of the year, and is followed up as any other. @returns its id. @throws Refusal */
+/**
+ * Adds an improvement action for an item's gap. The action is an ordinary duty item of the same year.
+ * @returns the action's ID
+ * @throws Refusal
+ */
 export async function planGap(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
   const {dutyId, code} = await lockItem(tx, itemId, 'edit')
   criterionIn(await standingById(tx.db, dutyId), itemId)
@@ -83,7 +100,10 @@ export async function planGap(tx: Tx, itemId: string, {opportunity, action, owne
   return id
 }
 
-/** An action that is not done moves on with its own day and its evidence so far; one that is settled stays behind. */
+/**
+ * Carries an unfinished improvement action over to the new year, with its due date and evidence. The copy of a finished
+ * action is removed.
+ */
 async function carryOn(tx: Tx, {keys}: Deps, from: ItemTable, to: ItemTable, year: number): Promise<void> {
   if (from.state !== 'open') return items.remove(tx, to, 'pmqa-settled')
   await items.change(tx, to, {dueOn: from.dueOn})
@@ -100,7 +120,10 @@ async function carryOn(tx: Tx, {keys}: Deps, from: ItemTable, to: ItemTable, yea
   await waiveItem(tx, from.id, null, thai('pmqa.carried', {year}))
 }
 
-/** Last year's profile and answers are drafts: no check point counts before it has this year's evidence. */
+/**
+ * Copies last year's profile and answers to a new year as drafts. No check point counts until it has evidence from the
+ * new year.
+ */
 export const copyYear: NonNullable<DutyKindHooks['copy']> = async (tx, years, pairs, deps) => {
   const [last] = await standingsOf(tx.db, [years.from])
   const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}

@@ -89,13 +89,16 @@ export function answerRoutes(router: Routes, deps: Deps): void {
   })
   router.get(pmqaItemPath(':id', 'print'), async (ctx) => {
     const {standing, criterion, t} = await opened(ctx, deps, 'read')
-    // Nobody signs a single item, and it must fit on two pages. The whole report prints the doubt.
+    // The warnings are not printed, because a single item is unsigned and must fit on two pages. The full report prints
+    // them.
     const notes = documentNotes(standing, t).map(({text, href}) => ({text, href}))
     await showDocument(ctx, deps, 'duties/pmqa/print', itemDocument(standing, criterion), notes)
   })
 }
 
-/** The item's evidence, and the offered live pages that have something to tell. */
+/**
+ * Lists the evidence options for a check point: the item's evidence, and the suggested live pages that have content.
+ */
 async function evidenceOptions({deps, duty: {unitId, fiscalYear}, criterion, t}: Opened) {
   const others = criterion.pages.filter(
     (page) => !criterion.evidence.some((row) => row.page === page && row.fiscalYear === fiscalYear),

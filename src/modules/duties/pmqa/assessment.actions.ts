@@ -1,4 +1,5 @@
-// The way of a year's self-assessment, from its profile to the assessor's score and the province's agreement.
+// The workflow of a year's PMQA self-assessment, from the organisation profile to the assessor's score and its report
+// in the province's performance agreement.
 import {can, type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
@@ -43,7 +44,10 @@ export type Step = keyof typeof takenAt
 
 export const canTake = (step: Step, stage: Stage): boolean => (takenAt[step] as Stage[]).includes(stage)
 
-/** The year's lock stands for its assessment too. @throws Refusal */
+/**
+ * Locks the duty year, which also guards its assessment, and checks the stage and version for `step`.
+ * @throws Refusal
+ */
 async function lockForUpdate(tx: Tx, dutyId: string, step: Step, version: number | null) {
   const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   if (duty.kind !== 'pmqa') throw notFound()
@@ -66,7 +70,7 @@ export async function writeProfile(tx: Tx, dutyId: string, version: number | nul
   await assessments.put(tx, assessment, row, 'pmqa-profiled')
 }
 
-/** `owners`: accounts by the number of a category. */
+/** Assigns all items of each PMQA category to an owner. `owners` maps category numbers to account IDs. */
 export async function handOutCategories(tx: Tx, dutyId: string, owners: ReadonlyMap<number, string>) {
   const {asked} = await lockForUpdate(tx, dutyId, 'owners', null)
   for (const [number, ownerId] of owners) {
@@ -81,8 +85,9 @@ function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): v
 }
 
 /**
- * Fixes the scores as the working group reviewed them, and sends them to the governor, unless he has signed them
- * `earlier`. @returns the paper's id
+ * Freezes the scores as the working group reviewed them, and submits them to the governor. `earlier` records an
+ * approval already signed on paper.
+ * @returns the approval request's ID
  */
 export async function review(
   tx: Tx,
@@ -105,7 +110,10 @@ export async function review(
   return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, ...input, route: null, earlier})
 }
 
-/** The review bears the date of the proposal, so a correction of that date moves the review too. */
+/**
+ * Changes the review date. The review is dated by its approval request, so correcting that request's date moves the
+ * review too.
+ */
 export async function redateReview(tx: Tx, dutyId: string, reviewedOn: Day): Promise<void> {
   const {assessment: row} = await standingNow(tx.db, await duties.locked(tx, dutyId, null))
   if (!row) throw notFound()
@@ -121,7 +129,7 @@ export async function decided(tx: Tx, dutyId: string, {state, on, words: text}: 
   else await assessments.change(tx, row, draftAgain, 'pmqa-returned', text ? {reason: text} : {})
 }
 
-/** What was approved stays as an earlier edition. */
+/** Returns the assessment to drafting for an amendment. The approved document remains as an earlier edition. */
 export async function amend(tx: Tx, dutyId: string, version: number | null, reason: string): Promise<void> {
   const {row} = await begun(tx, dutyId, 'amendment', version)
   await withdrawMarks(tx, {subject: dutySubject, id: dutyId}, reason)
@@ -142,7 +150,10 @@ export async function recordScore(tx: Tx, dutyId: string, version: number | null
   await assessments.change(tx, row, {ownTotals: totals && JSON.stringify(totals)}, 'pmqa-scored')
 }
 
-/** `scores`: hundredths by code. An item that is left out was confirmed as the office scored it. */
+/**
+ * The assessor's result. `scores` maps item codes to scores in hundredths, and an omitted item keeps the office's own
+ * score.
+ */
 type Assessed = {
   assessedOn: Day
   assessorNote: string | null
@@ -170,10 +181,13 @@ export async function recordAssessor(tx: Tx, dutyId: string, version: number | n
   )
 }
 
-/** The targets of an indicator that can be this score: not those of a percentage. */
+/**
+ * Returns the range in which an indicator's targets must lie for it to accept the PMQA score. The lower bound of 100
+ * excludes percentages.
+ */
 export const scoreRange = (levels: readonly Level[]) => ({above: 100, most: highestScore(levels) / 100})
 
-/** Reports the score that counts as the indicator's result for the year. */
+/** Reports the official PMQA score as the yearly result of an indicator in the province's performance agreement. */
 export async function reportScore(tx: Tx, dutyId: string, version: number | null, indicatorId: string) {
   const {row, duty, marks, official, assessed} = await begun(tx, dutyId, 'indicator', version)
   if (!official) throw conflict('pmqa.problem.noScore')
@@ -185,7 +199,6 @@ export async function reportScore(tx: Tx, dutyId: string, version: number | null
   await assessments.change(tx, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
 }
 
-// Puts right the approval of a self-assessment, its submission and the assessor's result.
 
 async function lockAssessment(tx: Tx, dutyId: string) {
   const {assessment} = await standingNow(tx.db, whileOpen(await duties.locked(tx, dutyId, null)))
@@ -193,14 +206,20 @@ async function lockAssessment(tx: Tx, dutyId: string) {
   return assessment
 }
 
-/** A paper that was returned is simply reviewed again, since its scores are open to change. */
+/**
+ * Reverts an approved assessment to `reviewed` when its decision is reopened. A returned assessment must be reviewed
+ * again instead, because its scores may have changed.
+ */
 export async function reopenApproval(tx: Tx, dutyId: string): Promise<void> {
   const row = await lockAssessment(tx, dutyId)
   if (row.state !== 'approved') throw conflict('decision.problem.tookEffect')
   await assessments.change(tx, row, {state: 'reviewed', approvedOn: null}, 'pmqa-corrected')
 }
 
-/** It is withdrawn by amending the assessment. */
+/**
+ * The approval of a PMQA assessment when recorded from paper. It has no `withdraw`, because amending the assessment
+ * withdraws it.
+ */
 export const pmqaApproved: PaperAct = {
   label: 'pmqa.stage.approved',
   subject: dutySubject,
@@ -217,7 +236,10 @@ export const pmqaApproved: PaperAct = {
 
 type Days = {firstSubmittedOn: Day | null; submittedOn: Day | null; assessedOn: Day | null; reason: string}
 
-/** A day that is null takes its step back, except that the first submission then stays. */
+/**
+ * Corrects the submission and assessment dates. A null date undoes that step, except that a null `firstSubmittedOn`
+ * keeps the stored date.
+ */
 export async function correctDays(tx: Tx, dutyId: string, version: number, input: Days) {
   const {submittedOn, assessedOn, reason} = input
   const {row} = await begun(tx, dutyId, 'correction', version)

@@ -45,13 +45,16 @@ async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
 }
 type Opened = Awaited<ReturnType<typeof opened>>
 
-/** Puts these notes and the year's warnings above a form, unless that was refused. */
+/** Adds these notes and the year's warnings above a form, unless the form is already showing an error. */
 async function withNotes(year: Opened, shown: ShownForm, notes: string[] = []) {
   const page = await shown.page()
   return {...page, refused: page.refused ?? notice([...notes, ...warningsOf(year, year.t)])}
 }
 
-/** @param lead the values for its lead */
+/**
+ * Returns the common form options for a step of the assessment.
+ * @param lead supplies the values for the form's introductory text
+ */
 const step = (name: Step, lead?: (year: Opened) => Promise<Values> | Values) => ({
   path: pmqaYearPath(':id', name),
   version: ({assessment}: Opened) => assessment?.version ?? 0,
@@ -67,7 +70,7 @@ const scoreOrMissing = (totals: Totals | null, t: Translate) =>
 
 type Values = Record<string, string | number>
 
-/** Who has all items of the category with this number, if that is one person. */
+/** Returns the owner of a category if one person owns all its items, and otherwise null. */
 function ownerOf({asked: criteria}: Opened, number: number) {
   const owners = new Set(criteria.flatMap(({item, category}) => (category === number ? [item.ownerId] : [])))
   return owners.size === 1 ? [...owners][0] : null

@@ -17,7 +17,7 @@ export const profileFields = Object.fromEntries(
 
 const numbersOf = (list: readonly unknown[]) => list.map((_, at) => String(at + 1))
 
-/** A row for each category, by its number. */
+/** Builds an owner field for each category, keyed by the category's number. */
 export const ownerRows = (categories: readonly string[], options: readonly Option[]) =>
   field.rows({
     keys: numbersOf(categories),
@@ -29,7 +29,7 @@ export const ownerRows = (categories: readonly string[], options: readonly Optio
     },
   })
 
-/** A row for each item, in the order of the list. */
+/** Builds a score field for each item, in checklist order. */
 export const scoreRows = (year?: Pick<Standing, 'marks' | 'computed'>) =>
   field.rows({
     keys: numbersOf(year?.marks.items ?? []),
@@ -71,10 +71,13 @@ type TotalsInput = Input<ReturnType<typeof totalsFields>>
 export const validateTotals = ({overall, categories}: Partial<TotalsInput>) =>
   overall === null && categories?.some(({score}) => score !== null) ? [problemAt('overall', 'form.required')] : []
 
-/** In hundredths. Scores that were rounded to whole points can differ from their mean by this much. */
+/**
+ * The accepted difference, in hundredths, between the overall score and the mean of the categories. Rounding to whole
+ * points can cause this much.
+ */
 const roundingTolerance = 100
 
-/** Asks about an overall score that is not the mean of the categories, if all categories were typed. */
+/** Returns a confirmation question if all category scores were entered and the overall score is not their mean. */
 export function askAboutTotals({overall, categories}: TotalsInput): Message[] {
   const scores = categories.flatMap(({score}) => score ?? [])
   if (overall === null || scores.length === 0 || scores.length < categories.length) return []
@@ -106,10 +109,13 @@ export const assessorFields = {
 
 const markOf = (point: string): string => hash('sha256', point).slice(0, 8)
 
-/** By its words, so that a form sent after the list has changed ticks no other check point. */
+/**
+ * Derives a check point's field name from its text, so that a form submitted after a checklist change cannot affect a
+ * different check point.
+ */
 export const pointField = (point: string): string => `point-${markOf(point)}`
 
-/** A row for each check point, in the order of the levels. The action checks what was chosen. */
+/** Builds an evidence field for each check point, in level order. The action, not the field, validates the choice. */
 export function claimRows(checks: Criterion['checks'], levels: Standing['levels']) {
   const points = checks.flatMap((level, at) => level.map(({point}) => ({point, level: levels[at]?.name ?? ''})))
   return field.rows({
@@ -128,7 +134,7 @@ export function claimRows(checks: Criterion['checks'], levels: Standing['levels'
   })
 }
 
-/** It may stay empty until the item is done. */
+/** Builds the text field for one part of an answer. It may stay empty until the item is marked as done. */
 const answerPart = (name: string) =>
   field.parsedBy(
     field.textarea(8000, {label: `pmqa.part.${name}`, help: `pmqa.help.${name}`, rows: 7}),

@@ -43,7 +43,10 @@ function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
   }))
 }
 
-/** Those that can take the score. `chosen`: the one it was reported to, else the one that is named after it. */
+/**
+ * Lists the performance indicators that can accept the PMQA score. `chosen` is the indicator already reported to, or
+ * else one with PMQA in its name.
+ */
 export async function indicatorsFor({db, clock}: Deps, {duty, marks, assessment}: Standing, t: Translate) {
   const all = await yearlyIndicators(db, {...duty, ...scoreRange(marks.levels)})
   const chosen = all.find(({id}) => id === assessment?.indicatorId) ?? all.find(({name}) => /PMQA|4\.0/i.test(name))
@@ -51,7 +54,10 @@ export async function indicatorsFor({db, clock}: Deps, {duty, marks, assessment}
   return {all, chosen, notYet: after && after >= clock.today() ? t('pmqa.reportedAfter', {day: after}) : null}
 }
 
-/** How the agreement's indicator stands to the score. */
+/**
+ * Describes whether the current score has been reported to the performance agreement's indicator, and whether it still
+ * can be.
+ */
 async function reportedOf(now: Standing, {deps, t}: Reading) {
   if (!canTake('indicator', now.stage)) return {fact: [], waits: false, possible: false}
   const {all, chosen, notYet} = await indicatorsFor(deps, now, t)
@@ -157,7 +163,10 @@ async function year(reading: Reading): Promise<Section> {
   return {main: [{view: 'duties/pmqa/year', model}], ways: links}
 }
 
-/** A check point above a level that is not complete is shown as met, and as not counted. */
+/**
+ * Builds the display of an item's levels. A met check point in a level that is blocked by an incomplete lower level is
+ * shown as met but not counted.
+ */
 function levelsShown({levels}: Standing, {checks, counts}: Criterion, t: Translate) {
   return checks.map((level, at) => ({
     name: `${levels[at]?.name} ${counts[at]?.done}/${counts[at]?.all}`,
@@ -211,13 +220,13 @@ async function item(reading: Reading, row: ItemTable): Promise<ItemSection> {
     ...link(may.keep, 'gap', 'gap'),
     ...link(true, 'print', 'printItem'),
   ]
-  // The shipped list mentions the check points, which a year with a typed score does not show.
+  // The supplied checklist's text mentions check points, which are hidden in a year whose score is entered by hand.
   const wordDemand = (text: string) => (now.computed ? text : text.replace('หลักฐานของจุดตรวจที่ผ่าน', 'หลักฐาน'))
   return {main: [{view: 'duties/pmqa/item', model}], ways: links, wordDemand}
 }
 
 export const pmqaHooks: DutyKindHooks = {
-  // once the answers are fixed, the usual form finishes an item that is still open
+  // Once the review has frozen the answers, an item that is still open is completed with the standard duty form.
   ownAnswer: async (db, duty) => !hasReached((await standingNow(db, duty)).stage, 'reviewed'),
   year,
   item,

@@ -1,4 +1,5 @@
-// The self-assessment on paper: its scores for the governor and as a live page, and the document of its answers.
+// The documents of a PMQA self-assessment: the approval request for the governor, the live page of scores, and the full
+// report of answers.
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {notFound, readJson} from '#lib'
@@ -35,11 +36,17 @@ const thai = translator('th')
 const bandName = ({marks}: Standing, overall: number, t: Translate): string =>
   bandOf(marks.levels, overall)?.name ?? t('pmqa.belowBands')
 
-/** Returns a column's heading, which says so if the scores were typed or rest on unconfirmed check points. */
+/**
+ * Returns a score column's heading, with a qualifier if the scores were entered by hand or are based on unconfirmed
+ * check points.
+ */
 const withOrigin = (label: string, {origin}: Totals, t: Translate): string =>
   origin === 'confirmed' ? label : t(origin === 'typed' ? 'pmqa.origin.typed' : 'pmqa.origin.unconfirmed', {label})
 
-/** By category and overall: the office's own score, the assessor's once there is one, and last year's final one. */
+/**
+ * Builds the table of category and overall scores, with columns for the self-assessment, the assessor and last year's
+ * final result, where available.
+ */
 export function scoreTable(now: Standing, last: Standing | undefined, t: Translate, namesOrigin = true) {
   const before = last && hasReached(last.stage, 'approved') ? last : undefined
   const columns = [
@@ -63,7 +70,7 @@ export function scoreTable(now: Standing, last: Standing | undefined, t: Transla
   }
 }
 
-/** Nothing is told before the governor has approved it. */
+/** The live page of PMQA scores. It is empty until the governor has approved the assessment. */
 export const scorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
   const [now, last] = await twoYears(db, provinceId, fiscalYear)
   if (!now?.final || !hasReached(now.stage, 'approved')) return null
@@ -84,7 +91,7 @@ export function profileBlocks(row: AssessmentTable | undefined, t: Translate): B
   ]
 }
 
-/** As many titles as there is room for. */
+/** Joins the titles of an item's evidence into one line, truncated to fit the page. */
 function evidenceLine({evidence}: Criterion): string {
   const all = evidence.map(({title}) => title.replaceAll('\n', ' ')).join(', ') || '-'
   return all.length > pageLimits.evidence
@@ -108,7 +115,7 @@ function itemSheet({marks, computed}: Standing, criterion: Criterion, evidence =
 
 const titleOf = ({duty}: Standing) => thai('pmqa.report', {year: duty.fiscalYear})
 
-/** For the view `duties/pmqa/print`: one item, which is sent by itself. */
+/** Builds the model of the view `duties/pmqa/print` for a single item that is submitted separately. */
 export const itemDocument = (standing: Standing, criterion: Criterion) => ({
   title: `${titleOf(standing)} ${criterion.item.code}`,
   crumbs: [],
@@ -117,10 +124,10 @@ export const itemDocument = (standing: Standing, criterion: Criterion) => ({
   items: [itemSheet(standing, criterion)],
 })
 
-/** What an earlier release has proposed must keep reading as it was frozen. */
+/** Whether an earlier release reviewed this assessment. Its documents must keep the wording that was frozen then. */
 const isEarlierReview = ({assessment, marks}: Standing) => Boolean(assessment?.marks) && !marks.basis
 
-/** The document shows the score that was reviewed, whatever was typed afterwards. */
+/** Builds the document's score section from the reviewed score, ignoring any score entered afterwards. */
 function reviewedScoreBlocks(now: Standing): Block[] {
   const own = now.assessment?.marks ? (parseTypedTotals(now.marks.ownTotals) ?? now.computed) : now.own
   if (!own) return []
@@ -235,7 +242,7 @@ export const pmqaApproval: ApprovalKind = {
     const [now, last] = await twoYears(db, unitId, fiscalYear)
     const {say, usedNames} = nameFreezer(frozen)
     if (!now) return null
-    // evidence stays open to change, so the titles that the approved document lists are kept with the request
+    // Evidence can still change after approval, so the evidence titles in the document are frozen with the request.
     for (const criterion of now.asked) say(criterion.item.id, evidenceLine(criterion))
     const {head, rows} = scoreTable(now, last, thai, !isEarlierReview(now))
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))

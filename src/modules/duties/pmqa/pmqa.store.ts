@@ -30,7 +30,8 @@ export const assessments = withEvents('pmqaAssessment', {
     assessorScores: (json) =>
       Object.entries(readJson<Record<string, number>>(json)).map(([code, score]) => `${code}: ${formatScore(score)}`),
   },
-  // the verb tells the state; score and indicator are told in words
+  // Not logged as columns: the event type implies the state, and the actions log the score and indicator as readable
+  // text.
   unlogged: ['state', 'marks', 'indicatorId'],
 })
 
@@ -47,7 +48,7 @@ export const answers = withEvents('pmqaAnswer', {
   unlogged: ['dutyId'],
 })
 
-/** In four queries, however many years there are. */
+/** Loads the PMQA data and scores of these duty years, in four queries regardless of the number of years. */
 export async function standingsOf(db: Reader, years: readonly DutyTable[]): Promise<Standing[]> {
   if (years.length === 0) return []
   const ids = years.map(({id}) => id)
@@ -74,7 +75,7 @@ export const standingNow = async (db: Reader, duty: DutyTable) => (await standin
 
 export const standingById = async (db: Reader, dutyId: string) => standingNow(db, await dutyById(db, dutyId))
 
-/** A year and the one before it, as far as they were opened. */
+/** Loads the PMQA data of a fiscal year and of the previous year. A year that was not opened is undefined. */
 export async function twoYears(db: Reader, unitId: string, fiscalYear: number) {
   const years = await Promise.all([fiscalYear, fiscalYear - 1].map((year) => dutyOfYear(db, unitId, 'pmqa', year)))
   const all = await standingsOf(
@@ -94,7 +95,7 @@ export async function yearsOfItems(db: Reader, ids: string[]): Promise<string[]>
   return (await rows.where('id', 'in', ids).execute()).map(({dutyId}) => dutyId)
 }
 
-/** Those who serve in the province today, by kind and level. */
+/** Counts the province's current staff by staff category and level. */
 export async function staffOf(db: Reader, provinceId: string): Promise<Staff[]> {
   const columns = ['personnelType', 'positionType', 'positionLevel'] as const
   const rows = await db

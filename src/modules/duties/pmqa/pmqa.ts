@@ -1,10 +1,11 @@
-// The province's self-assessment by PMQA 4.0: one for a year's duty, with an answer to each listed item.
+// The province's self-assessment under PMQA 4.0. Each duty year has one assessment, with an answer for every checklist
+// item.
 
 import type {Json} from '#lib'
 import type {Day} from '#thai'
 import {dutyPath, itemPath} from '../duty.ts'
 
-/** ลักษณะสำคัญขององค์การ, beside the numbers of staff. */
+/** The text sections of the organisation profile (ลักษณะสำคัญขององค์การ). Staff counts are stored separately. */
 export const profileParts = [
   'mission',
   'products',
@@ -22,7 +23,10 @@ export type Profile = Record<(typeof profileParts)[number], string | null>
 export const answerParts = ['approach', 'deployment', 'outcome'] as const
 export type Texts = Record<(typeof answerParts)[number], string | null>
 
-/** `reviewed`: on its way to the governor. The last is not stored: it is `assessed` with a plan. */
+/**
+ * The stages of an assessment, in order. `reviewed` awaits the governor's approval. `plan-running` is never stored: it
+ * means `assessed` with an improvement plan.
+ */
 export const stages = ['profile', 'drafting', 'reviewed', 'approved', 'submitted', 'assessed', 'plan-running'] as const
 export type Stage = (typeof stages)[number]
 
@@ -40,20 +44,22 @@ type OfYear = {id: string; dutyId: string; unitId: string; recordedAt: string; r
 export type AssessmentTable = OfYear &
   Profile & {
     state: Stage
-    /** JSON: `Staff[]` on the day the profile was updated. */
+    /** The staff counts (`PmqaStaffCount[]`) as of the profile's last update, as JSON. */
     staff: Json<Staff[]>
     profileUpdatedOn: Day | null
     reviewedOn: Day | null
-    /** JSON: the `Marks` that were reviewed. They stay, whatever becomes of evidence or list. */
+    /**
+     * The `PmqaScoringData` frozen at the review, as JSON. Later changes to the evidence or checklist do not affect it.
+     */
     marks: string | null
     approvedOn: Day | null
     submittedOn: Day | null
     /** The first submission, if the assessment was amended after it. */
     firstSubmittedOn: Day | null
     assessedOn: Day | null
-    /** JSON: hundredths by code, of the items that the assessor scored otherwise. */
+    /** The item scores that the assessor changed, as a JSON map from item code to hundredths. */
     assessorScores: Json<Record<string, number>> | null
-    /** JSON: the `TypedTotals` of the self-assessment and of the assessor. */
+    /** The hand-entered totals (`EnteredTotals`) of the self-assessment and of the assessor, as JSON. */
     ownTotals: string | null
     assessorTotals: string | null
     assessorNote: string | null
@@ -64,13 +70,13 @@ export type AssessmentTable = OfYear &
 export type AnswerTable = OfYear &
   Texts & {
     itemId: string
-    /** JSON: the parts of the profile that it answers to. */
+    /** The sections of the organisation profile that this answer relates to, as a JSON list. */
     ties: Json<(keyof Profile)[]>
-    /** JSON: `Claims`. */
+    /** The check points claimed as met (`CheckPointClaims`), as JSON. */
     claims: Json<Claims>
   }
 
-/** By the words of each check point that is met: the id of its evidence, or '' while it has none. */
+/** Maps the text of each check point claimed as met to its evidence's ID, or to '' if it has no evidence yet. */
 export type Claims = Record<string, string>
 
 export type Staff = {kind: string; level: string; count: number}
@@ -80,12 +86,14 @@ export const pmqaYearPath = (dutyId: string, name: string): string => `${dutyPat
 export const pmqaItemPath = (itemId: string, name: string): string => `${itemPath(itemId)}/pmqa/${name}`
 
 /**
- * What two pages hold beside an item's headings, score and evidence, also where the official typeface is missing and a
- * wider one stands in.
+ * The amount of answer text that fits on two pages along with an item's headings, score and evidence. The limits allow
+ * for a wider fallback font.
  */
 export const pageLimits = {lines: 33, letters: 48, indent: 8, evidence: 120}
 
-/** The lines that texts take. Vowels and tones above and below a letter take no room. */
+/**
+ * Estimates how many printed lines these texts take. Thai vowel and tone marks above or below a letter have no width.
+ */
 export const printedLineCount = (texts: readonly (string | null)[]): number =>
   texts
     .flatMap((text) => (text ?? '').split('\n'))

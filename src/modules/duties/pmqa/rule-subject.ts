@@ -6,7 +6,10 @@ import {dutySubject, itemSubject} from '../duty.ts'
 import {pmqaAssessmentForm} from '../resolving-forms.ts'
 import {standingsOf, yearsOfItems, yearsToJudge} from './pmqa.store.ts'
 
-/** A check for another day uses today's answers. */
+/**
+ * The compliance rule subject for PMQA self-assessments. It always uses the current answers, even when checking another
+ * date.
+ */
 export const pmqaRuleSubject: RuleSubject = {
   subject: {
     name: 'pmqa-assessment',
@@ -41,7 +44,7 @@ export const pmqaRuleSubject: RuleSubject = {
         itemsIncomplete: incomplete.length,
         itemsScoredPastGate: pastGate.length,
         isComputed: official?.origin === 'confirmed',
-        // A typed overall score is the mean that the system of ก.พ.ร. has worked out.
+        // A hand-entered overall score is already the mean, as calculated by the system of ก.พ.ร. (OPDC).
         meanOfCategories: official
           ? (official.origin === 'typed' ? official : (assessed ?? supported)).overall / 100
           : undefined,

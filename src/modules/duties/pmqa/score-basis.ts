@@ -1,4 +1,4 @@
-// Decides whether a year's score is typed or computed, and says what the score rests on.
+// Determines whether a year's PMQA score is entered by hand or computed, and describes its basis.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
@@ -6,15 +6,18 @@ import type {DutyTable} from '../duty.ts'
 import {isDoubted} from '../list/doubt.ts'
 
 /**
- * `typed`: Mukda computes nothing. `confirmed`: the office has confirmed the check points; a list from the office's own
- * file, or one confirmed in an earlier release, has no name and date. `unconfirmed`: an earlier release computed the
- * score from check points that nobody had confirmed.
+ * The basis of a PMQA score. `typed`: the score is entered by hand. `confirmed`: it is computed from check points that
+ * the office has confirmed; `name` and `day` are null if they come from the office's own file or were confirmed in an
+ * earlier release. `unconfirmed`: an earlier release computed it from unconfirmed check points.
  */
 export type ScoreBasis =
   | {kind: 'typed' | 'unconfirmed'}
   | {kind: 'confirmed'; source: string; name: string | null; day: Day | null}
 
-/** @param reviewed what the review has frozen. Reviews of earlier releases have no `basis`. */
+/**
+ * Determines the basis of a year's PMQA score.
+ * @param reviewed the data frozen at the review, if any. Reviews from earlier releases have no `basis`.
+ */
 export function findScoreBasis(duty: DutyTable, reviewed: {basis?: ScoreBasis} | null): ScoreBasis {
   if (reviewed?.basis) return reviewed.basis
   if (isDoubted(duty)) return {kind: reviewed ? 'unconfirmed' : 'typed'}
@@ -30,7 +33,7 @@ export function describeBasis(basis: ScoreBasis, t: Translate): string {
 /** Scores from the system of ก.พ.ร., in hundredths. `categories` is keyed by the category's number. */
 export type TypedTotals = {overall: number; categories: Record<string, number>}
 
-/** Typed or computed scores, in hundredths. */
+/** The overall and category scores in hundredths, either entered by hand or computed. */
 export type Totals = {origin: ScoreBasis['kind']; overall: number; categories: Map<number, number>}
 
 export function parseTypedTotals(json: string | null | undefined): Totals | null {

@@ -1,8 +1,10 @@
-// The gated score. Scores are exact fractions until they are told, so that nothing is rounded twice.
+// Calculates PMQA scores, in which a gated level counts only if the lower levels are complete. Scores stay exact
+// fractions until output, so that nothing is rounded twice.
 
 /**
- * A level as the year's list has it. `worth`: what all its check points give together. `gated`: it counts only where
- * all below it is complete. `from`: where its band begins, which as an indicator gives `indicator`.
+ * A scoring level from the year's checklist. `worth` is the total for all its check points. A `gated` level counts only
+ * if all lower levels are complete. `from` is the overall score at which its band begins, and `indicator` is the
+ * indicator score at that point.
  */
 export type Level = {name: string; worth: number; gated: boolean; from: number; indicator: number}
 
@@ -21,7 +23,7 @@ function mean(scores: readonly Exact[]): Exact {
   return {over, under: under * BigInt(scores.length || 1)}
 }
 
-/** Halves are rounded up. */
+/** Rounds an exact score to hundredths, with halves rounded up. */
 export const hundredths = ({over, under}: Exact): number => Number((over * 200n + under) / (under * 2n))
 
 export const formatScore = (score: number): string => (score / 100).toFixed(2)
@@ -38,7 +40,10 @@ export const itemScore = (levels: readonly Level[], counts: readonly Count[]): E
 
 export const highestScore = (levels: readonly Level[]): number => levels.reduce((all, {worth}) => all + worth * 100, 0)
 
-/** In hundredths: each category is the mean of its items, and the whole the mean of the categories. */
+/**
+ * Calculates the totals in hundredths. A category's score is the mean of its items, and the overall score is the mean
+ * of the categories.
+ */
 export function totalsOf(scored: readonly {category: number; score: Exact}[]) {
   const means = [...Map.groupBy(scored, ({category}) => category)].map(
     ([category, items]) => [category, mean(items.map(({score}) => score))] as const,
@@ -49,11 +54,14 @@ export function totalsOf(scored: readonly {category: number; score: Exact}[]) {
   }
 }
 
-/** The band of an overall score as it is told, in hundredths; null below the first. */
+/** Finds the band of a rounded overall score, given in hundredths. Returns null below the lowest band. */
 export const bandOf = (levels: readonly Level[], overall: number): Level | null =>
   levels.findLast(({from}) => overall >= from * 100) ?? null
 
-/** What it gives as an indicator, in hundredths, on a line between the targets. Null below the first: that is not stated. */
+/**
+ * Converts an overall score to an indicator score in hundredths, interpolating linearly between bands. Returns null
+ * below the lowest band, for which no value is defined.
+ */
 export function asIndicator(levels: readonly Level[], overall: number): number | null {
   const low = bandOf(levels, overall)
   if (!low) return null

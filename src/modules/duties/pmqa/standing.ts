@@ -1,4 +1,4 @@
-// How a year stands: what its list asks, which check points are met, and the scores that follow.
+// Evaluates a PMQA year: the checklist's criteria, which check points are met, and the resulting scores.
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
 import type {DutyTable, EvidenceTable, ItemTable} from '../duty.ts'
@@ -21,19 +21,24 @@ const formula = z.object({
 export const formulaOf = ({more}: DutyTable): Pick<Marks, 'categories' | 'levels'> =>
   formula.safeParse(readJson(more)).data ?? {categories: [], levels: []}
 
-/** `points`: those of each level. `pages`: live pages that are offered as their evidence. */
+/**
+ * The schema of a PMQA item's extra data. `points` lists each level's check points, and `pages` the live pages
+ * suggested as evidence.
+ */
 const criterion = z.object({
   category: z.int().min(1),
   points: z.array(z.array(labels).min(1).max(20)),
   pages: z.array(labels).default([]),
 })
 
-/** All that the scores follow from. */
+/** All data from which a year's PMQA scores are calculated. */
 export type Marks = {
   categories: string[]
   levels: Level[]
   items: {code: string; title: string; category: number; counts: Count[]}[]
-  /** The review freezes these two. Reviews of earlier releases have neither. */
+  /**
+   * The score's basis and the hand-entered totals, frozen at the review. Reviews from earlier releases have neither.
+   */
   basis?: ScoreBasis
   ownTotals?: string | null
 }
@@ -43,7 +48,10 @@ export const readFrozenMarks = frozenJsonReader<AcceptedBy<typeof frozenMarksSch
   frozenMarksSchema,
 )
 
-/** `given`: hundredths by code, which stand in place of what the check points give. */
+/**
+ * Calculates the item, category and overall scores. `overrides` maps item codes to scores in hundredths that replace
+ * the calculated scores.
+ */
 export function scoresOf({levels, items}: Marks, input: Readonly<Record<string, number>> = {}) {
   const other = new Map(Object.entries(input))
   const scored = items.map(({code, category, counts}) => {
@@ -53,7 +61,7 @@ export function scoresOf({levels, items}: Marks, input: Readonly<Record<string, 
   return {...totalsOf(scored), items: new Map(scored.map(({code, score}) => [code, hundredths(score)]))}
 }
 
-/** For an item of the plan: the code of the item whose gap it closes. */
+/** For an improvement action, returns the code of the item whose gap it addresses. Returns null for other items. */
 export const gapOf = ({listed, more}: ItemTable): string | null =>
   listed ? null : (readJson<{gap?: string}>(more).gap ?? null)
 
@@ -61,7 +69,7 @@ export type Rows = {
   assessment: AssessmentTable | undefined
   items: ItemTable[]
   answers: AnswerTable[]
-  /** Without what was withdrawn. */
+  /** The year's evidence, excluding withdrawn evidence. */
   evidence: EvidenceTable[]
 }
 
@@ -79,7 +87,9 @@ function criterionOf(item: ItemTable, {category, points, pages}: z.output<typeof
 
 export type Criterion = ReturnType<typeof criterionOf>
 
-/** Chooses between typed and computed scores. A score from the system of ก.พ.ร. prevails over a computed one. */
+/**
+ * Chooses between hand-entered and computed scores. A score entered from the system of ก.พ.ร. (OPDC) takes precedence.
+ */
 function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: AssessmentTable | undefined) {
   const assessorScores = readJson(assessment?.assessorScores ?? '{}')
   const computed = origin === 'typed' ? null : {...scoresOf(marks), origin}
@@ -91,7 +101,7 @@ function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: Asse
     parseTypedTotals(assessment?.assessorTotals) ?? (typed && !keepsAssessor ? null : recomputed)
   const final = assessed ?? own
   return {
-    /** What the check points give. It is null in a year that does not use them. */
+    /** The scores computed from the check points, or null in a year that does not use check points. */
     computed,
     own,
     assessed,
@@ -103,7 +113,10 @@ function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: Asse
   }
 }
 
-/** `wrong`: the places at which the year's list does not say what scoring needs. */
+/**
+ * Builds a PMQA year's stage, criteria and scores from its rows. `wrong` lists the parts of the checklist that lack
+ * valid scoring data.
+ */
 export function standingOf(duty: DutyTable, rows: Rows) {
   const {categories, levels} = formulaOf(duty)
   const criteria: Criterion[] = []
@@ -128,7 +141,7 @@ export function standingOf(duty: DutyTable, rows: Rows) {
     ...{duty, assessment, stage, asked: criteria, wrong, plan, marks, basis, supported},
     levels,
     ...scores,
-    /** Codes of items whose reviewed score is more than their check points give by now. */
+    /** The codes of items whose reviewed score exceeds what their check points currently support. */
     pastGate: [...(scores.computed?.items ?? [])].flatMap(([code, score]) =>
       score > (supported.items.get(code) ?? 0) ? [code] : [],
     ),

@@ -1,4 +1,4 @@
-// What the working group and the signers of a self-assessment are warned of.
+// Warnings for the working group and the signers of a PMQA self-assessment.
 import {type Translate, translator} from '#core'
 import type {Note} from '#services/documents'
 import {doubtNotes} from '../list/doubt.ts'
@@ -21,7 +21,10 @@ export function evidenceWarnings({asked: criteria, computed}: Standing, t: Trans
   return unproven.length > 0 ? [t('pmqa.unproven', {codes: unproven.map(({item}) => item.code).join(', ')})] : []
 }
 
-/** Returns the notes beside a document: doubts about its list and its score, and a score that was typed after the review. */
+/**
+ * Returns the notes shown with a PMQA document: warnings about an unconfirmed checklist or score, and about a score
+ * entered after the review.
+ */
 export function documentNotes({duty, basis, assessment, marks, own}: Standing, t: Translate): Note[] {
   const notes = doubtNotes(duty, t)
   if (basis.kind === 'unconfirmed')
@@ -31,7 +34,10 @@ export function documentNotes({duty, basis, assessment, marks, own}: Standing, t
   return notes
 }
 
-/** Says what the scores in a year's table rest on. Typed scores replace those from unconfirmed check points. */
+/**
+ * Describes the basis of the scores in a year's table. Hand-entered scores replace those computed from unconfirmed
+ * check points.
+ */
 export function describeScores({basis, own, assessed}: Standing, t: Translate): string {
   if (basis.kind !== 'unconfirmed' || own?.origin !== 'typed') return describeBasis(basis, t)
   return t(assessed?.origin === 'unconfirmed' ? 'pmqa.basis.assessorUnconfirmed' : 'pmqa.basis.typed')

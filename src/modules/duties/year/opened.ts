@@ -1,4 +1,4 @@
-// The year or item of an address, as far as the reader may see it.
+// Loads the duty year or item whose ID is in the URL, and checks the user's permissions.
 import {type Ability, type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, translatorFor} from '#web'
@@ -30,7 +30,11 @@ function reading(
 const allowing = (ability: Ability, subject: DutySubject, row: object) => (action: Action<DutySubject>) =>
   can(ability, action, subject, row)
 
-/** `above`: the crumbs of a page below it. `kind`: the only one that has this address. @throws Refusal not-found; forbidden */
+/**
+ * Loads the duty year in the URL, even if it was destroyed. `kind` restricts it to one type of duty. The result's
+ * `above` holds the breadcrumbs for its subpages.
+ * @throws Refusal not-found; forbidden
+ */
 export async function anyYear(ctx: Ctx, deps: Deps, action: Action<DutySubject> = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
   const duty = await duties.one(deps.db, ability, String(ctx.params.id))
@@ -38,7 +42,7 @@ export async function anyYear(ctx: Ctx, deps: Deps, action: Action<DutySubject> 
   return reading(ctx, deps, duty, allowing(ability, dutySubject, duty), action)
 }
 
-/** One that was destroyed has no page but its own. */
+/** Loads the duty year in the URL. A destroyed year is not found, because it has no subpages. */
 export async function openedYear(...args: Parameters<typeof anyYear>) {
   const read = await anyYear(...args)
   if (read.duty.destroyedOn) throw notFound()

@@ -16,7 +16,10 @@ import {differences, isListed, type List, listFor} from '../list/list.ts'
 import {works} from '../works.ts'
 import {yearTemplate} from './year.paper.ts'
 
-/** The list that the office kept in an earlier year, unless there is a later file. */
+/**
+ * Chooses a new year's checklist: the one that the office edited in an earlier year, unless there is a newer checklist
+ * file.
+ */
 async function startingList(deps: Deps, db: Reader, {unitId, kind, fiscalYear}: NewDuty) {
   const file = listFor(deps, kind, fiscalYear)
   const own = await lastEdited(db, unitId, kind, fiscalYear)
@@ -32,10 +35,17 @@ function yearsLater({code, position, title, demands, page, yearsBack, more, done
   return {code, position, title, demands, page, yearsBack, more, doneBy, dueOn: addYears(dueOn, years)}
 }
 
-/** `copy`: with last year's owners who will still be there, its answers as drafts, and the items the office added. */
+/**
+ * The input for opening a duty year. `copy` carries over last year's extra items, its answers as drafts, and the owners
+ * who will still be in service.
+ */
 export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
 
-/** @returns its id. @throws Refusal */
+/**
+ * Opens a duty for a fiscal year, and creates its items from the checklist.
+ * @returns the duty year's ID
+ * @throws Refusal
+ */
 export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): Promise<string> {
   const {unitId, kind, fiscalYear} = input
   tx.require('edit', dutySubject, input)
@@ -70,7 +80,10 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
   return duty.id
 }
 
-/** Brings an open year up to a list that has changed. Nothing is deleted. `seen`: the hash of the list that was shown. */
+/**
+ * Updates an open duty year to a changed checklist file, without deleting any item. `seen` is the hash of the checklist
+ * that the user previewed.
+ */
 export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string): Promise<void> {
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
   const list: List = listFor(deps, duty.kind, duty.fiscalYear)
@@ -92,7 +105,7 @@ const pagesOf = async (db: Reader, dutyId: string) => {
   })
 }
 
-/** All that keeps a year from being closed. */
+/** Lists every reason why a duty year cannot be closed yet. */
 export async function hindrancesOf(deps: Deps, db: Reader, duty: DutyTable): Promise<Message[]> {
   const open = (await itemsOf(db, duty.id)).filter(({state}) => state === 'open').map(({code}) => code)
   const found: Message[] = open.length > 0 ? [{key: 'duty.stillOpen', values: {codes: open.join(', ')}}] : []
@@ -105,7 +118,10 @@ export async function hindrancesOf(deps: Deps, db: Reader, duty: DutyTable): Pro
   return [...found, ...((await works[duty.kind]?.hindrances?.(db, duty)) ?? [])]
 }
 
-/** Its live pages and its summary are kept as they are today. @throws Refusal invalid with all hindrances */
+/**
+ * Closes a duty year, and archives its summary and its live-page evidence as of today.
+ * @throws Refusal invalid, listing every obstacle
+ */
 export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number | null = null): Promise<void> {
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
   const hindrances = await hindrancesOf(deps, tx.db, duty)
@@ -117,7 +133,7 @@ export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number 
   await archiveIssued(tx, deps, yearTemplate, id, {on: tx.today})
 }
 
-/** What was kept stays as an earlier edition. */
+/** Reopens a closed duty year. The documents archived at its closing remain as earlier editions. */
 export async function reopenDuty(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
   const duty = await duties.lockForUpdate(tx, id, 'edit', version)
   if (duty.destroyedOn) throw notFound()
@@ -125,7 +141,10 @@ export async function reopenDuty(tx: Tx, id: string, version: number | null, rea
   await duties.change(tx, duty, {closedOn: null}, 'reopened', {after: {reason}})
 }
 
-/** For a year that was opened by mistake. @throws Refusal conflict: it was worked on, or is under a hold */
+/**
+ * Deletes a duty year that was opened by mistake.
+ * @throws Refusal conflict if work has been recorded in it, or it is under a legal hold
+ */
 export const dutyWithdrawal = duties.withdrawal({
   action: 'edit',
   async apply(tx, duty, {reason}: Reasoned) {

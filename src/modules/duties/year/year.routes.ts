@@ -43,7 +43,7 @@ const formLabels = (name: string, t: Translate) => ({
   verb: t(`duty.way.${name}`),
 })
 
-/** Puts notes above a form, unless that was refused. */
+/** Adds notes above a form, unless the form is already showing an error. */
 async function withNotes({page, state}: ShownForm, notes: readonly string[]) {
   const model = await page()
   const notice = {tone: 'attention', title: null, text: null, items: notes.map((text) => ({text, href: null}))}
@@ -125,7 +125,8 @@ export function yearRoutes(router: Routes, deps: Deps): void {
     fields: {seen: field.hidden(z.unknown().transform(String))},
     async model(year, shown) {
       const list = listFor(deps, year.duty.kind, year.duty.fiscalYear)
-      // a refused form shows the list as it is now, so it must not carry the mark that was sent
+      // A rejected form is redisplayed with the current checklist, so it must carry the current hash instead of the
+      // submitted one.
       const hidden = [{name: 'seen', value: list.head.listHash}]
       return {...(await withNotes(shown, await listChanges(year, list))), hidden}
     },
@@ -167,11 +168,14 @@ export function yearRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Whether the file of its list says something else by now, or what is wrong with that file. */
+/**
+ * Checks whether the year's checklist file has changed since it was adopted, or returns the error if the file is
+ * invalid.
+ */
 function newsOfList(deps: Deps, duty: DutyTable): {changed: boolean; wrong: Message | null} {
   try {
     const {listHash, listYear} = listFor(deps, duty.kind, duty.fiscalYear).head
-    // the office's own list gives way only to a later year's file
+    // A checklist that the office has edited is superseded only by a later year's file.
     return {changed: listHash !== duty.listHash && (!duty.listEditedOn || listYear > duty.listYear), wrong: null}
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
@@ -184,7 +188,7 @@ const droppedLast = (one: Standing, other: Standing) =>
 
 const onePart = 50
 
-/** People see a long year in parts, each named by its first and last code; programs get all of it. */
+/** Splits a long list of items into tabs, each labelled with its first and last code. JSON requests get all items. */
 function partOf(ctx: Ctx, id: string, all: Standing[]) {
   if (all.length <= onePart || wantsJson(ctx)) return {shown: all, tabs: []}
   const parts = Array.from({length: Math.ceil(all.length / onePart)}, (_, at) =>

@@ -1,4 +1,5 @@
-// The appeal against a penalty. ก.พ.ค. or a court decides it; the docket records what they do.
+// The steps of an appeal against a penalty. The Merit System Protection Commission (ก.พ.ค.) or a court decides the
+// appeal, and the docket only records its progress.
 
 import {penalties} from '#modules/committee'
 import {holidayCalendar} from '#services/settings'
@@ -13,7 +14,10 @@ import {type Now, possible, stepKind} from '../step/step.ts'
 
 const own = {area: 'appeal', about: 'accused', by: 'edit', files: 'optional', own: ['onDay']} as const
 
-/** A person's last day moves to the next working day (DY-03). Without a table of that year's holidays it is not known. */
+/**
+ * A filing deadline and whether the filing was late. A person's deadline moves to the next working day (DY-03), so
+ * `lastOn` is null if that year's holidays are unknown.
+ */
 export type InTime = {lastOn: Day | null; late?: boolean}
 
 export const inTime = (lastOn: Day | null, filedOn: Day): InTime =>
@@ -26,7 +30,10 @@ export function describeInTime({lastOn, late}: Partial<InTime>): StepSummary {
 
 const isContestable = (now: Now) => penaltyOf(now) !== undefined && !isGone(now) && !owedToRuling(now)
 
-/** An order that follows a ruling on appeal goes to court instead. */
+/**
+ * Whether the current penalty has been appealed or results from an appeal ruling. An order that implements such a
+ * ruling can be contested only in court.
+ */
 const wasAppealed = (now: Now) =>
   isAfter(last(now, 'appealed'), penaltyOf(now)) || (lastRuling(now)?.by ?? 'superior') !== 'superior'
 
@@ -83,7 +90,7 @@ export const appealDecided = stepKind({
   details(at, {by, outcome, penalty, ocscAsked}, refuse) {
     const was = penaltyOf(at)?.details.penalty ?? 'ภาคทัณฑ์'
     const heavier = penalty === null ? null : penalties.indexOf(penalty) - penalties.indexOf(was)
-    // a cut can be changed in its rate alone
+    // A salary deduction or reduction can be changed in its rate alone, keeping the same type of penalty.
     const isOtherRate = heavier === 0 && penaltyOf(at)?.details.cutPercent !== null
     if (outcome !== 'reduced' && outcome !== 'increased') {
       if (penalty !== null) refuse('penalty', 'penalty.problem.notForThis')

@@ -1,4 +1,5 @@
-// A penalty that was quashed is cancelled by an order; where only the procedure was at fault, the case begins anew.
+// The steps after a penalty is quashed: an order cancels the penalty and, if only the procedure was faulty, the
+// proceedings restart.
 import {act} from '../acts.ts'
 import {leftOn} from '../branch/basis.ts'
 import {ever} from '../docket/standing.ts'

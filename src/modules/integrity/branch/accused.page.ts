@@ -1,4 +1,5 @@
-// What the personnel register knows of an accused and the docket does not yet. Nothing goes the other way.
+// Notices about changes to an accused that the personnel register shows but the docket has not recorded. Nothing from
+// the docket is passed to the register.
 import {type Leaving, leavingOf, postsHeldOn} from '#modules/personnel'
 import {addMonths, type Day} from '#thai'
 import {newStepPath} from '../docket/docket.ts'
@@ -9,12 +10,12 @@ import {lawOf} from '../law.ts'
 import {hasAnotherPost, isPending} from './accused.ts'
 import {findingOf, leftOn} from './basis.ts'
 
-/** Retirement is told of this many months before. */
+/** The number of months in advance that an accused's retirement is announced. */
 const foresight = 6
 
 const item = (text: string, href: string | null = null) => ({text, href})
 
-/** DS-09. */
+/** Lists the time limits for an inquiry and a penalty after the accused has left the service (DS-09). */
 async function limitsOf({deps, opened, t}: Reading, who: AccusedTable, left: Day) {
   if (findingOf({...opened, who})) return [item(t('branch.limit.finding'))]
   const law = await lawOf({deps, db: deps.db})
@@ -39,7 +40,7 @@ async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Lea
   const links = kinds.map((kind) =>
     item(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepPath(opened.docket.id, kind, who.id)),
   )
-  // he stays in service, so no time limit begins
+  // An accused who transfers stays in service, so no time limit starts.
   if (how === 'moved')
     return {
       title: t('branch.news.movesOut', {name: who.name}),

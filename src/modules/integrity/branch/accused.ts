@@ -1,4 +1,4 @@
-// The accused moves, leaves service or dies before his case is decided (DP-24, DS-09).
+// The steps for an accused who transfers, leaves the service or dies before the case is decided (DP-24, DS-09).
 
 import {leavingOf, postsHeldOn} from '#modules/personnel'
 import {formatDay} from '#thai'
@@ -26,13 +26,16 @@ const change = {
   words: 'optional',
   files: 'optional',
   own: ['onDay', 'letter'],
-  // it may have happened long before the complaint came
+  // There is no real lower limit, because the event may have happened long before the complaint arrived.
   earliest: () => '1957-01-01',
 } as const
 
 const idsOf = ({who}: At) => (who?.officialId ? [who.officialId] : [])
 
-/** His post in the register where that is another than the docket has, and then the docket's. */
+/**
+ * Returns the accused's position in the docket (`before`) and in the personnel register (`now`). They are equal if the
+ * register shows no relevant change.
+ */
 async function postsOf(at: At) {
   const before = postOf(at.who as AccusedTable)
   const [posting] = await postsHeldOn(at.db, idsOf(at), at.today)

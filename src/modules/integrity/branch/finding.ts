@@ -1,5 +1,6 @@
-// The two ways to a penalty without an inquiry: a finding from outside, and a manifest offence.
-// A finding of ป.ป.ช. or ป.ป.ท. stands for screening and inquiry (NC-02, NC-05, PC-01). It can be sent back for review.
+// The two routes to a penalty without an inquiry: an anti-corruption body's finding, and a manifest offence. A finding
+// of ป.ป.ช. (NACC) or ป.ป.ท. (PACC) replaces screening and inquiry (NC-02, NC-05, PC-01), and can be sent back for
+// review.
 
 import {deadlines} from '#modules/compliance'
 import {lines} from '#services/approvals'
@@ -32,7 +33,7 @@ export const findingReceived = stepKind({
     if (now.docket.kind !== 'complaint' || !now.who || isOutside(now.who)) return false
     if (isUnscreened(state)) return isFromFinder(now) && powerOver(now.who).holder ? 'next' : 'possible'
     if (state === 'handed-over') return possible(last(now, 'sent-on')?.details.route === 'anti-corruption')
-    // a review may end in another finding
+    // A second finding is allowed after a review was requested, because the review may produce a new finding.
     return possible(isUndecided(state) && (!findingOf(now) || latest(now)?.kind === 'review-asked'))
   },
   letter: 'required',
@@ -135,8 +136,10 @@ export const reviewAnswered = stepKind({
   },
 })
 
-// An offence so manifest (ความผิดที่ปรากฏชัดแจ้ง) that it needs no inquiry (DP-23).
-
+/**
+ * The rule parameter for how many days of absence make a manifest offence (ความผิดที่ปรากฏชัดแจ้ง), which needs no
+ * inquiry (DP-23).
+ */
 const absenceDays = {rule: 'civil-service/absence-over-15-days', name: 'days'}
 
 export const manifest = stepKind({
@@ -180,7 +183,7 @@ export const manifest = stepKind({
     if (!absentFrom) refuse('absentFrom', 'branch.problem.absentFrom')
     if (!absentFrom) return stated
     const days = (await deadlines(at.deps, at.db, {}, {absenceDays})).number('absenceDays', absentFrom)
-    // the first day of absence counts, and so do the holidays within
+    // The count includes the first day of absence and any holidays during it.
     const day = addDays(absentFrom, days)
     const left = leftOn(at)
     if (at.today < day || (left !== null && left <= day)) refuse('absentFrom', 'branch.problem.tooShort', {days, day})

@@ -1,6 +1,9 @@
 import type {Reader} from '#core'
 
-/** The steps of these dockets that the centre may hear of, withdrawn ones too. */
+/**
+ * Lists the steps that the Damrongtham centre may learn about: notifications to the complainant and referrals,
+ * including withdrawn steps.
+ */
 export const stepsForCentre = (db: Reader, docketIds: string[]) =>
   db
     .selectFrom('docketStep')
@@ -10,7 +13,7 @@ export const stepsForCentre = (db: Reader, docketIds: string[]) =>
     .orderBy('onDay')
     .execute()
 
-/** Whether the centre itself made this docket of one of its matters. */
+/** Whether the docket was created by a handover from the Damrongtham centre in Mukda. */
 export const wasHandedOver = async (db: Reader, docketId: string): Promise<boolean> =>
   (await db
     .selectFrom('handover')

@@ -1,4 +1,4 @@
-// All that passes between a docket and the Damrongtham centre.
+// The exchange of data between dockets and the Damrongtham centre.
 
 import type {Deps, Reader, Tx} from '#core'
 import {readJson} from '#lib'
@@ -21,7 +21,10 @@ import {thai} from '../step/paper.ts'
 import {type NewStep, stepContext, writeStep} from '../step/step-write.ts'
 import {stepsForCentre} from './centre.store.ts'
 
-/** One matter of the centre. `added`: what its petitioner sent later. `noted`: what the centre wrote down. */
+/**
+ * The content of one matter that the centre hands over. `added` holds the petitioner's later messages, and `noted` the
+ * centre's notes.
+ */
 export type Handed = {
   title: string
   what: string
@@ -31,23 +34,23 @@ export type Handed = {
   identity: Identity | null
   wantsSecrecy: boolean
   receiptHash: string
-  /** One at a time, since there may be many. */
+  /** The matter's files, streamed one at a time because there may be many. */
   files: AsyncIterable<Upload>
   sealedFiles: AsyncIterable<Upload>
 }
 
 export type Handing = {
   unitId: string
-  /** The centre's number, and the day on which it received the matter. */
+  /** The centre's number for the matter and, in `centreOn`, the date on which the centre received it. */
   number: string
   centreOn: Day
   handedOn: Day
-  /** When the petitioner was first told. */
+  /** The date on which the centre first notified the petitioner. */
   toldOn: Day | null
   category: Category
   against: string
   named: readonly Desk[]
-  /** Those to whom the centre had closed it. */
+  /** The people whom the centre had barred from the matter. */
   barred: readonly Somebody[]
   /** The matter, and those that were joined to it. */
   matters: [Handed, ...Handed[]]
@@ -56,8 +59,9 @@ export type Handing = {
 const pen = '.'.repeat(40)
 
 /**
- * Makes a docket of what the centre hands over. Whoever hands it over gets no duty in it.
- * @returns its id, and for each matter that of its complainant
+ * Creates a docket from the matters that the centre hands over. The user who hands them over is not assigned to the
+ * docket.
+ * @returns the docket's ID, and the complainant ID for each matter
  */
 export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
   const {unitId, number, centreOn, handedOn, toldOn, category, named, matters} = handing
@@ -89,7 +93,7 @@ export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
     complainantIds.push(id)
     const again = matter.what === first.what ? [] : [`${matter.title}\n${matter.what}`]
     for (const text of [...again, ...matter.added]) await write({kind: 'added', details: {}, words: without(text)})
-    // what was told to all stands in each of the joined matters
+    // Skip duplicates, because a notification to all petitioners is stored in every joined matter.
     for (const text of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
       await write({kind: 'note', details: {}, words: without(text)})
     await takeFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
@@ -98,7 +102,7 @@ export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
   return {docketId: docket.id, complainantIds}
 }
 
-/** A matter that comes for the second time takes its code along from the earlier docket. */
+/** Removes a receipt code from an earlier docket, so that a matter that is handed over again can keep its code. */
 async function freeCode(tx: Tx, unitId: string, receiptHash: string): Promise<void> {
   const earlier = await complainantByReceipt(tx.db, receiptHash)
   if (earlier) await complainants.change(tx, earlier, {receiptHash: null}, 'receipt-replaced', {unitId})
@@ -117,7 +121,10 @@ async function takeFiles(tx: Tx, {keys}: Deps, place: Place, files: Handed['file
   }
 }
 
-/** Of those of these dockets that have news: when the complainant was first told, and whether it goes to the centre. */
+/**
+ * Returns, for each docket with relevant steps, when the complainant was first notified and whether the docket was
+ * referred to the centre.
+ */
 export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
   const byDocket = Map.groupBy(await stepsForCentre(db, docketIds), ({docketId}) => docketId)
   return [...byDocket].map(([docketId, all]) => {
@@ -130,9 +137,9 @@ export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
 }
 
 /**
- * What of a docket goes to the centre: the complainant's own account and open files, and the words of the memorandum.
- * Never whom it accuses, its evidence, its witnesses, its other steps or what is sealed beside the complainant.
- * `barred`: the accounts that may not learn of it.
+ * Extracts what the centre receives from a docket: the complainant's own text and unsealed files, and the memorandum's
+ * text. It never includes the accused, evidence, witnesses, other steps or sealed files. `barred` lists the accounts
+ * that must not learn of the complaint.
  */
 export async function partForCentre(tx: Tx, {keys}: Deps, docketId: string) {
   const dossier = await lockDocket(tx, docketId)

@@ -1,4 +1,4 @@
-// Clocks in words: on the page of a docket, and those of all dockets by day.
+// Formats deadlines (clocks) for a docket's page and for the list of all dockets' deadlines by date.
 
 import type {Deps, Translate} from '#core'
 import {isUnsure} from '#core/rules'
@@ -97,7 +97,7 @@ export const clockSection: Section = async ({deps, opened, lang, t}) => {
 
 export const pageSize = 100
 
-/** One page of the open clocks by their last day. It may be printed, so it names nobody. */
+/** Builds one page of open deadlines, grouped by due date. The page may be printed, so it contains no names. */
 export function clocksByDay(watched: Watched[], params: {whose: Owner | null; skip: number}, wording: Wording) {
   const {calendar, today, t} = wording
   const open = watched

@@ -24,8 +24,9 @@ const underWay = cachedQuery((db: Reader, {since, ...rows}: Record<Action | 'dut
 })
 
 /**
- * The dockets that he may read and that were not closed before `since`, with his part in each. Every change of a docket
- * leaves an event and every number of the office a row, so their counts tell whether its clocks can have changed.
+ * Lists the dockets that the user may read and that were not closed before `since`, with the user's permissions and
+ * assignments in each. `changes` counts the docket's events and the office's rule parameters, so it increases whenever
+ * the deadlines may have changed.
  */
 export const docketsUnderWay = (db: Reader, ability: Ability, since: Day) =>
   underWay(db, {

@@ -1,4 +1,4 @@
-// A clock is one deadline in a docket: what it counts from, whose it is, and which step meets it.
+// A clock is one deadline in a docket. It has a start date, a responsible party and the steps that meet it.
 import type {Facts} from '#core/rules'
 import {addDays, type Calendar, type Day, firstWorkingDay, isWorkingDay} from '#thai'
 import type {StepName} from '../docket/details.ts'
@@ -6,19 +6,22 @@ import {hasRule, type Law, type LawNumber} from '../law.ts'
 
 export const clocksPath = '/integrity/clocks'
 
-/** `person`: the accused, or whoever files a grievance. `other`: another body. */
+/**
+ * The parties that can be responsible for a deadline. `person` is the accused or someone filing a grievance, and
+ * `other` is another body.
+ */
 export const owners = ['office', 'committee', 'person', 'other'] as const
 export type Owner = (typeof owners)[number]
 
 type ClockKind = {
   whose: Owner
-  /** Null: the paper that starts it says how long it runs. */
+  /** The legal parameter that sets the time limit, or null if the document that starts the deadline sets it. */
   number: LawNumber | null
-  /** The steps that meet it, or lead there. */
+  /** The steps that meet the deadline or lead towards meeting it. */
   steps: StepName[]
-  /** One for all who are accused together. */
+  /** The deadline is shared by everyone who is accused together. */
   joint?: true
-  /** `lapses`: once its day has passed there is nothing left to do. */
+  /** With `lapses`, a missed deadline expires instead of becoming overdue, because nothing remains to be done. */
   after?: 'lapses'
 }
 
@@ -73,7 +76,7 @@ export type ClockName = keyof typeof clockKinds
 
 export const clockKindOf = (name: ClockName): ClockKind => clockKinds[name]
 
-/** `dueOn` is the day that the count gives, before any holiday is minded. */
+/** A started deadline in a docket. `dueOn` is the calculated date, before any adjustment for holidays. */
 export type Clock = {
   name: ClockName
   whose: Owner
@@ -89,15 +92,19 @@ export type Clock = {
 export const isInYears = (number: LawNumber | null): boolean => number?.endsWith('Years') ?? false
 
 /**
- * `lawOn`: the day whose law counts, where it is not the day counted from. `facts`: what its rule is told besides, or
- * instead; a rule with several stages gives the last day of an earlier one when the later have not begun.
+ * Overrides for starting a deadline. `lawOn` is the date whose law applies, if not the start date. `facts` adds to or
+ * replaces the facts passed to the rule; a rule with several stages returns an earlier stage's due date if the later
+ * stages have not begun.
  */
 type Other = Partial<Pick<Clock, 'whose' | 'number' | 'count' | 'addedDays'>> & {lawOn?: Day | null; facts?: Facts}
 
-/** Starts a clock; none while there is nothing to count from. */
+/** Starts a deadline, or returns an empty list if there is no start date yet. */
 export type Start = (name: ClockName, from: Day | null | undefined, metOn: Day | null, other?: Other) => Clock[]
 
-/** The first day is not counted (s.64 of the Administrative Procedure Act). */
+/**
+ * Creates the function that starts deadlines for a docket or one accused. The first day is not counted (s.64 of the
+ * Administrative Procedure Act).
+ */
 export const starting =
   (law: Law, today: Day, accusedId: string | null, facts: Facts): Start =>
   (name, from, metOn, other = {}) => {
@@ -119,10 +126,16 @@ export function clockState({name, metOn}: Clock, lastDay: Day, today: Day): Cloc
   return today <= lastDay ? 'running' : after === 'lapses' ? 'lapsed' : 'overdue'
 }
 
-/** `holiday`: what becomes of a last day on which offices are closed. `unknown`: its year has no table of holidays. */
+/**
+ * A deadline's effective due date and status. `holiday` says whether a due date on a holiday stays or rolls forward,
+ * and is `unknown` if that year's holidays are not recorded.
+ */
 export type Timing = {lastDay: Day; holiday: 'stays' | 'rolls' | 'unknown' | null; state: ClockState}
 
-/** An office's last day stays on a holiday; a person's moves to the next working day. */
+/**
+ * Calculates a deadline's effective due date and status. A person's due date moves from a holiday to the next working
+ * day, but an office's does not.
+ */
 export function timingOf(clock: Clock, calendar: Calendar, today: Day): Timing {
   const {whose, dueOn} = clock
   const on = (lastDay: Day, holiday: Timing['holiday']) => ({

@@ -1,4 +1,4 @@
-// Which clocks a docket has. They count from the facts by which the rules judge it, and by those rules.
+// Derives a docket's deadlines from the same facts and rules that the compliance checks use.
 import type {Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {all, ever, last, type Whose} from '../docket/standing.ts'
@@ -18,7 +18,7 @@ import {
 } from '../rule-subject/facts.ts'
 import {type Clock, type Start, starting} from './clock.ts'
 
-/** All that were ever started in the present proceedings, by their day. */
+/** Lists all deadlines started in a docket's current proceedings, including those already met, by due date. */
 export function clocksOf(dossier: Dossier, law: Law, today: Day): Clock[] {
   const {docket, accused} = dossier
   if (docket.state === 'withdrawn') return []
@@ -77,7 +77,7 @@ function ofInquiry({whose, facts, start, today}: On): Clock[] {
     facts: {inquiryOrderedOn},
   })
   if (!facts.serious || lawOn === null) return nacc
-  // The report of a delay has its own clock, so the rule is asked as if that report had been made.
+  // Reporting a delay has its own deadline, so the inquiry's due date is calculated as if that report had been made.
   const inquiry = start('inquiry', begunOn, finishedOn, {
     lawOn,
     addedDays: facts.inquiryExtendedDays,
@@ -94,7 +94,10 @@ function ofInquiry({whose, facts, start, today}: On): Clock[] {
   ]
 }
 
-/** An order that changes the members gives him his time to object anew. */
+/**
+ * Lists the deadlines for objecting to committee members and for handling objections. An order that changes the members
+ * restarts the accused's time to object.
+ */
 function ofObjections({whose, start, today}: On): Clock[] {
   const inquiry = inquiryOf(whose)
   const served = after(whose, inquiry?.order, 'order-served').at(-1)
@@ -153,14 +156,17 @@ function ofHisService({dossier, whose, facts, start, law}: On): Clock[] {
   ]
 }
 
-/** A report to the wrong body meets nothing. */
+/** Returns the deadline for reporting the decision upwards. A report to the wrong body does not meet it. */
 function ofDecision({facts, start}: On): Clock[] {
   const isRight =
     (facts.decisionReportedTo === 'ocsc') === (facts.accusedOfSeveralMinistries || facts.onMinistryResolution)
   return start('reportUp', facts.decidedOn, isRight ? facts.decisionReportedOn : null)
 }
 
-/** Against an order that carries out a ruling there is no second appeal, but the court. */
+/**
+ * Lists the deadlines for appeals and court actions. An order that implements an appeal ruling can be contested only in
+ * court.
+ */
 function ofAppeal({whose, facts, start, law}: On): Clock[] {
   const appeal = appealFacts(whose)
   const {orderKnownOn: knownThen, appealedOn: lawOn, decidedOn, carriedOutOn} = appeal

@@ -1,4 +1,5 @@
-// What 'my work' shows of dockets. That page is seen over one's shoulder, so it has references and steps, never names.
+// The docket tasks on the 'My work' page. Bystanders may see that page, so the tasks show references and steps, never
+// names.
 import type {Caller, Deps} from '#core'
 import {countTask, type Task, type Tone} from '#services/tasks'
 import type {Day} from '#thai'
@@ -7,10 +8,15 @@ import type {UnderWay} from './clock.store.ts'
 import {type Clock, clockState, clocksPath, isOpen} from './clock.ts'
 import {type Watched, watchedBy} from './ticking.ts'
 
-/** The others stand on the page of the clocks, to which a count leads. */
+/**
+ * The maximum number of docket tasks listed individually. The rest are counted, with a link to the list of deadlines.
+ */
 const mostTasks = 30
 
-/** What the office or its committee has to do: a right that it may use is no duty. */
+/**
+ * Whether an open deadline obliges the office or its committee to act. Requesting a review is optional, so it does not
+ * count.
+ */
 const isOwed = (clock: Clock, today: Day) =>
   (clock.whose === 'office' || clock.whose === 'committee') &&
   clock.name !== 'askReview' &&
@@ -18,7 +24,10 @@ const isOwed = (clock: Clock, today: Day) =>
 
 const isHis = ({edit, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : edit) === 1
 
-/** Whoever keeps a docket has to chase its committee once that is late. */
+/**
+ * Whether a deadline is a task for this user. Users who can edit a docket must also chase its committee's overdue
+ * deadlines.
+ */
 const isHisToDo = (docket: UnderWay, clock: Clock, today: Day) =>
   isOwed(clock, today) && (isHis(docket, clock) || (docket.edit === 1 && clock.dueOn < today))
 
@@ -43,7 +52,10 @@ function tasksOf(dockets: Watched[], today: Day): Task[] {
   return [...dated.slice(0, mostTasks), ...undated.slice(0, mostTasks)]
 }
 
-/** The form of the step that meets all these clocks, if there is exactly one such step and the reader may take it. */
+/**
+ * Returns the form of the step that meets all these deadlines, if there is exactly one such step and the user may take
+ * it.
+ */
 function formOf(docket: UnderWay, clocks: Watched['clocks']): Pick<Task, 'form'> {
   const [form, ...others] = new Set(
     clocks.map(({clock, way}) => (way?.isOnly && docket[way.by] === 1 && isHis(docket, clock) ? way.href : null)),
@@ -68,7 +80,7 @@ const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
 export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const all = await watchedBy(deps, caller)
   const today = deps.clock.today()
-  // whoever only inquires does not answer for the office's days
+  // A user who is only an investigator is not responsible for the office's deadlines.
   const owed = all.flatMap(({docket, clocks}) =>
     clocks
       .filter(({clock}) => isOwed(clock, today) && (docket.edit === docket.inquire || isHis(docket, clock)))
@@ -79,7 +91,7 @@ export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received')
   const tasks = tasksOf(all, today)
   const named = new Set(tasks.map(({href}) => href))
-  // a count waits only as long as the tasks do not name all that it counts
+  // A count task lists items and notifies only if some of its dockets have no task of their own.
   const waiting = (key: string, some: {docket: UnderWay}[], href: string, tone: Tone) => {
     const isNamed = some.every(({docket}) => named.has(docketPath(docket.id)))
     const items = some.map(({docket: {id, reference}}) => ({

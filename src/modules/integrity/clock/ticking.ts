@@ -1,4 +1,4 @@
-// The clocks that are not met yet, in all dockets that somebody may read.
+// Loads and caches the unmet deadlines of all dockets that a user may read.
 import {type Caller, type Deps, inBatches, yieldToEventLoop} from '#core'
 import {addDays, type Day} from '#thai'
 import {type Action, maySome} from '../docket/access.store.ts'
@@ -14,10 +14,16 @@ import {docketsById, docketsUnderWay, type UnderWay} from './clock.store.ts'
 import {type Clock, clockKindOf} from './clock.ts'
 import {clocksOf} from './clocks.ts'
 
-/** `isOnly`: no other step can meet the clock now, so opening this step's form decides nothing for the reader. */
+/**
+ * A link to the step that meets a deadline. `isOnly` means that no other step can meet it now, so its form can be
+ * opened directly.
+ */
 export type NextStep = {kind: StepName; by: Exclude<Action, 'read'>; href: string; isOnly: boolean}
 
-/** The step that meets a clock, if it can be taken now: one that is next before one that is only possible. */
+/**
+ * Finds a step that meets the deadline and can be taken now, preferring an expected next step to one that is merely
+ * possible.
+ */
 export function linkOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): NextStep | null {
   const candidates = clockKindOf(name).steps.flatMap((step) => {
     const kind = kindOf(step)
@@ -31,20 +37,31 @@ export function linkOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): 
   return {kind: kind.kind, by: kind.by, href: newStepPath(dossier.docket.id, kind.kind, who?.id), isOnly}
 }
 
-/** `place`: of the accused, where there are several. */
+/**
+ * An unmet deadline with the step that meets it (`way`). `place` is the accused's number in a docket with several
+ * accused.
+ */
 type Ticking = {clock: Clock; way: NextStep | null; place: number | null}
-/** `payerUntold`: the accused whose payer has still to be told of an order. */
+/**
+ * A docket with its unmet deadlines. `payerUntold` lists the accused whose paying office has yet to be notified of an
+ * order.
+ */
 export type Watched = {docket: UnderWay; clocks: Ticking[]; payerUntold: string[]}
 
 export const clocksOnPage = (docketId: string): string => `${docketPath(docketId)}#clocks`
 
-/** A complainant may still have to be told of a docket that was closed. */
+/**
+ * The number of days for which a closed docket is still tracked, because its complainant may still have to be notified.
+ */
 const daysAfterClosing = 30
 const docketsAtOnce = 5000
 
 type CachedClocks = {today: Day; dockets: Map<string, {changes: number} & Omit<Watched, 'docket'>>}
 
-/** By database. Only a docket that has changed is read anew; who may read it is asked every time. */
+/**
+ * The cached deadlines for each database. Only changed dockets are reloaded, but permissions are checked on every
+ * request.
+ */
 const cache = new WeakMap<object, CachedClocks>()
 
 export async function watchedBy(deps: Deps, caller: Caller): Promise<Watched[]> {

@@ -26,11 +26,14 @@ type Sending = {
   namesGovernor: boolean
   letterHash: string
   code?: string
-  /** Of a code that he was given elsewhere. */
+  /** The hash of a receipt code that the complainant already received elsewhere. */
   receiptHash?: string
 }
 
-/** @returns the id of the sending */
+/**
+ * Adds a complainant to a docket, with the identity encrypted.
+ * @returns the ID of the complainant's row
+ */
 export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending: Sending): Promise<string> {
   const id = newId()
   const {identity, code} = sending
@@ -45,20 +48,29 @@ export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending:
   return complainants.add(tx, row, 'complainant-sealed', {unitId: docket.unitId}, id)
 }
 
-/** Puts on the sealed side what is not clean. @returns the rest, which may go into the docket */
+/**
+ * Stores the uploads whose metadata was not removed with the complainant's sealed files.
+ * @returns the remaining uploads, which may be attached to the docket
+ */
 export async function sealUnclean(tx: Tx, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
   const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: complainantKeys(keys)}
   return setUncleanAside(tx, files, owner)
 }
 
-/** Those who may be named: whoever has a duty in the docket, but not he to whom each opening is told. */
+/**
+ * Lists who can be named custodian of the complainant's identity: anyone assigned to the docket except `namedBy`, the
+ * case manager who is notified of each unsealing.
+ */
 export const mayGuard = ({duties}: Dossier, namedBy: string | null) => [
   ...new Map(
     duties.flatMap(({accountId, name}) => (accountId && accountId !== namedBy ? [[accountId, name] as const] : [])),
   ),
 ]
 
-/** @throws Refusal not-found; forbidden; invalid */
+/**
+ * Names the custodian of a docket's complainant data.
+ * @throws Refusal not-found; forbidden; invalid
+ */
 export async function nameCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {
   const dossier = await lockDocketFor(tx, docketId, 'assign')
   const [, name] = mayGuard(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
@@ -69,7 +81,11 @@ export async function nameCustodian(tx: Tx, docketId: string, accountId: string)
 
 type Asker = Pick<Tx, 'actor' | 'ability'> & {db: Reader}
 
-/** Says as what the reader of a docket may open its seal. Only the custodian gets its files. @throws Refusal forbidden */
+/**
+ * Checks that the user may unseal the complainant, and returns whether as custodian or as case manager (`isKeeper`).
+ * Only the custodian may open the sealed files.
+ * @throws Refusal forbidden
+ */
 export async function requireOpener({db, actor, ability}: Asker, docketId: string) {
   const {accountId} = actor
   const isCustodian = (await custodianOf(db, docketId))?.accountId === accountId
@@ -78,7 +94,10 @@ export async function requireOpener({db, actor, ability}: Asker, docketId: strin
   return {accountId, isCustodian, isKeeper}
 }
 
-/** @throws Refusal forbidden, unless he is the custodian or the keeper and has just opened the seal */
+/**
+ * Asserts that the user is the custodian or case manager and has recently unsealed the complainant.
+ * @throws Refusal forbidden
+ */
 export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: string, {forFiles = false} = {}) {
   const {accountId, isCustodian} = await requireOpener(asker, docketId)
   if (forFiles && !isCustodian) throw forbidden('complainant.problem.filesForCustodian')
@@ -91,12 +110,12 @@ export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: s
 export async function unsealComplainant(tx: Tx, docketId: string, reason: string): Promise<void> {
   const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
   const {accountId, isKeeper} = await requireOpener(tx, docketId)
-  // the keeper need not take note of his own opening
+  // The case manager's own unsealing counts as already acknowledged.
   const notedByName = isKeeper ? tx.actor.name : null
   await unsealings.add(tx, {docketId, accountId, reason, notedByName}, 'complainant-opened', {unitId})
 }
 
-/** Takes note of the openings that he saw: those up to `latestId`. */
+/** Acknowledges the unsealings that the case manager has seen, up to and including `latestId`. */
 export async function noteUnsealings(tx: Tx, docketId: string, latestId: string): Promise<void> {
   const {unitId} = (await lockDocketFor(tx, docketId, 'assign')).docket
   for (const row of await unsealingsOf(tx.db, docketId))
@@ -104,7 +123,10 @@ export async function noteUnsealings(tx: Tx, docketId: string, latestId: string)
       await unsealings.change(tx, row, {notedByName: tx.actor.name}, 'opening-noted', {unitId})
 }
 
-/** The code of a complaint that an officer entered. @throws Refusal conflict: it has one */
+/**
+ * Issues the first receipt code for a complaint that an officer entered.
+ * @throws Refusal conflict if it already has a code
+ */
 export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
   const {unitId} = (await lockDocketFor(tx, docketId, 'edit')).docket
   const row = await complainants.locked(tx, id, null, {docketId})
@@ -114,7 +136,7 @@ export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string)
   return code
 }
 
-/** A new code for somebody who signed; every code that he had for this docket ends. */
+/** Issues a new receipt code to an identified complainant, and invalidates all their earlier codes for this docket. */
 export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
   const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
   await assertUnsealed(tx, docketId)
@@ -129,7 +151,10 @@ export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: stri
   return code
 }
 
-/** A part that is null stays as it is. The trail learns only that the sealed side has changed, and why. */
+/**
+ * Corrects a complainant's identity, leaving null fields unchanged. The audit trail records only that it changed, and
+ * why.
+ */
 export async function correctIdentity(
   tx: Tx,
   keys: Keys,
@@ -148,11 +173,10 @@ export async function correctIdentity(
   await complainants.change(tx, row, {identitySealed: sealIdentity(keys, id, identity)}, 'corrected', {unitId, reason})
 }
 
-// Words that tell who wrote a complaint are masked for all who read the docket. The first text goes to the sealed side.
-
+/** The docket's text columns in which phrases that identify the complainant can be redacted. */
 const columns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
 
-/** The steps that can be masked, and all texts that can. */
+/** Loads the steps whose text can be redacted, and all redactable texts of the docket. */
 export async function maskable(db: Reader, docket: DocketTable) {
   const rows = (await stepRowsOf(db, docket.id)).filter(({kind}) => kind === 'added' || kind === 'note')
   const facts = rows.flatMap((row) => readJson<StepSummary>(row.said).map(({value}) => value))
@@ -162,7 +186,11 @@ export async function maskable(db: Reader, docket: DocketTable) {
   return {rows, texts}
 }
 
-/** Other steps and their papers stay as they were signed. @throws Refusal not-found; forbidden; invalid */
+/**
+ * Redacts phrases that identify the complainant from a docket's text, notes and added messages, and saves the original
+ * text as a sealed file. Other steps and their documents stay as signed.
+ * @throws Refusal not-found; forbidden; invalid
+ */
 export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: string, reason: string): Promise<void> {
   const {docket} = await lockDocketFor(tx, id, 'edit')
   const [complainant] = await complainantsOf(tx.db, id)
@@ -177,7 +205,7 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: stri
   ])
   const more = {unitId: docket.unitId, reason: hide(reason)}
   for (const row of rows) {
-    // a note may hold a text as it was before a correction
+    // A note's summary is redacted too, because it may quote a text from before a correction.
     const facts = readJson<StepSummary>(row.said).map((fact) =>
       typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
     )
@@ -185,6 +213,6 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: stri
     if (changes.words !== row.words || changes.said !== row.said) await steps.change(tx, row, changes, 'masked', more)
   }
   const masked = Object.fromEntries(columns.map((name) => [name, docket[name] && hide(docket[name])]))
-  // the mark may be longer than what it stands for
+  // The title is truncated, because the redaction mark can be longer than the phrase that it replaces.
   await dockets.change(tx, docket, {...masked, title: hide(docket.title).slice(0, 255).trim()}, 'masked', more)
 }

@@ -1,4 +1,4 @@
-// The sealed side as the docket shows it, as its custodian or keeper sees it, and the receipt.
+// The view models for a docket's complainant section, the unsealed identity page and the receipt.
 
 import type {Deps, Translate} from '#core'
 import {idsOf} from '#lib'
@@ -65,7 +65,9 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
   return {view: 'integrity/complainant/_section', model}
 }
 
-/** Each person once, however often he sent the letter. */
+/**
+ * Builds the page of unsealed complainants. Each person appears once, even if they sent the complaint several times.
+ */
 export async function unsealedPage({db, keys}: Deps, {docket}: Opened, withFiles: boolean, t: Translate) {
   const rows = await complainantsOf(db, docket.id)
   const files = await filesForMany({db, keys: complainantKeys(keys)}, complainantSubject, idsOf(rows), t)
@@ -97,7 +99,10 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, withFiles
   }
 }
 
-/** It names neither the complainant nor the matter: a receipt gets lost. `origin`: where this request came to. */
+/**
+ * Builds the complainant's receipt. It omits the name and the subject, because a receipt is easily lost. `origin` is
+ * the request's origin, used if no public URL is configured.
+ */
 export async function receiptPage({db, clock, config}: Deps, docket: DocketTable, code: string, origin: string) {
   const setting = await readSettings(db, ['office.name', 'report.open'], clock.today())
   return {

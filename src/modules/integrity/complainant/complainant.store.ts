@@ -34,7 +34,10 @@ export const complainantByReceipt = (db: Reader, receiptHash: string) =>
     .where('receiptHash', '=', receiptHash)
     .executeTakeFirst()
 
-/** The open docket that began with this very letter; with an ability, only one that it keeps. */
+/**
+ * Finds the ID of an open docket with an identical complaint. With `ability`, only dockets that the user may edit are
+ * considered.
+ */
 export async function docketOfLetter(db: Reader, letterHash: string, ability?: Ability): Promise<string | null> {
   const row = await (ability ? docketsFor(db, ability, 'edit') : db.selectFrom('docket'))
     .select('docket.id')
@@ -48,7 +51,7 @@ export async function docketOfLetter(db: Reader, letterHash: string, ability?: A
 export const custodianOf = (db: Reader, docketId: string) =>
   db.selectFrom('custodian').selectAll().where('docketId', '=', docketId).executeTakeFirst()
 
-/** The latest first. */
+/** Lists the times that a docket's complainant was unsealed, newest first. */
 export const unsealingsOf = (db: Reader, docketId: string) =>
   db.selectFrom('unsealing').selectAll().where('docketId', '=', docketId).orderBy('id', 'desc').execute()
 
@@ -62,11 +65,11 @@ const unnoted = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .groupBy(['docket.id', 'docket.reference']),
 )
 
-/** Tells whoever holds the desk of each opening, until he has taken note of it. */
+/** Lists a task for the case manager for each docket with unsealings that have not been acknowledged. */
 export async function unsealingTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const rows = await unnoted(db, {rows: may(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
-    // notifications tell counts apart by their values
+    // The label includes the reference, because notifications distinguish count tasks by their values.
     label: {key: 'complainant.tile', values: {reference}},
     about: {key: 'deadline.about', values: {reference}},
     count: Number(times),

@@ -1,4 +1,4 @@
-// Who sent a complaint. It is kept apart from the docket, under a key that opens nothing else.
+// A complainant's identity is stored separately from the docket, encrypted with a key that is used for nothing else.
 import {type Keys, keyFor, readJson, seal, unseal} from '#lib'
 import {certainMentionsOf, withoutMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
@@ -13,19 +13,25 @@ declare module '#core' {
 
 type InDocket = {id: string; docketId: string; recordedAt: string; recordedByName: string}
 
-/** One sending of a complaint. A docket has several where the same letter came again. */
+/** One submission of a complaint. A docket has several if the same complaint was sent again. */
 export type ComplainantTable = InDocket & {
-  /** An `Identity` as JSON, under the complainants' own key; null when he gave none. */
+  /** The `ComplainantIdentity` as encrypted JSON, or null for an anonymous complainant. */
   identitySealed: string | null
   wantsSecrecy: number
-  /** He was told that the province cannot deal with it. */
+  /**
+   * 1 if the complaint names the governor, in which case the complainant was informed that the province cannot handle
+   * it.
+   */
   namesGovernor: number
-  /** Both are keyed: without the key neither a code nor a text can be tried against them. */
+  /**
+   * Keyed hashes of the receipt code and of the complaint's text. Without the key, guesses cannot be tested against
+   * them.
+   */
   receiptHash: string | null
   letterHash: string
 }
 
-/** Of the files on the sealed side. */
+/** The subject under which a complainant's sealed files are stored. */
 export const complainantSubject = 'Complainant'
 
 const reportPath = '/report'
@@ -35,7 +41,10 @@ export const sealedPath = (docketId: string, below: string): string => `${docket
 export const identityParts = ['name', 'address', 'phone', 'email', 'nationalId'] as const
 export type Identity = Record<(typeof identityParts)[number], string | null>
 
-/** After an opening the custodian can fetch the sealed files, and replace a code, for so long. */
+/**
+ * The number of minutes after an unsealing during which the custodian can download sealed files and replace a receipt
+ * code.
+ */
 export const openMinutes = 15
 
 export function complainantKeys(keys: Keys): Keys {
@@ -46,7 +55,9 @@ export function complainantKeys(keys: Keys): Keys {
 export const sealIdentity = (keys: Keys, id: string, identity: Identity): string =>
   seal(complainantKeys(keys), `complainant ${id}`, JSON.stringify(identity))
 
-/** Null when he gave none, or when the key file is no longer the one it was sealed with. */
+/**
+ * Decrypts a complainant's identity. Returns null if none was given, or if it was encrypted with a different key file.
+ */
 export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): Identity | null {
   try {
     return identitySealed === null
@@ -57,6 +68,9 @@ export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): 
   }
 }
 
-/** A text for the docket, without what certainly means the writer. A namesake stays: he may be the accused. */
+/**
+ * Redacts definite mentions of the complainant from a text. Partial name matches remain, because they may refer to the
+ * accused.
+ */
 export const withoutWriter = (text: string, identity: Identity | null): string =>
   identity === null ? text : withoutMentions(text, certainMentionsOf(text, identity), '[ผู้ร้อง]')

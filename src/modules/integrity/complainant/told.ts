@@ -1,4 +1,5 @@
-// What passes between the office and the complainant after the first letter.
+// The steps for later correspondence with a complainant: the office's notifications and the complainant's further
+// messages.
 
 import {lines} from '#services/approvals'
 import {type DocketState, docketStates, isEnd} from '../docket/docket.ts'
@@ -14,7 +15,7 @@ import {stepBody} from '../step/step-wording.ts'
 
 const toldIn = (dossier: Dossier) => ever({...dossier, who: null}, 'told').map(({details}) => details.what)
 
-/** What the complainant still has to be told. A docket that was joined has no result of its own. */
+/** Returns the notification that the complainant is still owed, if any. A joined docket has no result of its own. */
 export function owedWord(dossier: Dossier): 'receipt' | 'result' | null {
   const {state} = dossier.docket
   const told = toldIn(dossier)
@@ -22,7 +23,7 @@ export function owedWord(dossier: Dossier): 'receipt' | 'result' | null {
   return told.length > 0 ? null : 'receipt'
 }
 
-/** Whether the case has a result that can be told: a decision, or the order to send it to another authority. */
+/** Whether the case has a result to notify: a decision, or an order to refer it to another authority. */
 const hasResult = (state: DocketState): boolean =>
   state === 'to-send-on' || docketStates.indexOf(state) >= docketStates.indexOf('no-grounds')
 
@@ -55,7 +56,7 @@ export const told = stepKind({
       refuse('words', 'complainant.problem.oneSentence', {most: sentence})
     return {what}
   },
-  // the name is for the envelope, which the custodian writes
+  // The letter omits the complainant's name. The custodian writes it on the envelope.
   paper: async (at, {details: {what}, words: text}) => ({
     form: 'letter',
     title: thai(`complainant.what.${what}`),
@@ -69,7 +70,8 @@ export const told = stepKind({
       required: {วันที่รับเรื่อง: longDay(at.docket.receivedOn), ข้อความที่แจ้ง: lines(text)},
     }),
   }),
-  // a complainant who believes that the case is over stops asking, so a keeper could bury it this way
+  // A premature result raises an alert: the complainant would stop asking, which would let a case manager bury the
+  // case.
   async done(tx, at, {details}) {
     if (details.what === 'result' && !hasResult(at.docket.state))
       await raiseAlert(tx, at, {key: 'dockets.alert.earlyResult'})
@@ -77,7 +79,10 @@ export const told = stepKind({
   aside: true,
 })
 
-/** By letter or telephone. What comes through the public page is written by the program. */
+/**
+ * The step for information that the complainant adds by letter or telephone. Additions through the public page are
+ * recorded automatically.
+ */
 export const added = stepKind({
   kind: 'added',
   area: 'complainant',
@@ -87,7 +92,7 @@ export const added = stepKind({
   words: 'required',
   files: 'optional',
   details: () => ({}),
-  // it may name somebody
+  // Update the access bars, because the new text may name someone.
   async done(tx, at) {
     await guard(tx, at.docket.id)
     await alertNewBars(tx, at)

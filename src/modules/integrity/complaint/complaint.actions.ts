@@ -22,8 +22,9 @@ type Entered = {
 }
 
 /**
- * Begins a docket, or adds to the one with the same letter that he keeps already.
- * @returns its id; null when it is closed to him
+ * Creates a docket for a complaint, or adds the complainant to an open docket with identical text that the user can
+ * edit.
+ * @returns the docket's ID (null if the user is barred from it), and whether the complaint was a repeat
  */
 export async function enterComplaint(tx: Tx, deps: Deps, entered: Entered) {
   const {unitId, input, accused, files} = entered
@@ -57,7 +58,10 @@ async function begin(tx: Tx, deps: Deps, {unitId, input, accused}: Entered): Pro
   return (await writeStep(tx, stepContext(tx, deps, dossier), {kind: 'note', details: {}, said: summary})).dossier
 }
 
-/** Whoever enters a complaint works on it, unless it concerns him. */
+/**
+ * Assigns the user who entered a complaint as its case officer, or bars that user if the complaint concerns them.
+ * Returns whether the user was assigned.
+ */
 async function takeCharge(tx: Tx, dossier: Dossier): Promise<boolean> {
   const {accountId, officialId, name} = tx.actor
   const self = {accountId, officialId, name}

@@ -40,7 +40,8 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
       }))
       return {...page, groups}
     },
-    // otherwise `handle` finds them, and names every unknown official and wrong file
+    // Validate here only if a field failed to parse. Otherwise `handle` validates, and reports every unknown official
+    // and invalid file.
     check: async (input, unitId, ctx) =>
       Object.values<unknown>(input).includes(undefined) ? (await examine(input, unitId, ctx)).problems : [],
     async handle(unitId, input, {ctx}) {
@@ -58,7 +59,8 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
         if (isRepeated) flash = 'intake.said.repeated'
         return id === null ? complaintsPath : docketPath(id)
       })
-      // a program is answered with the docket at once, which only his new duty opens
+      // Refresh the permissions, because an API client gets the docket in this response and needs the new assignment to
+      // read it.
       ctx.state.caller.ability = await deps.abilityOf(ctx.state.caller.actor)
       return {location, flash}
     },
@@ -70,7 +72,7 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
 
 const mostAccused = 30
 
-/** The officials whose names were typed, one on each line. */
+/** Resolves the entered names, one per line, to officials, and reports the names that cannot be resolved. */
 async function accusedIn({db, clock}: Deps, provinceId: string, typed?: string | null) {
   const names = [...new Set((typed ?? '').split('\n').map(cleanText))].filter(Boolean)
   const accused = new Map<string | null, PostHeld>()

@@ -1,4 +1,5 @@
-// The entry of a complaint by an officer: what it asks beside the letter.
+// The form in which an officer enters a complaint. It adds details of the complaint's arrival to the shared complaint
+// fields.
 
 import type {Problem} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
@@ -13,14 +14,17 @@ export const entryPath = `${complaintsPath}/new`
 
 const entered = channels.filter((channel) => channel !== 'web')
 
-/** These send an official paper: it is no anonymous letter, and its files stay as they came. */
+/**
+ * The channels through which official bodies send complaints. Such a complaint is never anonymous, and its files are
+ * stored unchanged.
+ */
 export const bodies: readonly string[] = ['nacc', 'pacc', 'commander']
 
 const helped = {help: true, optional: true} as const
 const files = field.files({help: true, accept: acceptedFiles()})
 const {title, category, ...account} = matterFields
 
-/** The fields, under their headings. */
+/** The fields of the complaint form, grouped by heading. */
 export const entryGroups = {
   arrival: {
     channel: field.radios(entered, 'docket.channel', {label: 'docket.field.channel'}),
@@ -50,12 +54,15 @@ const needs: Record<string, (keyof EntryInput)[]> = {
   commander: ['sender'],
 }
 
-/** What does not fit together. */
+/**
+ * Validates the complaint form across fields: the complainant's details, the fields that the channel requires or
+ * forbids, and the dates.
+ */
 export function entryProblems(input: Partial<EntryInput>, today: Day): Problem[] {
   const {channel, receivedOn, centreOn} = input
   const needed = needs[channel ?? ''] ?? []
   const unasked: (keyof EntryInput)[] = !channel || channel === 'damrongtham' ? [] : ['centreOn', 'handedBy']
-  // the sender stands in the docket, so it must not be a person who complains
+  // The sender is visible in the docket, so it is rejected for channels where it would be the complainant.
   if (channel && needed.length === 0) unasked.push('sender')
   return [
     ...signatureProblems(input),

@@ -1,4 +1,4 @@
-// A complaint as it is written down, by an officer or by the complainant himself: what both forms ask and do.
+// The fields and processing shared by the officer's complaint form and the public complaint form.
 import {blindIndex, type Keys, type Problem, pastedAddress} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
@@ -16,7 +16,7 @@ const personal = (name: string, max: number, widget: {kind?: 'tel' | 'email'; wi
 
 const brief = {rows: 2, optional: true} as const
 
-/** Labels and help come from the messages of the form, which speak to the one who fills it in. */
+/** The fields for a complaint's content. Each form supplies its own labels and help, worded for its audience. */
 export const matterFields = {
   title: field.custom({kind: 'text', max: 200, rows: 2, autocomplete: 'off'}, requiredText(200).transform(cleanText)),
   category: field.radios(categories, 'docket.category', {label: 'docket.field.category'}),
@@ -41,13 +41,16 @@ export const writerFields = (area: 'intake' | 'publicReport') => ({
   wantsSecrecy: field.checkbox({optional: true}),
 })
 
-/** As the public page asks. */
+/** The fields of the public complaint form. */
 export const letterFields = {...matterFields, ...writerFields('publicReport')}
 export type Letter = Input<typeof letterFields>
 
 const isTyped = (body: Record<string, unknown>, name: string): boolean => cleanText(String(body[name] ?? '')) !== ''
 
-/** A name that was typed is never dropped or kept against what was chosen. */
+/**
+ * Validates the identity fields against the choice to sign or stay anonymous. Conflicting input is rejected instead of
+ * being silently dropped or stored.
+ */
 export function signatureProblems(body: Record<string, unknown>): Problem[] {
   if (body.signed === 'yes')
     return isTyped(body, 'name') ? [] : [{field: 'name', message: {key: 'intake.problem.name'}}]
@@ -58,7 +61,7 @@ export function signatureProblems(body: Record<string, unknown>): Problem[] {
 export const writerOf = ({signed, name, address, phone, email, nationalId}: Letter): Identity | null =>
   signed === 'yes' ? {name, address, phone, email, nationalId} : null
 
-/** What of a letter stands in the docket. */
+/** Builds a docket's text columns from a complaint, with mentions of the complainant redacted. */
 export function textsOf(letter: Letter) {
   const without = (text: string) => withoutWriter(text, writerOf(letter))
   const {against, whenWhere, evidence, witnesses} = letter
@@ -76,7 +79,10 @@ export function textsOf(letter: Letter) {
 
 type Worded = 'title' | 'against' | 'named' | 'what' | 'whenWhere' | 'evidence' | 'witnesses'
 
-/** The same for the same words about the same people, whoever signs them and however they are spaced. */
+/**
+ * Hashes a complaint's text and the people it names, to detect duplicates. Whitespace and the complainant's identity do
+ * not affect the hash.
+ */
 export function letterHashOf(keys: Keys, letter: Pick<Letter, Worded>, ...more: unknown[]): string {
   const {title, against, named, what, whenWhere, evidence, witnesses} = letter
   const texts = [title, against, what, whenWhere, evidence, witnesses].map((text) => text?.replace(/\s/g, ''))

@@ -1,4 +1,5 @@
-// The record that the Damrongtham centre handed a matter over. It says nothing of what the matter is.
+// The step that records a handover from the Damrongtham centre. Its document does not reveal what the complaint is
+// about.
 import type {Day} from '#thai'
 import type {DocketTable} from '../docket/tables.ts'
 import {facts, longDay} from '../step/paper.ts'

@@ -1,4 +1,4 @@
-// The papers that amend or revoke a signed one. Both stay in the docket.
+// The steps that amend or revoke a signed document. The original and the new document both remain in the docket.
 import {idsOf, type Problem} from '#lib'
 import {lines, text} from '#services/approvals'
 import {cleanText} from '#thai'
@@ -21,7 +21,7 @@ import {
 } from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
 
-// both need the list of kinds, of which these two are a part
+// Imported lazily to avoid a cycle: both modules need the list of step types, which includes the two defined here.
 const corrections = () => import('./correction.ts')
 const actions = () => import('./correction.actions.ts')
 
@@ -29,7 +29,7 @@ const cited = (step: Step) => `${thai(`docket.step.${step.kind}`)} ${citedAs(ste
 const stepIn = ({steps}: Now, id: string | undefined) => steps.find((step) => step.id === id) as Step
 const problem = (key: string): Problem[] => [{field: 'step', message: {key: `docket.problem.${key}`}}]
 
-/** Null for a step that was recorded from paper. */
+/** Loads a step's stored document. Returns null for a step that was recorded from paper. */
 const documentOf = async ({db}: At, id: string): Promise<StepDocument | null> => {
   const paper = (await stepById(db, id))?.paper
   return paper ? readStepDocument(paper) : null
@@ -38,7 +38,10 @@ const documentOf = async ({db}: At, id: string): Promise<StepDocument | null> =>
 const textsIn = (part: unknown): string[] =>
   typeof part === 'object' ? Object.values(part ?? {}).flatMap(textsIn) : [cleanText(String(part))]
 
-/** A wrong amendment is revoked, not amended. */
+/**
+ * Whether a step of type `kind` can be the target of the amending or revoking step `by`. A wrong amendment must be
+ * revoked instead of amended.
+ */
 export const mayAmend = (by: string, kind: StepKind | undefined): boolean =>
   Boolean(kind?.signed) && kind?.kind !== 'revoked' && kind?.kind !== by
 
@@ -60,7 +63,9 @@ export function amendingKinds(kindOf: (name: string) => StepKind | undefined): S
     return needsGovernor && (await pastGovernor(at)) ? problem('governorConcerned') : []
   }
 
-  /** It is of the same form as the paper that it puts right, and goes to the same person. */
+  /**
+   * Builds the heading of an amendment or revocation, which has the same form and addressee as the original document.
+   */
   async function headOf(at: At, step: Step, verb: string, opinion: string) {
     const document = await documentOf(at, step.id)
     const kind = kindOf(step.kind)

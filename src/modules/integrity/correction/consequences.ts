@@ -1,4 +1,4 @@
-// What a correction in a docket can change, to be shown before it is saved.
+// The derived values of a docket that correction forms preview before saving.
 import type {Deps, Reader, Translate} from '#core'
 import {postsHeldOn} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
@@ -11,7 +11,10 @@ import type {Dossier} from '../docket/dossier.ts'
 import {stateOf} from '../docket/standing.ts'
 import {lawOf} from '../law.ts'
 
-/** The `follows` of a form. */
+/**
+ * Creates the `follows` option of a docket form, which lists the docket's states, step dates and deadlines, and the
+ * accused's personnel status.
+ */
 export const consequences =
   (deps: Deps) =>
   async (db: Reader, {docket, accused}: Dossier, t: Translate): Promise<Consequence[]> => {

@@ -1,5 +1,5 @@
-// The correction and the withdrawal of steps.
-// A step is corrected by sending its form again, into the docket as the step found it. It keeps its id and its place.
+// Corrects and withdraws docket steps. A correction resubmits the step's form against the docket as it was before that
+// step. The step keeps its ID and position.
 import {type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, Refusal} from '#lib'
 import {archiveIssued} from '#services/documents'
@@ -50,13 +50,16 @@ export const correcting = <A extends At>(now: A, row: StepTable): A => ({
   isCorrection: true,
 })
 
-/** Each correction leaves a copy in the step's place. */
+/** Returns a step's version number, by counting the copies that earlier corrections left at its position. */
 export const versionOf = async (db: Reader, {docketId, place}: StepTable): Promise<number> =>
   1 + (await stepRowsOf(db, docketId)).filter((row) => row.state === 'corrected' && row.place === place).length
 
 type Sent = Pick<State, 'body' | 'uploads'> & {version: number}
 
-/** @throws Refusal not-found; forbidden; invalid; conflict: a later step would lose its ground */
+/**
+ * Corrects a recorded step and recalculates what follows from it.
+ * @throws Refusal not-found; forbidden; invalid; conflict if a later step would no longer be valid
+ */
 export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}: StepTable, sent: Sent) {
   const kind = kindOf(name)
   const before = await lockDocketFor(tx, docketId, kind?.by ?? 'edit')
@@ -83,12 +86,12 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
 
   const {unitId} = before.docket
   const {reason} = correction
-  // the trail keeps no words of a docket, so the docket itself keeps what stood there
+  // The audit trail stores none of a docket's text, so the previous version is kept as a copy in the docket.
   const copy = {...row, state: 'corrected', paper: null, typed: null, withdrawnReason: reason} as const
   await steps.add(tx, copy, 'step-withdrawn', {unitId})
   await steps.change(tx, row, {...(await columnsOf(tx, at, step)), accusedId}, 'step-corrected', {unitId})
   if (isOrder(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
-  // the accused reads the note on an edition, so it does not give the officer's reason
+  // The accused can read an edition's reason, so a fixed text is used instead of the officer's reason.
   if (step.paper) await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด', isSamePaper: true})
 
   const record = {subjectId: id, unitId}
@@ -96,9 +99,9 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   await attachAll(tx, step.uploads, {...record, subject: stepSubject, sealWith: deps.keys})
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === paperSigner(row)
   const power = at.fromPaper && (await stepPower(typingIn(tx, deps), kind, at, id))
-  // what a second person compared, or was alerted to, includes the step's content
+  // Record the paper entry again, because a second person's verification or alert covered the step's old content.
   if (power && (!isSamePaper || power.isOwnMatter || power.alert || uploadsOf(sent.uploads, 'scans').length > 0)) {
-    // the new mark stores them again
+    // The new paper entry stores these scans again.
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawMarks(tx, {subject: stepSubject, id}, reason)
     await markFromPaper(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
@@ -108,7 +111,7 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   await settle(tx, deps, before, old)
 }
 
-/** The files that stay, as if they were sent again. */
+/** Loads the step's files, except those in `wrong`, as uploads to resubmit with the correction. */
 async function filesLeft({db}: Tx, {keys}: Deps, id: string, wrong: readonly string[]) {
   const [mark] = await paperEntriesOf(db, {subject: stepSubject, id})
   const files = (await filesOfRecord(db, stepSubject, id)).filter((file) => !wrong.includes(file.id))
@@ -120,7 +123,10 @@ async function filesLeft({db}: Tx, {keys}: Deps, id: string, wrong: readonly str
   return {scanIds, uploads}
 }
 
-/** Later steps name members by key. Each keeps his own, and the right person takes that of the one named by mistake. */
+/**
+ * Preserves committee members' keys through a correction, because later steps refer to them. A replacement takes the
+ * key of the member who was named by mistake.
+ */
 function keepSeats(at: At, {details: old}: Step, {details}: Draft): void {
   if (!('members' in old && 'members' in details)) return
   const isNew = ({key}: {key: string}) => !everNamed(at).some((earlier) => earlier.key === key)
@@ -146,12 +152,16 @@ function requireFitting(before: Dossier, old: Step, corrected: Step): void {
   if (passed) throw invalidField('onDay', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})
 }
 
-// Takes steps out of the proceedings, and works out anew what followed from them. They stay in the docket.
 
-/** They need no signature here, but a case rests on them. */
+/**
+ * The unsigned step types on which a case depends. Withdrawing one raises an alert, as withdrawing a signed step does.
+ */
 const incriminating: Step['kind'][] = ['finding-received', 'fact-finding-reported', 'inquiry-reported', 'resolved']
 
-/** Withdraws steps that were recorded by mistake, with those that rest on them. @throws Refusal forbidden; conflict */
+/**
+ * Withdraws steps that were recorded by mistake, together with the steps that depend on them.
+ * @throws Refusal forbidden; conflict
+ */
 export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: readonly string[], reason: string) {
   const opened = await lockDocketFor(tx, docketId, 'inquire')
   const falling = withDependents(opened, ids)
@@ -169,7 +179,10 @@ export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: r
 
 type Why = {state: 'withdrawn' | 'revoked'; reason: string}
 
-/** A revoked paper did go out, so it keeps its number and its mark. */
+/**
+ * Marks steps as withdrawn or revoked, reverts their effects and recalculates the docket. The steps remain in the
+ * docket. A revoked document was really issued, so it keeps its number and paper entry.
+ */
 export async function takeOut(tx: Tx, deps: Deps, before: Dossier, falling: readonly Step[], {state, reason}: Why) {
   const {id: docketId, unitId} = before.docket
   for (const step of falling.toReversed()) {
@@ -183,7 +196,10 @@ export async function takeOut(tx: Tx, deps: Deps, before: Dossier, falling: read
   if (falling[0]) await settle(tx, deps, before, falling[0])
 }
 
-/** Works out anew what is stored, after a correction of `changed`. Clocks and rules follow from the steps by themselves. */
+/**
+ * Recalculates and revalidates a docket's stored data after the step `changed` was corrected. Deadlines and rule
+ * results are derived from the steps and need no update.
+ */
 async function settle(tx: Tx, deps: Deps, before: Dossier, changed: Step): Promise<void> {
   if (kindOf(changed.kind)?.aside) return
   const {id} = before.docket
@@ -197,7 +213,10 @@ async function settle(tx: Tx, deps: Deps, before: Dossier, changed: Step): Promi
   await guard(tx, id)
 }
 
-/** Such as an explanation that counted as waived while its time was still running. A signed paper stands as it is. */
+/**
+ * Whether a recorded step now fails its own validation, such as a defence marked as waived before its deadline had
+ * passed. Signed steps are never revalidated.
+ */
 async function isFaulty(at: At, step: Step): Promise<boolean> {
   const kind = kindOf(step.kind)
   if (!kind?.problems || kind.signed || !wasPossible(at, step)) return false

@@ -90,7 +90,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       signedOn: row.onDay,
       signerChanges: await signerChangesOf(deps.db, stepTemplate.name, row.id),
     }),
-    // The register of orders refuses a number that is taken.
+    // Orders need no confirmation of a duplicate number, because the register of orders rejects a number that is taken.
     questions: ({row, ...at}, {letter, signedOn}) =>
       kindOf(row.kind)?.isOrder
         ? orderNumberQuestions(at, kindOf(row.kind), {letter, onDay: signedOn ?? row.onDay})
@@ -100,7 +100,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
           }),
     async run(tx, {row, docket}, input) {
       await lockDocket(tx, row.docketId)
-      // The edition that was signed gets the original first, and the numbered edition takes it over.
+      // Attach the signed original to the edition that was signed first. The numbered edition then inherits it.
       await attachOriginal(tx, deps, {kind: stepTemplate.name, subjectId: row.id, record: docketRecord(docket)}, input)
       await recordNumberAndDate(tx, deps, row.id, input)
       return staysOpen(tx, row.docketId)

@@ -1,4 +1,4 @@
-// Whether a step may be corrected or withdrawn, and which later steps rest on it.
+// Determines whether a docket step can be corrected or withdrawn, and which later steps depend on it.
 
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {ever} from '../docket/standing.ts'
@@ -9,18 +9,27 @@ import {paperServed} from '../own/own.ts'
 import type {Now, StepKind} from '../step/step.ts'
 import {withSteps} from '../step/true-day.ts'
 
-/** What was signed in the program is put right by a further paper. A revoked paper is not revived, but issued again. */
+/**
+ * Whether a step can be withdrawn. A step signed through an approval request must be amended or revoked instead. A
+ * revocation cannot be withdrawn: the document must be issued again.
+ */
 export const mayWithdraw = ({kind, state, decisionId}: Pick<StepTable, 'kind' | 'state' | 'decisionId'>): boolean =>
   state === 'done' && decisionId === null && kind !== 'revoked' && Boolean(kindOf(kind)?.by)
 
-/** Words that came through no step's form, such as the complainant's own, are not rewritten. A joining is done again. */
+/**
+ * Whether a step can be corrected. Text that did not come from a step's form, such as the complainant's own message,
+ * cannot. A joining must be withdrawn and redone.
+ */
 export const mayCorrect = (row: StepTable): boolean =>
   mayWithdraw(row) && row.kind !== 'joined' && (row.typed !== null || !['note', 'added'].includes(row.kind))
 
-/** What a committee has gathered or the complainant has sent may be evidence, so its files are never deleted. */
+/**
+ * Whether the files of this type of step may be deleted. Files from a committee or the complainant may be evidence, so
+ * they never are.
+ */
 export const mayDeleteFiles = ({by, aside}: StepKind): boolean => by === 'edit' && !aside
 
-/** The docket as this step found it. */
+/** Reconstructs the docket as it was just before this step. */
 export function asBefore<D extends Dossier>(dossier: D, step: Omit<Step, 'details'>): D & Now {
   const earlier = dossier.steps.filter(({place}) => (place ?? 0) < (step.place ?? 0))
   const isAboutHim = kindOf(step.kind)?.about === 'accused'
@@ -41,7 +50,7 @@ export function asBefore<D extends Dossier>(dossier: D, step: Omit<Step, 'detail
 export const wasPossible = (dossier: Dossier, step: Step): boolean =>
   Boolean(kindOf(step.kind)?.when(asBefore(dossier, step)))
 
-/** Whether the steps and members that it names are there. */
+/** Whether all steps and committee members that this step refers to exist in the docket. */
 function findsNamed({steps}: Dossier, {details}: Step): boolean {
   const known: unknown[] = [null, ...steps.map(({id}) => id), ...everNamed({steps}).map(({key}) => key)]
   return Object.entries(details)
@@ -49,12 +58,15 @@ function findsNamed({steps}: Dossier, {details}: Step): boolean {
     .every(([, named]) => [named].flat().every((each) => known.includes(each)))
 }
 
-/** A service must not pass to an earlier paper, which the accused could then read without having been handed it. */
+/**
+ * Whether a change to the docket invalidates a step. That includes a record of service that would now point to an
+ * earlier document, which the accused could then read without having been served.
+ */
 const losesGround = (before: Dossier, after: Dossier, step: Step): boolean =>
   [wasPossible, findsNamed].some((holds) => holds(before, step) && !holds(after, step)) ||
   paperServed(asBefore(before, step), step)?.id !== paperServed(asBefore(after, step), step)?.id
 
-/** Those of `steps` that could not have been taken, had the docket held these in place of its own. */
+/** Lists the steps that would become invalid if the docket's steps were replaced by `steps`. */
 export function leftWithoutGround(dossier: Dossier, steps: readonly Step[]): Step[] {
   const changed: Dossier = {...dossier, steps: []}
   for (const step of steps) {
@@ -64,7 +76,7 @@ export function leftWithoutGround(dossier: Dossier, steps: readonly Step[]): Ste
   return steps.filter((step) => !changed.steps.includes(step))
 }
 
-/** These steps and all that rest on them, in their order. */
+/** Lists these steps and all steps that depend on them, in docket order. */
 export function withDependents(dossier: Dossier, ids: readonly string[]): Step[] {
   const others = dossier.steps.filter(({id}) => !ids.includes(id))
   const dependents = leftWithoutGround(dossier, others)

@@ -1,4 +1,4 @@
-// Records the number and the date that a step's paper was given after it was printed.
+// Records the number and date that a step's document was given after it was printed.
 import type {Deps, Tx} from '#core'
 import {invalidField, orNotFound, Refusal} from '#lib'
 import type {Day} from '#thai'
@@ -13,7 +13,10 @@ import {stepContext} from '../step/step-write.ts'
 import {correcting, correctStep, versionOf} from './correction.actions.ts'
 import {mayCorrect} from './correction.ts'
 
-/** A paper's date is the day of its step, from which deadlines run. Another date is therefore a correction of the step. */
+/**
+ * Changes a document's date by correcting its step, because the document's date is the step's date, from which
+ * deadlines run.
+ */
 async function redateStep(tx: Tx, deps: Deps, row: StepTable, onDay: Day): Promise<void> {
   if (!mayCorrect(row)) throw invalidField('signedOn', 'docket.problem.signedOnAnotherDay', {day: row.onDay})
   const at = correcting(stepContext(tx, deps, await lockDocket(tx, row.docketId)), row)
@@ -27,7 +30,10 @@ async function redateStep(tx: Tx, deps: Deps, row: StepTable, onDay: Day): Promi
 
 type Numbering = {letter: string; signedOn: Day | null; reason?: string | null}
 
-/** @throws Refusal not-found, forbidden, conflict, invalid */
+/**
+ * Records the number of a step's document, and corrects the step's date if `signedOn` differs.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
 export async function recordNumberAndDate(tx: Tx, deps: Deps, id: string, numbering: Numbering): Promise<void> {
   const {letter, signedOn, reason = null} = numbering
   const row = orNotFound(await stepById(tx.db, id))

@@ -1,4 +1,5 @@
-// In place of the pages of a destroyed docket. Its history is not shown: who looked at it tells whose it was.
+// The pages shown for a destroyed docket. They omit its history, because the list of viewers could reveal whom it was
+// about.
 
 import {type Deps, recordSeen} from '#core'
 import {orNotFound} from '#lib'
@@ -16,7 +17,10 @@ async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
   return docket && {docket, orders: await ordersLeft(db, caller.ability, docket.id)}
 }
 
-/** @returns false unless the docket of the address was destroyed */
+/**
+ * Shows a destroyed docket's page, which lists its retained orders.
+ * @returns false unless the docket in the URL was destroyed
+ */
 export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean> {
   const left = await opened(ctx, deps)
   const t = translatorFor(ctx)
@@ -41,7 +45,11 @@ export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean
   return true
 }
 
-/** @returns false unless the docket of the address was destroyed @throws Refusal not-found */
+/**
+ * Shows a retained order of a destroyed docket.
+ * @returns false unless the docket in the URL was destroyed
+ * @throws Refusal not-found
+ */
 export async function showOrderLeft(ctx: Ctx, deps: Deps): Promise<boolean> {
   const left = await opened(ctx, deps)
   if (!left) return false

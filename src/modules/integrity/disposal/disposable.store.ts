@@ -1,5 +1,5 @@
-// The disposal of dockets.
-// Which dockets can be put on a disposal list, or held by their number. One goes with those that were joined to it.
+// Disposal of dockets: which can be put on a disposal list or under a legal hold, and how they are destroyed. A docket
+// is destroyed together with the dockets joined to it.
 import {type Ability, inBatches, type Reader, type Tx, visible} from '#core'
 import {idsOf, readJson} from '#lib'
 import {forgetResults} from '#modules/compliance'
@@ -14,9 +14,8 @@ import type {StepTable} from '../docket/tables.ts'
 import {suspensionOf} from '../penalty/course.ts'
 import {subjects} from '../rule-subject/subjects.ts'
 
-// Of a destroyed docket stay its number and what the statistics count, and the orders of the province's register.
 
-/** The rows of these dockets in which a name may stand. */
+/** Loads all rows of these dockets that may contain a person's name. */
 async function rowsOf(db: Reader, ids: string[]) {
   return {
     dockets: await db.selectFrom('docket').selectAll().select('id as docketId').where('id', 'in', ids).execute(),
@@ -28,10 +27,16 @@ async function rowsOf(db: Reader, ids: string[]) {
   }
 }
 
-/** The details from which `standing.ts` and `statistics.ts` tell how a docket ended. None of them is typed. */
+/**
+ * The step details that survive destruction, because `state.ts` and `statistics.ts` derive a docket's outcome from
+ * them. None is free text.
+ */
 const counted = 'accusedIds changes end grounds late outcome penalty penaltyStepId stands stillOurs'.split(' ')
 
-/** It took a number of the register of orders, and its text lies nowhere else. */
+/**
+ * Whether a step is an order that must be retained, because it has a number in the register of orders and its text is
+ * stored nowhere else.
+ */
 function isOrder({state, paper, details}: StepTable): boolean {
   const {effect, orderId, outlives} = readJson<{effect?: unknown; orderId?: string; outlives?: boolean}>(details)
   return (
@@ -52,7 +57,10 @@ async function emptySteps({db}: Tx, steps: readonly StepTable[]): Promise<void> 
   }
 }
 
-/** Bars go on closing the orders, and the committee's items and resolutions, without saying why. */
+/**
+ * Deletes the dockets' access bars, except those that still protect retained orders or committee records. These lose
+ * their name and reason.
+ */
 async function emptyBars({db}: Tx, ids: string[], steps: readonly StepTable[]): Promise<void> {
   const outlived = steps.filter((step) => isOrder(step) || (step.kind === 'sent-to-committee' && step.state === 'done'))
   await db
@@ -97,7 +105,10 @@ const wordless = {
   recordedByName: '',
 }
 
-/** They are locked. */
+/**
+ * Destroys dockets that the caller has locked. Only each docket's reference, its data for statistics and its registered
+ * orders remain.
+ */
 export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
   const {db} = tx
   const {steps, ...rows} = await rowsOf(db, ids)
@@ -114,8 +125,9 @@ export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
 }
 
 /**
- * Those on his desk that are closed to nobody who sees lists, holds or the public figures, or will. Nobody is to approve
- * the end of a docket that concerns him, or to find it as a difference in the figures.
+ * Selects the dockets that the user manages and may list for disposal. A docket is excluded if it bars anyone who can
+ * or soon will see disposal lists, legal holds or public statistics. Otherwise that person might approve its
+ * destruction, or detect it in the figures.
  */
 function listable(db: Reader, ability: Ability, today: Day) {
   const granted = db
@@ -142,7 +154,9 @@ function listable(db: Reader, ability: Ability, today: Day) {
   return docketsFor(db, ability, 'assign').where('docket.id', 'not in', closed)
 }
 
-/** Gives a docket's id followed by those of the dockets that were joined to it, directly or not. */
+/**
+ * Returns a function that gives a docket's ID followed by the IDs of the dockets joined to it, directly or indirectly.
+ */
 async function groups(db: Reader) {
   const joined = db.selectFrom('docket').select(['id', 'joinedToId']).where('joinedToId', 'is not', null)
   const to = Map.groupBy(await joined.orderBy('id').execute(), ({joinedToId}) => joinedToId)
@@ -150,7 +164,7 @@ async function groups(db: Reader) {
   return groupOf
 }
 
-/** No paper waits for a signature, and nobody for the order that ends his suspension. */
+/** Whether a docket has no document awaiting signature and no accused who is still suspended. */
 const isAtRest = (dossier: Dossier): boolean =>
   dossier.proposed.length === 0 && !dossier.accused.some((who) => suspensionOf({...dossier, who}))
 
@@ -210,14 +224,17 @@ export const disposableDockets: Disposable = {
     },
   },
   async lock(tx, id) {
-    // first the one that others can still join
+    // Lock the leading docket first, so that no further docket can be joined to it.
     await dockets.locked(tx, id, null)
     for (const joined of (await groups(tx.db))(id).slice(1)) await dockets.locked(tx, joined, null)
   },
   destroy: async (tx, id) => destroyDockets(tx, (await groups(tx.db))(id)),
 }
 
-/** By his office alone: if one line of a disposal list led nowhere, he would know that it concerned him. */
+/**
+ * Finds a destroyed docket by role alone, ignoring access bars. A dead link on a disposal list would reveal to a barred
+ * user that the docket concerned them.
+ */
 export const destroyedDocket = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('docket')
@@ -227,7 +244,7 @@ export const destroyedDocket = (db: Reader, ability: Ability, id: string) =>
     .where(visible(ability, 'read', docketSubject, 'docket'))
     .executeTakeFirst()
 
-/** The orders that are left of a destroyed docket, unless it is closed to him. */
+/** Lists the retained orders of a destroyed docket, unless the user is barred from it. */
 export const ordersLeft = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('docketStep')

@@ -8,10 +8,13 @@ import type {Desk} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import type {BarTable, Somebody} from './tables.ts'
 
-/** Somebody whom dockets or their papers reach by his office. Who stands in for another, or will take office, holds no desk. */
+/**
+ * An office holder who could receive dockets or their documents. `holds` is empty for someone who only acts for another
+ * or has yet to take office.
+ */
 export type Watcher = Somebody & {
   holds: Desk[]
-  /** The offices for which his account has the role. Only there can a docket lie with him. */
+  /** The offices for which this person's account has the role. Only these make the person eligible as case manager. */
   roles: Desk[]
   lastSignInAt?: string | null
 }
@@ -37,10 +40,10 @@ const posts: Record<Desk, RegExp> = {
 
 export const namesPost = (against: string | null, desk: Desk): boolean => posts[desk].test(searchText(against ?? ''))
 
-/** The same few people are sought in thousands of dockets. */
+/** Caches normalised names, because the same few people are searched for in thousands of dockets. */
 const sought = new WeakMap<object, string>()
 
-/** Whether his name stands in a text that went through `searchText`. A single word names nobody. */
+/** Whether a person's full name occurs in a text normalised by `searchText`. A one-word name never matches. */
 export function standsIn(written: string, person: {name: string}): boolean {
   if (!sought.has(person)) {
     const bare = bareName(person.name)
@@ -51,21 +54,23 @@ export function standsIn(written: string, person: {name: string}): boolean {
 }
 
 /**
- * A name counts wherever the complainant wrote it; a post only where he says whom the complaint is against. The words
- * of other steps do not count: they name those who work on the docket all the time.
+ * Creates a test for whether the complaint mentions a person. A name counts anywhere in the complainant's text, but a
+ * position only in `against`. Other steps are ignored, because they routinely name the docket's staff.
  */
 function naming({docket, steps}: Dossier): (person: Somebody & Partial<Watcher>) => boolean {
   const {title, what, whenWhere, evidence, witnesses} = docket
   const added = steps.flatMap(({kind, words: text}) => (kind === 'added' ? (text ?? []) : []))
   const against = searchText(docket.against ?? '')
-  // without its spaces and line ends it is found to be clean at a glance
+  // Removing whitespace first lets `searchText` skip its slow cleaning.
   const written = searchText(
     [against, title, what, whenWhere, evidence, witnesses, ...added].join('').replace(/\s+/g, ''),
   )
   return (person) => (person.holds ?? []).some((desk) => posts[desk].test(against)) || standsIn(written, person)
 }
 
-/** Whom the complaint is against by its own words, which is known before anybody is entered as accused. */
+/**
+ * Lists the people whom the complaint's `against` text identifies. They are known before anyone is entered as accused.
+ */
 function meantBy({docket}: Dossier, people: readonly (Somebody & Partial<Watcher>)[], relatives: readonly Relative[]) {
   if (docket.against === null) return []
   const against = searchText(docket.against)
@@ -79,7 +84,10 @@ export const officialsIn = (people: readonly {officialId: string | null}[]): str
   ...new Set(people.flatMap(({officialId}) => officialId ?? [])),
 ]
 
-/** `relatives`: those in the files of these people and of the accused. A bar that was lifted is not found again. */
+/**
+ * Returns why each person must be barred from the docket, or null. `relatives` come from the personnel files of these
+ * people and the accused. A reason whose bar was lifted is not reported again.
+ */
 export function concerns(
   dossier: Dossier,
   people: readonly Somebody[],
@@ -100,7 +108,7 @@ export function concerns(
   })
 }
 
-/** Why the docket is closed to each of these people; null where it is not. */
+/** Loads the relatives, and returns for each person the reason for barring them from the docket, or null. */
 export const concernsOf = async (
   {db, today}: {db: Reader; today: Day},
   dossier: Dossier,

@@ -1,4 +1,5 @@
-// Every kind of step, with what it holds beside its day, its letter and its words. Ids of steps end in `StepId`.
+// The details that each type of docket step stores in addition to its date, letter number and text. Fields that refer
+// to a step end in `StepId`.
 import type {Penalty} from '#modules/committee'
 import type {Day} from '#thai'
 
@@ -11,7 +12,7 @@ export type Service = 'hand' | 'refused' | 'post' | 'post-abroad'
 export type Subcommittee = 'province' | 'department' | 'ministry'
 export type Superior = 'ministry-subcommittee' | 'ocsc'
 
-/** Somebody named by an order to find facts or to inquire. `key` stays his through later orders. */
+/** A person appointed to a preliminary investigation or an inquiry. `key` identifies the member across later orders. */
 export type Member = {
   key: string
   officialId: string | null
@@ -23,7 +24,7 @@ export type Member = {
   qualified: boolean
 }
 
-/** Where an accused serves. */
+/** An accused's position and agency. */
 export type Post = Record<
   | 'post'
   | 'agency'
@@ -44,35 +45,41 @@ export type Opinion = {
   penalty: Penalty | null
 }
 
-/** What an order does to the personnel file, as its paper says it. */
+/** An order's effect on the personnel file, as stated in the order. */
 export type Effect = {
   becomes: 'suspended' | 'removed' | 'out' | 'back' | null
-  /** A day; null for that of the signature, `month` for the first of its month. */
+  /** The effective date. Null means the date of signature, and `month` the first day of that month. */
   from: Day | null
   positionNumber?: string | null
   salaryBy?: number
   returns?: boolean
 }
 
-/** Where the superior stands who caused a grievance. */
+/** The possible ranks of the superior whose act caused a grievance. */
 export const grievanceCauses = ['below', 'governor', 'director-general', 'highest'] as const
 
-/** Money is in satang. */
+/** The details of each type of step, keyed by step name. Amounts are in satang. */
 export type Details = {
-  /** `admits`: the event in which a committee member's account may have changed hands, and did not. */
+  /**
+   * `admits` is the ID of an event that put a committee member's account in doubt. The note confirms that the member
+   * still controls the account.
+   */
   note: {admits?: string}
-  /** `sha256` is of a file's own content; the table of files has that of its sealed form. */
+  /** `sha256` is the hash of a file's original content. The `file` table stores the hash of its encrypted form. */
   evidence: {item?: string; from?: string; files?: {name: string; sha256: string}[]}
 
-  /** When the centre received it, and when it first told the complainant. */
+  /** The dates on which the Damrongtham centre received the complaint and first notified the complainant. */
   'taken-over': {centreOn?: Day; toldOn?: Day | null}
   added: Nothing
   told: {what: 'receipt' | 'progress' | 'result'}
 
-  /** The day on which it is proposed is the day on which the matter reaches the commander. */
+  /**
+   * `proposedOn`, the date on which the screening is submitted, counts as the date on which the complaint reaches the
+   * disciplinary authority.
+   */
   screened: {end: ScreeningEnd; proposedOn: Day; unsigned?: 'evidence' | 'suspicion'}
   'post-stated': {before: Post; post: Post}
-  /** `accusedIds`: only their part is sent. */
+  /** If `accusedIds` is set, only the part of the case about those accused is referred. */
   'sent-on': {to: string; route?: Route; accusedIds?: string[]}
   'hand-over-received': {sentStepId: string; receipt: string | null}
   joined: {docketId: string}
@@ -97,29 +104,37 @@ export type Details = {
     serious: boolean
     members: Member[]
     chairBelowAccused: boolean
-    /** The smallest committee that the law allowed on its day; without it, all who were appointed are needed. */
+    /**
+     * The minimum committee size under the law on the order's date. If it is absent, all appointed members are
+     * required.
+     */
     fewest?: number
-    /** What he is accused of, in the words of the order, which he may read. */
+    /** The accusation as worded in the order, which the accused may read. */
     matter?: string
-    /** The officer compared posts of different types. */
+    /** The officer confirmed the comparison of rank between positions of different types. */
     rankConfirmed?: boolean
     /** The order was signed on paper, and is recorded even if the committee is wrongly composed. */
     asSigned?: true
-    /** The post of the commander who appoints it together with the governor. */
+    /** The position of the disciplinary authority who appoints the committee jointly with the governor. */
     together?: string
   }
   'members-changed': {members: Member[]; chairBelowAccused: boolean; rankConfirmed?: boolean; asSigned?: true}
   'chair-informed': Nothing
-  /** The step's day is that of handing over or posting; `knownOn` is when he counts as knowing. */
+  /**
+   * The step's date is the date of delivery or posting. `knownOn` is the date on which the accused is deemed served.
+   */
   'order-served': {way: Service; knownOn: Day}
-  /** `decideBy`: the last day for the decision; on the next the member is out. */
+  /** `decideBy` is the deadline for deciding the objection. If it passes, the member is removed on the next day. */
   objection: {memberKey: string; ground: string; decideBy: Day; late?: boolean}
   'objection-answered': {objectionStepId: string}
   'objection-decided': {objectionStepId: string; upheld: boolean}
   'member-out': {memberKey: string; why: 'undecided' | 'kin' | 'left' | 'other'; objectionStepId: string | null}
-  /** `reportBy`, of a serious inquiry's first: the last day on which it may be open without a report upward. */
+  /**
+   * `reportBy` is set at a serious inquiry's first meeting. It is the last date on which the inquiry may be open
+   * without reporting the delay.
+   */
   meeting: {purpose: 'first' | 'questioning' | 'charge' | 'opinion'; present: string[]; reportBy?: Day}
-  /** That of an accused is a step about him. */
+  /** A witness's or accused's statement. An accused's statement is recorded as a step about that accused. */
   statement: {
     of: 'accused' | 'witness'
     accusedId?: string
@@ -136,9 +151,12 @@ export type Details = {
   /** The same committee is to inquire further and report again. */
   'inquiry-resumed': {accusedIds: string[]}
 
-  /** `decidedOutside`: the province's อ.ก.พ. has dealt with it on paper, so it goes on no agenda. */
+  /**
+   * `decidedOutside` means that the province's sub-commission (อ.ก.พ.) has already decided the case outside Mukda, so
+   * it is put on no agenda.
+   */
   'sent-to-committee': {to: Subcommittee; decidedOutside?: true}
-  /** `late`: the docket had gone on, and is not moved by it. */
+  /** `late` means that the docket had already moved on, so the answer does not change its state. */
   'committee-answered': {
     sentStepId: string
     outcome: 'carried' | 'lost' | 'noted' | 'withdrawn' | 'refused'
@@ -147,11 +165,14 @@ export type Details = {
   }
   resolved: {by: Subcommittee; resolutionId: string | null; guilt: Opinion['guilt']; penalty: Penalty | null}
 
-  /** `removed`: ให้ออกจากราชการไว้ก่อน. `orderId` is that of the order in the personnel register. */
+  /**
+   * `removed` means temporary removal pending inquiry (ให้ออกจากราชการไว้ก่อน) instead of suspension. `orderId` refers
+   * to the order in the personnel register.
+   */
   suspended: {orderId: string | null; removed?: boolean; effect?: Effect}
   'suspension-reviewed': {stillNeeded: boolean}
   'brought-back': {backOn: Day; orderId: string | null; effect?: Effect}
-  /** An end without a penalty. */
+  /** The case against the accused ends without a penalty. */
   discharged: {
     outcome: 'no-guilt' | 'remitted'
     way?: 'no-guilt' | 'pledge' | 'warning' | 'left' | 'lapsed'
@@ -163,16 +184,19 @@ export type Details = {
     serious: boolean
     section: string
     salary: number | null
-    /** These three also of a reduction, which has no months. */
+    /**
+     * The rate, duration and monthly amount of a salary deduction. A salary reduction uses these fields too, without a
+     * duration.
+     */
     cutPercent: number | null
     cutMonths: number | null
     cutAMonth: number | null
     replacesStepId: string | null
     orderId: string | null
-    /** A reduction from paper that the salary in the register showed already. */
+    /** The salary reduction was recorded from paper, and the personnel register already showed the reduced salary. */
     alreadyReduced?: true
     leniency?: 'slight' | 'mitigated'
-    /** Of a penalty that was lowered: the day of the first order, from which it counts. */
+    /** For a penalty that was lowered, the date of the original order, from which the new penalty applies. */
     since?: Day
     effect?: Effect
   }
@@ -180,7 +204,7 @@ export type Details = {
   'payer-told': {to: string}
   'penalty-cancelled': {penaltyStepId: string; orderId: string | null; effect?: Effect}
   'reported-up': {to: Superior}
-  /** A change without a `penalty` cancels the one there is. */
+  /** If `changes` is set without a `penalty`, the existing penalty is cancelled. */
   'superior-answered': {changes: boolean; penalty?: Penalty | null; anew?: boolean}
   appealed: {lastOn?: Day | null; late?: boolean}
   'appeal-extended': Nothing
@@ -200,13 +224,15 @@ export type Details = {
   'grievance-sent': {to: string}
   'grievance-decided': {outcome: 'upheld' | 'dismissed' | 'late' | 'withdrawn'}
   closed: Nothing
-  /** The whole docket was entered by mistake. */
-  /** `stepIds`: those that were withdrawn with it. Earlier releases did not note them. */
+  /**
+   * The whole docket was entered by mistake. `stepIds` lists the steps withdrawn with it, which earlier releases did
+   * not record.
+   */
   'entry-withdrawn': {stepIds?: string[]}
 
-  /** `outlives`: it is kept when the docket is destroyed, like the order that it puts right. */
+  /** `outlives` means that the amendment is retained when the docket is destroyed, like the order that it amends. */
   amended: {paperStepId: string; outlives: boolean}
-  /** `stepIds`: the paper, and the steps that rest on it. */
+  /** `stepIds` lists the revoked step and the steps that depend on it. */
   revoked: {stepIds: string[]; outlives: boolean}
 }
 

@@ -1,4 +1,4 @@
-// What the forms below the page of a docket share.
+// Options shared by the forms on a docket.
 import type {Deps, Tx} from '#core'
 import {formGroup, type Routes} from '#web'
 import {knownDocket} from './access.store.ts'
@@ -6,7 +6,7 @@ import {docketCrumbs} from './docket.page.ts'
 import {docketPath} from './docket.ts'
 import {type Opened, openDocket} from './lock.ts'
 
-/** The words of a form are `<messages>.<name>`. */
+/** Creates a form group for forms on a docket. Each form's message keys start with `<messages>.<name>`. */
 export const docketForms = (router: Routes, deps: Deps, messages: string) =>
   formGroup<Opened>(router, deps, {
     messages,
@@ -16,11 +16,11 @@ export const docketForms = (router: Routes, deps: Deps, messages: string) =>
     back: ({docket}) => docketPath(docket.id),
   })
 
-/** What the `run` of a change that may shut out its own maker returns. */
+/** Whether the user can still read the docket. A form whose change may bar its own user returns this from `run`. */
 export const staysOpen = async (tx: Tx, id: string): Promise<boolean> =>
   Boolean(await knownDocket(tx.db, tx.ability, id))
 
-/** Whom the change shuts out is led to his first page. */
+/** Form options that redirect to the docket, or to the home page if the change has removed the user's access. */
 export const unlessShutOut = <R extends Opened>(flashOf: (opened: R) => string) => ({
   redirect: (isOpen: unknown, {docket}: R) => (isOpen ? docketPath(docket.id) : '/'),
   flash: (isOpen: unknown, opened: R) => (isOpen ? flashOf(opened) : 'docket.said.shutOut'),

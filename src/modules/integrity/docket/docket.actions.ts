@@ -13,12 +13,15 @@ export type Entry = Omit<
   'reference' | 'state' | 'desk' | 'caseOn' | 'closedOn' | 'joinedToId' | 'destroyedOn'
 >
 
-/** An official of the register, or somebody of whom only the name is sure. */
+/**
+ * A person to add as accused: an official from the personnel register, or an outsider for whom only the name is
+ * required.
+ */
 export type NewAccused = Pick<PostHeld, 'name'> & Partial<PostHeld>
 
 /**
- * Begins a docket, closed from its first moment to all whom it concerns. Whether the caller may is asked before.
- * `named`: offices that its sender says it concerns.
+ * Creates a docket and immediately bars everyone whom it concerns. The caller must check permission first. `named`
+ * lists the offices that the sender says it concerns.
  */
 export async function beginDocket(
   tx: Tx,

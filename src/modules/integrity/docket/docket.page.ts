@@ -10,9 +10,11 @@ import type {Opened} from './lock.ts'
 import {stateAfter, stateOf} from './standing.ts'
 import type {DocketTable} from './tables.ts'
 
-// The thirty states of a docket as a few stages on one line.
 
-/** Each stage is named by its first state, and lasts until the next stage. */
+/**
+ * The stages of the progress indicator, which summarise the docket states. Each stage is named after its first state
+ * and lasts until the next stage.
+ */
 const stages = ['received', 'grieved', 'investigating', 'minor', 'report', 'no-grounds', 'appealed', 'final'] as const
 type Stage = (typeof stages)[number]
 
@@ -21,7 +23,7 @@ const expected: Stage[] = ['investigating', 'minor', 'report', 'no-grounds', 'fi
 const stageOf = (state: DocketState): Stage =>
   stages.findLast((first) => docketStates.indexOf(first) <= docketStates.indexOf(state)) ?? 'received'
 
-/** A stage that was skipped is left out, so that it does not look done. */
+/** Builds a docket's progress indicator. Skipped stages are omitted, so that they do not look completed. */
 export function docketStages({docket, steps}: Dossier, lang: Lang, t: Translate) {
   const days = new Map<Stage, string>([['received', docket.receivedOn]])
   for (const step of steps) {
@@ -48,13 +50,13 @@ export const stateBadge = (state: DocketState, t: Translate) => ({
 const listCrumb = ({caseOn}: Pick<DocketTable, 'caseOn'>, t: Translate) =>
   caseOn === null ? {label: t('docket.complaints'), href: complaintsPath} : {label: t('docket.cases'), href: casesPath}
 
-/** The pages above one that belongs to a docket. */
+/** Builds the breadcrumbs for a subpage of a docket. */
 export const docketCrumbs = (docket: DocketTable, t: Translate) => [
   listCrumb(docket, t),
   {label: docket.reference, href: docketPath(docket.id)},
 ]
 
-/** A step that the reader can take now. `next`: the proceedings wait for it. */
+/** A link to a step that the user can take now. `next` marks the expected next step. */
 export type StepLink = {kind: string; accusedId: string | null; label: string; href: string; next: boolean}
 
 export type Sections = {top: Panel[]; main: Panel[]; aside: Panel[]}

@@ -24,8 +24,7 @@ import {openDocket} from './lock.ts'
 import {accusedActions, peopleSection} from './people/people.page.ts'
 import type {Reading, Section} from './section.ts'
 
-// What stands on the page of a docket beside the complaint and its steps.
-
+/** Wraps a section of the docket page, so that its panel appears in the named tab. */
 const inTab =
   (tab: string, section: Section): Section =>
   async (reading) => {
@@ -33,10 +32,10 @@ const inTab =
     return panel && {...panel, tab}
   }
 
-/** Above the tabs. */
+/** The sections shown above the tabs. */
 const top: Section[] = [governorSection, registerSection, fileSection]
 
-/** Those without a tab stand in the first, under the complaint. */
+/** The sections of the main column. A section without a tab appears in the first tab, below the complaint. */
 const main: Section[] = [
   inTab('deadlines', clockSection),
   inTab('inquiry', committeeSection),

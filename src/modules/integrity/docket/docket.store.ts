@@ -13,7 +13,7 @@ const eventOptions = {subject: docketSubject, event: 'integrity.docket'} as cons
 const within = {...eventOptions, of: 'docketId', own: ['recordedAt', 'recordedByName']} as const
 const digest = (json: string) => hash('sha256', json).slice(0, 16)
 
-/** What people wrote stands in the docket alone: it may tell who they are. */
+/** The docket table. Its free text is kept out of the audit trail, because it could identify the writer. */
 export const dockets = withEvents('docket', {
   ...eventOptions,
   long: ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'],
@@ -34,7 +34,10 @@ export const steps = withEvents('docketStep', {
 
 type Source = Pick<Deps, 'db' | 'clock'>
 
-/** Bars name only office holders and people with a duty, so anybody else is checked when he would learn of the docket. */
+/**
+ * Whether a docket, or the docket it was joined to, concerns a person. Access bars exist only for office holders and
+ * assigned staff, so anyone else must be checked before learning of the docket.
+ */
 async function concernsPerson(deps: Source, person: Person, id: string): Promise<boolean> {
   const {db, clock} = deps
   const docket = await rowById(db, 'docket', id)
@@ -52,7 +55,10 @@ async function hasBar(db: Reader, ability: Ability, id: string): Promise<boolean
   return !docket || (docket.joinedToId !== null && hasBar(db, ability, docket.joinedToId))
 }
 
-/** An auditor sees the days of secret records, although he holds no office that would get him a bar. */
+/**
+ * Whether the user must be kept from knowing of a docket. Auditors are checked directly, because they see the dates of
+ * confidential records but hold no office that would get them a bar.
+ */
 async function isBarred(deps: Source, ability: Ability, id: string): Promise<boolean> {
   const {db, clock} = deps
   if (await hasBar(db, ability, id)) return true
@@ -61,7 +67,7 @@ async function isBarred(deps: Source, ability: Ability, id: string): Promise<boo
     .select(['id as accountId', 'officialId', 'name'])
     .where('id', 'in', holders(db, ['auditor'], clock.today()))
     .execute()
-  // the reader is the account whose bar this ability would heed
+  // Identify the user as the account whose access bars apply to this ability.
   const reader = auditors.find(({accountId}) => can(ability, 'heed', 'DocketBar', {accountId, liftedReason: null}))
   return reader !== undefined && concernsPerson(deps, reader, id)
 }
@@ -117,7 +123,10 @@ const stepColumns = [
   'recordedByName',
 ] as const
 
-/** These dockets, whole, in four queries. Whether anybody may know of them is asked before. */
+/**
+ * Loads these dockets with their accused, steps, assignments and bars, in four queries. The caller must check
+ * permissions first.
+ */
 export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Promise<Dossier[]> {
   if (rows.length === 0) return []
   const ids = rows.map(({id}) => id)
@@ -150,7 +159,7 @@ export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Prom
 export const dossierOf = async (db: Reader, docket: DocketTable): Promise<Dossier> =>
   (await dossiersOf(db, [docket]))[0] as Dossier
 
-/** With those that were returned or withdrawn, and with their papers. */
+/** Lists all step rows of a docket with their documents, including returned and withdrawn steps. */
 export const stepRowsOf = (db: Reader, docketId: string) =>
   db.selectFrom('docketStep').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 

@@ -12,7 +12,7 @@ export const docketRecord = ({id, unitId}: {id: string; unitId: string}) => ({
   unitId,
 })
 
-/** The matter of its papers among those for decision, and in orders of delegation. */
+/** The document type of a docket's documents, as used in approval requests and delegation orders. */
 export const disciplineMatter = 'discipline'
 
 export const complaintsPath = '/integrity/complaints'
@@ -22,7 +22,7 @@ export const stepPath = (docketId: string, stepId: string): string => `${docketP
 export const newStepPath = (docketId: string, kind: string, accusedId: string | null = null): string =>
   `${docketPath(docketId)}/steps/new/${kind}${accusedId === null ? '' : `?accused=${accusedId}`}`
 
-/** Adds to the address of a new step, which may name its accused already. */
+/** Appends a query parameter to a path that may already have a query string. */
 export const withParam = (path: string, param: string): string => `${path}${path.includes('?') ? '&' : '?'}${param}`
 
 export const channels = ['letter', 'telephone', 'in-person', 'web', 'damrongtham', 'nacc', 'pacc', 'commander'] as const
@@ -33,14 +33,19 @@ export type Category = (typeof categories)[number]
 
 export const lineOfCommand = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const
 
-/** Keeps what nobody in the line of command can. It goes with a role, so that no accused person chooses the reader. */
+/**
+ * The role that manages a docket when no one in the chain of command can. It is a fixed role, so that an accused cannot
+ * choose the reader.
+ */
 export const secondReader = 'chief-auditor'
 
-/** The offices that keep dockets. Each lies with the first whose holder it does not concern. */
+/**
+ * The offices that can be a docket's case manager. A docket goes to the first office whose holder it does not concern.
+ */
 export const desks = [...lineOfCommand, secondReader] as const
 export type Desk = (typeof desks)[number]
 
-/** In the order of the way: a docket stands where the hindmost of its accused stands. */
+/** The docket states in procedural order. A docket has the state of its least advanced accused. */
 export const docketStates = [
   'received',
   'screening',

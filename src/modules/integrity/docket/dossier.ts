@@ -2,7 +2,7 @@ import type {Message} from '#lib'
 import type {Details, StepName} from './details.ts'
 import type {AccusedTable, BarTable, DocketTable, DutyTable, StepTable} from './tables.ts'
 
-/** What a step says, for people. `label` is a message key. */
+/** A step's human-readable summary, as labelled values. `label` is a message key. */
 export type StepSummary = {label: string; value: string | Message | (string | Message)[]}[]
 
 export type Step<K extends StepName = StepName> = {

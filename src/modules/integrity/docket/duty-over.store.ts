@@ -1,4 +1,5 @@
-// When a duty is over although nobody has ended it. Abilities ask this each day; the nightly job then ends the duty.
+// Detects docket assignments that have expired without anyone ending them. Permission checks apply this daily, and the
+// nightly job then ends the assignments.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
@@ -12,8 +13,9 @@ export const ofHr = ['hr-head', 'hr-officer'] as const
 const assignedOn = (db: Reader) => sqlBangkokDay(db, sql.ref('docketDuty.recordedAt'))
 
 /**
- * Rows of `docket_duty`: past their last day, of one who has left the service or his office, or of an officer whose HR
- * role ran out. An investigator who moves within the province stays until an order replaces him.
+ * An SQL condition for expired `docket_duty` rows: the end date has passed, the person has left the service or their
+ * office, or a case officer's HR role has expired. An investigator who moves within the province stays until replaced
+ * by an order.
  */
 export const isOver = (db: Reader, day: Day): Expression<SqlBool> =>
   sql`(coalesce(docket_duty.until_on, ${day}) < ${day}

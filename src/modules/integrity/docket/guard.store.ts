@@ -9,7 +9,10 @@ import {desks} from './docket.ts'
 
 const signingOffices = offices.filter((office) => office !== 'unit-head')
 
-/** They are barred beforehand, because an office begins at midnight without any event. */
+/**
+ * Lists the accounts whose role or mandate starts after `day`. They are barred in advance, because it takes effect at
+ * midnight without any event.
+ */
 const comingAfter = (db: Reader, day: Day) =>
   db
     .selectFrom('roleGrant')
@@ -34,7 +37,8 @@ export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]>
     .where('id', 'in', ids)
     .where('closedAt', 'is', null)
     .execute()
-  // a role of the first day that nobody has checked may be a test account's
+  // A role from the initial setup that no one has verified may belong to a test account, so it does not make a case
+  // manager.
   const hasFirstOverseer = deskHolders.some(({role}) => firstOverseers.includes(role))
   const unchecked = hasFirstOverseer ? await uncheckedAccounts(db) : []
   return accounts.map((account) => {
@@ -49,7 +53,9 @@ export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]>
   })
 }
 
-/** Those whom the register shows in these offices or acting for them, with or without an account. */
+/**
+ * Lists the people who hold or act in these offices according to the personnel register, with or without an account.
+ */
 export async function registeredOn(db: Reader, day: Day, sought = signingOffices): Promise<Watcher[]> {
   const unitId = (await provinceUnit(db)) ?? ''
   const found: Watcher[] = []
@@ -59,7 +65,10 @@ export async function registeredOn(db: Reader, day: Day, sought = signingOffices
   return found
 }
 
-/** Each person once. A caller that goes over many dockets reads `registered` beforehand. */
+/**
+ * Lists everyone who could receive dockets through an office, merging accounts and the personnel register. A caller
+ * that processes many dockets should preload `registered`.
+ */
 export async function watchersOn(db: Reader, day: Day, registered?: readonly Watcher[]): Promise<Watcher[]> {
   const watchers = await watchingAccounts(db, day)
   for (const holder of registered ?? (await registeredOn(db, day))) {
@@ -80,7 +89,7 @@ export async function accountOfOfficial(db: Reader, officialId: string): Promise
   return found?.id ?? null
 }
 
-/** Whether a paper of the docket was ever submitted for a decision. */
+/** Whether any document of the docket was ever submitted for approval. */
 export async function hasApprovalRequests(db: Reader, docketId: string): Promise<boolean> {
   const submitted = db.selectFrom('docketStep').select('id').where('decisionId', 'is not', null)
   return (await submitted.where('docketId', '=', docketId).limit(1).executeTakeFirst()) !== undefined

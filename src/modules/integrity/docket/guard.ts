@@ -1,4 +1,4 @@
-// Closes a docket to everybody whom it concerns, and lays it on the first desk whose holder it does not concern.
+// Bars everyone whom a docket concerns, and routes the docket to the first case manager whom it does not concern.
 
 import type {Tx} from '#core'
 import {renewAbilities} from '#services/accounts'
@@ -12,7 +12,10 @@ import type {BarTable, DocketTable, DutyTable, Somebody} from './tables.ts'
 
 export {concernsOf, isBarred, isSame} from './concern.ts'
 
-/** Whether the bar itself stops him. It has to name his account, which can be untied from the official or renamed. */
+/**
+ * Whether an access bar reliably blocks this person. If the person has an account, the bar must name it, because an
+ * account can be renamed or unlinked from its official.
+ */
 export const stops = (bar: BarTable, {accountId, officialId}: Somebody): boolean =>
   bar.liftedReason === null &&
   (accountId !== null ? bar.accountId === accountId : officialId !== null && bar.officialId === officialId)
@@ -30,15 +33,19 @@ const deskName = (desk: Desk | null) => ({key: desk ? `docket.desk.${desk}` : 'd
 
 const firstDesk = (free: readonly Watcher[]) => desks.find((desk) => free.some(({roles}) => roles.includes(desk)))
 
-/** Accounts that were made but never used keep no docket from the second reader. */
+/**
+ * Chooses the case manager's role among the unbarred office holders. Accounts that have never signed in do not keep a
+ * docket from the fallback case manager.
+ */
 export function deskAmong(free: readonly Watcher[]): Desk | null {
   const inUse = free.filter(({lastSignInAt}) => lastSignInAt)
   return firstDesk(inUse) === secondReader ? secondReader : (firstDesk(free) ?? null)
 }
 
 /**
- * Call it after anything that changes whom a docket concerns or reaches. `named`: offices that its sender says it
- * concerns. @returns the docket as it is afterwards
+ * Updates a docket's access bars, assignments and case manager. Call it after any change to whom the docket concerns or
+ * who could receive it. `named` lists the offices that the sender says it concerns.
+ * @returns the updated dossier
  */
 export async function guard(
   tx: Tx,
@@ -62,7 +69,8 @@ export async function guard(
   const ended = dossier.duties.filter((duty) => out.some((person) => person === duty || isSame(person, duty)))
   for (const duty of ended) await duties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
   const desk = deskAmong(watchers.filter((one) => !out.includes(one)))
-  // a role given to a friend would take the docket from the second reader unseen
+  // Raise an alert, because granting a role to a friend could otherwise silently take the docket from the fallback case
+  // manager.
   const isTakenOver = docket.desk === null || docket.desk === secondReader
   const alert = isTakenOver
     ? {key: 'dockets.alert.routed', values: {from: deskName(docket.desk), to: deskName(desk)}}
@@ -74,7 +82,10 @@ export async function guard(
 
 type Assigned = Pick<Somebody, 'officialId' | 'name'> & Partial<Pick<DutyTable, 'accountId' | 'untilOn' | 'letter'>>
 
-/** Gives somebody a duty, unless he has it already. Whether the docket concerns him is asked before. */
+/**
+ * Assigns a person to a docket, unless they already have that assignment. The caller must first check that the docket
+ * does not concern them.
+ */
 export async function giveDuty(tx: Tx, dossier: Dossier, person: Assigned, duty: DutyTable['duty']) {
   const {officialId, name, untilOn = null, letter = null} = person
   const accountId = await accountOf(tx, person)

@@ -1,4 +1,4 @@
-// A docket for a page and for a change: the only two ways to one.
+// The two entry points for accessing a docket: loading it for a page, and locking it for a change.
 
 import {type Deps, differs, type Tx} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
@@ -16,26 +16,38 @@ async function open({db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['abil
   return known
 }
 
-/** The docket of the address. @throws Refusal not-found; forbidden */
+/**
+ * Loads the docket whose ID is in the URL, and checks the user's permission for `action`.
+ * @throws Refusal not-found; forbidden
+ */
 export async function openDocket(ctx: Ctx, {db}: Deps, action: Action = 'read'): Promise<Opened> {
   const {docket, allowed} = await open({db, ability: ctx.state.caller.ability}, String(ctx.params.id), action)
   return {...(await dossierOf(db, docket)), allowed}
 }
 
-/** Locks a docket, so that its changes take turns. @throws Refusal not-found; forbidden */
+/**
+ * Locks a docket to serialise changes, and checks the user's permission for `action`.
+ * @throws Refusal not-found; forbidden
+ */
 export async function lockDocketFor(tx: Tx, id: string, action: Action): Promise<Opened> {
   const dossier = await lockDocket(tx, id)
   return {...dossier, allowed: (await open(tx, id, action)).allowed}
 }
 
-/** The same for what the program does by itself, or for somebody who was let in otherwise. @throws Refusal not-found */
+/**
+ * Locks a docket without checking permissions, for automatic changes or a caller that is already authorised.
+ * @throws Refusal not-found
+ */
 export async function lockDocket(tx: Tx, id: string): Promise<Dossier> {
   const docket = await dockets.locked(tx, id, null)
   if (docket.destroyedOn !== null) throw notFound()
   return dossierOf(tx.db, docket)
 }
 
-/** Brings a docket to where its steps and accused now put it. @returns it as it is afterwards */
+/**
+ * Recalculates a docket's state from its steps and accused.
+ * @returns the updated dossier
+ */
 export async function restand(tx: Tx, id: string): Promise<Dossier> {
   const dossier = await lockDocket(tx, id)
   const standing = standingOf(dossier)

@@ -1,6 +1,6 @@
 import {possible, stepKind} from '../step/step.ts'
 
-/** The daily log. */
+/** The step for an entry in a docket's case diary. */
 export const note = stepKind({
   kind: 'note',
   area: 'docket',

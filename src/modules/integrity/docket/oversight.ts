@@ -1,4 +1,4 @@
-// What a keeper does alone, and could hide a docket or an accused, is put before a second person.
+// Alerts a second person to actions that a case manager takes alone and that could hide a docket or an accused.
 import type {Alert, Tx} from '#core'
 import {conflict} from '#lib'
 import {isBarred, type Watcher} from './concern.ts'
@@ -11,14 +11,20 @@ import {lockDocket} from './lock.ts'
 export const raiseAlert = async (tx: Tx, {docket}: Pick<Dossier, 'docket'>, alert: Alert) =>
   dockets.tell(tx, docket, 'alerted', {alert})
 
-/** For a step that ends an accused's part without a signature. */
+/** Raises an alert for a step that ends the case against an accused without anyone's signature. */
 export const alertEnding = (tx: Tx, dossier: Dossier, {kind}: {kind: string}) =>
   raiseAlert(tx, dossier, {key: 'dockets.alert.ended', values: {step: {key: `docket.step.${kind}`}}})
 
-/** Beside its keeper, they see the alerts of a docket. */
+/**
+ * Whether an office holder reviews docket alerts, as the chief auditor and the governor do in addition to the case
+ * manager.
+ */
 const isReviewer = ({roles}: Watcher) => roles.includes(secondReader) || roles.includes('governor')
 
-/** @throws Refusal conflict: the docket's bars would hide an alert from everybody but the actor */
+/**
+ * Checks that the docket's access bars leave a reviewer, other than the acting user, who can see its alerts.
+ * @throws Refusal conflict
+ */
 export async function requireReviewer(tx: Tx, dossier: Dossier, problem: string): Promise<void> {
   const others = (await watchingAccounts(tx.db, tx.today)).filter(({accountId}) => accountId !== tx.actor.accountId)
   const free = others.filter((one) => !isBarred(dossier, one))
@@ -26,8 +32,9 @@ export async function requireReviewer(tx: Tx, dossier: Dossier, problem: string)
 }
 
 /**
- * Call it after a change by staff that may have barred the holder of an office. A bar hides the docket's alerts too, so
- * the last reviewer is not barred by hand, nor while there is something to review. @throws Refusal conflict
+ * Raises an alert for each office holder who is newly barred. Call it after any change by staff that may add bars. A
+ * bar also hides the docket's alerts, so the last reviewer cannot be barred manually, or while something awaits review.
+ * @throws Refusal conflict
  */
 export async function alertNewBars(tx: Tx, before: Dossier, {byHand = false} = {}): Promise<void> {
   const after = await lockDocket(tx, before.docket.id)

@@ -1,4 +1,4 @@
-// Whether a complaint reaches anybody.
+// Checks whether complaints reach a case manager who actually uses Mukda.
 import type {Reader} from '#core'
 import {type HealthCheck, readersAnswer} from '#services/health'
 import {readSetting} from '#services/settings'
@@ -12,14 +12,19 @@ const atDesk = (watchers: Watcher[], desk: Desk | null) => watchers.filter(({rol
 
 const isInUse = (readers: Watcher[]) => readers.some(({lastSignInAt}) => lastSignInAt)
 
-/** Who would get a new complaint, and who would get one against them. */
+/**
+ * Returns the case managers who would receive a new complaint, and those who would receive a complaint against them.
+ */
 function nextReaders(watchers: Watcher[]): [first: Watcher[], second: Watcher[]] {
   const first = atDesk(watchers, deskAmong(watchers))
   const others = watchers.filter((one) => !first.includes(one))
   return [first, atDesk(others, deskAmong(others))]
 }
 
-/** The key of the warning on the public page, if a reader is missing. It does not depend on any docket. */
+/**
+ * Returns the message key of the public page's warning if no one would read a complaint, or null. It depends only on
+ * accounts, never on any docket.
+ */
 export async function readerWarning(db: Reader, today: Day): Promise<string | null> {
   const [first, second] = nextReaders(await watchingAccounts(db, today))
   if (!isInUse(first)) return 'publicReport.elsewhere.noReader'

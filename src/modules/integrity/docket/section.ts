@@ -5,5 +5,5 @@ import type {Opened} from './lock.ts'
 
 export type Reading = {deps: Deps; caller: Caller; opened: Opened; lang: Lang; t: Translate}
 
-/** What another noun adds to the page of a docket; null where it has nothing to say. */
+/** Builds one feature's panel on a docket's page, or returns null if there is nothing to show. */
 export type Section = (reading: Reading) => Promise<Panel | null>

@@ -1,10 +1,10 @@
-// Where a docket and each of its accused stand. It follows from the steps alone.
+// Derives the state of a docket and of each accused, from the steps alone.
 import type {Details, StepName} from './details.ts'
 import {type DocketState, docketStates, isEnd} from './docket.ts'
 import type {Dossier, Step} from './dossier.ts'
 import type {AccusedTable, DocketTable} from './tables.ts'
 
-/** A docket as it is for one accused; without one, as a whole. */
+/** A docket's steps as they apply to one accused (`who`), or to the whole docket if `who` is null. */
 export type Whose = Pick<Dossier, 'steps' | 'proposed'> & {who: Pick<AccusedTable, 'id'> | null}
 
 const afterScreening = {ours: 'investigating', closed: 'closed-no-accusation'} as const
@@ -45,16 +45,16 @@ function concerns({accusedId, details}: Step, id: string): boolean {
   return !('accusedIds' in details) || (details.accusedIds as string[]).includes(id)
 }
 
-/** All that was done about him, or about anybody. */
+/** Lists the completed steps that apply to the accused, or all completed steps if `who` is null. */
 export const stepsOf = ({steps, who}: Whose): Step[] => (who ? steps.filter((step) => concerns(step, who.id)) : steps)
 
 const ofKind = <K extends StepName>(steps: readonly Step[], kinds: readonly K[]) =>
   steps.filter(({kind}) => kinds.includes(kind as K)) as Step<K>[]
 
-/** The steps of these kinds, also those from before proceedings were begun anew. */
+/** Lists the steps of these types, including those from before the proceedings were restarted. */
 export const ever = <K extends StepName>(whose: Whose, ...kinds: K[]): Step<K>[] => ofKind(stepsOf(whose), kinds)
 
-/** The steps of these kinds in the present proceedings. */
+/** Lists the steps of these types in the current proceedings, that is, since the last restart. */
 export function all<K extends StepName>(whose: Whose, ...kinds: K[]): Step<K>[] {
   const steps = stepsOf(whose)
   const anew = steps.findLastIndex(({kind}) => kind === 'anew')
@@ -73,14 +73,17 @@ export const isUnscreened = (state: DocketState): boolean => state === 'received
 
 const placeOf = (state: DocketState) => docketStates.indexOf(state)
 
-/** It is a case, and the commander has not yet decided it. */
+/** Whether the complaint has become a case that the disciplinary authority has not yet decided. */
 export const isUndecided = (state: DocketState): boolean =>
   placeOf('investigating') <= placeOf(state) && placeOf(state) <= placeOf('resolved')
 
-/** Screening does not put back who is further. Who is at his end is not moved by what is done about the whole. */
+/**
+ * Whether a step may change the current state. Screening never moves a later state back, and a final state is not
+ * changed by steps about the whole docket.
+ */
 function moves(state: DocketState, {kind, accusedId}: Step): boolean {
   if (kind === 'screened') return isUnscreened(state) || state === 'to-send-on' || state === 'closed-no-accusation'
-  // an appeal can overtake the report
+  // An appeal may be filed before the decision is reported upwards, and the report must not move the state back.
   if (kind === 'reported-up') return placeOf(state) <= placeOf('reported-up')
   return !isEnd(state) || accusedId !== null
 }
@@ -90,14 +93,14 @@ function reached(steps: readonly Step[], proposed: readonly Step[]): DocketState
   return steps.reduce<DocketState>((state, step) => (moves(state, step) ? (stateAfter(step) ?? state) : state), first)
 }
 
-/** Somebody was ordered to find facts or to inquire, and the report is still wanted. */
+/** Whether an investigation or inquiry has been ordered and its report is still outstanding. */
 export function isCommitteeAtWork(whose: Whose): boolean {
   const ends = ['fact-finding-reported', 'inquiry-reported', 'grounds-decided', 'finding-received', 'manifest'] as const
   const latest = last(whose, 'fact-finding-ordered', 'inquiry-ordered', 'inquiry-resumed', ...ends)
   return latest !== undefined && !ends.some((kind) => kind === latest.kind)
 }
 
-/** To another commander. */
+/** Whether the accused has transferred to another disciplinary authority. */
 export const hasMovedAway = (whose: Whose): boolean => ever(whose, 'accused-moved').at(-1)?.details.stillOurs === false
 
 const isAboutAll = (step: Step) => step.accusedId === null && !(step.kind === 'sent-on' && step.details.accusedIds)
@@ -105,11 +108,11 @@ const isAboutAll = (step: Step) => step.accusedId === null && !(step.kind === 's
 export function stateOf(whose: Whose): DocketState {
   if (!whose.who) return reached(whose.steps.filter(isAboutAll), whose.proposed)
   const state = reached(stepsOf(whose), whose.proposed)
-  // the old committee finishes, the new commander decides (DP-24)
+  // After a transfer, the existing committee finishes its work and the new disciplinary authority decides (DP-24).
   return isUndecided(state) && hasMovedAway(whose) && !isCommitteeAtWork(whose) ? 'to-send-on' : state
 }
 
-/** Of each accused; without any, of the docket. */
+/** Lists the state of each accused, or only the docket's own state if it has no accused. */
 export const statesIn = (dossier: Dossier): DocketState[] =>
   (dossier.accused.length > 0 ? dossier.accused : [null]).map((who) => stateOf({...dossier, who}))
 
@@ -120,7 +123,7 @@ const makesCase = (step: Step) =>
 export function standingOf(dossier: Dossier): Pick<DocketTable, 'state' | 'caseOn' | 'closedOn' | 'joinedToId'> {
   const {docket, steps} = dossier
   const states = statesIn(dossier)
-  // a death may be older than the complaint
+  // The closing date is never before the receipt date, although a step such as a death may predate the complaint.
   const lastDay = [steps.findLast(stateAfter)?.onDay ?? '', docket.receivedOn].sort()[1] ?? null
   const state = docketStates.find((each) => states.includes(each)) ?? 'received'
   return {

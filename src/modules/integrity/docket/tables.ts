@@ -16,28 +16,28 @@ declare module '#core' {
 type Recorded = {id: string; recordedAt: string; recordedByName: string}
 
 export type DocketTable = Recorded & {
-  /** The province. */
+  /** The ID of the province. */
   unitId: string
-  /** Drawn by chance: a running number would show a gap to whoever may not know of one docket. */
+  /** A random reference. Sequential numbers would reveal a hidden docket as a gap. */
   reference: string
   kind: 'complaint' | 'grievance'
   channel: Channel
-  /** The body that sent it, and the number of its letter. Never a complainant. */
+  /** The body that sent the complaint, and the number of its letter. The sender is never an individual complainant. */
   sender: string | null
   letter: string | null
   receivedOn: Day
   anonymous: number
   category: Category
   title: string
-  /** Whom it is against, in the complainant's words. */
+  /** Whom the complaint is against, in the complainant's own words. */
   against: string | null
   what: string
   whenWhere: string | null
   evidence: string | null
   witnesses: string | null
-  /** The office that keeps it; null when it concerns everybody who could. */
+  /** The case manager's role, or null if the docket concerns every possible case manager. */
   desk: Desk | null
-  /** This and the next two follow from the steps. */
+  /** The docket's state. Like `caseOn` and `closedOn`, it is derived from the steps. */
   state: DocketState
   /** The day on which the complaint became a case. */
   caseOn: Day | null
@@ -47,7 +47,10 @@ export type DocketTable = Recorded & {
   version: number
 }
 
-/** With post and agency as they were when he was entered. Without `officialId` he is not in the register. */
+/**
+ * An accused person, with the position and agency as recorded in the docket. `officialId` is null for someone who is
+ * not in the personnel register.
+ */
 export type AccusedTable = Recorded & {
   docketId: string
   officialId: string | null
@@ -61,51 +64,63 @@ export type AccusedTable = Recorded & {
   ministry: string | null
   department: string | null
   administration: string | null
-  /** The account that may read the papers served on him. */
+  /** The accused's account, which may read the documents served on the accused. */
   accountId: string | null
-  /** He was entered by mistake. */
+  /** The reason for removal, if the accused was entered by mistake. */
   removedReason: string | null
 }
 
 export type Somebody = {officialId: string | null; accountId: string | null; name: string}
 
-/** Somebody who may not know of a docket, whatever roles and duties he has. */
+/** An access bar, which hides a docket from a person regardless of their roles and assignments. */
 export type BarTable = Recorded &
   Somebody & {docketId: string; why: 'accused' | 'named' | 'kin' | 'recused'; liftedReason: string | null}
 
-/** A duty opens the docket to one account, not to whichever account is tied to the official later. */
+/**
+ * An assignment to a docket. It gives access to one specific account, not to an account that is linked to the official
+ * later.
+ */
 export type DutyTable = Recorded &
   Somebody & {
     docketId: string
     duty: 'officer' | 'investigator' | 'reader'
-    /** The number of the order that admits a reader. */
+    /** The number of the order that authorises a reader. */
     letter: string | null
     untilOn: Day | null
-    /** Since then the account may be in other hands: the duty opens nothing until a keeper admits it again. */
+    /**
+     * The date on which access was suspended, for example because someone else may control the account. The case
+     * manager must confirm the account again.
+     */
     restedOn: Day | null
     endedOn: Day | null
   }
 
-/** A step that was signed in the program is never changed, apart from the number of its paper. */
+/**
+ * A step in a docket. A step that was signed through an approval request never changes, except for its document's
+ * number.
+ */
 export type StepTable = Recorded & {
   docketId: string
-  /** Null: it is about the docket as a whole. */
+  /** The accused whom the step is about, or null if it is about the whole docket. */
   accusedId: string | null
   kind: StepName
-  /** `proposed` waits for a signature; `returned` did not get it. `corrected`: a copy of a step as it was before. */
+  /**
+   * A `proposed` step awaits a signature, and a `returned` step was not signed. A `corrected` row is a copy of a step
+   * from before a correction.
+   */
   state: 'proposed' | 'returned' | 'done' | 'withdrawn' | 'revoked' | 'corrected'
-  /** The order in which steps were done. */
+  /** The step's position in the order of completion. */
   place: number | null
   onDay: Day
   letter: string | null
   words: string | null
-  /** JSON: its `Details`, for the program. */
+  /** The step's machine-readable `DocketStepDetails`, as JSON. */
   details: string
-  /** JSON: the same for people, as `Said`. */
+  /** The step's human-readable `StepSummary`, as JSON. */
   said: string
-  /** JSON: its form, to begin from if it is returned or corrected. */
+  /** The submitted form values as JSON, used to prefill the form if the step is returned or corrected. */
   typed: Json<Record<string, unknown>> | null
-  /** JSON: its `StepDocument`, and the lines under the signature. One recorded from paper has only the signer. */
+  /** The step's `StepDocument` and its signature lines, as JSON. A step recorded from paper has only the signer. */
   paper: string | null
   signature: string | null
   decisionId: string | null

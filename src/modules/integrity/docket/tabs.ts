@@ -5,7 +5,10 @@ import {casesPath, complaintsPath, docketSubject} from './docket.ts'
 
 export const mayEnter = (ability: Ability): boolean => canSome(ability, 'enter', docketSubject)
 
-/** By his office or a duty, never by whether there is anything in the lists. */
+/**
+ * Whether the user may open the docket lists. This depends only on roles and assignments, never on whether any dockets
+ * exist.
+ */
 export const hasLists = (ability: Ability): boolean => mayEnter(ability) || maySome(ability)
 
 const tabs = [
@@ -19,7 +22,7 @@ const tabs = [
   },
 ]
 
-/** The tabs over the lists, the clocks and the statistics. `current` is the address of one of them. */
+/** Builds the tabs for the docket lists, deadlines and statistics. `current` is the path of the active tab. */
 export const docketTabs = (ability: Ability, current: string, t: Translate) => ({
   tabsLabel: t('docket.matter'),
   tabs: tabs

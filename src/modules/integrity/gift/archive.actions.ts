@@ -10,7 +10,10 @@ import {isIssued} from './stage.ts'
 
 type Archiving = OriginalInput & {on?: Day; reason?: string; letter?: string | null; isSamePaper?: boolean}
 
-/** Returns the number and date of an edition. A report that was recorded from paper begins with the number typed there. */
+/**
+ * Returns the number and date of an edition. Without an edition, a report recorded from paper uses the number from its
+ * paper entry.
+ */
 async function registeredAs({db}: Tx, id: string, editionId: string | undefined) {
   if (editionId) {
     const original = await originalOf(db, editionId)
@@ -34,7 +37,7 @@ export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archivin
   const isNewEdition = (await editionsOf(tx.db, kind, id)).length > earlier.length
   const numbered = letter ? {letter, signedOn: null} : isNewEdition && (await registeredAs(tx, id, earlier.at(-1)?.id))
   const record = {subject: giftSubject, subjectId: id, unitId: gift.unitId}
-  // A report that was sent to the ministry has its number in its record.
+  // A report that was sent to the ministry already has its number in `sentUpLetter`.
   const input = numbered && !gift.sentUpLetter ? {...original, numbered} : original
   await attachOriginal(tx, deps, {kind, subjectId: id, record}, input)
 }

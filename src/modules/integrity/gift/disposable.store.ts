@@ -1,4 +1,4 @@
-// A report that is closed or withdrawn goes with its files and with what the rules found of it.
+// Disposal of gift reports. A closed or withdrawn report is deleted together with its files and compliance results.
 
 import type {Reader} from '#core'
 import {forgetResults} from '#modules/compliance'
@@ -7,7 +7,7 @@ import {bangkokDay, fiscalYearOf} from '#thai'
 import {giftSubject} from './gift.ts'
 import {giftsRuleSubject} from './rule-subject.ts'
 
-/** Only the trail has this day. */
+/** Reads the date on which a gift report was withdrawn, which only the audit trail stores. */
 async function withdrawnOn(db: Reader, subjectId: string) {
   const event = await db
     .selectFrom('event')

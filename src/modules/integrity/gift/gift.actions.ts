@@ -51,7 +51,11 @@ function columnsOf({firstItem, furtherItems, files: _, ...input}: ReportInput) {
   return {...input, items: JSON.stringify(items), amount: items.reduce((sum, {value}) => sum + value, 0)}
 }
 
-/** @returns its id. @throws Refusal forbidden, invalid */
+/**
+ * Records the user's own report of a gift.
+ * @returns the gift's ID
+ * @throws Refusal forbidden, invalid
+ */
 export async function reportGift(tx: Tx, deps: Deps, input: ReportInput): Promise<string> {
   const {db, actor, today} = tx
   const accountId = actor.accountId ?? ''
@@ -168,7 +172,10 @@ export async function withdrawGift(tx: Tx, id: string, {version, reason}: Reason
   await gifts.change(tx, await lockFor(tx, 'withdrawal', id, version), {state: 'withdrawn'}, 'withdrawn', {reason})
 }
 
-/** Without the scans of a report on paper, which are corrected from its mark. */
+/**
+ * Lists a gift report's attachments, excluding the scans of a report on paper, which are corrected through its paper
+ * entry.
+ */
 export async function attachmentsOf(db: Reader, id: string) {
   const entries = await paperEntriesOf(db, {subject: giftSubject, id})
   return (await filesOfRecord(db, giftSubject, id)).filter(
@@ -176,7 +183,10 @@ export async function attachmentsOf(db: Reader, id: string) {
   )
 }
 
-/** HR puts a report right at any step. @throws Refusal conflict: it was ruled to be kept, and could not be any more */
+/**
+ * HR's correction of a gift report, possible at any stage.
+ * @throws Refusal conflict if the ruling was to keep the gift, and the corrected gift could not be kept
+ */
 export const reportCorrection = gifts.correction({
   action: all.correction.action,
   guard: (_, gift) => requireOpen<GiftTable>(all.correction, gift),
@@ -206,7 +216,10 @@ const emptied = {
   withdrawal: {},
 }
 
-/** A step is taken back by those who may record it, so HR never undoes what the governor ruled on screen. */
+/**
+ * Lists the steps of a gift report that the user may withdraw. Only those who may record a step can withdraw it, so HR
+ * cannot undo a ruling that the governor made in Mukda.
+ */
 export async function withdrawableSteps(db: Reader, ability: Ability, gift: GiftTable): Promise<Step[]> {
   const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
   if (gift.state === 'withdrawn') return gift.accountId && may('report') ? ['withdrawal'] : []
@@ -217,7 +230,7 @@ export async function withdrawableSteps(db: Reader, ability: Ability, gift: Gift
   return steps
 }
 
-/** Takes back one step, so that it can be recorded anew. The other steps stay. */
+/** Withdraws one step of a gift report, so that it can be recorded again. The other steps remain. */
 export const stepWithdrawal = gifts.withdrawal({
   action: 'read',
   async apply(tx, gift, {step, reason}: Reasoned & {step: Step}, {deps}) {
@@ -232,9 +245,12 @@ export const stepWithdrawal = gifts.withdrawal({
   },
 })
 
-// A report of a gift and the No Gift Policy, where they were signed on paper before anybody typed them.
 
-/** An official as he was posted on that day, for somebody who may record his gifts. @throws Refusal not-found */
+/**
+ * Loads an official's details as a gift's reporter on a date, and checks that the user may record that official's
+ * gifts.
+ * @throws Refusal not-found
+ */
 export async function reporterOn(db: Reader, ability: Ability, officialId: string, day: Day) {
   const [official] = await postsHeldOn(db, [officialId], day)
   if (!official) throw notFound()
@@ -244,7 +260,10 @@ export async function reporterOn(db: Reader, ability: Ability, officialId: strin
   return {...owner, reporter, post, agency, ofGovernor: post?.startsWith('ผู้ว่าราชการจังหวัด') ? 1 : 0}
 }
 
-/** @returns the gift's id */
+/**
+ * Records a gift report that an official signed on paper.
+ * @returns the gift's ID
+ */
 export async function recordGiftReport(tx: Tx, deps: Deps, officialId: string, input: Input<typeof paperReportFields>) {
   const {doneOn, paperNumber, scans, ...report} = input
   const reporter = await reporterOn(tx.db, tx.ability, officialId, doneOn)
@@ -283,7 +302,7 @@ export const giftReported: PaperAct = {
   },
 }
 
-/** Nobody in the province rules on the governor's own gift. */
+/** A ruling on a gift, recorded from paper. No one in the province may rule on the governor's own gift. */
 export const giftRuled: PaperAct = {
   label: 'gift.field.ruling',
   subject: giftSubject,

@@ -1,4 +1,4 @@
-// The fields of a gift's forms. The report asks for all that the regulation wants (GF-03), and for nothing twice.
+// The fields of the gift forms. The report form covers every particular that the regulation requires (GF-03).
 import type {Reader} from '#core'
 import {directoryOn} from '#modules/personnel'
 import {originalFields} from '#services/documents'
@@ -21,7 +21,7 @@ export const agencyField = (options: Option[]) =>
 export const files = field.files({label: 'gift.field.files'})
 
 function itemFields(key: string) {
-  // the first item is needed: the form's `check` sees to that, and its `widgets` shows it
+  // The fields are optional here. The form's `check` requires the first item, and its `widgets` mark it as required.
   const fieldLabel = (name: string) =>
     key === '1' ? {label: `gift.field.${name}`} : {label: `gift.further.${name}`, values: {at: Number(key)}}
   return {

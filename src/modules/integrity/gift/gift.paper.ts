@@ -67,7 +67,10 @@ function shippedReport(gift: GiftTable) {
   })
 }
 
-/** Returns the body of a report. A default applies only to reports that are made later, and not to those from paper. */
+/**
+ * Builds the body of a gift report. The office's default wording applies only to reports made after it was set, and
+ * never to reports recorded from paper.
+ */
 async function giftReportBody(db: Reader, gift: GiftTable): Promise<DocumentBody> {
   const {document, wording} = shippedReport(gift)
   if (gift.accountId === null) return document
@@ -79,7 +82,7 @@ export const editableGiftReport: EditableDocument = {
   async requireAuthor(_, db, {ability}, id) {
     const gift = await gifts.require(db, ability, id, 'report')
     const {unitId} = gift
-    // Every official writes these reports, but only HR chooses the wording of everybody else's.
+    // Any official may reword their own report, but only HR may set the default wording for everyone.
     const isHr = can(ability, 'propose', policySubject, {unitId})
     return {
       record: {subject: giftSubject, subjectId: id, unitId},
@@ -95,7 +98,9 @@ export const editableGiftReport: EditableDocument = {
   },
 }
 
-/** Returns the signature block under the ruling. `decider` is for programs, which read its two lines by position. */
+/**
+ * Builds the signature block under the ruling. `decider` is kept for API clients, which read its two lines by index.
+ */
 async function deciderOf(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
   const {decidedByName: name, decidedOn: day, unitId} = gift
   if (!name || !day) {
@@ -106,7 +111,7 @@ async function deciderOf(deps: Deps, db: Reader, gift: GiftTable, addressee: str
   return {decider: [`(${name})`, long(day)], deciderSignature: [`(${name})`, ...post, long(day)]}
 }
 
-/** The report in the order of the regulation's own form, with the decision under it. */
+/** Builds the print model of a gift report, laid out like the regulation's form, with the ruling below it. */
 async function giftSheet(deps: Deps, db: Reader, gift: GiftTable, on?: Day) {
   const names = await officeNames(deps, db, gift.unitId, on)
   const document = await giftReportBody(db, gift)
@@ -132,7 +137,10 @@ async function giftSheet(deps: Deps, db: Reader, gift: GiftTable, on?: Day) {
 
 const archiveName = 'gift-memorandum'
 
-/** The archived report. HR records its signed original, whereas the reporter words it through `editableGiftReport`. */
+/**
+ * The template of the archived gift report. HR records its signed original, and the reporter edits its wording through
+ * `editableGiftReport`.
+ */
 export const giftMemorandum: DocumentTemplate = {
   name: archiveName,
   view: 'integrity/gift/print',

@@ -39,7 +39,6 @@ import {giftLaw} from './law.ts'
 import {isIssued, mayBeKept, rulingsOf} from './stage.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
-// The forms that report a gift, rule on it, and say what became of it.
 
 const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
 
@@ -47,7 +46,7 @@ const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo
 
 function reportProblems(input: Partial<fields.ReportInput>, today: Day): Problem[] {
   const {firstItem = [], furtherItems = [], receiver, relation, knownOn, receivedOn} = input
-  // an item needs both its name and its value; the first is needed anyway
+  // An item needs both a name and a value. The first item is always required.
   const begun = [...firstItem, ...furtherItems.filter(({what, value}) => what !== null || value !== null)]
   return [
     ...begun.flatMap(({key, what, value}) => [
@@ -61,7 +60,7 @@ function reportProblems(input: Partial<fields.ReportInput>, today: Day): Problem
   ]
 }
 
-/** The fields that are folded away until they are wanted. */
+/** Patterns for the names of the fields in each collapsed section of the form. */
 const folds = {items: /[2-5]$/, family: /^(receiver|relation|knownOn)$/, giver: /^(giverAddress|files)$/}
 
 async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
@@ -158,7 +157,10 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** What was ordered back and cannot be returned goes to the agency (GF-04); what was ordered to the agency goes nowhere else. */
+/**
+ * Lists how a gift may be disposed of. A gift that was ordered returned but cannot be returned goes to the agency
+ * (GF-04). A gift ordered to the agency must go there.
+ */
 const settlementsOf = ({ruling}: GiftTable): GiftOutcome[] =>
   ruling === 'handed-over' ? [ruling] : ['returned', 'handed-over']
 

@@ -42,7 +42,7 @@ export const openGifts = async (db: Reader, ability: Ability) =>
 
 const hasAny = whoHas((db) => db.selectFrom('gift').select(['accountId', 'officialId', 'unitId']))
 
-/** Those received in a year, and all that are not closed; the latest first. */
+/** Lists the gifts received in a fiscal year, plus the open gift reports of any year, newest first. */
 export async function giftsListed(db: Reader, ability: Ability, fiscalYear: number) {
   if (!(await hasAny(db, ability.rulesFor('read', giftSubject)))) return []
   return gifts
@@ -71,7 +71,7 @@ export const giftsOfYear = (db: Reader, provinceId: string, fiscalYear: number) 
     .where((where) => where.between('receivedOn', fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)))
     .execute()
 
-/** Only the trail knows whether the latest ruling was given on screen. */
+/** Whether a gift's latest ruling was recorded from paper. Only the audit trail stores this. */
 export async function isRuledOnPaper(db: Reader, id: string): Promise<boolean> {
   const onPaper = 'integrity.gift.decided-on-paper'
   const latest = await db
@@ -100,11 +100,14 @@ export const policies = entity('giftPolicy', {
 export const policyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>
   rowById(db, 'giftPolicy', id)
 
-/** The latest first. */
+/** Lists a province's No Gift Policies, newest first. */
 export const policiesOf = (db: Reader, provinceId: string): Promise<GiftPolicyTable[]> =>
   db.selectFrom('giftPolicy').selectAll().where('unitId', '=', provinceId).orderBy('id', 'desc').execute()
 
-/** The earliest first: a new governor may declare it again. */
+/**
+ * Lists a year's declared No Gift Policies, earliest first. There can be several, because a new governor may declare
+ * the policy again.
+ */
 export const policiesDeclared = (db: Reader, provinceId: string, fiscalYear: number): Promise<GiftPolicyTable[]> =>
   db
     .selectFrom('giftPolicy')

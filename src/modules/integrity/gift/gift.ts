@@ -1,5 +1,5 @@
-// A gift that an official or his family received. He reports it, the governor decides, and it is returned, handed over
-// to the state, or kept by custom.
+// A gift received by an official or their family. The official reports it, the governor rules on it, and it is then
+// returned, handed over to the state, or kept as customary.
 import type {Actor, DefineAbilities} from '#core'
 import {readJson} from '#lib'
 import {isOfOneRecord} from '#services/accounts'
@@ -20,7 +20,7 @@ export const policyPath = (id: string): string => `${policiesPath}/${id}`
 
 export const givers = ['connected', 'colleague', 'relative', 'other'] as const
 export const outcomes = ['returned', 'handed-over', 'kept'] as const
-/** CI-01. */
+/** The types of benefit that count as a gift (CI-01). */
 export const itemKinds = [
   'goods',
   'money',
@@ -41,7 +41,7 @@ export const missingParticulars = ({itemsMissing}: Pick<GiftTable, 'itemsMissing
 export const isIncomplete = ({itemsMissing, completedOn}: GiftTable): boolean =>
   itemsMissing !== null && completedOn === null
 
-/** `value` is an estimate, in satang. */
+/** One item of a gift. `value` is an estimate in satang. */
 export type Item = {what: string; kind: (typeof itemKinds)[number]; value: number}
 
 export const itemsOf = ({items}: Pick<GiftTable, 'items'>): Item[] => readJson<Item[]>(items)
@@ -51,16 +51,23 @@ export const giftName = (gift: Pick<GiftTable, 'items'>): string => {
   return `${first?.what}${others.length > 0 ? ' ฯลฯ' : ''}`
 }
 
-/** The days to report begin for a gift to the family when the official learns of it (GF-03). */
+/**
+ * Returns the date from which the time limit for reporting runs. For a gift to a family member, that is when the
+ * official learned of it (GF-03).
+ */
 export const countsFrom = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'receivedOn'>) => knownOn ?? receivedOn
 
-/** Assessors, members of committees and administrators may be people from outside. */
+/**
+ * Whether an account belongs to an official. Assessors, committee members and administrators may be outsiders, so those
+ * roles alone do not count.
+ */
 const isOfficial = ({officialId, grants}: Actor): boolean =>
   officialId !== null || grants.some(({role}) => role !== 'administrator' && !isOfOneRecord(role))
 
 /**
- * A report is for its reporter, for HR, and for the governor or whoever acts in his absence; a delegation does not reach
- * it. HR records what was decided on paper. Nobody decides or records about his own.
+ * The permissions on gift reports and policies. A report is visible to its reporter, HR, and the governor or acting
+ * governor, but not under a delegation. HR records rulings made on paper. No one may rule on their own gift or record a
+ * ruling on it.
  */
 export const giftAbilities: DefineAbilities = ({actor, allow, forbid, provinces, mandates}) => {
   if (actor.kind !== 'account' || !isOfficial(actor)) return

@@ -12,7 +12,10 @@ const numbers = {
 
 export const postChangeDeadlines = (deps: Deps, db: Reader) => deadlines(deps, db, rules)
 
-/** The numbers of the law on gifts and interests, each as it is in force on a day. */
+/**
+ * Returns a function that reads a legal limit on gifts or interests, such as an amount or number of days, as in force
+ * on a date.
+ */
 export const giftLaw = async (deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'>, db: Reader) =>
   (await deadlines(deps, db, {}, numbers)).number
 

@@ -1,4 +1,5 @@
-// The policy and the gifts of a year as everybody may read them: no name, no giver, no single gift.
+// The public live pages for a year's No Gift Policy and gift statistics. They identify no recipient, giver or
+// individual gift.
 
 import {deletedOfYear} from '#services/disposal'
 import {readSignatureLines} from '#services/documents'

@@ -1,4 +1,4 @@
-// The No Gift Policy of a year: HR proposes its words, and the governor's signature declares it.
+// A year's No Gift Policy. HR submits its text, and it is declared when the governor signs it.
 import type {Deps, Tx} from '#core'
 import {conflict, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
@@ -19,7 +19,10 @@ export const usualText = [
   '4. กรณีไม่อาจปฏิเสธได้ ให้รายงานต่อผู้ว่าราชการจังหวัดโดยเร็ว และปฏิบัติตามคำวินิจฉัย',
 ].join('\n')
 
-/** It is often declared in September, for the year to come. */
+/**
+ * Lists the fiscal years for which a policy can be declared: this year and next, because it is often declared in
+ * September for the coming year.
+ */
 export const yearsOpen = (today: Day): string[] => [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
 
 export function policyDayProblems({fiscalYear, doneOn}: {fiscalYear?: number; doneOn?: Day}, today: Day): Problem[] {
@@ -29,7 +32,10 @@ export function policyDayProblems({fiscalYear, doneOn}: {fiscalYear?: number; do
     : dayProblems('doneOn', doneOn, today)
 }
 
-/** Returns the year's draft, if there is one. @throws Refusal forbidden; conflict: a policy of that year is proposed */
+/**
+ * Locks the province and returns the year's draft policy, if any.
+ * @throws Refusal forbidden; conflict if a policy for that year awaits approval
+ */
 async function lockDraft(tx: Tx, unitId: string, fiscalYear: number) {
   tx.require('propose', policySubject, {unitId})
   await lockProvince(tx.db, unitId)
@@ -50,12 +56,13 @@ export async function savePolicyDraft(tx: Tx, unitId: string, {fiscalYear, words
   )
 }
 
-/** `earlier`: the paper on which it was signed already. */
+/** The input for submitting a policy. `earlier` holds the signature details if it was already signed on paper. */
 type Proposal = Omit<Routing, 'note'> & {fiscalYear: number; words: string; earlier?: Input<typeof approvalFields>}
 
 /**
- * One that came back is proposed again with the new words.
- * @returns the id of the paper. @throws Refusal forbidden; conflict: one of that year is on its way
+ * Submits a year's No Gift Policy for approval. An existing draft or returned policy is reused with the new text.
+ * @returns the approval request's ID
+ * @throws Refusal forbidden; conflict if a policy for that year awaits approval
  */
 export async function proposePolicy(
   tx: Tx,

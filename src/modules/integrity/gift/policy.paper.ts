@@ -1,4 +1,4 @@
-// The No Gift Policy as a paper for the governor, and as the announcement that he signs.
+// The documents of the No Gift Policy: the approval request, and the announcement that the governor signs.
 
 import {type ApprovalKind, holderName, lines, nameLine, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, type RequireAuthor, readSignatureLines, shippedBody} from '#services/documents'
@@ -19,7 +19,10 @@ const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
   return {record, href: policyPath(id), stage: state === 'draft' ? 'draft' : 'frozen'}
 }
 
-/** The whole body is typed in the policy's form. The usual closing is added unless the text has its own. */
+/**
+ * The template of the announcement. Its whole body comes from the policy form, and the standard closing is added unless
+ * the text has its own.
+ */
 export const policySheet: DocumentTemplate = {
   name: policyMatter,
   view: 'integrity/gift/announcement',

@@ -5,7 +5,10 @@ import {giftChanges, withdrawableSteps} from './gift.actions.ts'
 import {gifts} from './gift.store.ts'
 import {giftPath, giftSubject, isIncomplete} from './gift.ts'
 
-/** Finds the next step of a gift that the reader may record, or the form that corrects a late step. */
+/**
+ * Finds the form that resolves a compliance result about a gift: the next step that the user may record, or the form
+ * that corrects a late step.
+ */
 export async function giftResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
   const {db} = context.deps
   const {ability} = context.caller

@@ -1,4 +1,4 @@
-// How far the report of a gift has come, and which rulings are possible.
+// Determines the stage of a gift declaration, and which rulings on it are possible.
 import {outcomes} from './gift.ts'
 import type {GiftLaw} from './law.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'

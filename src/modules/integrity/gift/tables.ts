@@ -8,20 +8,20 @@ declare module '#core' {
   }
 }
 
-/** `unitId` is the province. */
+/** The columns that both gift tables share. `unitId` is the ID of the province. */
 type Own = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
 export type GiftOutcome = 'returned' | 'handed-over' | 'kept'
 
 export type GiftTable = Own & {
-  /** Null for a report on paper. */
+  /** The reporter's account. Null if the gift was reported on paper. */
   accountId: string | null
   officialId: string | null
-  /** Who reports it, as he was called and posted on that day. */
+  /** The reporter's name, position and agency as they were on the date of the report. */
   reporter: string
   post: string | null
   agency: string | null
-  /** Nobody in the province decides the governor's own. */
+  /** 1 if the reporter is the governor. No one in the province may rule on the governor's own gifts. */
   ofGovernor: number
   reportedOn: Day
   /** The required particulars that the report lacked, as a JSON list, and the date on which they were supplied. */
@@ -31,13 +31,15 @@ export type GiftTable = Own & {
   giver: string
   giverIs: 'connected' | 'colleague' | 'relative' | 'other'
   giverAddress: string | null
-  /** Where the giver works, or with whom he deals. */
+  /** The agency that the giver works for or has dealings with. */
   agencyId: string | null
-  /** `Item[]` as JSON, and their value together in satang. */
+  /** The gift's items (`Item[]` as JSON). `amount` is their total value in satang. */
   items: string
   amount: number
   occasion: string
-  /** The member of the family who took it, and when the reporter learnt of that. */
+  /**
+   * The family member who accepted the gift, if any. `knownOn` is the date on which the reporter learnt of the gift.
+   */
   receiver: string | null
   relation: string | null
   knownOn: Day | null
@@ -45,12 +47,12 @@ export type GiftTable = Own & {
   sentUpOn: Day | null
   sentUpTo: string | null
   sentUpLetter: string | null
-  /** What was ordered. */
+  /** The superior's ruling on whether the gift is to be returned, handed over or kept. */
   ruling: GiftOutcome | null
   rulingWords: string | null
   decidedOn: Day | null
   decidedByName: string | null
-  /** What was done, which may come before the order. */
+  /** What was actually done with the gift. It can be recorded before the ruling. */
   outcome: GiftOutcome | null
   settledOn: Day | null
   settledWords: string | null

@@ -1,4 +1,5 @@
-// What waits for somebody about gifts and about posts that ask for a declaration.
+// A user's pending tasks for gift declarations and for NACC-designated positions, whose holders must declare their
+// interests.
 import {type Action, can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import type {Day} from '#thai'
@@ -24,7 +25,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
         label: {key: `gift.task.${key}`},
         about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
         href: giftPath(gift.id),
-        // no last day: the regulation wants it done at once
+        // The task has no due date, because the regulation requires immediate action.
         cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
         ...(form && {form: `${giftPath(gift.id)}/${form}`, isFromPaper: form === 'paper-decision'}),
         ...(key === 'decide' && {notice: key, kind: 'request'}),
@@ -56,7 +57,8 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
       })
     const canNotify = can(ability, 'notify', postChangeSubject, change)
     const isOwn = change.officialId === actor.officialId
-    // มาตรา 107 asks for the notice when a listed post is taken or left, so the notice is still due after a death.
+    // มาตรา 107 requires a notice to the NACC when a designated position is taken up or left, so the notice is still
+    // due after the official's death.
     if (canNotify && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
     // An official who has died or left the service can no longer be asked to declare or give up interests.
     if (effectiveOn > deps.clock.today() || Number(change.hasLeft) === 1) continue

@@ -18,7 +18,10 @@ import {readAsks} from '../step/step-form.ts'
 import {stepContext, writeStep} from '../step/step-write.ts'
 import {causes, deciders} from './grievance.ts'
 
-/** The province and the questions of the form. @throws Refusal not-found: he enters no dockets */
+/**
+ * Loads the province and the questions for the form that files a grievance.
+ * @throws Refusal not-found if the user may not create dockets.
+ */
 export async function grievanceForm({db, ability, today}: {db: Reader; ability: Ability; today: Day}) {
   const unitId = await provinceUnit(db)
   if (unitId === null || !can(ability, 'enter', docketSubject, {unitId})) throw notFound()
@@ -41,7 +44,11 @@ const somebody = ({officialId = null, name}: Pick<PostHeld, 'name'> & {officialI
   name,
 })
 
-/** Begins the docket of a grievance, closed to both its sides. @returns its id @throws Refusal not-found; invalid */
+/**
+ * Creates the docket of a grievance, and excludes both the aggrieved official and the superior from it.
+ * @returns The docket's ID, whether the user may open the docket, and whether it has a case manager.
+ * @throws Refusal not-found or invalid.
+ */
 export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], uploads: readonly Upload[]) {
   const {where, asks} = await grievanceForm(tx)
   const {answers, problems} = await readAsks(asks, body)

@@ -1,4 +1,5 @@
-// A grievance (ร้องทุกข์) goes one step up from the superior who caused it (s.122, s.123).
+// The docket steps of a grievance (ร้องทุกข์). A grievance is decided one level above the superior who caused it
+// (s.122, s.123).
 import {act} from '../acts.ts'
 import {type Details, grievanceCauses} from '../docket/details.ts'
 import {last, stateOf} from '../docket/standing.ts'
@@ -14,7 +15,10 @@ type Cause = (typeof grievanceCauses)[number]
 
 export const causes = ask.worded('grievance.cause', grievanceCauses)
 
-/** That the governor's own doing goes to the permanent secretary is recalled, not confirmed (DP-33). */
+/**
+ * The authority that decides a grievance, by the level of the superior who caused it. The rule that a grievance against
+ * the governor goes to the permanent secretary is from memory and unconfirmed (DP-33).
+ */
 export const deciders = {
   below: 'governor',
   governor: 'interior',
@@ -27,7 +31,10 @@ const deciderOf = (now: Now) => deciders[filed(now).cause ?? 'below']
 const isOpen = (now: Now) =>
   stateOf(now) === 'grieved' && now.proposed.every(({kind}) => !kind.startsWith('grievance-'))
 
-/** What waits for its signature is asked again as if it did not. */
+/**
+ * Returns true if the grievance is open for a step of this kind. A pending proposal of the same kind is ignored, so
+ * that the proposal can be validated again when it is signed.
+ */
 const waitsFor = (now: Now, kind: string) =>
   isOpen({...now, proposed: now.proposed.filter((step) => step.kind !== kind)})
 

@@ -22,27 +22,31 @@ import {isInvestigating, isWithoutCommittee, sitting, sittingOf} from './stage.t
 import {unnamedProblems} from './unnamed.ts'
 import {accusedListed, gravity, listed, memberLines, part, underOrder} from './wording.ts'
 
-// The questions and the gate of an order that composes an inquiry committee: a wrong one voids the whole inquiry.
 
-// Whether the chair's post is lower than that of an accused.
 
 type Ranked = Pick<Member, 'positionType' | 'positionLevel'>
 
 const rankOf = ({positionType, positionLevel}: Ranked): number =>
   (levelsOf as Record<string, readonly string[]>)[positionType ?? '']?.indexOf(positionLevel ?? '') ?? -1
 
-/** Null: the Act orders levels only within one type of post (s.46), so a person has to compare these. */
+/**
+ * Returns true if the chair's position level is lower than that of the accused. Returns null if a person must compare
+ * the two, because the Act ranks levels only within one position type (s.46).
+ */
 export function isBelow(chair: Ranked, accused: Ranked): boolean | null {
   const own = rankOf(chair)
   const other = rankOf(accused)
   return chair.positionType === accused.positionType && own >= 0 && other >= 0 ? own < other : null
 }
 
-/** Another commander appoints together with the governor. */
+/** Returns true if another disciplinary authority must appoint the committee jointly with the governor. */
 const isJoint = (accused: readonly AccusedTable[]): boolean =>
   ['together', 'regulation'].includes(jointOf({accused}).appointer ?? '')
 
-/** An empty seat is said with all other faults, so no question here is required by itself. */
+/**
+ * Builds the form questions for the committee's seats. No single question is required, because an empty seat is
+ * reported together with all other composition faults.
+ */
 function compositionAsks({fromPaper}: At, joint: boolean, before: readonly Member[] = []) {
   const first = (name: string) =>
     before
@@ -101,7 +105,7 @@ async function composed(
   }
 }
 
-/** What the officer vouched for stays under the step. */
+/** Selects the answers that the officer attested, such as rank and qualification, to be shown in the step's summary. */
 const vouched = (answers: StepSummary): StepSummary =>
   answers.filter(({label}) => /\.(rankConfirmed|qualified|qualification|asSigned)$/.test(label))
 
@@ -124,7 +128,11 @@ type Composed = {
   accused: readonly AccusedTable[]
 }
 
-/** By the posts of today, as either may have changed since the order was typed. A `sittingChair` was compared before. */
+/**
+ * Validates the committee's composition, because a wrong composition voids the whole inquiry. Uses today's positions,
+ * which may have changed since the order was drafted. The rank of a `sittingChair` was checked earlier and is not
+ * compared again.
+ */
 async function compositionProblems(at: At, order: Composed, sittingChair?: Member): Promise<Problem[]> {
   const {members, rankConfirmed, asSigned, fewest, accused} = order
   const ids = [...members, ...accused].flatMap(({officialId}) => officialId ?? [])
@@ -152,7 +160,10 @@ async function compositionProblems(at: At, order: Composed, sittingChair?: Membe
   return [...problems, ...faults.map((fault) => problem(fieldOfFault[fault], `fault.${fault}`, {fewest}))]
 }
 
-/** `needed`: he cannot be dealt with otherwise. One who is before a committee already stays in the next. */
+/**
+ * Lists the accused whom a new inquiry order can cover. `needed` is true if the case against that accused cannot
+ * proceed without a committee. Anyone already before a committee is included for its successor.
+ */
 function candidatesOf(now: Now): {who: AccusedTable; needed: boolean; serious: boolean}[] {
   const before = sittingOf(now)?.accused ?? []
   return (now.docket.kind === 'complaint' ? now.accused : []).flatMap((who) => {
@@ -161,7 +172,7 @@ function candidatesOf(now: Now): {who: AccusedTable; needed: boolean; serious: b
     const serious = isSerious(whose)
     if (before.includes(who)) return {who, needed: false, serious}
     if (basisOf(whose) !== 'inquiry') return []
-    // a minor case that has run its course can only become a serious one
+    // Once a minor case has been heard or reported on, a new inquiry is possible only for a serious offence.
     const isHeard = inquiryOf(whose)
       ? state === 'report' && !inquiryOf(whose)?.order.details.serious
       : state === 'heard'

@@ -1,4 +1,4 @@
-// The charge memo, its serving, and the explanation of the accused.
+// The docket steps that issue the notice of charges, serve it on the accused, and record the defence statement.
 
 import {heading, text} from '#services/approvals'
 import {addDays} from '#thai'

@@ -1,4 +1,5 @@
-// The panel of a docket that shows who finds its facts or inquires, and what the committee waits for.
+// The docket panel that shows the investigators or the inquiry committee, and any faults that hold up the committee's
+// work.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import type {Member} from '../docket/details.ts'

@@ -1,4 +1,5 @@
-// Documents and things as evidence, each file with the hash of its content as it was received.
+// The docket step that records documents and objects as evidence. Each file is stored with the hash of its content as
+// received.
 import {hash} from 'node:crypto'
 import {tidyName} from '#lib/file-kinds'
 import {type DocumentBlock, heading, text} from '#services/approvals'
@@ -34,7 +35,7 @@ export const evidence = stepKind({
   ],
 })
 
-/** For a report: whose statements were taken, and each piece of evidence. */
+/** Builds the report blocks that list the people who gave statements and each piece of evidence. */
 export function evidenceBlocks(dossier: Dossier): DocumentBlock[] {
   const heard = within(dossier, 'statement').map(({onDay, accusedId, details}, at) => {
     const name = details.witness?.name ?? dossier.accused.find(({id}) => id === accusedId)?.name ?? ''

@@ -1,4 +1,5 @@
-// Fact-finding (การสืบสวน): one official or a committee finds out whether there are grounds.
+// The steps of a preliminary investigation (การสืบสวน), in which one official or a committee establishes whether a
+// complaint has grounds.
 
 import {act} from '../acts.ts'
 import {lawOf} from '../law.ts'

@@ -3,7 +3,10 @@ import {docketStates} from '../docket/docket.ts'
 
 const beforeReport = docketStates.slice(0, docketStates.indexOf('report'))
 
-/** Dockets in which somebody may be finding facts or inquiring, or still has that duty. */
+/**
+ * Returns the IDs of the dockets in which an investigation or inquiry may be under way, or in which someone is still
+ * assigned as an investigator.
+ */
 export async function docketsWithMembers(db: Reader): Promise<string[]> {
   const ordered = db
     .selectFrom('docketStep')

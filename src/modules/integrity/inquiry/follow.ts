@@ -1,4 +1,5 @@
-// What follows for members from orders, objections and the calendar: who is out, and to whom the docket is open.
+// Keeps investigators and inquiry members in line with orders, objections and deadlines: records who is removed, and
+// updates who has access to the docket.
 import {type Tx, transact} from '#core'
 import {renewAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
@@ -33,7 +34,10 @@ const writeOut = async (tx: Tx, at: At, member: Member, out: Omit<Out, 'memberKe
   return {...at, ...(await writeStep(tx, {...at, who: null}, step)).dossier}
 }
 
-/** Writes down who is out because an objection was not decided in time, or the records say that he cannot sit. */
+/**
+ * Records the removal of every member who is ineligible according to the records, or against whom an objection was not
+ * decided in time.
+ */
 async function putOut(tx: Tx, from: At): Promise<At> {
   let at = {...from, who: null} as At
   for (const {step, member, state} of sittingOf(at) ? objectionsOf(at, at.today) : []) {
@@ -42,7 +46,8 @@ async function putOut(tx: Tx, from: At): Promise<At> {
     at = await writeOut(tx, at, member, {why: 'undecided', objectionStepId: step.id}, addDays(step.details.decideBy, 1))
   }
   for (const {member, why} of await unfitAmong(at, [...factFindersOf(at), ...(sittingOf(at)?.members ?? [])])) {
-    // a complainant can name anybody: the officer lifts that bar, or takes the member out
+    // A member is not removed automatically for being named in the complaint, because a complainant can name anyone.
+    // The officer either lifts the exclusion or removes the member.
     if (why !== 'named') at = await writeOut(tx, at, member, {why: why === 'left' ? why : 'kin', objectionStepId: null})
   }
   return at
@@ -51,13 +56,19 @@ async function putOut(tx: Tx, from: At): Promise<At> {
 export const everNamed = (dossier: Pick<Dossier, 'steps'>): Member[] =>
   within(dossier, 'fact-finding-ordered', 'inquiry-ordered', 'members-changed').flatMap(({details}) => details.members)
 
-/** Closes the docket to a member for good. Where he kept it, it goes to the next desk. */
+/**
+ * Permanently excludes a member from the docket. If the member was its case manager, the docket passes to the next case
+ * manager.
+ */
 export async function recuse(tx: Tx, at: At, member: Member): Promise<At> {
   if (!isBarred(at, asSomebody(member))) await addBar(tx, at.docket, asSomebody(member), 'recused')
   return {...at, ...(await guard(tx, at.docket.id))}
 }
 
-/** Takes back what was written for a lapse, once a decision shows that there was none. Other bars on him stay. */
+/**
+ * Withdraws the removal that was recorded for a lapsed objection, once a decision shows that the objection was decided
+ * in time. The member's other exclusions remain.
+ */
 export async function undoLapse(tx: Tx, at: At, {objectionStepId, upheld}: Details['objection-decided']): Promise<At> {
   const out = within(at, 'member-out').find(({details}) => details.objectionStepId === objectionStepId)
   const objection = objectionsOf({...at, who: null}, at.today).find(({step}) => step.id === objectionStepId)
@@ -79,7 +90,10 @@ export async function undoLapse(tx: Tx, at: At, {objectionStepId, upheld}: Detai
 export const memberByKey = (dossier: Dossier, key: string): Member | undefined =>
   everNamed(dossier).findLast((member) => member.key === key)
 
-/** After their report they may still print it, until the governor has acted on it. */
+/**
+ * Lists the investigators and committee members who should have access to the docket. They keep access after their
+ * report, so that they can print it, until the governor has acted on it.
+ */
 function entitled(at: At): Member[] {
   const finders = isInvestigating(at) ? (factFindingOf(at)?.members ?? []) : []
   const reported = inquiredInto(at, ['report']).length > 0 ? membersOf(at, at.today) : []
@@ -87,8 +101,9 @@ function entitled(at: At): Member[] {
 }
 
 /**
- * Call it after whatever changes who sits or rests. A duty that no order gave is left alone.
- * `formerly`: those who were named before a correction.
+ * Records pending removals and updates the docket's investigator assignments to match the current members. Call it
+ * after any change in who is a member or is suspended. Assignments that did not come from an order are unchanged.
+ * `formerly` lists the members named before a correction.
  */
 export async function followMembers(tx: Tx, from: At, formerly: readonly Member[] = []): Promise<void> {
   let at = await putOut(tx, from)
@@ -104,7 +119,10 @@ export async function followMembers(tx: Tx, from: At, formerly: readonly Member[
     await giveDuty(tx, at, {officialId: member.officialId, name: member.name}, 'investigator')
 }
 
-/** The administrator reads jobs: this one shows no progress and no count, and runs every night alike. */
+/**
+ * The nightly job that synchronises the members of all open inquiries. It runs every night and reports no progress or
+ * count, because the administrator can read jobs.
+ */
 export const followNightly: JobRunner = async (deps, {caller, signal}) => {
   for (const id of await docketsWithMembers(deps.db)) {
     if (signal.aborted) return null

@@ -1,4 +1,4 @@
-// The appointing order reaches the chair and the accused.
+// The docket steps that record the delivery of the appointment order to the committee's chair and to the accused.
 import {text} from '#services/approvals'
 import type {Step} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
@@ -41,13 +41,16 @@ export const chairInformed = stepKind({
 
 const latestOrder = (committee: Sitting) => within(committee, 'inquiry-ordered', 'members-changed').at(-1) as Step
 
-/** The serving of the order, or of a later one, on him. */
+/** Finds the step in which `order`, or a later order, was served on the accused `who`. */
 export const servedSince = (committee: Sitting, who: AccusedTable | null, order = latestOrder(committee)) =>
   within({steps: committee.steps.slice(committee.steps.indexOf(order))}, 'order-served').find(
     ({accusedId}) => accusedId === who?.id,
   )
 
-/** What he signs when he is handed the order. Its day is left for the pen. */
+/**
+ * Builds the receipt that the accused signs on receiving the appointment order. The date is left blank, to be filled in
+ * by hand.
+ */
 export async function receiptOf(at: At): Promise<StepDocument> {
   const committee = sitting(at)
   const latest = latestOrder(committee)
@@ -72,7 +75,7 @@ export async function receiptOf(at: At): Promise<StepDocument> {
   }
 }
 
-/** Of an objection to a member. */
+/** The grounds on which an accused can object to a committee member. */
 export const grounds = ['accuser', 'spouse', 'kin', 'quarrel', 'interest', 'saw', 'other'] as const
 
 export const orderServed = stepKind({

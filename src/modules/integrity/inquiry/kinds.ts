@@ -19,9 +19,11 @@ import {inquiryReported} from './report.ts'
 import {inquiredInto, sitting, sittingOf} from './stage.ts'
 import {accusedListed, part, underOrder} from './wording.ts'
 
-// The governor, by himself or because the อ.ก.พ. wants it, tells a committee that has reported to inquire further.
 
-/** Those on whom the latest committee has reported, and about whom nothing was decided since. */
+/**
+ * Lists the accused on whom the latest committee has reported and whose case is still undecided. The governor can order
+ * a further inquiry into them, independently or at the request of the อ.ก.พ.
+ */
 const reportedOn = (now: Now) => inquiredInto(now, ['report']).filter((who) => basisOf({...now, who}) === 'inquiry')
 
 const inquiryResumed = stepKind({

@@ -1,4 +1,5 @@
-// More time, and what others must be told of an inquiry: the ministry's อ.ก.พ. of its length, ป.ป.ช. of corruption.
+// The docket steps that extend a time limit, report a delayed inquiry to the ministry's อ.ก.พ., and notify ป.ป.ช. of an
+// inquiry into corruption.
 
 import {corruptionAct, regulation} from '../acts.ts'
 import {isCorruption} from '../branch/basis.ts'
@@ -14,7 +15,10 @@ import {numberOf} from './numbers.ts'
 import {isWithoutCommittee, meetingsOf, sitting, sittingOf} from './stage.ts'
 import {accusedListed, listed, orderCited, part, provinceOf, underOrder} from './wording.ts'
 
-/** Whose time can be extended: for the committee's work, or for the governor's decision. */
+/**
+ * Groups the accused by the time limit that can be extended for them: the committee's inquiry or the governor's
+ * decision.
+ */
 function running(now: Now) {
   const committee = sittingOf(now)
   const begun = committee && within(committee, 'chair-informed').length > 0
@@ -78,7 +82,10 @@ export const extended = stepKind({
   },
 })
 
-/** The latest serious inquiry, if this letter about it is not recorded. Closing a case does not excuse the letter. */
+/**
+ * Returns the latest inquiry if it concerns a serious offence and no letter of this `kind` has been recorded for it.
+ * The letter is still required after the case is closed.
+ */
 function untold(now: Now, kind: 'delay-reported' | 'nacc-told'): Inquiry | undefined {
   const inquiry = isEnd(now.docket.state) && now.docket.state !== 'final' ? undefined : inquiryOf(now)
   return inquiry?.order.details.serious && within(inquiry, kind).length === 0 ? inquiry : undefined

@@ -24,15 +24,20 @@ import {
 } from './stage.ts'
 import {blank, memberLines, part, signing, underOrder} from './wording.ts'
 
-// How many members must be there, and who may be counted.
 
 type Purpose = Details['meeting']['purpose']
 
-/** Half of all members; to charge and to give the opinion, also as many as the smallest committee has. */
+/**
+ * Returns the quorum, which is half of all members. A meeting on the charge or the opinion also needs at least the
+ * minimum committee size, `fewest`.
+ */
 export const quorumOf = (purpose: Purpose, members: number, fewest: number): number =>
   Math.max(Math.ceil(members / 2), purpose === 'charge' || purpose === 'opinion' ? fewest : 1)
 
-/** Who rested on the day, or was appointed later, cannot have been there. */
+/**
+ * Validates a meeting's attendance and quorum. A member who was suspended on that date, or was appointed later, cannot
+ * be counted as present.
+ */
 async function attendanceProblems(at: At, purpose: Purpose, keys: readonly string[], onDay: Day): Promise<Problem[]> {
   const committee = sitting(at)
   const {members, order} = committee
@@ -54,7 +59,10 @@ async function attendanceProblems(at: At, purpose: Purpose, keys: readonly strin
   ]
 }
 
-/** What it can meet for now, and the meeting for which the inquiry waits. */
+/**
+ * Returns the purposes for which the committee can meet now (`open`), and the purpose of the meeting that is required
+ * next (`awaited`).
+ */
 function purposesOf(now: Now, committee: Sitting): {open: Purpose[]; awaited: Purpose | null} {
   if (meetingsOf(committee, 'first').length === 0) return {open: ['first'], awaited: 'first'}
   if (meetingsOf(committee, 'charge').length === 0) return {open: ['questioning', 'charge'], awaited: 'charge'}
@@ -131,9 +139,11 @@ export const meeting = stepKind({
   },
 })
 
-// What a witness or the accused said, one person at a time.
 
-/** Nobody, where the governor's own staff take it. */
+/**
+ * Lists the committee members or investigators who take statements. The list is empty if the governor's own staff take
+ * them.
+ */
 const questionersOf = (now: Now): Member[] => sittingOf(now)?.members ?? factFindersOf(now)
 
 const warned = {

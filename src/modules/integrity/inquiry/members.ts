@@ -1,16 +1,19 @@
-// Who sits on an inquiry committee on a day. It follows from the steps and the calendar alone.
+// Derives the members of an inquiry committee on a given date from the docket's steps alone.
 import {addDays, type Day} from '#thai'
 import type {Member, StepName} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import {last, type Whose} from '../docket/standing.ts'
 
-/** A docket as a whole, or as it is for one accused. */
+/** A docket's steps, optionally narrowed to one accused (`who`). */
 type Of = Omit<Whose, 'who'> & Partial<Pick<Whose, 'who'>>
 
-/** An appointing order, and all that was done from it until the next. */
+/** An order that appoints an inquiry committee, and all steps from that order until the next such order. */
 export type Inquiry = {order: Step<'inquiry-ordered'>; steps: Step[]}
 
-/** The inquiry of his present proceedings; of a docket as a whole, the latest. */
+/**
+ * Finds the inquiry in the current proceedings against the accused `who`. Without `who`, finds the docket's latest
+ * inquiry.
+ */
 export function inquiryOf({steps, proposed, who}: Of): Inquiry | undefined {
   const isOrder = (step: Step) => step.kind === 'inquiry-ordered'
   const order = who ? last({steps, proposed, who}, 'inquiry-ordered') : steps.findLast(isOrder)
@@ -26,9 +29,12 @@ export const within = <K extends StepName>(inquiry: Pick<Inquiry, 'steps'> | und
 export type Objection = {
   step: Step<'objection'>
   member: Member | undefined
-  /** `lapsed`: it was not decided in time. `moot`: the member went before, for another reason. */
+  /**
+   * The objection's status. `lapsed` means that it was not decided in time; `moot` that the member had already left the
+   * committee for another reason.
+   */
   state: 'open' | 'upheld' | 'refused' | 'lapsed' | 'moot'
-  /** The day on which it ceased to be open. */
+  /** The date on which the objection was decided, lapsed or became moot. */
   endedOn: Day | null
   /** A decision after the deadline is recorded, but the objection stays lapsed and the member stays out (DP-14). */
   decision: Step<'objection-decided'> | undefined
@@ -63,7 +69,10 @@ function endOf(inquiry: Inquiry, objection: Step<'objection'>, today: Day): Pick
   return decided || today > decideBy ? {state: 'lapsed', endedOn: addDays(decideBy, 1)} : {state: 'open', endedOn: null}
 }
 
-/** Its members, also those who rest. One whose objection lapsed is out whether or not a step says so yet. */
+/**
+ * Lists the committee's members, including suspended members. A member is left out once an objection to them has
+ * lapsed, even if no step records the removal yet.
+ */
 export function membersOf(of: Of, today: Day): Member[] {
   const inquiry = inquiryOf(of)
   const out = [
@@ -94,7 +103,7 @@ export function compositionFaults(members: readonly Member[], fewest: number, ch
   return found.flatMap(([fault, is]) => (is ? fault : []))
 }
 
-/** What is wrong with the committee as it is on a day; nothing where there is none. */
+/** Lists the faults in the committee's composition on a given date. The list is empty if there is no committee. */
 export function faultsOf(of: Of, today: Day): Fault[] {
   const inquiry = inquiryOf(of)
   const latest = within(inquiry, 'inquiry-ordered', 'members-changed').at(-1)

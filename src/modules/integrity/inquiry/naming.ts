@@ -1,4 +1,4 @@
-// The people whom an order names: how they are typed, and who may not be among them.
+// Parses the members' names that are entered for an appointment order, and checks that each member is eligible.
 
 import {newId, type Problem} from '#lib'
 import {isGone, type PostHeld, postsHeldOn} from '#modules/personnel'
@@ -34,7 +34,7 @@ export const describeMembers = (members: readonly Member[]): StepSummary =>
     value: [name, post].filter(Boolean).join(' '),
   }))
 
-/** No order names more, and each name is looked up. */
+/** The maximum number of names in one field. No real order names more, and each name costs a lookup. */
 const most = 15
 
 const linesOf = (typed: string | null | undefined) =>
@@ -61,8 +61,8 @@ const unplaced = (name: string, post = '') => ({
 type Typed = {chair: string | null; members: string | null; secretary: string | null; outside?: string | null}
 
 /**
- * The members as typed; those who sat `before` keep their keys. A name that is refused still takes its seat, so that
- * no other fault is said to follow from it.
+ * Resolves the entered names to committee members. Existing members (`before`) keep their keys. A rejected name still
+ * fills its seat, so that it causes no follow-on errors.
  */
 export async function membersTyped(at: At, typed: Typed, refuse: Refuse, before: readonly Member[] = []) {
   const where = {db: at.db, provinceId: at.docket.unitId, day: at.today}
@@ -109,7 +109,10 @@ function outsider(line: string, refuse: Refuse) {
 
 export type Unfit = {member: Member; why: 'accused' | 'named' | 'kin' | 'recused' | 'left'}
 
-/** Those of them whom the docket concerns or who have left service, as the records say today. */
+/**
+ * Finds the members who are ineligible according to today's records, because they are involved in the case or have left
+ * the service.
+ */
 export async function unfitAmong(at: At, members: readonly Member[]): Promise<Unfit[]> {
   const ids = members.flatMap(({officialId}) => officialId ?? [])
   const concerns = await concernsOf(at, at, members.map(asSomebody))
@@ -121,12 +124,15 @@ export async function unfitAmong(at: At, members: readonly Member[]): Promise<Un
   })
 }
 
-/** For an order. */
+/** Validates that every member named in an appointment order is eligible. */
 export const namingProblems = async (at: At, members: readonly Member[]): Promise<Problem[]> =>
   (await unfitAmong(at, members)).map(({member, why}) =>
     problem(fieldOfMember(member), `unfit.${why}`, {name: member.name}),
   )
 
-/** For what members do: it may have turned out since their order that one cannot sit. */
+/**
+ * Validates that the members are still eligible when they act, because a conflict may have emerged since their
+ * appointment.
+ */
 export const unfitMemberProblems = async (at: At, members: readonly Member[], field = 'onDay'): Promise<Problem[]> =>
   (await unfitAmong(at, members)).map(({member}) => problem(field, 'cannotSit', {name: member.name}))

@@ -1,4 +1,4 @@
-// The numbers of the law that an inquiry counts with, from the rules.
+// Reads the legal time limits and other parameters of an inquiry from the rules.
 
 import {holidayCalendar} from '#services/settings'
 import {type Day, firstWorkingDay} from '#thai'
@@ -8,6 +8,9 @@ import type {At} from '../step/step.ts'
 export const numberOf = async (at: At, which: LawNumber, day = at.today): Promise<number> =>
   (await lawOf(at))(which, day)
 
-/** A person's last day moves to the next working day. In a year without its table only weekends are known. */
+/**
+ * Moves a person's deadline to the next working day if it falls on a day off. For a year without a holiday table, only
+ * weekends are skipped.
+ */
 export const personsLastDay = async ({db}: At, day: Day): Promise<Day> =>
   firstWorkingDay(day, {...(await holidayCalendar(db)), covers: () => true}) ?? day

@@ -1,4 +1,5 @@
-// An objection to a member, its answer and its decision; and a member who goes for another reason.
+// The docket steps for an objection to a committee member, the member's answer and the decision, and for removing a
+// member for another reason.
 
 import {certain} from '#modules/compliance'
 import {addDays} from '#thai'
@@ -93,7 +94,8 @@ export const objection = stepKind({
 })
 
 function openObjections(now: Now): Objection[] {
-  // the calendar tells a lapse, so the step that noted it must not count on an earlier day
+  // A lapse is derived from the date. The step that recorded it is ignored, so that the lapse does not count on an
+  // earlier date.
   const steps = now.steps.filter((step) => step.kind !== 'member-out' || step.details.why !== 'undecided')
   const members = sittingOf({...now, steps, who: null})?.members ?? []
   return objectionsOf({...now, who: null}, now.today).filter(
@@ -109,7 +111,10 @@ const lapsedAfter = (now: Now) =>
 const undecidedLapses = (now: Now) =>
   objectionsOf({...now, who: null}, now.today).filter(({state, decision}) => state === 'lapsed' && !decision)
 
-/** Mukda proposes no decision after the deadline, but records one that was signed on paper. */
+/**
+ * Lists the objections for which a decision can be entered. Mukda drafts no decision after the deadline, but records a
+ * late decision that was signed on paper.
+ */
 const decidableObjections = (at: At) => [...openObjections(at), ...(at.fromPaper ? undecidedLapses(at) : [])]
 
 const isAnswered = (now: Now, {step}: Objection) =>
@@ -212,7 +217,8 @@ export const objectionDecided = stepKind({
               เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
               วันที่ได้รับคำคัดค้าน: longDay(step.onDay),
               วันที่ผู้ถูกคัดค้านชี้แจง: answer ? longDay(answer.onDay) : 'ไม่มีคำชี้แจง',
-              // An order that an earlier release proposed keeps this row.
+              // The deadline row appears only if the order was submitted by an earlier release, whose text already
+              // contains it.
               ต้องสั่งภายในวันที่: at.proposedText?.includes('"label":"ต้องสั่งภายในวันที่"')
                 ? longDay(step.details.decideBy)
                 : null,

@@ -15,7 +15,10 @@ export function receiptRoutes(router: Routes, deps: Deps): void {
   router.get(receiptPath(':id'), (ctx) => showReceipt(ctx, deps))
 }
 
-/** It is taken along when the order is served, so it is printed before there is a step. */
+/**
+ * Shows the blank receipt for an appointment order. The officer takes the receipt along to serve the order, so it is
+ * printed before the service is recorded.
+ */
 async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
   const opened = await openDocket(ctx, deps)
   const {docket} = opened

@@ -16,7 +16,7 @@ import {keyed, memberChoices, unfitMemberProblems} from './naming.ts'
 import {allHeard, hearingOf, opinionMeetingOf, sitting, sittingOf} from './stage.ts'
 import {gravity, listed, part, provinceOf, signing, underOrder} from './wording.ts'
 
-/** His fields are numbered by his place in the appointing order. */
+/** Returns the 1-based position of an accused in the appointment order, which numbers that person's form fields. */
 const placeOf = (at: At, {id}: AccusedTable) => sitting(at).order.details.accusedIds.indexOf(id) + 1
 
 function opinionAsks(at: At, who: AccusedTable): ask.Asks {

@@ -1,4 +1,4 @@
-// How far fact-finding and inquiry have come: what decides which of their steps can be taken.
+// Determines the stage of a preliminary investigation or inquiry, which decides the steps that can be taken next.
 import {conflict} from '#lib'
 import type {Day} from '#thai'
 import {basisOf, isSerious} from '../branch/basis.ts'
@@ -12,11 +12,14 @@ import {faultsOf, type Inquiry, inquiryOf, membersOf, restingOf, within} from '.
 
 type On = Dossier & {today: Day}
 
-/** Whether there are grounds is still open for somebody. */
+/** Returns true if it is still undecided, for at least one accused, whether the complaint has grounds. */
 export const isInvestigating = (dossier: Dossier): boolean =>
   dossier.docket.kind === 'complaint' && statesIn(dossier).includes('investigating')
 
-/** The latest order to find facts, with those of its people who are left. `open`: its report is still awaited. */
+/**
+ * Finds the latest order for a preliminary investigation, with its remaining investigators. `open` is true while their
+ * report is pending.
+ */
 export function factFindingOf(dossier: Dossier) {
   const {steps} = dossier
   const order = within({steps}, 'fact-finding-ordered').at(-1)
@@ -28,7 +31,7 @@ export function factFindingOf(dossier: Dossier) {
   return {order, members, open, ...since}
 }
 
-/** Those who are finding facts now. */
+/** Lists the investigators of the preliminary investigation that is under way. */
 export function factFindersOf(dossier: Dossier): Member[] {
   const finding = factFindingOf(dossier)
   return finding?.open ? finding.members : []
@@ -36,7 +39,7 @@ export function factFindersOf(dossier: Dossier): Member[] {
 
 const underInquiry: DocketState[] = ['inquiry', 'charged', 'heard']
 
-/** Those of the latest inquiry who stand in one of these states. */
+/** Lists the accused in the latest inquiry whose case has one of the given statuses. */
 export function inquiredInto(dossier: Dossier, states = underInquiry): AccusedTable[] {
   const order = inquiryOf({...dossier, who: null})?.order
   return dossier.accused.filter(
@@ -47,10 +50,16 @@ export function inquiredInto(dossier: Dossier, states = underInquiry): AccusedTa
 export const hasBarred = (dossier: Dossier, members: readonly Member[]): boolean =>
   members.some(({officialId, name}) => isBarred(dossier, {officialId, accountId: null, name}))
 
-/** `fit`: it is rightly composed, and the docket concerns none of it. `working`: the members who do not rest. */
+/**
+ * An inquiry committee with its accused and members. `fit` is true if it is correctly composed and no member is
+ * excluded from the docket. `working` lists the members who are not suspended.
+ */
 export type Sitting = Inquiry & {accused: AccusedTable[]; members: Member[]; working: Member[]; fit: boolean}
 
-/** The committee that has not yet reported; with `who`, only if it inquires into him. */
+/**
+ * Finds the inquiry committee that has not yet reported. If `who` is given, the committee must be inquiring into that
+ * accused.
+ */
 export function sittingOf(now: On & {who?: AccusedTable | null}): Sitting | undefined {
   const whole = {...now, who: null}
   const accused = inquiredInto(now)
@@ -68,7 +77,10 @@ export function sittingOf(now: On & {who?: AccusedTable | null}): Sitting | unde
   }
 }
 
-/** The committee that sits, or else the last one. @throws Refusal conflict: there never was one */
+/**
+ * Returns the active inquiry committee, or else the most recent committee.
+ * @throws Refusal conflict if no committee was ever appointed.
+ */
 export const sitting = (now: On): Sitting => sittingOf({...now, who: null}) ?? lastSitting(now)
 
 function lastSitting(now: On): Sitting {
@@ -82,25 +94,31 @@ function lastSitting(now: On): Sitting {
 export const meetingsOf = (inquiry: Inquiry | undefined, purpose: Step<'meeting'>['details']['purpose']) =>
   within(inquiry, 'meeting').filter(({details}) => details.purpose === purpose)
 
-/** A minor case that the governor conducts without a committee. */
+/** Returns true for a minor case that the governor conducts without an inquiry committee. */
 export const isWithoutCommittee = (whose: Whose): boolean =>
   ['minor', 'anew', 'charged', 'heard'].includes(stateOf(whose)) &&
   basisOf(whose) === 'inquiry' &&
   !isSerious(whose) &&
   inquiryOf(whose) === undefined
 
-/** His charges, their serving and his answers. A new committee begins them again. */
+/**
+ * Returns the charge, service and defence steps of one accused, and the latest stage reached. The hearing restarts when
+ * a new committee is appointed.
+ */
 export function hearingOf(whose: Whose) {
   const steps = all(whose, 'inquiry-ordered', 'charged', 'charge-served', 'heard')
   const since = steps.slice(steps.findLastIndex(({kind}) => kind === 'inquiry-ordered') + 1)
   return {steps: since, stage: since.at(-1)?.kind as 'charged' | 'charge-served' | 'heard' | undefined}
 }
 
-/** Whether nobody who was charged is still to be heard. */
+/** Returns true if every accused who was charged has also been heard. */
 export const allHeard = (now: Dossier, {accused}: Sitting): boolean =>
   accused.every((who) => [undefined, 'heard'].includes(hearingOf({...now, who}).stage))
 
-/** The meeting for the opinion, unless somebody was charged or heard since, or the committee was told to go on. */
+/**
+ * Finds the meeting at which the committee formed its opinion. The meeting no longer counts if someone was later
+ * charged or heard, or a further inquiry was ordered.
+ */
 export function opinionMeetingOf(inquiry: Inquiry): Step<'meeting'> | undefined {
   const meeting = meetingsOf(inquiry, 'opinion').at(-1)
   const since =

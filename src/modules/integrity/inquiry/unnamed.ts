@@ -1,5 +1,6 @@
-// What the accused receives must not tell him who accused him or bore witness. The sealed complainant is never
-// compared: a refusal would tell whoever types names which one is right. Every other person's name is asked back alike.
+// Checks that a document for the accused does not identify the complainant or a witness. The text is never compared
+// with the sealed complainant, because a rejection would confirm a guessed name. Instead, the user must confirm every
+// other name in the same way.
 import type {Problem} from '#lib'
 import {bareName, cleanText, searchText} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
@@ -11,14 +12,20 @@ const title =
 const word = '[\\u0e01-\\u0e4e]+'
 const titled = new RegExp(`${title} ?(${word})(?: (${word}))?`, 'g')
 
-/** Names with a title anywhere, and entries of a list that are two words. */
+/**
+ * Extracts likely personal names from a text: any name that follows a title, and any list entry that consists of two
+ * words.
+ */
 function namesIn(text: string): string[] {
   const entries = text.split(/[\n,;]| และ ?/).map((entry) => cleanText(entry.replace(/^\s*[\d๐-๙]+[.)]/, '')))
   const called = entries.flatMap((entry) => [...entry.matchAll(titled)].map(([whole]) => whole))
   return [...called, ...entries.filter((entry) => new RegExp(`^${word} ${word}$`).test(entry))].map(bareName)
 }
 
-/** The text without what is said of the accused themselves, whose first name or post a witness may share. */
+/**
+ * Removes the names, positions and agencies of the accused from a text, because a witness may have the same first name
+ * or position.
+ */
 function withoutAccused({accused}: Dossier, text: string): string {
   const own = accused
     .flatMap(({name, post, agency}) => [name, bareName(name), post ?? '', agency ?? ''])
@@ -26,7 +33,7 @@ function withoutAccused({accused}: Dossier, text: string): string {
   return own.reduce((rest, each) => rest.replaceAll(cleanText(each), '|'), cleanText(text))
 }
 
-/** The name, post or address of a witness of the docket that stands in a text. */
+/** Returns the name, position or address of a witness in the docket, if the text contains one. */
 function witnessIn(dossier: Dossier, text: string): string | undefined {
   const heard = within(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
   const names = [...heard.map(({name}) => bareName(name)), ...namesIn(dossier.docket.witnesses ?? '')]
@@ -41,7 +48,10 @@ function witnessIn(dossier: Dossier, text: string): string | undefined {
   )
 }
 
-/** `texts`: by field. `checked`: the typist says that the other people whom he names are neither accuser nor witness. */
+/**
+ * Validates that the texts, keyed by form field, identify no witness. Other names are accepted only if `checked` is
+ * true, meaning that the user confirmed that they belong to neither the complainant nor a witness.
+ */
 export function unnamedProblems(dossier: Dossier, texts: Record<string, string | null>, checked: boolean): Problem[] {
   return Object.entries(texts).flatMap(([field, text]) => {
     const witness = witnessIn(dossier, text ?? '')

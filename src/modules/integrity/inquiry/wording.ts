@@ -1,4 +1,4 @@
-// Phrases that the papers of an inquiry share.
+// Thai phrases shared by the documents of an inquiry.
 import {type DocumentBlock, heading, lines, officeNames, postOf, text} from '#services/approvals'
 import type {Member} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
@@ -10,7 +10,7 @@ export const gravity = (serious: boolean): string => (serious ? 'อย่าง
 
 export const blank = '.'.repeat(40)
 
-/** 'จังหวัดมุกดาหาร', and the post of its governor. */
+/** Loads the province's name, such as 'จังหวัดมุกดาหาร', and the position title of its governor. */
 export async function provinceOf({deps, db, docket}: Pick<At, 'deps' | 'db' | 'docket'>) {
   const names = await officeNames(deps, db, docket.unitId)
   return {province: names.office.replace(/^สำนักงาน/, ''), governor: postOf('governor', names)}
@@ -26,7 +26,10 @@ export function listed(names: readonly string[]): string {
 
 export const accusedListed = (accused: readonly AccusedTable[]): string => listed(accused.map(withPost))
 
-/** 'ตามคำสั่ง… แต่งตั้งคณะกรรมการสอบสวน …'. It says of the matter only what the order itself says. */
+/**
+ * Builds the opening sentence that cites the order appointing the inquiry committee ('ตามคำสั่ง…
+ * แต่งตั้งคณะกรรมการสอบสวน …'). It reveals no more about the allegation than the order does.
+ */
 export async function underOrder(
   at: Parameters<typeof provinceOf>[0] & Pick<At, 'accused'>,
   order: Step<'inquiry-ordered'>,
@@ -38,7 +41,10 @@ export async function underOrder(
   return `ตาม${cited} แต่งตั้งคณะกรรมการสอบสวน ${accused} ซึ่งถูกกล่าวหาว่ากระทำผิดวินัย${gravity(serious)}${about} นั้น`
 }
 
-/** One who finds facts alone is no committee. */
+/**
+ * Returns the label of a member's seat. A sole member is labelled as the investigator rather than as a committee's
+ * chair.
+ */
 export const capacityIn = (members: readonly Member[], {capacity}: Member, t = thai): string =>
   t(`inquiry.capacity.${members.length === 1 && capacity === 'chair' ? 'alone' : capacity}`)
 
@@ -50,6 +56,6 @@ export const memberLines = (members: readonly Member[], of = members): DocumentB
 export const signing = (members: readonly Member[], of = members): string[][] =>
   members.map((member) => [`(${member.name})`, capacityIn(of, member)])
 
-/** A heading with its text; nothing without a text. */
+/** Builds a heading followed by its text, or no blocks if the text is empty. */
 export const part = (name: string, typed: string | null | undefined): DocumentBlock[] =>
   typed ? [heading(name), ...lines(typed)] : []

@@ -1,4 +1,5 @@
-// An interest that has ended or was withdrawn goes, with what the history of its official says of it.
+// Disposes of a private interest that has ended or was withdrawn, together with the audit trail payloads that describe
+// it.
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import {deletedWhole, wipePayloads} from '#services/disposal'
@@ -6,7 +7,10 @@ import {interests} from './interest.store.ts'
 import {interestSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
-/** One that he may have affirmed, or has yet to, on taking a listed post stays with that change of post. */
+/**
+ * Returns true if the official may have affirmed this interest on taking up a designated position, or has yet to do so.
+ * Such an interest is retained with that position change.
+ */
 async function isAffirmed(db: Reader, {officialId, declaredOn}: InterestTable): Promise<boolean> {
   const changes = await db
     .selectFrom('postChange')
@@ -22,13 +26,19 @@ type LoggedEvent = {id: string; before?: Logged; after?: Logged}
 
 const declaredFields = ['party', 'nature', 'heldBy', 'agencyId', 'words', 'declaredOn'] as const
 
-/** The event of an end names only the party and the day; all others name every field. */
+/**
+ * Returns true if the fields of an event describe this interest. The event for giving up an interest holds only the
+ * party and the date; all other events hold every field.
+ */
 const isAbout = (logged: Logged, interest: Logged): boolean =>
   (logged.nature ? declaredFields : (['party', 'givenUpOn'] as const)).every(
     (name) => (logged[name] ?? null) === (interest[name] ?? null),
   )
 
-/** Follows an interest back through its corrections. `events` are the latest first. */
+/**
+ * Returns the IDs of the events about an interest, tracing it back through its corrections. `events` must be sorted
+ * newest first.
+ */
 function eventsAbout(row: InterestTable, events: readonly LoggedEvent[]): string[] {
   const versions: Logged[] = [row]
   const ids = []
@@ -41,8 +51,9 @@ function eventsAbout(row: InterestTable, events: readonly LoggedEvent[]): string
 }
 
 /**
- * All interests of an official have one history, in which each is known only by what was written. What it says of two
- * alike goes with the last of them.
+ * Returns the IDs of the events that describe only this interest. All interests of an official share one history and
+ * are identified there by their field values, so an event that matches two identical interests is erased with the last
+ * of them.
  */
 async function eventsOf(db: Reader, row: InterestTable): Promise<string[]> {
   const payloads = await db

@@ -18,7 +18,10 @@ import {
 } from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
-/** Only for HR, which copies it from a paper. Nobody dates his own declaration. */
+/**
+ * The declaration date field. Only HR sees it, to copy the date from a paper declaration; officials cannot choose the
+ * date of their own declaration.
+ */
 export const declaredOn = field.actDay({optional: true, help: 'interest.declaredOnHelp'})
 
 export const interestFields = {
@@ -36,7 +39,10 @@ type EndInput = Versioned<typeof endFields>
 export const noticeFields = {naccLetter: field.text(120), naccToldOn: field.actDay(), files}
 type NoticeInput = Versioned<typeof noticeFields>
 
-/** The official, for those who may read his interests. @throws Refusal not-found */
+/**
+ * Loads an official whose private interests the user may read.
+ * @throws Refusal not-found otherwise.
+ */
 export async function holderOf(db: Reader, ability: Ability, officialId: string, today: Day) {
   const [held] = await postsHeldOn(db, [officialId], today)
   const holder = held && {officialId: held.officialId, name: held.name, unitId: await provinceOfUnit(db, held.agencyId)}
@@ -106,7 +112,10 @@ export async function recordNotice(tx: Tx, id: string, {version, files, ...input
   await attach(tx, change, files)
 }
 
-/** HR finds that the post is not listed, or that it is after all. */
+/**
+ * Waives a position change because HR finds that the position is not NACC-designated, or revives it because the
+ * position is designated after all.
+ */
 export async function restate(tx: Tx, name: 'waiver' | 'revival', id: string, {reason, version}: ReasonInput) {
   const [state, verb] = name === 'waiver' ? (['waived', 'waived'] as const) : (['standing', 'revived'] as const)
   await postChanges.change(tx, await lockFor(tx, name, id, version), {state}, verb, {reason})

@@ -26,7 +26,7 @@ export function badgeOf(change: PostChangeTable, interests: readonly InterestTab
 
 type Listed = {changes: PostChangeTable[]; interests: InterestTable[]; names: Map<string, string>; ownId: string | null}
 
-/** Changes of post, and below them all who have declared an interest. */
+/** Builds the page that lists position changes, followed by the other officials who have declared an interest. */
 export function listOfPostChanges({changes, interests, names, ownId}: Listed, reader: PageReader) {
   const {lang, t} = reader
   const place = {
@@ -62,7 +62,10 @@ export function listOfPostChanges({changes, interests, names, ownId}: Listed, re
   )
 }
 
-/** For the partial `_interests`. `from`: the change of post to which the form leads back. */
+/**
+ * Builds the model of the `_interests` partial. `from` is the ID of the position change to which the form returns after
+ * saving.
+ */
 export function interestsCard(
   holder: {officialId: string; unitId: string},
   rows: readonly InterestTable[],

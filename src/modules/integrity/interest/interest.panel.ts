@@ -3,7 +3,9 @@ import type {PanelsFor} from '#web'
 import {giftFromPaperPath, giftSubject} from '../gift/gift.ts'
 import {interestSubject, interestsOfPath} from './interest.ts'
 
-/** The way from an official's file to his interests. It does not tell whether he has any. */
+/**
+ * A panel that links from an official's personnel file to their private interests, without revealing whether any exist.
+ */
 export const interestsPanel: PanelsFor = async (_, {ability, actor}, {id}) =>
   canSome(ability, 'list', interestSubject)
     ? [

@@ -39,8 +39,10 @@ import {
 } from './interest.ts'
 import type {PostChangeTable} from './tables.ts'
 
-// HR puts right what was recorded of an interest or a change of post. A day that is emptied takes its step back.
-
+/**
+ * A date field in HR's correction forms for an interest or a position change. Clearing the date undoes the step that it
+ * records.
+ */
 const stepDay = field.actDay({optional: true})
 
 const interestCorrectionFields = {
@@ -55,7 +57,7 @@ const interestCorrection = interests.correction({
   action: 'correct',
   async apply(tx, interest, {remove, reason, ...input}: Input<typeof interestCorrectionFields>) {
     const changes = remove ? {withdrawnOn: tx.today} : input
-    // all its fields, by which its disposal finds this event
+    // The event stores all fields of the interest, because disposal finds the event by those values.
     const after = interests.fieldsOf({...interest, ...changes})
     await interests.change(tx, interest, changes, remove ? 'removed' : 'changed', {after, reason})
   },
@@ -218,7 +220,9 @@ function fromOf(ctx: Ctx): string | null {
 
 const interestsView = 'integrity/interest/show'
 
-/** Whoever may see only his own finds these here. */
+/**
+ * Loads the list of position changes and interests. A user who may not see that list gets their own interests instead.
+ */
 async function loadList(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const ownId = ctx.state.caller.actor.officialId
@@ -236,7 +240,10 @@ async function loadList(ctx: Ctx, deps: Deps) {
   return listOfPostChanges({changes, interests: all, names, ownId}, reader)
 }
 
-/** The address names an official or, as on a disposal list, one of his interests. */
+/**
+ * Shows an official's interests. The ID in the URL is that of the official or, in links from a disposal list, that of
+ * one of the interests.
+ */
 async function showById(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, t} = readerOf(ctx, deps)
   const id = String(ctx.params.id)

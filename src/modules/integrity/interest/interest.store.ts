@@ -4,7 +4,7 @@ import {type Day, fullName} from '#thai'
 import {interestSubject, interestsOfPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
-/** All of one official have one history. */
+/** The entity for private interests. All interests of one official share a single history in the audit trail. */
 export const interests = entity('interest', {
   subject: interestSubject,
   of: 'officialId',
@@ -55,7 +55,9 @@ const openChanges = cachedQuery((db: Reader, {rows, officialId, today}: OpenQuer
 
 const hasChanges = whoHas((db) => db.selectFrom('postChange').select(['officialId', 'unitId']))
 
-/** Those about which something is left to do, and all of the reader's own. */
+/**
+ * Lists the position changes that still need a notice or a declaration, plus all of the user's own position changes.
+ */
 export const openPostChanges = async (db: Reader, ability: Ability, officialId: string | null, today: Day) =>
   (await hasChanges(db, ability.rulesFor('read', postChangeSubject)))
     ? openChanges(db, {

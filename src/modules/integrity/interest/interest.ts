@@ -1,4 +1,5 @@
-// An official's private interests. Anybody may declare them at any time; whoever takes a listed post is asked to.
+// An official's private interests. Any official may declare them at any time, and anyone who takes up an
+// NACC-designated position is asked to declare them.
 
 import type {DefineAbilities} from '#core'
 import type {PostHeld} from '#modules/personnel'
@@ -13,11 +14,14 @@ export const interestsOfPath = (officialId: string): string => `${interestsPath}
 export const postChangeSubject = 'PostChange'
 export const postChangePath = (id: string): string => `/integrity/post-changes/${id}`
 
-/** CI-04, and `other` for a tie that no law forbids. */
+/** The types of private interest that the law restricts (CI-04), plus `other` for an interest that no law forbids. */
 export const natures = ['contract', 'shares', 'concession', 'job', 'other'] as const
 export const holders = ['self', 'spouse'] as const
 
-/** A line of the setting is a type of position, a type with its level, or the beginning of a title. */
+/**
+ * Returns true if a position matches the setting that lists the NACC-designated positions. Each line of the setting is
+ * a position type, a type with its level, or the start of a position title.
+ */
 export const isListed = (
   held: Pick<PostHeld, 'post' | 'positionType' | 'positionLevel'>,
   listed: readonly string[],
@@ -33,7 +37,10 @@ export const isListed = (
 export const awaitsDeclaration = ({state, postTaken, declaredOn}: PostChangeTable): boolean =>
   state === 'standing' && postTaken !== null && declaredOn === null
 
-/** The shares and concessions that he declared on taking the post. Later ones are no matter of this change. */
+/**
+ * Lists the shares and concessions that the official declared on taking up the position and must give up. Interests
+ * declared later do not belong to this position change.
+ */
 export const givingUpOf = (change: PostChangeTable, interests: readonly InterestTable[]): InterestTable[] =>
   interests.filter(
     ({officialId, nature, declaredOn, givenUpOn}) =>
@@ -44,7 +51,10 @@ export const givingUpOf = (change: PostChangeTable, interests: readonly Interest
       (givenUpOn === null || givenUpOn >= change.effectiveOn),
   )
 
-/** For the official himself, for HR, which also records what he declared on paper, and for the governor. */
+/**
+ * Defines the permissions on private interests for the official concerned, the governor, and HR, which also records
+ * declarations made on paper.
+ */
 export const interestAbilities: DefineAbilities = ({actor, allow, forbid, provinces}) => {
   if (actor.kind !== 'account') return
   const {officialId} = actor

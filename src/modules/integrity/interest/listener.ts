@@ -1,4 +1,5 @@
-// Notes who takes or leaves a listed post as soon as the order is issued: มาตรา 107 counts from the order's day.
+// Records who takes up or leaves an NACC-designated position as soon as the order is issued, because the time limit of
+// มาตรา 107 runs from the date of the order.
 
 import {differs, inBatches, type Recorded, type Tx} from '#core'
 import {emptiesPost, explicitValues, isGone, type PostHeld, postsHeldOn} from '#modules/personnel'
@@ -18,7 +19,8 @@ export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise
   if (ids.size === 0) return
   for (const order of await ordersIssued(tx.db, [...ids])) {
     const {id: orderId, unitId, effectiveOn} = order
-    // an order whose day has come is about to be applied, and a secret one must not show before that
+    // Wait until the order is applied if its effective date has come, as that is imminent, or if the order is secret
+    // and must not be revealed earlier.
     if (order.state === 'in-force' && (effectiveOn <= tx.today || order.secret === 1)) continue
     const found = order.state === 'cancelled' ? [] : await changesBy(tx, order)
     const known = await postChangesOfOrder(tx.db, orderId)

@@ -10,7 +10,10 @@ import {
   postChangeSubject,
 } from './interest.ts'
 
-/** Finds the form for the notice, the declaration or the next interest to give up, or the form that corrects its date. */
+/**
+ * Finds the form that resolves a compliance result about a position change: the NACC notice, the declaration, the next
+ * interest to give up, or the correction of one of their dates.
+ */
 export async function postChangeResolvingForm(id: string, {deps, caller, ruleId}: MendContext): Promise<ResolvingForm> {
   const {ability} = caller
   const change = await postChanges.one(deps.db, ability, id)

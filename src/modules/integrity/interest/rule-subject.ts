@@ -6,7 +6,10 @@ import {ownInterests, standingPostChanges} from './interest.store.ts'
 import {givingUpOf, interestSubject, postChangeSubject} from './interest.ts'
 import {postChangeResolvingForm} from './resolving-forms.ts'
 
-/** Not the lines of the order themselves: whoever leaves is judged too, and not all who read an order may know this. */
+/**
+ * The compliance rule subject for position changes. It is separate from order entries, because officials who leave a
+ * position are checked too, and not every reader of an order may see the results.
+ */
 export const postChangesRuleSubject: RuleSubject = {
   subject: {
     ...appointmentSubject,

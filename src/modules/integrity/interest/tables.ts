@@ -7,24 +7,24 @@ declare module '#core' {
   }
 }
 
-/** `unitId` is the province. */
+/** The columns that both tables share. `unitId` is the ID of the province. */
 type Own = {id: string; unitId: string; officialId: string; recordedAt: string; recordedByName: string; version: number}
 
 export type InterestTable = Own & {
   nature: 'contract' | 'shares' | 'concession' | 'job' | 'other'
   heldBy: 'self' | 'spouse'
-  /** The firm or the person. */
+  /** The name of the business or person in which the official has the interest. */
   party: string
-  /** The agency that it deals with. */
+  /** The agency with which the party has dealings. */
   agencyId: string | null
   words: string | null
   declaredOn: Day
   givenUpOn: Day | null
-  /** It was entered by mistake, and counts nowhere. */
+  /** The date on which the interest was withdrawn as entered in error. A withdrawn interest is ignored everywhere. */
   withdrawnOn: Day | null
 }
 
-/** By one order somebody took a listed post, left one, or both. */
+/** Records that, under one order, an official took up an NACC-designated position, left one, or both. */
 export type PostChangeTable = Own & {
   orderId: string
   name: string
@@ -32,9 +32,12 @@ export type PostChangeTable = Own & {
   postLeft: string | null
   orderedOn: Day
   effectiveOn: Day
-  /** `waived`: HR found that the post is not listed. `void`: the order was undone or corrected. */
+  /**
+   * `standing` means in force. `waived` means that HR found the position not to be designated. `void` means that the
+   * order was cancelled or corrected.
+   */
   state: 'standing' | 'waived' | 'void'
-  /** The day on which he said that his interests on record are all he has. */
+  /** The date on which the official affirmed that the recorded interests are complete. */
   declaredOn: Day | null
   naccToldOn: Day | null
   naccLetter: string | null

@@ -1,4 +1,5 @@
-// Whom a gift or a declared interest ties to a matter. Which of the two, and to whom, is not told.
+// Finds the people with a possible conflict of interest in a matter because of a gift or a declared interest. The
+// result reveals neither the cause nor the other party.
 import {directoryOn} from '#modules/personnel'
 import type {TiedTo} from '#services/interests'
 import {readSetting} from '#services/settings'
@@ -8,10 +9,10 @@ import {ownInterests} from './interest.store.ts'
 
 const legalForms = /^(บริษัท|ห้างหุ้นส่วน(จำกัด|สามัญ)?|บจก\.|บมจ\.|หจก\.|ร้าน)|(จำกัด)?(\(มหาชน\))?$/g
 
-/** The same for a person with or without his title, and for a firm with or without its legal form. */
+/** Normalises a name for comparison by removing a person's title or a business's legal form. */
 const keyOf = (name: string): string => searchText(bareName(name)).replace(legalForms, '')
 
-/** A shorter name would be found within other words. */
+/** The minimum length of a name that is searched for in free text. A shorter name would match inside other words. */
 const shortestInText = 8
 
 export const tiedByGiftOrInterest: TiedTo = async (

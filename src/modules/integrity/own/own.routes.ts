@@ -14,7 +14,7 @@ import {amendmentNotes, stepTemplate} from '../step/paper.ts'
 import {isServed, servedOn, withDocuments} from './own.store.ts'
 import {type Own, ownPath, ownSteps} from './own.ts'
 
-/** `due`: the last days of what he may still do. */
+/** A case as the accused sees it. `due` lists the deadlines of the actions that the accused can still take. */
 type Served = {docket: DocketTable; who: AccusedTable; own: Own[]; due: {name: string; lastDay: string}[]}
 
 function outcomeOf(step: Step, who: AccusedTable, t: Translate): string | null {
@@ -24,7 +24,10 @@ function outcomeOf(step: Step, who: AccusedTable, t: Translate): string | null {
   return opinion ? t(`dockets.own.guilt.${opinion.guilt}`) : null
 }
 
-/** Of the docket itself it tells only the reference, which stands on his papers. */
+/**
+ * Builds the page on which an accused sees the documents served on them. Of the docket itself it shows only the
+ * reference number, which those documents already carry.
+ */
 function ownPage(served: readonly Served[], documents: ReadonlySet<string>, t: Translate) {
   return {
     ...pageHead(t('dockets.own.title')),

@@ -3,7 +3,10 @@ import {services} from './own.ts'
 
 type Whose = Pick<Actor, 'accountId' | 'officialId'>
 
-/** Where he is accused and was served, as far as this account of his was admitted. */
+/**
+ * Builds the query for the cases in which this official is accused and has been served a document, limited to cases for
+ * which this account has been confirmed.
+ */
 export const servedOn = (db: Reader, {accountId, officialId}: Whose) =>
   db
     .selectFrom('accused')

@@ -1,11 +1,11 @@
-// What an accused may read: what was served on him, and what he said himself.
+// Determines which parts of a docket an accused may read: the documents served on them and their own statements.
 import type {StepName} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import {stepsOf, type Whose} from '../docket/standing.ts'
 
 export const ownPath = '/integrity/own'
 
-/** A step of service, and the kind of paper that it hands over. */
+/** Maps each kind of service step to the kind of step whose document it delivers. */
 const serves = {
   'order-served': 'inquiry-ordered',
   'charge-served': 'charged',
@@ -14,7 +14,9 @@ const serves = {
 
 export const services = Object.keys(serves) as (keyof typeof serves)[]
 
-/** The paper that a step hands over, among the steps before it; undefined unless it is one of service. */
+/**
+ * Finds the earlier step whose document a service step delivers. Returns undefined if the step is not a service step.
+ */
 export const paperServed = (before: Whose, {kind}: Step): Step | undefined =>
   stepsOf(before).findLast((step) => step.kind === serves[kind as keyof typeof serves])
 
@@ -23,10 +25,16 @@ const isService = (step: Step, {who}: Whose): step is Step<keyof typeof serves> 
 
 export const isServed = (whose: Whose): boolean => whose.steps.some((step) => isService(step, whose))
 
-/** `paper`: he reads its paper. `outcome`: he learns only how it ended, as its paper weighs what others said. */
+/**
+ * A step that the accused may see. With `paper` the accused can read its document; with `outcome` only the result,
+ * because the document weighs other people's statements.
+ */
 export type Own = {step: Step; shows: 'paper' | 'outcome'}
 
-/** In the order in which it was done. Nothing before the first service. */
+/**
+ * Lists the steps that the accused may see, in chronological order. The list is empty until a document has been served
+ * on the accused.
+ */
 export function ownSteps(whose: Whose): Own[] {
   if (!isServed(whose)) return []
   const steps = stepsOf(whose)

@@ -1,4 +1,5 @@
-// Where one accused stands once his case is ripe: the decision, what others have ruled on it, and what is left to do.
+// Derives the status of one accused's case from the decision onwards: the decision itself, the rulings of higher
+// bodies, and the remaining steps.
 
 import {type Penalty, penalties} from '#modules/committee'
 import type {Day} from '#thai'
@@ -14,7 +15,10 @@ export const penaltiesFor = (serious: boolean): Penalty[] => penalties.filter((e
 export const isAfter = (step: Step | undefined, other: Step | undefined): boolean =>
   step !== undefined && (step.place ?? 0) > (other?.place ?? 0)
 
-/** Nothing more is decided here: he died, or the matter went elsewhere. A docket that was closed can be opened again. */
+/**
+ * Returns true if nothing more can be decided here, because the accused died or the case was referred elsewhere. A
+ * closed docket does not count, because it can be reopened.
+ */
 export const isGone = (whose: Whose): boolean => isEnd(stateOf(whose)) && stateOf(whose) !== 'final'
 
 /** The penalty that is in force. */
@@ -25,10 +29,13 @@ export function penaltyOf(whose: Whose): Step<'penalty-ordered'> | undefined {
 
 export const suspensionEnds = ['brought-back', 'discharged', 'penalty-ordered', 'grounds-decided'] as const
 
-/** Of those kinds. Grounds are decided without touching a suspension, unless there are none. */
+/**
+ * Returns true if a step of one of the `suspensionEndingKinds` actually ends a suspension. A decision on grounds does
+ * so only if it finds no grounds.
+ */
 export const endsSuspension = (step: Step): boolean => step.kind !== 'grounds-decided' || !!step.details.effect
 
-/** The order that keeps him from work. Every decision of his case ends it. */
+/** Finds the suspension order in force against the accused. Any decision of the case ends the suspension. */
 export function suspensionOf(whose: Whose): Step<'suspended'> | undefined {
   const step = ever(whose, 'suspended', ...suspensionEnds).findLast(endsSuspension)
   return step?.kind === 'suspended' ? step : undefined
@@ -48,7 +55,10 @@ export function decisionOf(whose: Whose): Step | undefined {
     .find((step) => step.kind === 'discharged' || step.kind === 'penalty-ordered' || findsNoGrounds(step))
 }
 
-/** What the governor must follow: another penalty, none, or none and new proceedings. */
+/**
+ * A higher body's ruling that binds the governor: to impose a different penalty, to cancel the penalty, or to cancel it
+ * and restart the proceedings (`anew`).
+ */
 export type Ruling = {step: Step; by: 'superior' | 'commission' | 'court'; penalty: Penalty | null; anew: boolean}
 
 export function lastRuling(whose: Whose): Ruling | undefined {
@@ -62,7 +72,10 @@ export function lastRuling(whose: Whose): Ruling | undefined {
   return rulings.at(-1)
 }
 
-/** The step that carries out the last ruling; null when there is none, or it is carried out. */
+/**
+ * Returns the kind of step needed to carry out the latest ruling, or null if there is no ruling or it has been carried
+ * out.
+ */
 export function owedToRuling(whose: Whose): 'penalty-ordered' | 'penalty-cancelled' | 'anew' | null {
   const ruling = lastRuling(whose)
   if (!ruling || isGone(whose) || isAfter(last(whose, 'penalty-ordered', 'closed'), ruling.step)) return null
@@ -74,11 +87,17 @@ type Terms = Pick<Details['penalty-ordered'], 'penalty' | 'cutPercent' | 'cutMon
 
 const rateOf = ({cutPercent, cutMonths}: Terms): number => (cutPercent ?? 0) * (cutMonths ?? 1)
 
-/** Above zero if the first is the heavier. Two cuts or two reductions are compared by what they take. */
+/**
+ * Compares two penalties, and returns a positive number if the first is heavier. Two salary deductions or two
+ * reductions are compared by their total percentage.
+ */
 export const compareTerms = (one: Terms, other: Terms): number =>
   penalties.indexOf(one.penalty) - penalties.indexOf(other.penalty) || rateOf(one) - rateOf(other)
 
-/** The day of the first order, where a ruling lowers its penalty to this one. A heavier one never counts backwards. */
+/**
+ * Returns the date of the original penalty order if a ruling lowers the penalty to `terms`, which then apply
+ * retroactively. A heavier penalty is never retroactive.
+ */
 export function loweredSince(whose: Whose, terms: Terms): Day | undefined {
   const old = penaltyOf(whose)
   const ruling = lastRuling(whose)?.step
@@ -86,35 +105,44 @@ export function loweredSince(whose: Whose, terms: Terms): Day | undefined {
   return compareTerms(terms, old.details) > 0 ? undefined : (old.details.since ?? old.onDay)
 }
 
-/** The latest order, if it begins or ends a cut or a reduction and the payer has not been told. */
+/**
+ * Finds the latest order if it starts or ends a salary deduction or reduction and the paying office has not been
+ * notified of it.
+ */
 export function orderForPayer(whose: Whose): Step | undefined {
-  // the order that carries out a ruling comes first
+  // A pending ruling must be carried out by an order before the paying office is notified.
   if (owedToRuling(whose)?.startsWith('penalty')) return undefined
   const orders = ever(whose, 'penalty-ordered', 'penalty-cancelled').slice(-2)
   const touchesPay = orders.some((step) => step.kind === 'penalty-ordered' && step.details.cutAMonth)
   return touchesPay && isAfter(orders.at(-1), ever(whose, 'payer-told').at(-1)) ? orders.at(-1) : undefined
 }
 
-/** Whether the governor is to punish or discharge now, by himself or on a resolution. */
+/**
+ * Returns true if the governor must now punish or discharge the accused, either independently or under a
+ * sub-commission's resolution.
+ */
 export const isRipe = (whose: Whose): boolean =>
   stateOf(whose) === 'resolved' || (awaitsDecision(whose) && !needsResolution(whose))
 
-/** Whoever has left is punished only for a serious offence (s.100). */
+/**
+ * Returns true if the accused cannot be punished: an official who has left the service is punished only for a serious
+ * offence (s.100).
+ */
 export const isSpared = (whose: Whose): boolean => leftOn(whose) !== null && !isSerious(whose)
 
-/** The appeal against the penalty in force that is not decided yet. */
+/** Finds the undecided appeal against the penalty in force. */
 export function appealOf(whose: Whose): Step<'appealed'> | undefined {
   const step = last(whose, 'appealed', 'appeal-decided')
   return step?.kind === 'appealed' && penaltyOf(whose) && !isGone(whose) ? step : undefined
 }
 
-/** How the penalty in force reached him. */
+/** Finds the step that served the penalty in force on the accused. */
 export function servingOf(whose: Whose): Step<'penalty-served'> | undefined {
   const served = last(whose, 'penalty-served')
   return isAfter(served, penaltyOf(whose)) ? served : undefined
 }
 
-/** The report on the present decision. */
+/** Finds the step that reported the current decision to the higher authority. */
 export function reportOf(whose: Whose): Step<'reported-up'> | undefined {
   const report = last(whose, 'reported-up')
   const decision = decisionOf(whose)

@@ -1,4 +1,5 @@
-// An end without a penalty: he is not guilty, or the penalty is remitted (งดโทษ).
+// The docket step that ends a case without a penalty, because the accused is not guilty or the penalty is remitted
+// (งดโทษ).
 import {findingOf, isSerious, isUncharged, leftOn} from '../branch/basis.ts'
 import {isUndecided, last, stateOf} from '../docket/standing.ts'
 import {resolutionForSigner, resolutionProblems, resolvedPenalty} from '../resolution/resolved.ts'
@@ -19,7 +20,10 @@ const orders = {
 } as const
 type Ground = keyof typeof orders
 
-/** A resolution binds, and so does a finding of ป.ป.ช. or ป.ป.ท. as to guilt. */
+/**
+ * Lists the grounds on which the accused can be discharged. A sub-commission's resolution is binding, as is a finding
+ * of guilt by ป.ป.ช. or ป.ป.ท.
+ */
 function groundsOf(now: Now): Ground[] {
   const resolved = last(now, 'resolved')?.details
   if (resolved?.guilt === 'none' || isUncharged(now)) return ['no-guilt']
@@ -38,7 +42,7 @@ export const discharged = stepKind({
   handed: true,
   when(now) {
     const [first] = groundsOf(now)
-    // time runs out wherever the case stands
+    // The time limit for punishment can expire at any stage of an undecided case.
     return first === 'lapsed' ? possible(isUndecided(stateOf(now))) : next(first && isRipe(now))
   },
   letter: 'optional',

@@ -1,4 +1,5 @@
-// What the orders of a docket do to the personnel file. The register learns of them when they are signed.
+// Applies a docket's disciplinary orders to the personnel file. An order is entered in the personnel register only when
+// it is signed.
 
 import type {Tx} from '#core'
 import {conflict, type Problem} from '#lib'
@@ -30,13 +31,16 @@ export const firstOfMonth = (day: Day): Day => `${day.slice(0, 8)}01`
 
 const isAway = (now: Now): boolean => suspensionOf(now) !== undefined || penaltyOf(now)?.details.serious === true
 
-/** What becomes of him when nothing keeps him from work any more. */
+/**
+ * Returns the accused's status once a suspension or dismissal ends: `back` at work, or `out` after leaving the service
+ * or dying. Returns null if the accused is neither suspended nor dismissed.
+ */
 export function afterwards(now: Now): Effect['becomes'] {
   if (!isAway(now)) return null
   return leftOn(now) !== null || ever(now, 'accused-died').length > 0 ? 'out' : 'back'
 }
 
-/** What a reduction that is in force has taken from his salary. */
+/** Returns the monthly amount, in satang, by which a salary reduction in force lowers the accused's salary. */
 export function reductionOf(now: Now): number {
   const details = penaltyOf(now)?.details
   return details?.penalty === 'ลดเงินเดือน' ? (details.cutAMonth ?? 0) : 0
@@ -52,21 +56,30 @@ function disciplineOf(now: At, orderedOn: Day, {effect, ...order}: Order): Disci
   return {...order, officialId, orderedOn, effectiveOn, becomes, earlier, positionNumber, salaryBy, fromPaper}
 }
 
-/** Null for somebody who is not in the register. */
+/**
+ * Calculates how an order would change the accused's personnel file. Returns null if the accused is not in the
+ * personnel register.
+ */
 export async function planOf(at: At, orderedOn: Day, order: Order): Promise<DisciplinePlan | null> {
   const discipline = disciplineOf(at, orderedOn, order)
   return discipline && planDiscipline(at.db, discipline)
 }
 
-/** His file on a day, as an order that changes nothing finds it. */
+/** Reads the accused's personnel data on a date, by planning an order that changes nothing. */
 export const fileOf = (at: At, day = at.today) => planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
 
-/** What the register says he was paid on the day, for a penalty that is worked out from that. */
+/**
+ * Returns the accused's salary in the register on the order's date, or null if the penalty is not calculated from that
+ * salary.
+ */
 async function filedSalary(at: At, {details: {salary, since, alreadyReduced}, onDay}: Draft<'penalty-ordered'>) {
   return salary === null || since || alreadyReduced ? null : (await fileOf(at, onDay))?.salary
 }
 
-/** A reduction leaves the salary that its order names, even if the register has another base by now. */
+/**
+ * Returns the effect of a signed penalty order. A reduction results in the salary that the order states, even if the
+ * base salary in the register has changed since.
+ */
 export async function signedEffect(at: At, step: Draft<'penalty-ordered'>) {
   const {penalty, effect, salary, cutAMonth} = step.details
   const filed = penalty === 'ลดเงินเดือน' && (await filedSalary(at, step))
@@ -79,7 +92,7 @@ export async function otherSalary(at: At, draft: Draft<'penalty-ordered'>) {
   return filed && values.salary !== values.was ? [{key: 'penalty.problem.otherSalary', values}] : []
 }
 
-/** The effect with what its paper will say of his return. */
+/** Adds `returns` to an order's effect, which decides whether the document says that the accused returns to work. */
 export async function withReturn(at: At, effect: Effect): Promise<Effect> {
   const plan = await planOf(at, at.today, {kind: 'bring-back', effect})
   return {...effect, returns: plan?.returns ?? effect.becomes === 'back'}
@@ -92,13 +105,19 @@ export const effectiveOnAsk = (label: string, day?: Day) =>
     first: day ? formatDay(day, 'th', 'numeric') : '',
   })
 
-/** A dismissal that is cancelled leaves no gap in his service, unless the order names a later day. */
+/**
+ * Returns the effective date of the dismissal in force. Reinstatement starts from this date, leaving no gap in service,
+ * unless its order states a later date.
+ */
 export function dismissedOn(now: Now): Day | undefined {
   const order = penaltyOf(now)
   return order?.details.serious ? (order.details.effect?.from ?? order.onDay) : undefined
 }
 
-/** For an order that may bring him back. Only who was out of service can have lost his post. */
+/**
+ * Builds the form questions for an order that may reinstate the accused. The position number is requested only after a
+ * removal from service, because only then can the position have been lost.
+ */
 export async function returnAsks(at: At) {
   const isOut = suspensionOf(at)?.details.removed === true || penaltyOf(at)?.details.serious === true
   const file = afterwards(at) === 'back' ? await fileOf(at) : undefined
@@ -111,7 +130,7 @@ export async function returnAsks(at: At) {
 
 type Returned = {effectiveOn?: Day | null; positionNumber?: string | null}
 
-/** The effect of an order that only ends what keeps him from work, or from his whole salary. */
+/** Builds the effect of an order that only ends a suspension, a dismissal or a salary reduction. */
 export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: Returned): Promise<Effect> {
   const becomes = afterwards(at)
   const salaryBy = reductionOf(at)
@@ -126,7 +145,10 @@ export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: R
 export const effectiveFromText = ({from}: Pick<Effect, 'from'>): string =>
   from === null ? 'ตั้งแต่วันที่มีคำสั่งนี้' : from === 'month' ? 'ตั้งแต่เดือนที่มีคำสั่งนี้' : `ตั้งแต่วันที่ ${longDay(from)}`
 
-/** What an order says of his return; null where he was not away. */
+/**
+ * Returns an order's sentence on the accused's return to work, or null if the accused was neither suspended nor
+ * dismissed.
+ */
 export function returnText(now: Now, effect: Effect | undefined): string | null {
   if (!effect || !isAway(now)) return null
   const suspension = suspensionOf(now)
@@ -139,7 +161,10 @@ export function returnText(now: Now, effect: Effect | undefined): string | null 
   return [ends, effect.returns ? `${ends ? 'และ' : ''}${back}` : stays].filter(Boolean).join(' ') || null
 }
 
-/** ครั้งที่ and เรื่องแดงที่ need no ที่ before them. */
+/**
+ * Cites a document by number and date. The prefix ที่ is omitted if the number already starts with a form of it, such
+ * as ครั้งที่ or เรื่องแดงที่.
+ */
 export const citedAs = ({letter, onDay}: Pick<Step, 'letter' | 'onDay'>): string =>
   `${letter ? `${/^\S*ที่/.test(letter) ? '' : 'ที่ '}${letter} ` : ''}ลงวันที่ ${longDay(onDay)}`
 
@@ -148,7 +173,10 @@ export const problemAt = (field: string, key: string, values = {}): Problem => (
   message: {key: `penalty.problem.${key}`, values},
 })
 
-/** What prevents its effect on this day. `becomes`: what an order drawn now would do. */
+/**
+ * Validates that an order can take effect on `onDay`. `becomes` is the status that an order drafted now would produce;
+ * a difference means that the draft is out of date.
+ */
 export async function problemsOfEffect(at: At, onDay: Day, order: Order, becomes: Effect['becomes']) {
   const {effect} = order
   if (effect?.from && effect.from !== 'month' && effect.from > onDay) return [problemAt('effectiveOn', 'ahead')]
@@ -161,8 +189,9 @@ export async function problemsOfEffect(at: At, onDay: Day, order: Order, becomes
 type Entered = Order & Pick<Parameters<typeof orderDiscipline>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
 
 /**
- * Enters a signed order in the register and gives its paper that number. For somebody who has no file here it only
- * takes the number. One from paper keeps its own. @returns the order's id in the register
+ * Enters a signed order in the register and gives the step's document the order's number. For an accused without a
+ * personnel file, it only takes a number. An order recorded from paper keeps its own number.
+ * @returns The order's ID in the register.
  */
 export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered): Promise<string | null> {
   const {kind, cut = null, effect, ...said} = entered
@@ -182,21 +211,27 @@ export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered)
   return order?.id ?? null
 }
 
-/** The register is not told why a suspension ended. */
+/**
+ * Returns the subject and citation of the register entry that ends a suspension. The entry does not state why the
+ * suspension ended.
+ */
 export const describeReturn = ({returns}: Effect) => ({
   subject: returns ? 'ให้กลับเข้าปฏิบัติราชการ' : 'ให้การพักราชการหรือการออกจากราชการไว้ก่อนสิ้นสุด',
   cites: `มาตรา 101 แห่ง${act}`,
 })
 
-/** The `done` of a decision that ends a suspension beside what it decides. */
+/** Enters the end of a suspension in the register. It is the `done` handler of decisions that also end a suspension. */
 export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds-decided'>) {
   const {effect} = step.details
   return effect && {orderId: await enter(tx, at, step, {kind: 'bring-back', effect, ...describeReturn(effect)})}
 }
 
-/** The `revert` of every order that `enter` has entered. */
+/**
+ * Undoes an order's effect on the personnel file. It is the `revert` handler of every order entered by
+ * `registerDisciplinaryOrder`.
+ */
 export async function revert(tx: Tx, _at: At, {details}: {details: {effect?: Effect; orderId?: string | null}}) {
-  // earlier versions did not note which order of the register ended a suspension
+  // Earlier releases did not store which register order ended a suspension, so such a step cannot be reverted.
   if (details.effect && details.orderId === undefined) throw conflict('docket.problem.stays')
   if (details.orderId) await revertDiscipline(tx, details.orderId)
 }

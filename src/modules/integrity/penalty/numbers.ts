@@ -1,4 +1,4 @@
-// The numbers of the law that orders and their forms name.
+// The legal percentages and time limits that penalty orders and their forms state.
 
 import type {Day} from '#thai'
 import {lawOf} from '../law.ts'
@@ -14,7 +14,7 @@ export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
       ลดเงินเดือน: [law('lowReductionPercent', day), law('highReductionPercent', day)],
     },
     months: Array.from({length: most - least + 1}, (_, place) => least + place),
-    /** In satang. */
+    /** The unit to which a salary deduction or reduction is rounded, in satang. */
     step: law('roundingBaht', day) * 100,
     appeal: law('appealDays', day),
     grievance: law('grievanceDays', day),

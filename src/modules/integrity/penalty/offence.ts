@@ -1,4 +1,5 @@
-// The sections that an offence is cited by. Section 85 lists the serious ones (DS-03); the office lists the others.
+// Parses and validates the legal sections cited for an offence. Section 85 defines the serious offences (DS-03); the
+// office lists the other sections in a setting.
 import type {Message} from '#lib'
 import {readSetting} from '#services/settings'
 import {arabicDigits} from '#thai'
@@ -6,10 +7,13 @@ import type {At} from '../step/step.ts'
 
 const seriousSection = '85'
 
-/** Of the anti-corruption act (NC-05). */
+/** The section of the anti-corruption act on unusual wealth (NC-05). */
 export const wealthSection = '122'
 
-/** Each section with its clause: 'มาตรา ๘๒(๒) และ (๓)' cites `82 (2)` and `82 (3)`. */
+/**
+ * Extracts each cited section with its clause from a text. For example, 'มาตรา ๘๒(๒) และ (๓)' gives `82 (2)` and `82
+ * (3)`.
+ */
 export function sectionsIn(text: string): string[] {
   const cited: string[] = []
   let section = ''
@@ -25,10 +29,16 @@ export function sectionsIn(text: string): string[] {
   return cited
 }
 
-/** A serious offence may cite the duty that was broken as well, so one serious section decides. */
+/**
+ * Returns true if the text cites the section on serious offences. One such citation suffices, because a serious offence
+ * may also cite the duty that was breached.
+ */
 const citesSerious = (text: string): boolean => sectionsIn(text).some((each) => each.split(' ')[0] === seriousSection)
 
-/** Those of the office's list that fit; none while it has listed none. */
+/**
+ * Loads the sections in the office's setting that apply to serious or to minor offences. The result is empty if the
+ * office has listed no sections.
+ */
 export async function listedSections({db, today}: Pick<At, 'db' | 'today'>, serious: boolean): Promise<string[]> {
   const listed = await readSetting(db, 'integrity.offenceSections', today)
   return listed.flatMap(sectionsIn).filter((each) => citesSerious(each) === serious)

@@ -1,4 +1,5 @@
-// What the personnel file says of an accused and should not, or should and does not. A docket writes there only by orders.
+// The docket panel that points out where an accused's personnel file needs attention: a suspension in force, or an
+// absence with no case recorded. A docket changes the file only through orders.
 import {officialPath, unansweredAbsences} from '#modules/personnel'
 import {newStepPath} from '../docket/docket.ts'
 import type {Section} from '../docket/section.ts'
@@ -9,7 +10,8 @@ import {mustReturn} from './suspension.ts'
 export const fileSection: Section = async ({deps, opened, t}) => {
   if (!opened.allowed.edit) return null
   const {id, category} = opened.docket
-  // before he is served, the day in his file would tell him of the docket
+  // Suggest recording the case only after the accused has been served, because its date in the personnel file would
+  // reveal the docket to them.
   const served = opened.accused.flatMap((who) =>
     category === 'absence' && ever({...opened, who}, 'order-served', 'charge-served').length > 0
       ? (who.officialId ?? [])

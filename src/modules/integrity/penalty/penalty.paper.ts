@@ -1,4 +1,5 @@
-// The order of a penalty. It is handed to the official, so it says only what the officer wrote for it.
+// Builds the document of a penalty order. The official receives this document, so it contains only text that the
+// officer wrote for it.
 import type {Penalty} from '#modules/committee'
 import {act, corruptionAct} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
@@ -20,11 +21,14 @@ function remedyText(at: At, ruling: Ruling | undefined, days: Numbers): string {
     : `ผู้ถูกลงโทษมีสิทธิอุทธรณ์${appeal}`
 }
 
-/** The section that gives the power for the order. */
+/** Returns the section of the Act that authorises the penalty order. */
 export const powerCited = (at: At, serious: boolean, isRuled: boolean): string =>
   isRuled ? 'มาตรา 105' : basisOf(at) === 'nacc-unusual-wealth' ? 'มาตรา 57' : serious ? 'มาตรา 97' : 'มาตรา 96'
 
-/** What becomes of the pay under an order that is cancelled. */
+/**
+ * Returns the sentence on how pay is restored when the current penalty order is cancelled, or null if that order did
+ * not affect pay.
+ */
 export function moneyText(at: At, isReplaced: boolean): string | null {
   const old = penaltyOf(at)?.details
   if (!old || old.penalty === 'ภาคทัณฑ์') return null
@@ -33,7 +37,10 @@ export function moneyText(at: At, isReplaced: boolean): string | null {
   return `${restored}ให้คืนเงินที่ถูก${old.penalty}ไปแล้วตามคำสั่งเดิม${isReplaced ? ' โดยหักกลบกับเงินที่ต้องถูกตัดหรือลดตามคำสั่งนี้ (ถ้ามี)' : ''}`
 }
 
-/** A dismissal has the name within its verb, as in ปลด … ออกจากราชการ, unless the order was proposed otherwise. */
+/**
+ * Builds the clause that imposes the penalty. For a dismissal, the name goes inside the verb phrase (ปลด …
+ * ออกจากราชการ), unless the order was already submitted with the name after the verb.
+ */
 function commandText({who, proposedText}: At, penalty: Penalty, particulars: string): string {
   const nameAfterVerb = `ลงโทษ${say.penaltyName(penalty)} ${who?.name} ${particulars}`
   if (!isGrave(penalty) || proposedText?.includes(nameAfterVerb)) return nameAfterVerb
@@ -48,7 +55,7 @@ export async function penaltyDocument(at: At, {details, words: text}: Draft<'pen
   const wealth = basisOf(at) === 'nacc-unusual-wealth'
   const grounds = ruling ? [say.rulingText(at, ruling)] : say.describeGrounds(at)
   const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''
-  // the day of a return does not move a reprimand or a cut (DP-26)
+  // The date of a return to work does not change the start of a reprimand or a salary deduction (DP-26).
   const from = penalty === 'ภาคทัณฑ์' ? (since ?? null) : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
   const terms = say.termsOf(details)
   const particulars = [

@@ -1,4 +1,4 @@
-// The order of a penalty, also one that takes the place of another.
+// The docket step that orders a penalty, including a penalty that replaces an earlier one.
 
 import type {Problem} from '#lib'
 import type {Penalty} from '#modules/committee'
@@ -29,7 +29,10 @@ import {listedSections, sectionProblem, sectionsIn, wealthSection} from './offen
 import {penaltyDocument, powerCited} from './penalty.paper.ts'
 import {amountText, offenceText, payText, penaltyText, termsOf} from './wording.ts'
 
-/** So many percent of a salary, without what is left under a multiple of `step`. All but `percent` are satang. */
+/**
+ * Calculates `percent` per cent of a salary, rounded down to a multiple of `step`. The salary, the step and the result
+ * are in satang.
+ */
 export function cutOf(salary: number, percent: number, step: number): number {
   const hundredths = salary * percent
   return (hundredths - (hundredths % (step * 100))) / 100
@@ -37,14 +40,20 @@ export function cutOf(salary: number, percent: number, step: number): number {
 
 const {problemAt} = filing
 
-/** The penalties among which the governor may choose; one where he must follow others. */
+/**
+ * Lists the penalties that the governor may impose. There is only one if a ruling, resolution or finding binds the
+ * governor.
+ */
 function permitted(now: Now): Penalty[] {
   const bound = owedToRuling(now) ? lastRuling(now)?.penalty : resolvedPenalty(now)
   if (bound) return [bound]
   return basisOf(now) === 'nacc-unusual-wealth' ? ['ไล่ออก'] : penaltiesFor(isSerious(now))
 }
 
-/** The last day for a penalty of somebody who has left; null where there is none (DS-09, DP-29, NC-02). */
+/**
+ * Returns the deadline for punishing an official who has left the service, or null if no deadline applies (DS-09,
+ * DP-29, NC-02).
+ */
 export async function lastDayAfterLeaving(at: At): Promise<Day | null> {
   const left = leftOn(at)
   if (left === null || findingOf(at)) return null
@@ -70,7 +79,10 @@ async function sectionProblems(at: At, {section, serious}: Details['penalty-orde
   return message ? [{field: 'section', message}] : []
 }
 
-/** A ruling names only the penalty, so a cut that it lowers is lowered by the rate that the officer chooses. */
+/**
+ * Validates that the new penalty is lighter after an appeal ruling that reduces it. The ruling names only the type of
+ * penalty, so the officer must choose a lower rate.
+ */
 function rateProblems(at: At, details: Details['penalty-ordered']): Problem[] {
   const old = penaltyOf(at)?.details
   const ruling = lastRuling(at)?.step
@@ -79,14 +91,20 @@ function rateProblems(at: At, details: Details['penalty-ordered']): Problem[] {
   return [problemAt('cutPercent', 'notLower', {was: penaltyText(old)})]
 }
 
-/** A penalty that is lowered is worked out from the salary of the first order's day. */
+/**
+ * Loads the salary from which a penalty is calculated. A lowered penalty uses the salary on the date of the original
+ * order (`since`).
+ */
 async function salaryOf(at: At, since: Day | undefined): Promise<number | null> {
   const earlier = since && penaltyOf(at)?.details.salary
   const filed = (await filing.fileOf(at, since))?.salary
   return earlier || (filed ? filed + filing.reductionOf(at) : null)
 }
 
-/** When the order changes the file, unless the officer names the day of a dismissal or a return. */
+/**
+ * Returns the default start of the order's effect on the personnel file. The officer can state another date for a
+ * dismissal or a return to work.
+ */
 function usualStart(at: At, penalty: Penalty, since: Day | undefined): Effect['from'] {
   const becomes = becomesBy(at, penalty)
   if (!since) return isMoney(penalty) && becomes === null ? 'month' : null
@@ -103,7 +121,10 @@ const salaryAsk: ask.Ask<number | null> = {
   say: (satang) => (satang === null ? null : formatBaht(satang)),
 }
 
-/** An imported salary may be the one before an old reduction or the one after it, and only a person can tell which. */
+/**
+ * Extra form questions for a salary reduction recorded from paper. Only a person can tell whether an imported salary
+ * already includes the reduction.
+ */
 const paperReductionAsks = {
   inRegister: ask.optionalOne(ask.worded('penalty.inRegister', ['unreduced', 'reduced']), {
     help: 'penalty.penalty-ordered.inRegisterHelp',
@@ -182,7 +203,7 @@ export const penaltyOrdered = stepKind({
     if (owedToRuling(now) === 'penalty-ordered') return 'next'
     const resolved = last(now, 'resolved')?.details
     if (!isRipe(now) || isSpared(now) || isUncharged(now) || resolved?.guilt === 'none') return false
-    // he may think otherwise than the committee
+    // The governor may impose a penalty even if the inquiry committee found no guilt.
     return !resolved && !findingOf(now) && opinionOf(now)?.guilt === 'none' ? 'possible' : 'next'
   },
   words: 'required',

@@ -1,4 +1,4 @@
-// Who is told of a penalty: the official, and whoever pays his salary.
+// The docket steps that notify the punished official and the paying office of a penalty.
 
 import {payerOf} from '#modules/personnel'
 import {ever, stateOf} from '../docket/standing.ts'
@@ -13,7 +13,7 @@ import {citedAs} from './filing.ts'
 import * as say from './wording.ts'
 import {named, penaltyName} from './wording.ts'
 
-/** The order of a penalty reaches the official. His days for an appeal count from then. */
+/** The step that serves the penalty order on the official. The time limit for an appeal runs from this service. */
 export const penaltyServed = stepKind({
   kind: 'penalty-served',
   area: 'penalty',
@@ -51,14 +51,16 @@ export const penaltyServed = stepKind({
   },
 })
 
-// Whoever pays the salary is told of a cut or a reduction, and of the order that ends one. He learns nothing of the case.
-
+/**
+ * The step that notifies the paying office of an order that starts or ends a salary deduction or reduction. The letter
+ * reveals nothing about the case.
+ */
 export const payerTold = stepKind({
   kind: 'payer-told',
   area: 'penalty',
   about: 'accused',
   by: 'edit',
-  // a docket that was closed before there was this step is not opened for it
+  // The step is optional for a closed docket, so that dockets closed before this step existed are not reopened.
   when: (now) => orderForPayer(now) !== undefined && (stateOf(now) === 'final' ? 'possible' : 'next'),
   earliest: (now) => orderForPayer(now)?.onDay,
   letter: 'optional',

@@ -91,13 +91,19 @@ export const reportedUp = stepKind({
 
 const isAnswered = (now: Now) => isAfter(last(now, 'superior-answered'), reportOf(now))
 
-/** Whoever was never charged gets no penalty without proceedings. */
+/**
+ * Lists the answers that the higher authority can give to a report. It cannot impose a penalty on someone who was never
+ * charged without new proceedings.
+ */
 function answersOf(now: Now) {
   if (penaltyOf(now)) return ['stands', 'penalty', 'cancel', 'anew'] as const
   return last(now, 'discharged') ? (['stands', 'penalty', 'anew'] as const) : (['stands', 'anew'] as const)
 }
 
-/** The penalties that another body can rule on him. */
+/**
+ * Lists, as form choices, the penalties that a higher body can impose on the accused. Only serious penalties apply
+ * after leaving the service.
+ */
 export const rulable = (now: Now) =>
   penalties
     .filter((each) => leftOn(now) === null || isGrave(each))
@@ -128,7 +134,7 @@ export const superiorAnswered = stepKind({
   },
 })
 
-/** An appeal or a ruling that comes later opens it again. */
+/** The step that closes the case against one accused. A later appeal or ruling reopens the case. */
 export const closed = stepKind({
   ...own,
   kind: 'closed',
@@ -145,7 +151,8 @@ export const closed = stepKind({
     return {}
   },
   async done(tx, at, step) {
-    // otherwise it only files a decision that was signed and reported
+    // Raise an alert only if a ruling has not been carried out. Otherwise, closing merely files a decision that was
+    // signed and reported.
     if (owedToRuling({...at, steps: at.steps.filter(({id}) => id !== step.id)})) await alertEnding(tx, at, step)
   },
 })

@@ -1,4 +1,5 @@
-// Keeps somebody from work while his case runs (s.101), and brings him back.
+// The docket steps that suspend an official during a disciplinary case (s.101), review the suspension, and reinstate
+// the official.
 import {act} from '../acts.ts'
 import {isSerious, leftOn} from '../branch/basis.ts'
 import {ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
@@ -19,7 +20,10 @@ const titleOf = (removed: boolean | undefined) => `ให้${verbOf(removed)}`
 const orderOf = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
   ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
 
-/** `criminal` names both criminal grounds. It is accepted from programs and stored forms, but not offered for a new order. */
+/**
+ * Builds the form question for the cause of a suspension. The value `criminal` covers both criminal grounds; it is
+ * accepted from API clients and stored forms, but not offered for a new order.
+ */
 function causeAsk(at: At): ask.Ask<string> {
   const offered = [...(isSerious(at) ? ['serious'] : []), 'prosecuted', 'suspected']
   const accepted = ask.one(ask.worded('penalty.cause', [...offered, 'criminal']))
@@ -79,7 +83,10 @@ export const suspended = stepKind({
   },
 })
 
-/** The suspension has lost its reason. One that goes with him to another commander has not. */
+/**
+ * Returns true if the suspension no longer has a reason and must be ended. A suspension remains justified when the case
+ * passes to another disciplinary authority.
+ */
 export function mustReturn(now: Whose): boolean {
   const review = ever(now, 'suspension-reviewed').at(-1)
   if (review?.details.stillNeeded === false && isAfter(review, suspensionOf(now))) return true
@@ -102,7 +109,10 @@ const suspensionClause = (at: At) =>
     ? '{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง}'
     : ' {ผู้ถูกสั่ง} {ข้อสั่งการเดิม}'
 
-/** An order that an earlier release proposed keeps its shorter phrase. */
+/**
+ * Returns the phrase that introduces the reason for a reinstatement. An order submitted by an earlier release keeps its
+ * shorter phrase.
+ */
 const reasonLeadIn = ({proposedText}: At) => (proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้')
 
 export const broughtBack = stepKind({

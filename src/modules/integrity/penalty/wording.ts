@@ -1,4 +1,4 @@
-// What the papers of a decision say again and again.
+// Thai phrases shared by the documents of disciplinary decisions.
 
 import type {Penalty} from '#modules/committee'
 import {type DocumentBlock, lines} from '#services/approvals'
@@ -14,7 +14,7 @@ import {citedAs} from './filing.ts'
 
 export const named = ({who}: Now): string => (who ? withPost(who) : '')
 
-/** One block for each paragraph that there is. */
+/** Converts texts to document blocks, one per paragraph, and skips empty values. */
 export const paragraphs = (...texts: (string | null | undefined | false)[]): DocumentBlock[] =>
   texts.flatMap((each) => lines(each || null))
 
@@ -36,14 +36,17 @@ export function amountText({salary, cutAMonth, cutMonths}: Ordered): string | nu
     : `${monthly} รวม ${formatBaht(cutAMonth * cutMonths)} บาท`
 }
 
-/** The first month of a cut or a reduction, and the last of a cut. */
+/** Formats the first month of a salary deduction or reduction and, for a deduction, also the last month. */
 export function monthsText({since, cutMonths}: Ordered, orderedOn: Day): string {
   const first = since ?? orderedOn
   const until = cutMonths === null ? '' : ` ถึงเดือน${formatMonth(addMonths(first, cutMonths - 1), 'th')}`
   return `ตั้งแต่เดือน${formatMonth(first, 'th')}${until}`
 }
 
-/** For the note and the payer, once the order has its day. Null for a penalty that leaves the pay as it is. */
+/**
+ * Formats the amounts and months of a dated salary penalty, for the personnel file entry and the paying office. Returns
+ * null if the penalty does not affect pay.
+ */
 export function payText(details: Ordered, orderedOn: Day): string | null {
   const {cutAMonth, cutMonths} = details
   if (cutAMonth === null) return null
@@ -64,7 +67,10 @@ export function rulingText(now: Now, {by, step}: Ruling): string {
   return `${whose[by]} ${citedAs(step)}`
 }
 
-/** The finding and the resolution on which a first decision rests. */
+/**
+ * Returns the citations of the anti-corruption finding and the sub-commission's resolution on which an initial decision
+ * is based.
+ */
 export function describeGrounds(now: Now): string[] {
   const finding = findingOf(now)
   const resolved = last(now, 'resolved')

@@ -1,4 +1,4 @@
-// Those who have the power, by their titles.
+// Determines the title of the disciplinary authority over an accused, and who signs when a case involves the governor.
 
 import type {Deps, Reader, Translate} from '#core'
 import {searchText} from '#thai'
@@ -9,12 +9,18 @@ import {isBarred} from '../docket/guard.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {type Placed, powerOver} from './power.ts'
 
-/** The governor holds a post of this ministry, whose permanent secretary has the power over him. */
+/**
+ * The title of the governor's own disciplinary authority: the permanent secretary of the Ministry of Interior, to which
+ * the governor belongs.
+ */
 export const aboveGovernor = 'ปลัดกระทรวงมหาดไทย'
 
 type Serving = Placed & Pick<AccusedTable, 'ministry' | 'department'>
 
-/** The title with its ministry or department, where the records name it. */
+/**
+ * Returns the title of an accused's disciplinary authority with its ministry or department, or null if the records do
+ * not name that body.
+ */
 function titleOf(who: Serving): string | null {
   const {holder} = powerOver(who)
   const ministry = who.ministry?.startsWith('กระทรวง') ? who.ministry : null
@@ -28,10 +34,12 @@ export const commanderOf = (who: Serving, t: Translate): string =>
 
 type Barring = {db: Reader; deps: Deps} & Pick<Dossier, 'bars'>
 
-/** Who signs in the governor's place where the docket concerns him; null where it does not. */
+/**
+ * Returns the position that signs instead of the governor if the docket involves the governor, or null if it does not.
+ */
 export async function pastGovernor({db, deps, bars}: Barring) {
   if (bars.length === 0) return null
-  // also for a step of an earlier day, on which nobody may have had an account
+  // Use today's post holders even for a backdated step, because no one may have had an account on that earlier date.
   const today = deps.clock.today()
   const holdersOf = async (office: 'governor' | 'deputy-governor') =>
     (await watchersOn(db, today, await registeredOn(db, today, [office]))).filter(({holds}) => holds.includes(office))
@@ -41,13 +49,13 @@ export async function pastGovernor({db, deps, bars}: Barring) {
     : 'head-of-office'
 }
 
-/** Whether a signer, as typed, is the holder of an office whom the docket concerns. */
+/** Returns true if the entered signer's name or title refers to a post holder who is excluded from the docket. */
 export async function isSignerBarred(at: Barring, signer: string): Promise<boolean> {
   const written = searchText(signer)
-  // further on, the post may be the one for which a deputy acts
+  // Match the governor's title only at the start. Later in the text, it may name the position for which a deputy acts.
   if (/^\(?(ผู้ว่า|ผวจ)/.test(written) && (await pastGovernor(at))) return true
   if (!at.bars.some((bar) => standsIn(written, bar))) return false
   const named = (await watchersOn(at.db, at.deps.clock.today())).filter((one) => standsIn(written, one))
-  // an office holder may be a namesake of the accused
+  // Check the post holders' identities, because a post holder may merely have the same name as the accused.
   return named.length > 0 && named.every((one) => isBarred(at, one))
 }

@@ -1,4 +1,5 @@
-// The facts of a post on which the power depends, as the officer states them.
+// The docket step in which the officer states the details of an accused's position, which determine the disciplinary
+// authority.
 
 import {differs, type Tx} from '#core'
 import type {Problem} from '#lib'
@@ -43,7 +44,10 @@ export const postAsks = (post: Post) => ({
   ministry: ask.optionalText(255, field('ministry', post.ministry)),
 })
 
-/** `known`: posts whose agency may be the one that was typed. */
+/**
+ * Builds and validates position details from form input. If the entered agency matches that of a position in `known`,
+ * its agency ID is reused.
+ */
 export function postFromInput(input: ask.Answers<ReturnType<typeof postAsks>>, known: Post[], refuse: Refuse): Post {
   const {personnelType, agency, administration, department, ministry} = input
   const [positionType = null, positionLevel = null] = (personnelType === civilServant && input.rank?.split(' ')) || []
@@ -54,14 +58,17 @@ export function postFromInput(input: ask.Answers<ReturnType<typeof postAsks>>, k
   return {...placed, post: input.post, agency, agencyId, department, ministry}
 }
 
-/** Papers name him by the post that he has now. The step keeps the one before. */
+/**
+ * Updates the accused's row to the latest stated position, because documents use the current position. The step stores
+ * the previous position.
+ */
 export async function followPost(tx: Tx, at: At, before?: Post): Promise<void> {
   const {docket, who} = at
   const post = ever(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
   if (who && post && differs(who, post)) await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
 }
 
-/** What stops the governor from proceeding against him. */
+/** Validates that the governor is the disciplinary authority over the accused, and can therefore proceed. */
 export function powerProblems(who: AccusedTable | null, field: string): Problem[] {
   const holder = who && powerOver(who).holder
   if (!who || holder === 'governor') return []

@@ -1,4 +1,4 @@
-// The power over each accused on the page of a docket, and the notice that a docket concerns the governor.
+// The docket panels that show the disciplinary authority over each accused, and warn that a case involves the governor.
 
 import type {Translate} from '#core'
 import {callout, fact} from '#web'
@@ -31,7 +31,10 @@ function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
   }
 }
 
-/** Of those against whom anybody still proceeds, here or elsewhere. */
+/**
+ * Builds the row that shows who appoints a joint inquiry. It considers only the accused whose proceedings are still
+ * open, here or elsewhere.
+ */
 function jointFacts(opened: Opened, t: Translate) {
   const accused = opened.accused.filter((who) => {
     const state = stateOf({...opened, who})

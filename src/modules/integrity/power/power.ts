@@ -1,5 +1,6 @@
-// Who has the power over an accused (Civil Service Act 2551, s.57), who appoints a joint inquiry (s.94), and to whom
-// the decision is reported (s.103). What the records do not tell is null, never guessed.
+// Determines the disciplinary authority over an accused (Civil Service Act 2551, s.57), who appoints a joint inquiry
+// (s.94), and to whom the decision is reported (s.103). If the records are insufficient, the result is null rather than
+// a guess.
 import {governorPower} from '#modules/personnel'
 import type {Subcommittee, Superior} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
@@ -9,11 +10,14 @@ type Belonging = Placed & Pick<AccusedTable, 'ministry' | 'department' | 'agency
 
 export const civilServant = 'ข้าราชการ'
 
-/** `other-governor`: of the province in which he serves. `outside-act`: his discipline has rules of its own. */
+/**
+ * The holder of disciplinary authority. `other-governor` is the governor of another province, in which the accused
+ * serves. `outside-act` means that the accused's staff category has its own disciplinary rules.
+ */
 type Holder = 'governor' | 'other-governor' | 'director-general' | 'permanent-secretary' | 'minister' | 'outside-act'
 
 export type Power = {
-  /** Null until the officer has stated what is `missing`. */
+  /** The holder of the authority. Null until the officer has entered the field named by `missing`. */
   holder: Holder | null
   missing: 'personnelType' | 'positionLevel' | 'administration' | null
   /** The paragraph of s.57. */
@@ -30,7 +34,10 @@ const subcommittees: Record<Holder, Subcommittee | null> = {
   'outside-act': null,
 }
 
-/** The posts that no governor fills, wherever they are. */
+/**
+ * The disciplinary authority and the paragraph of s.57 for senior positions, to which a governor never appoints,
+ * wherever they are located.
+ */
 const above: Record<string, [Holder, string]> = {
   'บริหาร สูง': ['permanent-secretary', '(2)'],
   'บริหาร ต้น': ['permanent-secretary', '(3)'],
@@ -49,7 +56,10 @@ const powerOfHolder = (holder: Holder, clause: string | null): Power => ({
 })
 const lacking = (missing: Power['missing']): Power => ({holder: null, missing, clause: null, subcommittee: null})
 
-/** `administration` is that of the register of posts, or `elsewhere`: the provincial one of another province. */
+/**
+ * Determines the disciplinary authority over an accused from their position. `administration` is the value in the
+ * position register, or `elsewhere` for another province's administration.
+ */
 export function powerOver({personnelType, positionType, positionLevel: level, administration}: Placed): Power {
   if (personnelType === null) return lacking('personnelType')
   if (personnelType !== civilServant) return powerOfHolder('outside-act', null)
@@ -62,13 +72,19 @@ export function powerOver({personnelType, positionType, positionLevel: level, ad
   return powerOfHolder(administration === 'provincial' ? 'governor' : 'other-governor', '(11)')
 }
 
-/** Known to be beyond the governor's power. */
+/** Returns true if the accused is known to be outside the governor's disciplinary authority. */
 export const isOutside = (accused: Placed): boolean => ![null, 'governor'].includes(powerOver(accused).holder)
 
 export type Joint = {
-  /** Null: it is not known whether they belong to one ministry, or to one department. */
+  /**
+   * Whether there is a single accused, or the accused span one department, several departments or several ministries.
+   * Null if this is unknown.
+   */
   across: 'one' | 'department' | 'departments' | 'ministries' | null
-  /** `together`: their several commanders. `regulation`: the Act leaves it to the กฎ ก.พ. Null: not known. */
+  /**
+   * Who appoints the joint inquiry. `together` means the authorities of all the accused jointly, and `regulation` that
+   * the Act leaves the question to the กฎ ก.พ. Null if unknown.
+   */
   appointer: Holder | 'together' | 'prime-minister' | 'regulation' | null
   /** The paragraph of s.94. */
   clause: string | null
@@ -76,7 +92,10 @@ export type Joint = {
 
 const underAct = (accused: readonly Belonging[]) => accused.filter((who) => powerOver(who).holder !== 'outside-act')
 
-/** Whether they differ in this; null where that depends on what is not known. */
+/**
+ * Returns true if the accused belong to different ministries or departments (`part`), or null if missing data leaves
+ * this open.
+ */
 function differ(accused: readonly Belonging[], part: 'ministry' | 'department'): boolean | null {
   const names = accused.map((who) => who[part]?.replace(/\s/g, '') || null)
   if (new Set(names.filter(Boolean)).size > 1) return true
@@ -84,7 +103,7 @@ function differ(accused: readonly Belonging[], part: 'ministry' | 'department'):
   return accused.length < 2 || oneAgency || !names.includes(null) ? false : null
 }
 
-/** Who appoints the inquiry if these are accused of one offence together. */
+/** Determines who appoints the inquiry committee when several officials are jointly accused of one offence. */
 export function jointOf({accused: everybody}: {accused: readonly Belonging[]}): Joint {
   const accused = underAct(everybody)
   const holders = [...new Set(accused.map((who) => powerOver(who).holder))]
@@ -105,7 +124,10 @@ export function jointOf({accused: everybody}: {accused: readonly Belonging[]}): 
   return {across: 'department', appointer, clause: appointer === 'regulation' ? '(4)' : null}
 }
 
-/** `resolvedBy`: the อ.ก.พ. on whose resolution it was done, if any. Null: the ministry of one of several is not known. */
+/**
+ * Determines whether a decision is reported to ก.พ. or to the ministry's อ.ก.พ. `resolvedBy` is the อ.ก.พ. whose
+ * resolution the decision followed, if any. Returns null if the ministry of one of several accused is unknown.
+ */
 export function superiorOf(
   {accused}: {accused: readonly Belonging[]},
   resolvedBy: Subcommittee | null = null,

@@ -1,4 +1,4 @@
-// What a complainant does himself, without an account.
+// The actions that a complainant takes on the public page, without an account.
 
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, notFound} from '#lib'
@@ -19,7 +19,10 @@ import {lockDocket} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {type NewStep, stepContext, writeStep} from '../step/step-write.ts'
 
-/** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
+/**
+ * Creates a docket for a complaint, unless an open docket was created from an identical letter. In both cases the
+ * complainant gets their own receipt code.
+ */
 export async function sendLetter(tx: Tx, {keys, clock}: Deps, letter: Letter): Promise<{code: string}> {
   const unitId = await provinceUnit(tx.db)
   const letterHash = letterHashOf(keys, letter)
@@ -37,7 +40,7 @@ export async function sendLetter(tx: Tx, {keys, clock}: Deps, letter: Letter): P
   return {code}
 }
 
-/** His own docket, and then each that the one before was joined to. */
+/** Loads a docket, followed by each docket into which the previous one was merged. */
 export async function joinChainOf(db: Reader, docketId: string): Promise<DocketTable[]> {
   const chain: DocketTable[] = []
   for (let id: string | null = docketId; id !== null && !chain.some((docket) => docket.id === id); ) {
@@ -50,7 +53,11 @@ export async function joinChainOf(db: Reader, docketId: string): Promise<DocketT
 
 type Addition = {words?: string; named?: readonly Desk[]; files?: readonly CleanedUpload[]}
 
-/** Adds to the docket in which the matter is dealt with now, and to his own, which may be parted again. @throws Refusal conflict: it has ended */
+/**
+ * Adds a complainant's text or files to the docket that now handles the case, and also to the original docket, because
+ * a merger can be undone.
+ * @throws Refusal conflict if the case has ended.
+ */
 export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTable, addition: Addition) {
   const {words: text, named = [], files = []} = addition
   const {id} = (await joinChainOf(tx.db, sender.docketId)).at(-1) as DocketTable

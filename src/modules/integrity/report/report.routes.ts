@@ -1,4 +1,5 @@
-// A complainant sends his letter; with his receipt code he reads how far the matter is, and adds to it.
+// The public routes on which a complainant submits a complaint and, with the receipt code, follows its progress and
+// adds to it. They show only the docket's number, date and broad status, and the messages written for the complainant.
 import type {Deps, Reader, Translate} from '#core'
 import {idsOf, type Keys} from '#lib'
 import {refusedNotice} from '#services/accounts'
@@ -28,16 +29,20 @@ import {idsJoinedTo} from '../screening/joined.store.ts'
 import {addToComplaint, joinChainOf, sendLetter} from './report.actions.ts'
 import {reportPortal} from './report.portal.ts'
 
-// A portal serves its forms itself, so here the declared fields are shown and read without `formGroup`.
-
+/**
+ * The fields of the form that adds text to a complaint. A portal serves its own forms, so they are rendered and parsed
+ * without `formGroup`.
+ */
 const additionFields = {
   words: field.textarea(longest, {help: 'publicReport.help.what'}),
   named: letterFields.named,
 }
 
-// Strangers are shown nothing of a docket but its number, its day, and what was written for them.
 
-/** Five words for some thirty states: which of them it is would tell what becomes of an official. */
+/**
+ * Maps about thirty docket statuses to five public ones, because the exact status would reveal what is happening to an
+ * official.
+ */
 function progressOf({state, caseOn}: DocketTable) {
   if (state === 'handed-over') return 'sentOn'
   if (isEnd(state)) return 'ended'
@@ -45,7 +50,10 @@ function progressOf({state, caseOn}: DocketTable) {
   return caseOn === null ? 'screening' : 'underWay'
 }
 
-/** What was told in his own docket since he wrote; of one that it was joined to, the result since. Never another's name. */
+/**
+ * Lists the notices to a complainant: all those recorded in their own docket since they wrote and, from a docket it was
+ * merged into, only results since the merger. Other complainants' names are removed.
+ */
 async function toldToComplainant(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
   const dossiers = await dossiersOf(db, chain)
   const ids = new Set([...idsOf(chain), ...(await idsJoinedTo(db, chain.at(-1)?.id ?? ''))])
@@ -63,7 +71,10 @@ async function toldToComplainant(db: Reader, keys: Keys, sender: ComplainantTabl
   })
 }
 
-/** His code now opens the centre's page as well. */
+/**
+ * Returns true if the complaint was referred to the Damrongtham centre, so that the receipt code also opens the
+ * centre's public page.
+ */
 const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boolean> =>
   (await readSetting(db, 'centre.open', today)) === 'on' && (await newsForCentre({db}, [docketId]))[0]?.isSent === true
 
@@ -95,7 +106,7 @@ async function progressPage(
     told: await toldToComplainant(db, keys, sender, chain, t),
     refused: refusedNotice(sent.formState, t),
     isOpen: !isEnd(now.state),
-    // what he typed comes back even when it can no longer be added
+    // Redisplay the text that the complainant entered, even if the case has ended and it can no longer be added.
     words:
       isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', additionFields, 'publicReport', sent, t),
     files: addingForm('files', fileFields(megabytes, true), 'publicReport', sent, t),

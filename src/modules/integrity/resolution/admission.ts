@@ -1,4 +1,5 @@
-// An account that may have changed hands since a case was sent reads no file until the docket's keeper admits it.
+// An account that may have passed to another person since a case was sent to the sub-commission cannot read the case
+// bundle until the case manager confirms the account.
 
 import type {Reader} from '#core'
 import {notFound} from '#lib'
@@ -14,21 +15,27 @@ import {writeStep} from '../step/step-write.ts'
 import {handOvers} from './item-file.store.ts'
 import {answerIn} from './resolution.ts'
 
-/** Those of these accounts. The first sending counts: a second one admits nobody. */
+/**
+ * Finds which of the accounts may have changed owner since the case was first sent to the sub-commission, and are not
+ * yet confirmed. Sending the case again does not confirm them.
+ */
 export async function unadmitted(db: Reader, dossier: Dossier, accountIds: string[]) {
   const [sent] = within(dossier, 'sent-to-committee')
   const admitted = within(dossier, 'note').map(({details}) => details.admits)
   return sent ? (await handOvers(db, accountIds, sent.recordedAt)).filter(({id}) => !admitted.includes(id)) : []
 }
 
-/** Those among the members and secretaries who are still to decide a matter. */
+/** Lists the unconfirmed accounts of the members and secretaries who have yet to decide a matter. */
 export async function awaitingKeeper(of: {db: Reader; today: Day}, dossier: Dossier, matter: Matter) {
   const people = answerIn(matter) ? [] : await peopleReached(of, matter)
   const ids = people.flatMap((person) => (isBarred(dossier, person) ? [] : (person.accountId ?? [])))
   return unadmitted(of.db, dossier, ids)
 }
 
-/** @throws Refusal not-found */
+/**
+ * Returns the unconfirmed account change that the URL refers to.
+ * @throws Refusal not-found if there is none.
+ */
 async function named(at: AtRow) {
   const sent = within(at, 'sent-to-committee').map(({id}) => id)
   for (const matter of await mattersOf(at.db, stepSubject, sent)) {

@@ -1,5 +1,5 @@
-// The cover sheet of a docket, for the file on paper: the entry of the complaint and the index of its steps.
-// Whoever carries the folder reads it, so it has none of the complainant's words, not even his title.
+// The cover sheet of a docket's paper file, with the intake details and an index of the steps. Anyone who carries the
+// folder can read it, so it contains none of the complainant's text, not even the complaint's title.
 
 import {type Deps, recordSeen} from '#core'
 import {cell, type DocumentBlock, figure, heading, lines, shownDocument} from '#services/approvals'

@@ -1,4 +1,5 @@
-// Keeps a docket and its matters in the province's อ.ก.พ. in step, within the work that changes either.
+// Synchronises a docket with its matters before the provincial sub-commission (อ.ก.พ.), in the transaction that changes
+// either side.
 
 import type {Deps, Tx} from '#core'
 import {addParties, type Matter, mattersOf, peopleReached, type Reached, takeBack} from '#modules/committee'
@@ -34,7 +35,10 @@ async function whoseOf(tx: Tx, {docketId, accusedId}: Step) {
   return {...dossier, who: {id: accusedId ?? ''}}
 }
 
-/** The accused died or was entered by mistake, or the matter came back to a later agenda after it was withdrawn. */
+/**
+ * Withdraws a matter from the sub-commission if the case no longer awaits it: the accused died or was entered in error,
+ * or a withdrawn matter reappeared on a later agenda.
+ */
 async function takeBackIfOver(tx: Tx, sent: Step, matter: Matter): Promise<void> {
   const whose = await whoseOf(tx, sent)
   const isAccused = whose.accused.some(({id}) => id === sent.accusedId)
@@ -42,13 +46,16 @@ async function takeBackIfOver(tx: Tx, sent: Step, matter: Matter): Promise<void>
   if (!waits) await takeBack(tx, matter)
 }
 
-/** A resolution that is corrected before the order must be read anew; after it, the docket only learns of it. */
+/**
+ * Records the sub-commission's answer in the docket. If the resolution is corrected before the penalty order, the
+ * officer must record guilt and penalty again; after the order, the correction is only noted.
+ */
 async function noteAnswer(tx: Tx, deps: Deps, sent: Step, matter: Matter): Promise<void> {
   const whose = await whoseOf(tx, sent)
   const answer = answerIn(matter)
   const known = answerTo(whose, sent)
   if (!answer) return
-  // older steps hold a lost motion in its bare words
+  // Steps from earlier releases store only the bare text of a defeated motion, so that text also counts as unchanged.
   const item = matter.items.at(-1)
   const isSameText = known?.words === answer.words || (!item?.instead && known?.words === item?.text)
   if (known?.details.outcome === answer.outcome && known.letter === answer.letter && isSameText) return
@@ -89,7 +96,10 @@ async function barAll(tx: Tx, dossier: Dossier, people: [Reached, BarTable['why'
   if (fresh.length > 0) await guard(tx, dossier.docket.id)
 }
 
-/** Bars the members and secretaries whom the docket concerns, and makes them leave the room. */
+/**
+ * Excludes from the docket the members and secretaries who are involved in the case, and recuses them from its agenda
+ * item.
+ */
 async function barConcerned(tx: Tx, id: string, matter: Matter): Promise<void> {
   const people = await peopleReached(tx, matter)
   await readmit(tx, await lockDocket(tx, id), people)
@@ -97,7 +107,7 @@ async function barConcerned(tx: Tx, id: string, matter: Matter): Promise<void> {
   const whys = await concernsOf(tx, dossier, people)
   const concerned = people.flatMap((person, at): [Reached, BarTable['why']][] => (whys[at] ? [[person, whys[at]]] : []))
   await barAll(tx, dossier, concerned)
-  // the meeting finds the accused's relatives by itself, and names their ground
+  // Relatives of the accused are left to the meeting, which detects them itself and records kinship as the ground.
   const byKinship = await concernsOf(tx, {...dossier, bars: []}, people)
   const others = people.filter(
     ({out, back}, at) => whys[at] && out === null && (byKinship[at] !== 'kin' || back.length > 0),
@@ -105,14 +115,20 @@ async function barConcerned(tx: Tx, id: string, matter: Matter): Promise<void> {
   await addParties(tx, matter, [...dossier.accused, ...others])
 }
 
-/** A bar that came of a recusal, at the same instant, ends with it. */
+/**
+ * Lifts the exclusions caused by a recusal that has since been revoked. An exclusion is matched to its recusal by
+ * timestamp.
+ */
 async function readmit(tx: Tx, {bars: all, docket}: Dossier, people: readonly Reached[]): Promise<void> {
   for (const bar of all.filter(({why, liftedReason}) => why === 'recused' && liftedReason === null))
     if (people.some((one) => isSame(one, bar) && one.out === null && one.back.includes(bar.recordedAt)))
       await bars.change(tx, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {unitId: docket.unitId})
 }
 
-/** Whoever must leave the room may not know of the docket by another office either, unless its keeper let him back. */
+/**
+ * Excludes recused members from the docket, so that they cannot reach it through another role, unless the case manager
+ * has readmitted them.
+ */
 async function barWhoLeft(tx: Tx, id: string, matter: Matter): Promise<void> {
   const dossier = await lockDocket(tx, id)
   const wasLetBack = (person: Reached) =>

@@ -1,7 +1,10 @@
 import type {Ability, Reader} from '#core'
 import {notBarred} from '../docket/access.store.ts'
 
-/** The docket of a step, unless it is closed to him. Whether anything opens it to him is asked before. */
+/**
+ * Finds the docket of a step, unless the user is excluded from it. The caller must already have checked that the user
+ * has access.
+ */
 export const unbarredDocketOf = (db: Reader, ability: Ability, stepId: string) =>
   db
     .selectFrom('docket')
@@ -12,7 +15,10 @@ export const unbarredDocketOf = (db: Reader, ability: Ability, stepId: string) =
     .where(notBarred(ability))
     .executeTakeFirst()
 
-/** When these accounts last got a password through a link or were tied anew, if that was after an instant. */
+/**
+ * Returns each account's latest event after `since` that may mean a change of owner: use of a password setup link, or a
+ * new link to an official or an identity provider.
+ */
 export async function handOvers(db: Reader, accountIds: string[], since: string) {
   const rows = await db
     .selectFrom('event')

@@ -3,10 +3,16 @@ import {docketSubject, stepSubject} from '../docket/docket.ts'
 import {syncResolutions} from './in-step.ts'
 import {docketsTouched} from './resolution.store.ts'
 
-/** Reading and signing in change nothing, a new docket has no matter yet, and notes are saved while they are typed. */
+/**
+ * Matches the event types that need no synchronisation: reading and signing in change nothing, a new docket has no
+ * committee matter yet, and notes are autosaved during typing.
+ */
 const idle = /\.(viewed|exported|downloaded|received|noted)$|^identity\.account\.(?!renamed|tied)/
 
-/** Hears of whatever may change a docket's matter in a committee. */
+/**
+ * Listens for the events that may affect a docket's matter before the sub-commission, and synchronises the affected
+ * dockets.
+ */
 export const matterListener = (deps: Deps): Listener => ({
   hears: [
     docketSubject,

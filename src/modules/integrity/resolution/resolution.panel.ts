@@ -1,4 +1,5 @@
-// On a docket: where its matters stand in the province's อ.ก.พ. On an agenda item: the way to the accused's file.
+// Two panels: on a docket, the status of its matters before the provincial sub-commission (อ.ก.พ.); on an agenda item,
+// the link to the accused's case bundle.
 
 import {can, type Reader} from '#core'
 import {itemBefore, type Matter, mattersOf, peopleReached} from '#modules/committee'
@@ -15,7 +16,7 @@ import {awaitingKeeper, memberAdmission, unadmitted} from './admission.ts'
 import {unbarredDocketOf} from './item-file.store.ts'
 import {answerIn, answerTo, itemFilePath} from './resolution.ts'
 
-/** Whether the offer waits although no secretary may see it. */
+/** Returns true if the proposed agenda item is waiting, but no secretary is allowed to see it. */
 export const isUnattended = async (of: {db: Reader; today: Day}, dossier: Dossier, matter: Matter) =>
   matter.offer.state === 'waiting' &&
   (await peopleReached(of, matter)).every((person) => !person.keeps || isBarred(dossier, person))

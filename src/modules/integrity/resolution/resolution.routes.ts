@@ -1,4 +1,4 @@
-// A case before the committee: its place on an agenda, and its file.
+// Routes that put a disciplinary case on the sub-commission's agenda and show its case bundle to the members.
 import {type Deps, type Reader, recordSeen} from '#core'
 import {conflict, idsOf, notFound, orNotFound, readJson} from '#lib'
 import {itemBefore, mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
@@ -27,7 +27,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   coverRoutes(router, deps)
   const {db, clock} = deps
   const form = docketForms(router, deps, 'verdict')
-  // Where a docket concerns every secretary, its keeper puts the matter on an agenda himself.
+  // If every secretary is excluded from the docket, the case manager puts the matter on an agenda.
   form('placing', {
     path: `${stepPath(':id', ':step')}/placing`,
     async load(ctx) {
@@ -58,7 +58,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** @throws Refusal not-found */
+/**
+ * Returns the committee matter that a step of this docket created.
+ * @throws Refusal not-found if there is none.
+ */
 async function matterOf(db: Reader, {steps}: Dossier, stepId: string | undefined) {
   const ids = steps.flatMap(({id}) => (id === stepId ? id : []))
   const [matter] = await mattersOf(db, stepSubject, ids)
@@ -66,16 +69,22 @@ async function matterOf(db: Reader, {steps}: Dossier, stepId: string | undefined
   return matter
 }
 
-/** @throws Refusal not-found; conflict: it is placed, or a secretary can place it */
+/**
+ * Returns a step's proposed agenda item, provided that no secretary can put it on an agenda.
+ * @throws Refusal not-found; conflict if it is already on an agenda or a secretary can place it.
+ */
 async function unattendedOffer(now: {db: Reader; today: Day}, dossier: Dossier, stepId: string | undefined) {
   const matter = await matterOf(now.db, dossier, stepId)
   if (!(await isUnattended(now, dossier, matter))) throw conflict('docket.problem.notNow')
   return matter.offer
 }
 
-// The file of one accused, for those who decide on his item, and for that meeting only.
 
-/** @throws Refusal not-found */
+/**
+ * Loads the case bundle of one accused for a user who decides on its agenda item. The access applies to that meeting
+ * only.
+ * @throws Refusal not-found for anyone else.
+ */
 async function openFile(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {caller} = ctx.state
@@ -86,7 +95,8 @@ async function openFile(ctx: Ctx, deps: Deps) {
   const dossier = await dossierOf(db, docket)
   const sent = dossier.steps.find(({id}) => id === item.sourceId)
   const who = dossier.accused.find(({id}) => id === sent?.accusedId)
-  // a kinship that was entered a moment ago has set no bar yet
+  // Check the user's involvement directly, because a family relationship entered a moment ago has not yet created an
+  // exclusion.
   const [why] = await concernsOf({db, today}, dossier, [caller.actor])
   const [unsure] = await unadmitted(db, dossier, [caller.actor.accountId ?? ''])
   if (!who || why || unsure) throw notFound()

@@ -23,11 +23,17 @@ const barredOffers = cachedQuery((db: Reader, {accountId, officialId}: Pick<Acto
     ),
 )
 
-/** The offers and items of dockets that are closed to him; to a token, all are. */
+/**
+ * Lists the proposed and scheduled agenda items of the dockets from which the user is excluded. An API token is
+ * excluded from every docket.
+ */
 export const barredMatters = (db: Reader, {accountId, officialId, token}: Actor) =>
   token ? offersWithItems(db).execute() : barredOffers(db, {accountId, officialId})
 
-/** The dockets with a matter in a committee that these events are about; all, if seats, roles or families changed. */
+/**
+ * Returns the IDs of the dockets with a committee matter that these events affect. A change of seats, roles, accounts
+ * or families affects all such dockets.
+ */
 export async function docketsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
   const of = (subject: string) => ['', ...events.flatMap((event) => (event.subject === subject ? event.subjectId : []))]
   const resolved = db.selectFrom('resolution').select('itemId').where('id', 'in', of('Resolution'))

@@ -1,4 +1,5 @@
-// A serious case before the อ.ก.พ. (Civil Service Act 2551, s.97). That of the province decides it as an agenda item.
+// A serious disciplinary case before a sub-commission (อ.ก.พ.; Civil Service Act 2551, s.97). The provincial
+// sub-commission decides the case as an agenda item.
 import {translator} from '#core'
 import {decidedIn, type Matter} from '#modules/committee'
 import type {Details} from '../docket/details.ts'
@@ -7,17 +8,20 @@ import {ever, last, type Whose} from '../docket/standing.ts'
 
 export const subcommitteeKind = 'ocsc-subcommittee'
 
-/** The file of an accused, for those who decide on an item. */
+/** Returns the URL path of the case bundle that members read for an agenda item. */
 export const itemFilePath = (itemId: string): string => `/integrity/items/${itemId}`
 
 export const goesOnAgenda = ({details}: Pick<Step<'sent-to-committee'>, 'details'>): boolean =>
   details.to === 'province' && !details.decidedOutside
 
-/** What the committee last answered to the matter that this step sent. */
+/** Finds the sub-commission's latest answer to the referral made in the step `sent`. */
 export const answerTo = (whose: Whose, sent: Step): Step<'committee-answered'> | undefined =>
   ever(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
 
-/** The resolution of the province's อ.ก.พ. on which the docket may now go on. */
+/**
+ * Finds the provincial sub-commission's answer to the latest referral if the motion was carried, which lets the case
+ * proceed.
+ */
 export function carriedFor(whose: Whose): Step<'committee-answered'> | undefined {
   const sent = last(whose, 'sent-to-committee')
   const answer = sent && answerTo(whose, sent)
@@ -27,7 +31,10 @@ export function carriedFor(whose: Whose): Step<'committee-answered'> | undefined
 export type Answer = Pick<Details['committee-answered'], 'outcome' | 'resolutionId'> &
   Pick<Step, 'letter' | 'words'> & {onDay: string | null}
 
-/** How the matter ended in the committee; null while it has not. Once withdrawn it stays so, even if it is carried over. */
+/**
+ * Returns the outcome of a matter in the sub-commission, or null while it is pending. A withdrawn matter stays
+ * withdrawn, even if it is carried over to a later agenda.
+ */
 export function answerIn({offer, items}: Matter): Answer | null {
   const none = {resolutionId: null, letter: null, words: null, onDay: null}
   if (offer.state === 'refused') return {...none, outcome: 'refused', words: offer.refusal}
@@ -41,7 +48,10 @@ export function answerIn({offer, items}: Matter): Answer | null {
   return {outcome, resolutionId, words, letter: `ครั้งที่ ${item.number}/${item.year}`, onDay: resolvedOn ?? heldOn}
 }
 
-/** Nothing of the complaint or from the complainant, and nothing of the office's own work. */
+/**
+ * The kinds of step that go into a case bundle. The complaint, material from the complainant and the office's internal
+ * work are left out.
+ */
 const inFile: readonly Step['kind'][] = [
   'finding-received',
   'review-answered',

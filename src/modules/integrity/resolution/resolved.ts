@@ -1,4 +1,5 @@
-// What the อ.ก.พ. resolved about guilt and penalty, which the order must follow.
+// Records the resolution of the sub-commission (อ.ก.พ.) on guilt and penalty, which the order must follow. The
+// resolution's text decides the penalty; the officer's entry counts only where the text leaves a choice.
 
 import type {Problem} from '#lib'
 import {noPenalty, type Penalty, penalties, penaltiesIn} from '#modules/committee'
@@ -12,7 +13,10 @@ import {longDay, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
 import {carriedFor, goesOnAgenda} from './resolution.ts'
 
-/** A minor offence may be remitted (s.96); a serious one never (s.97). */
+/**
+ * The penalties allowed for each finding of guilt, with null for no penalty. The penalty for a minor offence may be
+ * remitted (s.96), but never that for a serious offence (s.97).
+ */
 const fitting: Record<Opinion['guilt'], readonly (Penalty | null)[]> = {
   none: [null],
   minor: [null, 'ภาคทัณฑ์', 'ตัดเงินเดือน', 'ลดเงินเดือน'],
@@ -36,7 +40,8 @@ export const resolved = stepKind({
   earliest: (now) => last(now, 'sent-to-committee')?.onDay,
   asks(at) {
     const answer = carriedFor(at)
-    // the form names the wording that it showed, which may be corrected before it is sent
+    // The form submits the ID of the resolution text that it displayed, because the text may be corrected before the
+    // form is submitted.
     const shown = answer && {
       value: answer.id,
       label: `${answer.letter} วันที่ ${longDay(answer.onDay)}`,
@@ -65,7 +70,10 @@ export const resolved = stepKind({
   },
 })
 
-/** Written by the program when the matter ends in the province's อ.ก.พ., and again when the record of it is corrected. */
+/**
+ * The step that Mukda records automatically when the provincial sub-commission concludes a matter, and again when its
+ * resolution is corrected.
+ */
 export const committeeAnswered = stepKind({
   kind: 'committee-answered',
   area: 'verdict',
@@ -77,15 +85,20 @@ export const committeeAnswered = stepKind({
   },
 })
 
-// The words of the resolution decide the penalty. What the officer recorded counts only as far as they leave a choice.
 
-/** Null stands for no penalty. Words that name none, and the letter of another อ.ก.พ., leave every choice. */
+/**
+ * Lists the penalties that the resolution's text allows, with null for no penalty. All are allowed if the text names
+ * none, or if another อ.ก.พ. sent its resolution by letter.
+ */
 function penaltiesResolved(whose: Whose): (Penalty | null)[] {
   const named = penaltiesIn(carriedFor(whose)?.words ?? '')
   return named.length === 0 ? [null, ...penalties] : named.map((each) => (each === noPenalty ? null : each))
 }
 
-/** The penalty that binds the order. Earlier versions stored another one than the words name, or none. */
+/**
+ * Returns the penalty that the order must impose. The resolution's text takes precedence, because earlier releases
+ * could store a different penalty, or none.
+ */
 export function resolvedPenalty(whose: Whose): Penalty | null {
   const recorded = last(whose, 'resolved')?.details
   if (!recorded || recorded.guilt === 'none') return null
@@ -98,14 +111,20 @@ export const resolutionProblems = (whose: Whose): Problem[] =>
     ? []
     : [{field: '', message: {key: 'verdict.problem.misread'}}]
 
-/** The highest percent and months that the words give a cut or a reduction, in figures; zero where they give none. */
+/**
+ * Extracts the highest percentage and number of months, written in digits, that a text gives for a salary deduction or
+ * reduction. A value that is not found is zero.
+ */
 export function highestRateIn(text: string): {cutPercent: number; cutMonths: number} {
   const [terms = ''] = /(?:ตัด|ลด)\s*เงินเดือน.*/s.exec(arabicDigits(text)) ?? []
   const highest = (pattern: RegExp) => Math.max(0, ...(terms.match(pattern) ?? []).map(Number))
   return {cutPercent: highest(/(?<=ร้อยละ ?)\d+|\d+(?= ?%)/g), cutMonths: highest(/\d+(?= ?เดือน)/g)}
 }
 
-/** Only a higher rate is refused, because the words may also quote a proposal that the committee lowered. */
+/**
+ * Validates a penalty's rate against the resolution. Only a higher rate is rejected, because the text may also quote a
+ * proposal that the sub-commission lowered.
+ */
 export function resolvedRateProblems(whose: Whose, details: Details['penalty-ordered']): Problem[] {
   const resolved = highestRateIn(carriedFor(whose)?.words ?? '')
   return (['cutPercent', 'cutMonths'] as const)
@@ -113,7 +132,7 @@ export function resolvedRateProblems(whose: Whose, details: Details['penalty-ord
     .map((field) => ({field, message: {key: 'penalty.problem.aboveResolved', values: {resolved: resolved[field]}}}))
 }
 
-/** The resolution as those who sign the order read it; nothing where there is none. */
+/** Builds the summary of the resolution for those who sign the order. The result is empty if there is no resolution. */
 export function resolutionForSigner(now: Now): {forSigner?: string} {
   const recorded = last(now, 'resolved')
   if (!recorded) return {}

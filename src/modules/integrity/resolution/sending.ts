@@ -1,4 +1,5 @@
-// The commander's letter that sends a case to the อ.ก.พ. (DP-20, DP-21).
+// The docket step for the disciplinary authority's letter that refers a case to the sub-commission (อ.ก.พ.; DP-20,
+// DP-21).
 
 import {committeeOfProvince, mattersOf, offerSecret, takeBack} from '#modules/committee'
 import {lines} from '#services/approvals'
@@ -16,7 +17,7 @@ import {goesOnAgenda, subcommitteeKind} from './resolution.ts'
 
 const subcommittees = ['province', 'department', 'ministry'] as const
 
-/** Only where his post tells. */
+/** Returns the sub-commission responsible for the accused, or null if the accused's position does not determine it. */
 const subcommitteeOf = ({who}: Now) => who && powerOver(who).subcommittee
 
 const committeeAt = ({db, docket}: At) => committeeOfProvince(db, docket.unitId, subcommitteeKind)
@@ -35,13 +36,19 @@ async function nameOf(at: At, to: Subcommittee): Promise<string> {
   return named || thai(`verdict.by.${to}`)
 }
 
-/** A category is no accusation, so the letter then refers to the enclosed file, unless it was proposed without that. */
+/**
+ * Returns the accusation as the letter states it. If only the complaint's category was entered, the letter refers to
+ * the enclosed file instead, unless it was already submitted without that reference.
+ */
 function accusationText({docket, proposedText}: At, stated: string): string {
   const referring = `ที่ปรากฏตามสำนวนที่ส่งมาด้วย (ลักษณะเรื่อง: ${stated})`
   return stated === categoryName(docket) && (proposedText?.includes(referring) ?? true) ? referring : stated
 }
 
-/** The members' agenda, the register of resolutions and the minutes show these words: they tell nothing of the case. */
+/**
+ * The fixed text of the agenda item. It reveals nothing about the case, because it appears in the agenda, the
+ * resolution register and the minutes.
+ */
 const matter = {
   subject: stepSubject,
   kind: 'serious-discipline',
@@ -58,7 +65,7 @@ export const sentToCommittee = stepKind({
   signed: true,
   when(now) {
     if (now.docket.kind !== 'complaint' || !awaitsDecision(now) || isUncharged(now)) return false
-    // he may think it serious although the inquiry does not
+    // The governor may consider the offence serious even if the inquiry committee does not.
     return needsResolution(now) ? 'next' : possible(last(now, 'inquiry-ordered')?.details.serious)
   },
   letter: 'optional',

@@ -1,5 +1,5 @@
-// A bar on a docket closes its offers, items and resolutions too, from the moment it is set and whatever the meeting
-// recorded.
+// An exclusion from a docket also denies access to the docket's proposed agenda items, agenda items and resolutions. It
+// applies immediately, regardless of what the meeting recorded.
 import {type DefineAbilities, hasRole, type Ties, type TiesOf} from '#core'
 import {barredMatters} from './resolution.store.ts'
 

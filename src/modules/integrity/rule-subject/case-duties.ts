@@ -1,4 +1,5 @@
-// Says for each rule of a disciplinary case which step starts an occurrence of its duty.
+// Defines, for each compliance rule on disciplinary cases, the step that triggers the rule's duty. A duty can occur
+// several times in one case.
 import type {Facts} from '#core/rules'
 import type {Day} from '#thai'
 import {basisOf, findingOf, isSerious, leftOn} from '../branch/basis.ts'
@@ -11,15 +12,24 @@ import {caseFacts, objectionFacts, openingOrder} from './case-facts.ts'
 import {after, appealFacts, dayOf, penaltyFacts} from './facts.ts'
 
 export type CaseDuty = {
-  /** The steps that started the occurrences of the present proceedings. An occurrence ends when its step drops out. */
+  /**
+   * Returns the steps that triggered this duty in the current proceedings, one per occurrence. An occurrence ends when
+   * its step is no longer returned.
+   */
   startedBy(whose: Whose): Step | Step[] | undefined
-  /** Facts of one occurrence that differ from those of the proceedings. Without a step, the duty has not arisen. */
+  /**
+   * Returns the facts of one occurrence that override the facts of the case. `start` is undefined if the duty has not
+   * arisen.
+   */
   facts?(whose: Whose, start: Step | undefined, today: Day): Facts
 }
 
 export type CaseDuties = {facts(dossier: Dossier, whose: Whose, today: Day): Facts; rules: Record<string, CaseDuty>}
 
-/** Every kind of step that can make a step drop out of a `startedBy` below. */
+/**
+ * Every kind of step that can end an occurrence of a duty, by removing a step from the result of a `startedBy`
+ * function.
+ */
 export const endingKinds: ReadonlySet<StepName> = new Set<StepName>([
   'accused-died',
   'accused-left',
@@ -50,7 +60,10 @@ function inquiryReport(whose: Whose) {
   return step?.kind === 'inquiry-reported' ? step : undefined
 }
 
-/** The time of a minor case counts from its grounds until the chair of a committee has the order. */
+/**
+ * Returns the step from which a minor case's time limit runs: the decision on grounds or, once an inquiry committee's
+ * chair has received the appointment order, that receipt.
+ */
 function minorCaseStart(whose: Whose) {
   const inquiry = ownInquiry(whose)
   if (findingOf(whose) || (inquiry?.order.details.serious ?? isSerious(whose))) return undefined
@@ -64,7 +77,10 @@ function suspensionToEnd(whose: Whose) {
   return isStillNeeded || leftOn(whose) !== null ? undefined : suspended
 }
 
-/** The time limits after leaving do not apply to a finding of ป.ป.ช. or ป.ป.ท. */
+/**
+ * Returns the step that records the accused leaving the service. Returns undefined after a finding of ป.ป.ช. or ป.ป.ท.,
+ * to which the time limits after leaving do not apply.
+ */
 const departure = (whose: Whose) => (findingOf(whose) ? undefined : ever(whose, 'accused-left').at(-1))
 
 function departureBeforeInquiry(whose: Whose) {
@@ -72,7 +88,10 @@ function departureBeforeInquiry(whose: Whose) {
   return needsNoInquiry ? undefined : departure(whose)
 }
 
-/** Only the first penalty order has to keep the time limit. */
+/**
+ * Returns the accused's departure from the service if it sets a time limit for the penalty. The limit applies only to
+ * the first penalty order.
+ */
 function departureBeforePenalty(whose: Whose) {
   const [first, second] = ever(whose, 'penalty-ordered', 'penalty-cancelled')
   return second || (decisionOf(whose) && !first) ? undefined : departure(whose)

@@ -1,4 +1,4 @@
-// The facts of the disciplinary case against one accused, in his present proceedings.
+// Builds the facts that compliance rules check about the current disciplinary proceedings against one accused.
 import type {Day} from '#thai'
 import {awaitsReview, basisOf, isCorruption, isSerious, leftOn} from '../branch/basis.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
@@ -20,7 +20,8 @@ export function caseFacts(dossier: Dossier, whose: Whose, today: Day) {
   const review = last(whose, 'review-answered')
   const quashed = ever(whose, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
   return {
-    // an inquiry keeps its times whatever it finds; whoever has left can only be punished for a serious offence
+    // The inquiry order sets the gravity, so the time limits stay the same whatever the inquiry finds. An official who
+    // has left the service can be punished only for a serious offence.
     serious: order?.details.serious ?? (isSerious(whose) || (left !== null && !grounds)),
     basis,
     corruption: isCorruption(whose),
@@ -46,14 +47,17 @@ export const openingOrder = (whose: Whose): Step | undefined =>
 
 const daysAdded = (steps: Step<'extended'>[]) => steps.reduce((sum, {details}) => sum + details.days, 0)
 
-/** A decision ends an inquiry that has not reported, and a report stands for a first meeting that was not recorded. */
+/**
+ * Builds the rule facts about an inquiry. Without a report, the decision counts as the inquiry's end; without a
+ * recorded first meeting, the end date is used for that meeting.
+ */
 function inquiryFacts(whose: Whose, order: Step<'inquiry-ordered'> | undefined, decision: Step | undefined) {
   const inquiry = order && inquiryOf(whose)
   const draft = within({steps: whose.proposed}, 'inquiry-ordered').find(({details}) =>
     details.accusedIds.includes(whose.who?.id ?? ''),
   )
   const named = (within(inquiry, 'inquiry-ordered', 'members-changed').at(-1) ?? draft)?.details
-  // an inquiry that was told to go on is not finished, and its time runs on
+  // After an order for further inquiry, earlier reports do not count, and the time limit continues to run.
   const [report] = after(whose, after(whose, order, 'inquiry-resumed').at(-1) ?? order, 'inquiry-reported')
   const finished = report ?? (order && decision)
   const [meeting] = within(inquiry, 'meeting')
@@ -78,7 +82,7 @@ function inquiryFacts(whose: Whose, order: Step<'inquiry-ordered'> | undefined, 
   }
 }
 
-/** Of several objections the first that is open, and else the last. */
+/** Returns the first open objection to a committee member, or else the latest objection. */
 function currentObjection(whose: Whose, today: Day) {
   const objections = objectionsOf(whose, today)
   return objections.find((each) => each.state === 'open') ?? objections.at(-1)
@@ -94,7 +98,10 @@ export function objectionFacts(objection: Objection | undefined) {
   }
 }
 
-/** Where the records do not tell whose ministries they are, whoever reported has said so. */
+/**
+ * Builds the rule facts about reporting the decision to a higher authority. If the ministries of the accused are
+ * unknown, the addressee chosen for the report is assumed to be correct.
+ */
 function reportFacts(dossier: Dossier, whose: Whose, decision: Step | undefined) {
   const reports = after(whose, decision, 'reported-up')
   const onMinistryResolution = last(whose, 'resolved')?.details.by === 'ministry'
@@ -109,7 +116,10 @@ function reportFacts(dossier: Dossier, whose: Whose, decision: Step | undefined)
   }
 }
 
-/** Whoever has left the service is not brought back. A discharge or a penalty ends a suspension too. */
+/**
+ * Builds the rule facts about a suspension, which ends with reinstatement, a discharge or a penalty. The suspension of
+ * an official who has left the service is ignored.
+ */
 function suspensionFacts(whose: Whose) {
   const suspended = leftOn(whose) === null ? ever(whose, 'suspended').at(-1) : undefined
   const ended = after(whose, suspended, ...suspensionEnds).find(endsSuspension)

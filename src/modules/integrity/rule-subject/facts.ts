@@ -1,4 +1,5 @@
-// What the steps of a docket say to the rules and to the clocks: both count from these days.
+// Derives facts from a docket's steps. The compliance rules and the docket's deadlines are both calculated from these
+// dates.
 import type {Day} from '#thai'
 import {basisOf, leftOn} from '../branch/basis.ts'
 import type {StepName} from '../docket/details.ts'
@@ -10,7 +11,7 @@ import {decisionOf, penaltyOf} from '../penalty/course.ts'
 
 export const dayOf = (step: {onDay: Day} | undefined): Day | null => step?.onDay ?? null
 
-/** The steps of these kinds that were taken after one; none where it was not taken. */
+/** Lists the steps of the given kinds that were taken after `step`. The list is empty if `step` is undefined. */
 export const after = <K extends StepName>(whose: Whose, step: Step | undefined, ...kinds: K[]): Step<K>[] =>
   step ? ever(whose, ...kinds).filter(({place}) => (place ?? 0) > (step.place ?? 0)) : []
 
@@ -31,7 +32,7 @@ const routes = {
   closed: null,
 }
 
-/** Where a body sends its own finding or report, there is no complainant. */
+/** The channels through which an authority sends its own finding or report. Such a case has no complainant. */
 const fromBodies = ['nacc', 'pacc', 'commander']
 
 export function complaintFacts(dossier: Dossier) {
@@ -40,7 +41,7 @@ export function complaintFacts(dossier: Dossier) {
   const reached = screened ?? within({steps: dossier.proposed}, 'screened').at(-1)
   const told = within(dossier, 'told')
   const end = screened?.details.end
-  // a hand-over from the centre does not start the time for an answer anew
+  // A handover from the Damrongtham centre does not restart the time limit for answering the complainant.
   const atCentre = within(dossier, 'taken-over')[0]?.details
   return {
     receivedOn: atCentre?.centreOn ?? docket.receivedOn,
@@ -59,7 +60,10 @@ export function complaintFacts(dossier: Dossier) {
 
 const firstDay = (steps: Step[]): Day | null => steps.map(({onDay}) => onDay).sort()[0] ?? null
 
-/** The day on which nobody was left of whom it is open whether there are grounds. */
+/**
+ * Returns the date by which the question of grounds was settled for every accused, or null while it is open for any of
+ * them.
+ */
 function settledOn(dossier: Dossier): Day | null {
   const days = dossier.accused.map((who) =>
     dayOf(ever({...dossier, who}, 'grounds-decided', 'finding-received', 'manifest', 'accused-died', 'sent-on')[0]),
@@ -77,7 +81,7 @@ const inBaht = (satang: number | null | undefined) => (typeof satang === 'number
 export function penaltyFacts({docket}: Dossier, whose: Whose) {
   const order = penaltyOf(whose)
   const left = leftOn(whose)
-  // a superior body that changes the penalty resolves it too
+  // A higher body's decision to change the penalty also counts as a resolution.
   const resolutions = all(whose, 'resolved', 'superior-answered', 'appeal-decided').filter(
     (step) => step.kind !== 'superior-answered' || step.details.changes,
   )
@@ -101,7 +105,10 @@ export function penaltyFacts({docket}: Dossier, whose: Whose) {
 export const orderKnownOn = (whose: Whose, order: Step | undefined): Day | null =>
   after(whose, order, 'penalty-served')[0]?.details.knownOn ?? null
 
-/** Of his latest appeal. A ruling that upholds the penalty leaves nothing to carry out. */
+/**
+ * Builds the rule facts about the accused's latest appeal. A ruling that upholds the penalty counts as carried out on
+ * its own date.
+ */
 export function appealFacts(whose: Whose) {
   const appealed = ever(whose, 'appealed').at(-1)
   const [ruling] = after(whose, appealed, 'appeal-decided')

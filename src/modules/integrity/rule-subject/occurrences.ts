@@ -1,4 +1,5 @@
-// Finds every occurrence of a duty in a case, so that a later step does not erase an earlier result.
+// Finds every occurrence of a legal duty in a disciplinary case, so that a later step does not erase the compliance
+// result of an earlier occurrence.
 import type {Deps} from '#core'
 import type {Facts, LawNumbers, Occurrence} from '#core/rules'
 import {lawNumbers} from '#modules/compliance'
@@ -33,11 +34,17 @@ export function traceDuty({startedBy}: CaseDuty, snapshots: readonly Snapshot[])
   return [...latest].map(([start, snapshot], index) => ({...snapshot, start, key: index === 0 ? '' : start.id}))
 }
 
-/** Makes a function that reads the occurrences of one accused. The function loads each rule at most once. */
+/**
+ * Creates a function that lists, by rule, the occurrences of each duty in one accused's case. The function loads each
+ * rule at most once.
+ */
 export function occurrenceReader(deps: Deps, duties: CaseDuties, today: Day) {
   const laws = new Map<string, Promise<LawNumbers>>()
 
-  /** A duty is dropped if it ended while it still had time, or if its time ran out before the complaint came. */
+  /**
+   * Returns true if an ended occurrence should be ignored: it did not apply, it ended before its deadline, or its
+   * deadline passed before the complaint was received.
+   */
   async function isDropped(ruleId: string, facts: Facts, endedOn: Day, receivedOn: Day): Promise<boolean> {
     const law = await laws.getOrInsertComputed(ruleId, () => lawNumbers(deps, ruleId))
     const {outcome, dueOn} = law.evaluate(facts, endedOn)

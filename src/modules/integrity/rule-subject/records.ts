@@ -1,4 +1,5 @@
-// Dockets and their accused as records for the rules. Results are listed and exported, so no label bears a name.
+// Presents dockets and their accused as records for compliance rules to check. No label contains a person's name,
+// because results are listed and exported.
 import type {Facts, RuleRecord, RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {dossiersOf} from '../docket/docket.store.ts'
@@ -11,7 +12,10 @@ import {accusedToJudge, docketsToJudge} from './rule-subject.store.ts'
 
 type ReadFacts = RuleSubject['facts']
 
-/** A docket as it stood on another day. The time for fact-finding runs while its screening waits for the signature. */
+/**
+ * Returns a docket as it was on a given date. A screening signed later is treated as pending, because the time limit
+ * for the investigation runs while the screening awaits signature.
+ */
 function asOn(dossier: Dossier, on: Day | null): Dossier {
   if (on === null) return dossier
   const {steps, proposed} = dossier

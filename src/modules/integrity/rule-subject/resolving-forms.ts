@@ -1,4 +1,5 @@
-// Finds the form that resolves a result of a docket or of one accused. The docket's clocks say which step is meant.
+// Finds the form that resolves a compliance result about a docket or one accused. The docket's deadlines identify the
+// step concerned.
 import type {Caller} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {findRequestForm} from '#services/approvals'
@@ -23,7 +24,9 @@ type Case = Now & {allowed: Allowed; law: Law}
 
 const unreadable: ResolvingForm = {href: complaintsPath, isAllowed: false}
 
-/** A caller lasts for one request, so a page with many results loads each record once. */
+/**
+ * Caches loaded cases by `Caller`, which lasts for one request, so that a page with many results loads each case once.
+ */
 const casesByCaller = new WeakMap<Caller, Map<string, Promise<Case | undefined>>>()
 
 const loadOnce = ({caller}: MendContext, id: string, load: () => Promise<Case | undefined>) =>
@@ -51,7 +54,10 @@ const offer = ({allowed, docket}: Case, href: string, action?: keyof Allowed | n
   ...(docket.desk && {role: docket.desk}),
 })
 
-/** No form changes the date of a step that was signed in Mukda. */
+/**
+ * Returns the form that corrects a step, or null if there is none. The date of a step signed in Mukda cannot be
+ * corrected.
+ */
 const correctionOf = (now: Case, step: Step | undefined): ResolvingForm =>
   step && mayWithdraw(step) ? offer(now, `${stepPath(now.docket.id, step.id)}/correction`, kindOf(step.kind)?.by) : null
 
@@ -107,7 +113,7 @@ const preparingSteps: StepName[] = [
 
 async function nextForm(now: Case, clock: Clock | undefined, context: MendContext): Promise<ResolvingForm> {
   const names = clock ? clockKindOf(clock.name).steps : []
-  // A discharge that is merely possible gives the case up, so it is not proposed as the remedy.
+  // An optional discharge would abandon the case, so it is not suggested as the remedy.
   const optional = names.filter((name) => name !== 'discharged')
   return (
     pendingRequest(now, names, context) ??
@@ -119,7 +125,7 @@ async function nextForm(now: Case, clock: Clock | undefined, context: MendContex
   )
 }
 
-/** These clocks take their number from a rule that does not judge them. */
+/** The deadlines that take their length from a rule's parameter, but that the rule does not check. */
 const unjudgedClocks: ClockName[] = ['screen', 'object', 'answerObjection', 'askReview']
 
 const clocksOfRule = (now: Case, ruleId: string): Clock[] =>
@@ -132,7 +138,7 @@ const clocksOfRule = (now: Case, ruleId: string): Clock[] =>
       (whose !== 'person' || metOn !== null),
   )
 
-/** The step that met one of the clocks after its deadline. */
+/** Finds the step that fulfilled one of the given deadlines after its due date. */
 function lateStep(now: Case, clocks: Clock[]): Step | undefined {
   const clock = clocks.find(({metOn, dueOn}) => metOn !== null && metOn > dueOn)
   if (!clock) return undefined

@@ -13,7 +13,7 @@ export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Bat
   return readBatch(query, 'id', which)
 }
 
-/** The accused of cases, each with his docket. */
+/** Loads a batch of the accused in disciplinary cases, each with their docket, for the compliance check. */
 export function accusedToJudge(db: Reader, which: Batch) {
   const query = db
     .selectFrom('accused')
@@ -35,7 +35,10 @@ export const stepDaysOfDockets = (db: Reader, after: Day) => stepsAfter(db, afte
 export const stepDaysOfAccused = (db: Reader, after: Day) =>
   stepsAfter(db, after).innerJoin('accused', 'accused.docketId', 'docketStep.docketId').select('accused.id').execute()
 
-/** Also those who were entered by mistake, whose results must go. */
+/**
+ * Builds the query for the IDs of all accused in these dockets. It includes those removed as entered in error, because
+ * their compliance results must be deleted.
+ */
 export const accusedIn = (db: Reader, docketIds: string[]) =>
   db.selectFrom('accused').select('id').where('docketId', 'in', docketIds)
 

@@ -1,4 +1,5 @@
-// Complaints and grievances are judged by docket; cases, penalties and appeals by accused.
+// Compliance rules check complaints and grievances per docket, and disciplinary cases, penalties and appeals per
+// accused.
 
 import type {RecordKind} from '#core'
 import type {RuleSubject} from '#core/rules'
@@ -11,7 +12,7 @@ import {subjects} from './subjects.ts'
 
 const accusedSubject = 'Accused'
 
-/** Leads to his docket. */
+/** Returns the URL path of an accused, which leads to their docket. */
 export const accusedPath = (id: string): string => `/integrity/accused/${id}`
 
 export const ruleSubjectRecords: Record<string, RecordKind> = {

@@ -1,4 +1,5 @@
-// What the rules know of complaints, cases, penalties, appeals and grievances.
+// Declares the facts that compliance rules can check about complaints, disciplinary cases, penalties, appeals and
+// grievances.
 import {type Fact, percentRoundedDown, type Subject, type Term} from '#core/rules'
 import {penalties} from '#modules/committee'
 import {addDays, type Day} from '#thai'
@@ -8,13 +9,16 @@ const baht = (th: string, en: string): Fact => ({type: 'number', label: {th, en}
 const flag = (th: string, en: string, more: {absent?: boolean} = {}): Fact => ({type: 'flag', label: {th, en}, ...more})
 const count = (th: string, en: string, more: {absent?: number} = {}): Fact => ({type: 'int', label: {th, en}, ...more})
 
-/** `name`: where its values have their words among the messages. */
+/** Declares a text fact with a fixed set of values. Their labels are the messages under `deadline.fact.<name>`. */
 function oneOf(name: string, values: string[], th: string, en: string, more: {absent: string} | {none: true}): Fact {
   const valueKeys = Object.fromEntries(values.map((value) => [value, `deadline.fact.${name}.${value}`]))
   return {type: 'text', values, valueKeys, label: {th, en}, ...more}
 }
 
-/** A period with its extensions: the days that were granted (`by`) or, where none are known, each in full. */
+/**
+ * A rule term for the end of a period with its extensions. It adds the days granted (`by`) or, if these are unknown,
+ * the full length (`each`) of every extension (`times`).
+ */
 const extended: Term = {
   gives: 'date',
   params: {

@@ -1,4 +1,5 @@
-// Whether there are grounds (มีมูล) to proceed against somebody, and whether the offence would be serious.
+// The docket step that decides whether there are grounds (มีมูล) to proceed against an accused, and whether the offence
+// would be serious.
 
 import {lines} from '#services/approvals'
 import {act} from '../acts.ts'
@@ -19,7 +20,10 @@ const proposals = {
   serious: `ให้ดำเนินการทางวินัยอย่างร้ายแรงตามมาตรา 93 แห่ง${act}`,
 }
 
-/** Whoever was charged with a minor offence is heard and gets a decision, unless it turns out to be serious. */
+/**
+ * Lists the possible decisions on grounds. An accused who was charged with a minor offence must be heard and receive a
+ * decision, so the only remaining choice is a serious offence.
+ */
 const choicesOf = (now: Now) =>
   last(now, 'charged') ? (['serious'] as const) : (['none', 'minor', 'serious'] as const)
 
@@ -34,7 +38,7 @@ export const groundsDecided = stepKind({
     if (now.docket.kind !== 'complaint' || (now.who && isOutside(now.who)) || hasMovedAway(now)) return false
     if (state === 'investigating')
       return last(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
-    // he may think again until a committee is appointed
+    // The governor may revise the decision on grounds until an inquiry committee is appointed.
     return possible(['minor', 'serious', 'charged', 'heard'].includes(state) && !last(now, 'inquiry-ordered'))
   },
   letter: 'optional',
@@ -72,7 +76,8 @@ export const groundsDecided = stepKind({
   done: (tx, at, step) => filing.release(tx, at, step),
   paper(at, {details: {grounds, corruption, effect}, words: text}) {
     const {docket, who} = at
-    // only an order ends a suspension, and he is handed it
+    // Only an order can end a suspension, so in that case the document is an order that the accused receives, rather
+    // than a memo.
     if (effect)
       return {
         form: 'order',

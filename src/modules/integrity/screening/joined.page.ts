@@ -1,4 +1,4 @@
-// Similar dockets as a hint, and the dockets that were joined.
+// The docket panels that suggest similar dockets for a merger, and list the dockets already merged.
 import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {Section} from '../docket/section.ts'
 import {joinedWith, similarTo} from './joined.store.ts'

@@ -5,7 +5,10 @@ import {may} from '../docket/access.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
-/** Those to which he may join this one. Only a later one joins an earlier, so there are no circles. */
+/**
+ * Builds the query for the dockets into which the user may merge this docket. Only a later docket is merged into an
+ * earlier one, which prevents cycles.
+ */
 export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedOn}: DocketTable) =>
   db
     .selectFrom('docket')
@@ -30,7 +33,7 @@ const offered = 6
 type Received = Pick<DocketTable, 'id' | 'receivedOn'>
 const olderFirst = (one: Received, other: Received) => (one.receivedOn + one.id < other.receivedOn + other.id ? -1 : 1)
 
-/** Earlier dockets against one of its accused, and those among the latest whose words are like its own. */
+/** Finds earlier dockets that share an accused with this docket, and recent dockets with similar text. */
 export async function similarTo(db: Reader, ability: Ability, {docket, accused}: Dossier) {
   const earlier = earlierThan(db, ability, docket)
     .select([...shown, sql<string>`substr(docket.what, 1, ${comparedLength})`.as('what')])
@@ -60,7 +63,10 @@ export async function similarTo(db: Reader, ability: Ability, {docket, accused}:
     .slice(0, offered)
 }
 
-/** The docket that this one was joined to, and those that were joined to it, as far as he may know of them. */
+/**
+ * Lists the docket into which this docket was merged, or else the dockets merged into it, limited to those that the
+ * user may read.
+ */
 export const joinedWith = (db: Reader, ability: Ability, {id, joinedToId}: DocketTable) =>
   db
     .selectFrom('docket')
@@ -71,6 +77,6 @@ export const joinedWith = (db: Reader, ability: Ability, {id, joinedToId}: Docke
     .orderBy('docket.id')
     .execute()
 
-/** All that were joined to it, whoever may know of them. */
+/** Returns the IDs of all dockets merged into this docket, without a permission check. */
 export const idsJoinedTo = async (db: Reader, id: string): Promise<string[]> =>
   (await db.selectFrom('docket').select('id').where('joinedToId', '=', id).execute()).map((row) => row.id)

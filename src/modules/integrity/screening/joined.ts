@@ -1,4 +1,5 @@
-// The same complaint once more joins the earlier docket. From then on only who may know of both knows of it.
+// The docket step that merges a repeated complaint into the earlier docket. Afterwards, the merged docket is visible
+// only to users who may see both dockets.
 
 import {conflict} from '#lib'
 import {arabicDigits, formatDay} from '#thai'
@@ -16,7 +17,10 @@ import {earlierThan, idsJoinedTo, similarTo} from './joined.store.ts'
 export const mayJoin = (dossier: Dossier): boolean =>
   dossier.docket.kind === 'complaint' && statesIn(dossier).every((state) => state === 'received')
 
-/** An accusation must not vanish into a docket that does not hold it, or that is open to somebody it concerns. */
+/**
+ * Returns true if the earlier docket has every accused and every exclusion of the later docket. Otherwise a merger
+ * would lose an accusation, or expose it to someone involved.
+ */
 const isCoveredBy = (earlier: Dossier, later: Dossier): boolean =>
   later.bars.every((bar) => bar.liftedReason !== null || isBarred(earlier, bar)) &&
   later.accused.every((who) =>
@@ -57,12 +61,13 @@ export const joined = stepKind({
     else if (!isCoveredBy(await dossierOf(at.db, earlier), at)) refuse(field, 'triage.problem.wider')
     return {docketId: earlier?.id ?? ''}
   },
-  // the step stays when it is withdrawn, and is then read by people who may not know of the other docket
+  // The summary does not name the other docket, because a withdrawn step remains visible to users who may not know of
+  // that docket.
   says: () => [],
   async done(tx, {deps, docket}, {details}) {
     const earlier = await lockDocket(tx, details.docketId)
     if (earlier.docket.joinedToId !== null) throw conflict('docket.problem.notNow')
-    // nobody looks at the accusation again where the decision is made
+    // Raise an alert if the earlier case is already decided, because no one would examine the new accusation there.
     if (!statesIn(earlier).every((state) => isUnscreened(state) || isUndecided(state)))
       await raiseAlert(tx, {docket}, {key: 'dockets.alert.joined'})
     for (const id of await idsJoinedTo(tx.db, docket.id))

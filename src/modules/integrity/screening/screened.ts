@@ -1,4 +1,4 @@
-// The first look at a complaint, with its five ends.
+// The docket step that screens a new complaint, with five possible outcomes.
 
 import type {Problem} from '#lib'
 import {type DocumentBlock, heading, lines} from '#services/approvals'
@@ -16,12 +16,18 @@ import {stepBody} from '../step/step-wording.ts'
 
 const ends = ['ours', 'other-commander', 'anti-corruption', 'service', 'closed'] as const
 
-/** DP-03. */
+/**
+ * Lists the screening criteria (DP-03): the complaint is signed, identifies the accused and gives enough facts.
+ * `signed` is omitted for an anonymous complaint.
+ */
 const marksOf = ({docket}: Now) => (['signed', 'identified', 'enough'] as const).slice(docket.anonymous)
 
 const problem = (key: string): Problem[] => [{field: 'end', message: {key}}]
 
-/** The governor does not pass on what is his to decide. */
+/**
+ * Returns true if the governor must decide the case against these accused, and therefore may not refer it to another
+ * authority.
+ */
 export const isHisOwn = async (at: At, accused: readonly AccusedTable[]): Promise<boolean> =>
   accused.length > 0 &&
   accused.every((who) => powerOver(who).holder === 'governor') &&
@@ -90,7 +96,8 @@ export const screened = stepKind({
     if (docket.kind !== 'complaint') return false
     if (statesIn(now).some(isUnscreened))
       return accused.some((who) => powerOver(who).holder === null) ? 'possible' : 'next'
-    // before it has gone, and when the complainant brings what was lacking
+    // A complaint can be screened again before it is referred elsewhere, or after closure if the complainant supplies
+    // what was missing.
     const latest = last(now, 'screened', 'sent-on', 'added', 'evidence')
     if (docket.state === 'closed-no-accusation') return possible(latest?.kind !== 'screened')
     return possible(last(now, 'screened')?.details.end !== 'ours' && docket.state === 'to-send-on' && !docket.caseOn)

@@ -1,4 +1,5 @@
-// A matter, or the part of some of its accused, goes to somebody else: the letter, and the record that it arrived.
+// The docket steps that refer a case, for all or some of its accused, to another authority: the referral letter and the
+// record of its receipt.
 
 import {conflict, idsOf} from '#lib'
 import {lines} from '#services/approvals'
@@ -15,7 +16,7 @@ import {type At, type Now, next, possible, stepKind} from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
 import {isHisOwn} from './screened.ts'
 
-/** A committee that is at work finishes first (DP-24). */
+/** Lists the accused whose case can be referred. An active committee must finish its work first (DP-24). */
 const sendable = (now: Now): AccusedTable[] =>
   now.accused.filter((who) => {
     const state = stateOf({...now, who})
@@ -24,7 +25,7 @@ const sendable = (now: Now): AccusedTable[] =>
 
 const due = (now: Now) => sendable(now).filter((who) => isOutside(who) || stateOf({...now, who}) === 'to-send-on')
 
-/** Where screening said that the whole matter goes. */
+/** Returns the destination that screening chose for the whole complaint, or null if screening did not refer it. */
 function screenedTo(now: Now): Route | null {
   const end = last(now, 'screened')?.details.end
   return end === undefined || end === 'ours' || end === 'closed' || now.docket.caseOn ? null : end
@@ -33,7 +34,10 @@ function screenedTo(now: Now): Route | null {
 const sentIn = ({accused}: Now, {accusedIds}: Step<'sent-on'>['details']) =>
   accused.filter(({id}) => accusedIds?.includes(id) ?? true)
 
-/** One letter goes to one commander. */
+/**
+ * Suggests the addressee and the accused for the next referral letter. Each letter goes to a single disciplinary
+ * authority.
+ */
 async function firstLetter(at: At): Promise<{to: string; accused: AccusedTable[]}> {
   const route = screenedTo(at) ?? 'other-commander'
   if (route !== 'other-commander')
@@ -53,7 +57,7 @@ const titles: Record<Route, string> = {
   service: 'ส่งเรื่องร้องเรียนเกี่ยวกับความเดือดร้อนหรือการให้บริการ',
 }
 
-/** What was done here, for whoever goes on with it. */
+/** Summarises the steps already taken against an accused, for the authority that takes over the case. */
 function doneHere(at: At, who: AccusedTable): string {
   const whose = {...at, who}
   const done = [

@@ -1,4 +1,5 @@
-// What the public is told of complaints of corruption: where to bring one, what follows, and how many there were.
+// The public pages about corruption complaints: where to complain, the procedure that follows, and the yearly
+// statistics.
 import type {LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {lawOf} from '../law.ts'
@@ -57,7 +58,10 @@ export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
   ]
 }
 
-/** The public edition of the statistics, figure for figure: any other would differ from it by a docket. */
+/**
+ * The public page of complaint statistics. It uses exactly the figures of the public version, because a difference
+ * between two sets of figures could reveal a single docket.
+ */
 export const complaintStatistics: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
   const figures = await publicFigures(db, {provinceId}, year, on)
   if (!figures.figures) return null

@@ -1,9 +1,12 @@
-// The figures of a year without their small numbers.
+// Masks the small counts in a year's complaint statistics, so that no individual case can be identified.
 import {type Figure, partsShown, sum} from '#lib'
 import {corruptionCategories, type Figures, type Month, type Shares} from './statistics.ts'
 
-// ITA's yearly totals reveal no month, channel, agency or verdict, so they have lower limits than the other figures.
-// A person who knows one of two complaints would learn the status of the other, and a part of one is a single case.
+/**
+ * The smallest yearly total published for ITA. Yearly figures reveal no month, channel, agency or verdict, so their
+ * limits are lower than those of other figures. With a total of two, someone who knows one complaint would learn the
+ * other's status; a subtotal of one is a single case.
+ */
 const minYearlyTotal = 3
 const minYearlyPart = 2
 
@@ -23,7 +26,10 @@ function sharesShown<K extends string>(shares: Shares<K>, least: number): Shares
   return {total: shares.total, rows: shares.rows.map(({name}, at) => ({name, count: counts[at] ?? null}))}
 }
 
-/** The published total of corruption and misconduct divides the categories into two groups with known sums. */
+/**
+ * Masks small counts separately among the corruption categories and among the others, because the published total of
+ * corruption and misconduct reveals the sum of each group.
+ */
 function maskCategoryGroups({total, rows}: Shares, least: number): Shares {
   const groups = Map.groupBy(rows, ({name}) => corruptionCategories.includes(name))
   return {total, rows: [...groups.values()].flatMap((group) => sharesShown({total, rows: group}, least).rows)}
@@ -64,7 +70,10 @@ function corruptionShown({months, ...year}: Figures['corruption'], least: number
   }
 }
 
-/** The figures for people who may not read the dockets. They may hold all the tables beside each other. */
+/**
+ * Masks small counts for people who may not read the dockets, allowing for readers who compare all the tables with each
+ * other.
+ */
 export function withoutSmall(figures: Figures, least: number): Figures {
   const {category, channel, outcome, penalty, times, corruption} = figures
   const all = category.total ?? 0

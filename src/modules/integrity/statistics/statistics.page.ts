@@ -1,4 +1,4 @@
-// The same tables for the page, the paper and the workbook.
+// Builds the tables of complaint statistics that the web page, the printed report and the workbook share.
 
 import type {Reader, Translate} from '#core'
 import type {Figure} from '#lib'
@@ -12,7 +12,7 @@ import {corruptionCategories, type Figures, type Month, type Shares, statisticsP
 
 export const reports = ['committee', 'ita'] as const
 
-/** `public`: for people who may not read the dockets. */
+/** Selects the statistics to show. The `public` edition is for people who may not read the dockets. */
 export type StatisticsParams = {year: number; report: (typeof reports)[number]; edition: 'own' | 'public'}
 
 /** `figures` is null while the year of a public edition has not ended. */
@@ -89,7 +89,7 @@ export function tablesOf(
   ]
 }
 
-/** Leaves out the committee's tables that have only asterisks, and names them in one sentence. */
+/** Omits the tables of the committee report in which every figure is masked, and names them in one sentence. */
 export function omitHiddenTables(data: StatisticsPageData, lang: Lang, t: Translate) {
   const all = tablesOf(data, lang, t)
   const hidden = all.filter(({rows}) => data.report === 'committee' && rows.every((row) => row.at(-1) === hiddenSign))
@@ -116,7 +116,7 @@ function explainHiddenFigures({report, figures, least}: StatisticsPageData, t: T
   ]
 }
 
-/** What the figures count, and what they leave out. */
+/** Returns the notes that explain what the statistics count and what they leave out. */
 export const notesOf = (data: StatisticsPageData, t: Translate): string[] => [
   t('tally.note.counted', {day: data.until}),
   ...(data.report === 'ita' ? [describeCategories(t)] : []),
@@ -130,7 +130,7 @@ export const allNotesOf = (read: StatisticsPageData, t: Translate): string[] => 
   ...notesOf(read, t),
 ]
 
-/** For the partial `paper/table`, and for the page. */
+/** Formats the tables for the web page and for the `paper/table` partial. */
 export const shownTables = (tables: readonly Table[]) =>
   tables.map(({name, title, head, rows}) => ({
     name,
@@ -141,7 +141,7 @@ export const shownTables = (tables: readonly Table[]) =>
     ),
   }))
 
-/** One table under the other, with the notes beneath. */
+/** Builds the worksheet of the statistics, with the tables one below the other and the notes at the end. */
 export function sheetOf(
   read: StatisticsPageData,
   lang: Lang,

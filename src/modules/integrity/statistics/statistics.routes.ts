@@ -38,7 +38,10 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
 const yearsOffered = 5
 const mostYearsBack = 100
 
-/** What cannot be read, or is not open to him, is replaced by the usual choice. @throws Refusal not-found */
+/**
+ * Parses the year, report and edition from the query string. An invalid or forbidden value is replaced by the default.
+ * @throws Refusal not-found if the user may see no edition.
+ */
 function readRequest(ctx: Ctx, {clock}: Deps) {
   const {ability} = ctx.state.caller
   const query = queryOf(ctx)
@@ -77,7 +80,10 @@ async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
 }
 
-/** @throws Refusal not-found: there are none yet */
+/**
+ * Loads the requested statistics.
+ * @throws Refusal not-found if there are no figures yet, because the year of a public edition has not ended.
+ */
 async function endedFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<StatisticsPageData> {
   const read = await readFigures(ctx, deps, readRequest(ctx, deps).asked, t)
   if (!read.figures) throw notFound()
@@ -114,7 +120,11 @@ async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
   sendWorkbook(ctx, sheet.headings[0] ?? '', await workbookOf(String(read.year), sheet))
 }
 
-/** Each docket's own trail tells that it went out: one event for all would tell how many there are. */
+/**
+ * Sends the ministry's workbook of a year's cases, with one row per accused in the format that DPIS uses for
+ * discipline. The export is recorded in each docket's own audit trail, because a single event would reveal the number
+ * of cases.
+ */
 async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
   const {asked: params, editions} = readRequest(ctx, deps)
   if (!editions.includes('own')) throw notFound()
@@ -129,7 +139,6 @@ async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
   sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${params.year}`, bytes)
 }
 
-// The cases of a year for the ministry, one row for each accused, in the shape in which DPIS keeps discipline.
 
 const appealResults = {
   upheld: 'ยกอุทธรณ์',

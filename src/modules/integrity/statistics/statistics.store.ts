@@ -13,12 +13,13 @@ import {figuresOf} from './statistics.ts'
 
 type Dockets = ReturnType<typeof docketsFor>
 
-/** For a reader, or for the public of a province. */
+/** The scope of the statistics: the dockets that a user may count, or those of a province for its public page. */
 type Counting = {ability: Ability} | {provinceId: string}
 
 /**
- * The dockets behind figures that leave the office. They are the same for every reader: one that is closed to anybody
- * who has figures of his own is left out, or he would find it as the difference.
+ * Builds the query for the dockets counted in published statistics, which are the same for every reader. A docket is
+ * omitted if anyone with access to internal statistics is excluded from it, because comparing the two sets of figures
+ * would reveal it.
  */
 export async function notClosed(db: Reader, today: Day): Promise<{dockets: Dockets}> {
   const watchers = await watchingAccounts(db, today)
@@ -40,7 +41,7 @@ export async function notClosed(db: Reader, today: Day): Promise<{dockets: Docke
         where('officialId', 'in', counting.select('officialId')),
       ]),
     )
-  // a query cannot be the value of a promise
+  // The query is wrapped in an object, because a query builder cannot be the resolved value of a promise.
   return {
     dockets: db.selectFrom('docket').where('docket.id', 'not in', closed).where('docket.state', '<>', 'withdrawn'),
   }
@@ -52,7 +53,10 @@ async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{doc
   return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarred(of.ability))}
 }
 
-/** Others get only a year that has ended, as it stood on its last day: two days' figures would differ by one docket. */
+/**
+ * Loads the public statistics of a finished fiscal year, as of its end date. A year in progress has no public figures,
+ * because comparing two dates could reveal a single docket.
+ */
 export async function publicFigures(db: Reader, of: Counting, year: number, today: Day) {
   const least = await readSetting(db, 'integrity.smallestShown', today)
   const until = fiscalYearEnd(year)
@@ -61,7 +65,10 @@ export async function publicFigures(db: Reader, of: Counting, year: number, toda
   return {least, until, figures: withoutSmall(figuresOf(read, year, until), least)}
 }
 
-/** Those that came in a year, with the steps taken until a day. One that was joined to another counts with that. */
+/**
+ * Loads the complaints received in a fiscal year, with their accused and the steps taken up to `until`. A merged docket
+ * counts as part of the docket that it was merged into.
+ */
 export async function readYear(db: Reader, among: Dockets, year: number, until: Day) {
   const dockets = among
     .where('docket.kind', '=', 'complaint')

@@ -1,4 +1,4 @@
-// The complaints of a fiscal year, counted from their steps.
+// Calculates the complaint statistics of a fiscal year from the dockets' steps.
 import {type Ability, canSome} from '#core'
 import type {Figure} from '#lib'
 import {type Penalty, penalties} from '#modules/committee'
@@ -11,10 +11,13 @@ import type {DocketTable} from '../docket/tables.ts'
 
 export const statisticsPath = '/integrity/statistics'
 
-/** Whether he gets the figures that are fit for people who may not read the dockets. */
+/** Returns true if the user may see the public statistics, which are masked for people who may not read the dockets. */
 export const mayCount = (ability: Ability): boolean => canSome(ability, 'count', docketSubject)
 
-/** Whether he gets the figures of the dockets that he may read: by his office, not by a duty in some of them. */
+/**
+ * Returns true if the user may see exact statistics of the dockets that they may read. This permission comes from a
+ * position, not from an assignment to individual dockets.
+ */
 export const countsOwn = (ability: Ability): boolean => canSome(ability, 'tally', docketSubject)
 
 /** The categories that count as 'corruption and misconduct' for ITA, because they allege an abuse of office. */
@@ -37,7 +40,7 @@ export type Counted = Pick<DocketTable, 'category' | 'channel' | 'receivedOn'> &
   steps: Step[]
 }
 
-/** The order of penalty that was neither replaced, quashed nor cancelled. */
+/** Finds the penalty order that has not been replaced, quashed or cancelled. */
 const standingPenalty = (whose: Whose): Step<'penalty-ordered'> | undefined =>
   all(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<Step<'penalty-ordered'> | undefined>(
     (order, step) => {
@@ -60,7 +63,10 @@ export function outcomeOf(whose: Whose): Outcome {
   return outcomes.find((outcome) => outcome === state) ?? 'no-grounds'
 }
 
-/** From the first step of one of these kinds, or from the receipt, to the first of the others after it. */
+/**
+ * The stages whose duration is measured, as [starting kinds, ending kinds]. A stage runs from its first starting step,
+ * or from the complaint's receipt if none is listed, to the next ending step.
+ */
 const spans = {
   screening: [[], ['screened']],
   factFinding: [['fact-finding-ordered'], ['fact-finding-reported']],
@@ -87,11 +93,11 @@ export type Month = {total: Figure; finished: Figure; pending: Figure}
 export type Figures = {
   category: Shares
   channel: Shares
-  /** These two count people; a docket that names nobody counts as one. */
+  /** `outcome` and `penalty` count people, not dockets. A docket without a named accused counts as one person. */
   outcome: Shares<Outcome>
   penalty: Shares<Penalty>
   times: {name: string; count: Figure; median: Figure; longest: Figure}[]
-  /** Complaints of corruption and misconduct by the month in which they came. */
+  /** Complaints of corruption and misconduct, by month of receipt. */
   corruption: Month & {months: (Month & {from: Day})[]}
 }
 
@@ -108,7 +114,7 @@ function monthOf(dockets: readonly Counted[]): Month {
   return {total: dockets.length, finished: dockets.length - pending, pending}
 }
 
-/** `until`: months that have not begun by then are left out. */
+/** Calculates a fiscal year's statistics from its dockets. Months that start after `until` are left out. */
 export function figuresOf(dockets: readonly Counted[], year: number, until: Day): Figures {
   const people = dockets.flatMap(peopleIn)
   const punished = people.filter((whose) => outcomeOf(whose) === 'punished')

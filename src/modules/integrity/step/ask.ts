@@ -1,4 +1,5 @@
-// The questions of a step's form: each is its field, how it is read, and how the answer is put into words.
+// Builders for the questions on a docket step's form. A question defines its field, how the answer is parsed, and how
+// the answer appears in the step's summary.
 import {z} from 'zod'
 import {type Reader, type Translate, translator} from '#core'
 import {idsOf, type Message} from '#lib'
@@ -8,13 +9,13 @@ import {field, type Option} from '#web'
 import * as read from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 
-/** `word`: a message key, for a label that is not a name. */
+/** An option of a question. It has either a literal `label`, such as a name, or a message key in `word`. */
 export type Choice<V extends string = string> = {value: V} & ({word: string} | Pick<Option, 'label' | 'help'>)
 
 export type Ask<T = unknown> = field.Field<T> & {
-  /** Null: it is not shown under the step. */
+  /** Formats the answer for the step's summary. Returns null to leave the answer out. */
   say(answer: T): StepSummary[number]['value'] | null
-  /** What the field holds at first, as typed. */
+  /** The field's initial value, as form text. */
   first?: string | string[]
 }
 
@@ -34,7 +35,7 @@ const asTyped = (text: string | null) => text
 const asDay = (day: Day | null): Message | null => (day === null ? null : {key: 'docket.day', values: {day}})
 const optional = {optional: true} as const
 
-/** A day further from today is asked back, since its year is likely mistyped. */
+/** A date more than this many days from today needs the user's confirmation, because its year is probably mistyped. */
 export const usualDays = {usualWithin: 330} as const
 
 export const text = (max: number, more?: More) => ask<string>(field.text(max), asTyped, more)
@@ -46,7 +47,7 @@ export const optionalDay = (more?: More) => ask(field.date({...optional, ...usua
 export const number = (min: number, max: number, more?: More) => ask<number>(field.integer(min, max), String, more)
 export const flag = (more?: More) => ask(field.checkbox(optional), (is) => (is ? {key: 'layout.yes'} : null), more)
 
-/** Values whose labels are the messages `<words>.<value>`. */
+/** Builds choices whose labels are the messages `<keyPrefix>.<value>`. */
 export const worded = <const V extends string>(keyPrefix: string, values: readonly V[]): Choice<V>[] =>
   values.map((value) => ({value, word: `${keyPrefix}.${value}`}))
 
@@ -84,7 +85,7 @@ export const some = <V extends string>(choices: readonly Choice<V>[], more?: Mor
     more,
   )
 
-/** The reverse of `say`. */
+/** Converts a value from a step's summary back to form input. It is the inverse of the question's `say` method. */
 export function typedAgain({widget: {kind, options}}: Ask, value: StepSummary[number]['value']): string | string[] {
   const t = translator('th')
   const choices = typeof options === 'function' ? options(t) : []
@@ -100,8 +101,8 @@ export function typedAgain({widget: {kind, options}}: Ask, value: StepSummary[nu
 type Where = {db: Reader; provinceId: string; day: Day}
 
 /**
- * The official whom a typed name means, with his post on a day. The number of a post in brackets tells namesakes
- * apart. Otherwise what is wrong with the name.
+ * Finds the official with the entered name, and returns their position on the given date. A position number in brackets
+ * distinguishes namesakes. Returns an error message if the name is unknown or ambiguous.
  */
 export async function officialMeant({db, provinceId, day}: Where, typed: string): Promise<PostHeld | Message> {
   const {name} = nameAndPost(typed)
@@ -114,7 +115,7 @@ export async function officialMeant({db, provinceId, day}: Where, typed: string)
   return posting ?? {key: 'docket.problem.notInRegister', values: {name}}
 }
 
-/** An official of the register, by his name; null when nothing was typed. */
+/** A question that looks up an official in the personnel register by name. The answer is null if the field is empty. */
 export function optionalOfficial(where: Where, more?: More): Ask<PostHeld | null> {
   const {widget, schema} = field.text(240, {help: 'docket.help.official', ...optional})
   const lookedUp = schema.transform(async (typed, context) => {

@@ -1,4 +1,5 @@
-// An order of a docket whose number is typed shares the province's register with all other orders.
+// Validates and registers a manually entered number of a docket's order, which shares the province's number register
+// with all other orders.
 
 import type {Tx} from '#core'
 import type {Message, Problem} from '#lib'
@@ -16,7 +17,10 @@ import type {At, Draft, StepKind} from './step.ts'
 
 type Where = Pick<At, 'db' | 'deps' | 'docket' | 'today' | 'fromPaper'>
 
-/** Signed in the program, an order that changes the personnel file takes the register's next number. */
+/**
+ * Returns true if the step is an order that changes the personnel file. When signed in Mukda, such an order takes the
+ * register's next number automatically.
+ */
 export const changesFile = ({details}: Pick<Draft, 'details'>): boolean => 'effect' in details
 
 export const isOrder = (kind: StepKind, step: Pick<Draft, 'details'>): boolean => kind.isOrder ?? changesFile(step)
@@ -29,13 +33,17 @@ export async function orderNumberProblems({db, docket, today, fromPaper}: Where,
   return message ? [{field: 'letter', message}] : []
 }
 
-/** Asks back an order's number that is far beyond the register's last. `typed` is the form's input, not yet validated. */
+/**
+ * Returns a confirmation prompt if an order's number is far beyond the last number in the register. `typed` is the
+ * form's input, not yet validated.
+ */
 export async function orderNumberQuestions(
   {db, docket, today}: Pick<At, 'db' | 'docket' | 'today'>,
   kind: StepKind | null | undefined,
   typed: {letter: unknown; onDay: unknown},
 ): Promise<Message[]> {
-  // A kind without `letter` has a number only as an order that is recorded from paper.
+  // A step kind without a `letter` field is checked too, because its number is entered only when it is an order
+  // recorded from paper.
   if (!kind || (kind.letter && !kind.isOrder) || typeof typed.letter !== 'string') return []
   const on = typeof typed.onDay === 'string' && isDay(typed.onDay) ? typed.onDay : today
   return typedNumberQuestions(db, {provinceId: docket.unitId, code: orderRegister}, {text: typed.letter.trim(), on})

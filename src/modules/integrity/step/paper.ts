@@ -1,4 +1,5 @@
-// The paper of a step. Its facts are stored when the step is taken, and it is archived as it went out.
+// Renders the document of a docket step. Its content is stored when the step is taken, and it is archived exactly as
+// issued.
 
 import {type Reader, type Translate, translator} from '#core'
 import {type DocumentBlock, decisionsOf, namesOf, shownDocument} from '#services/approvals'
@@ -12,7 +13,7 @@ import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
 
-/** Official papers are in Thai for every reader. */
+/** The translator for official documents, which are in Thai whatever the user's language. */
 export const thai = translator('th')
 
 export const longDay = (day: string): string => formatDay(day, 'th', 'long')
@@ -20,7 +21,7 @@ export const longDay = (day: string): string => formatDay(day, 'th', 'long')
 export const withPost = ({name, post, agency}: Pick<AccusedTable, 'name' | 'post' | 'agency'>): string =>
   [name, post && `ตำแหน่ง${post}`, agency].filter(Boolean).join(' ')
 
-/** Labels and values, without those that have none. */
+/** Builds a document block of labelled values, omitting empty values. */
 export const facts = (rows: Record<string, string | null | undefined>): DocumentBlock => ({
   kind: 'facts',
   rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
@@ -35,10 +36,10 @@ export const describeSummary = (summary: StepSummary, t: Translate) =>
       .join(', '),
   }))
 
-/** A paper as its step stores it, with the names of its day. */
+/** A document as stored in its step, with the office and unit names that applied at the time. */
 export type ArchivedDocument = StepDocument & {
   office: string
-  /** The unit of the officer who wrote the paper. Papers of earlier releases have none. */
+  /** The unit of the officer who wrote the document. It is absent in documents from earlier releases. */
   responsibleUnit?: string
 }
 
@@ -49,18 +50,21 @@ type Signer = {above: string; lines: string[]}
 
 const isDraft = ({state}: Signed) => state === 'proposed' || state === 'returned'
 
-/** Who signed a step that was recorded from paper; null for any other. */
+/** Returns the signer's name for a step recorded from paper, or null for any other step. */
 export const paperSigner = ({signature, decisionId}: StepTable): string | null =>
   signature !== null && decisionId === null ? (readSignatureLines(signature)[0]?.slice(1, -1) ?? null) : null
 
-/** A memorandum to somebody who decides is signed by its writer, and by him beneath. */
+/**
+ * Matches the titles of the positions that decide on a memorandum. A memorandum to such a position is signed by its
+ * writer and, below that, by the addressee.
+ */
 const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
 
-/** Adds the province's name to the post of the person who decides, if the post lacks that name. */
+/** Appends the province's name to an addressee's title, such as that of the governor, if the title lacks it. */
 export const fullAddressee = (to: string, office: string): string =>
   decides.exec(to)?.[0] === to ? to.replace(/จังหวัด$/, () => /จังหวัด.*/.exec(office)?.[0] ?? 'จังหวัด') : to
 
-/** Who signs, in rows: those of a committee two beside each other. */
+/** Arranges a document's signature blocks in rows. Committee members sign two to a row. */
 function signaturesOf(step: Signed, {form, to = '', signers = [], office, proposer}: ArchivedDocument) {
   const isSubmitted = step.signature !== null || isDraft(step)
   const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
@@ -69,7 +73,8 @@ function signaturesOf(step: Signed, {form, to = '', signers = [], office, propos
   const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
   const named: Signer[] = signers.map((lines) => ({above, lines}))
   const rows = [...Map.groupBy(named, (_, at) => Math.floor(at / 2)).values()]
-  // An odd last signer is a row like the others, so that a page break cannot separate that signature from them.
+  // A single remaining signer gets the same row layout as the pairs, so that a page break cannot separate that
+  // signature from the others.
   const others = rows.map((row) => ({beside: named.length > 1, signers: row}))
   if (!isSubmitted) return others.length > 0 ? others : [alone(above, lines)]
   if (form !== 'memo' || !decides.test(to)) return [alone(above, lines), ...others]
@@ -102,13 +107,13 @@ function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed) 
   }
 }
 
-/** A paper to be filled in with a pen, before there is a step. */
+/** Builds an unsigned document to be completed by hand, before its step is recorded. */
 export const blankSheet = (docket: DocketTable, document: ArchivedDocument) =>
   sheetOf(docket, document, {signature: null, recordedByName: ''})
 
 /**
- * Adds the proposer to a memorandum, with the post that its request froze. A memorandum of an earlier release stays as
- * it was proposed, because it is drawn again when it gets its number.
+ * Adds the submitter to a memorandum, with the position frozen in its approval request. A memorandum from an earlier
+ * release is left as submitted, because it is rendered again when it gets its number.
  */
 async function withProposer(db: Reader, step: StepTable, document: ArchivedDocument): Promise<ArchivedDocument> {
   const {form, proposer, responsibleUnit: unit} = document
@@ -123,12 +128,12 @@ async function draw(db: Reader, stepId: string) {
   if (!step?.paper) return null
   const document = await withProposer(db, step, readStepDocument(step.paper) as ArchivedDocument)
   const model = sheetOf(await docketById(db, step.docketId), document, step)
-  // Once its request has ended, a paper is the text that was stored when it was proposed.
+  // Once its approval request has ended, a document keeps the text that was stored at submission.
   const isFrozen = step.decisionId !== null && step.state !== 'proposed'
   return {model, named: [], wording: isFrozen ? undefined : document.wording, requestId: step.decisionId}
 }
 
-/** An order or letter that waits for its signature, without the mark of a draft and with its day left open. */
+/** Builds the signing copy of a pending order or letter, without the draft mark and with a blank date. */
 export async function stepToSign(db: Reader, stepId: string, lines: string[]): Promise<Sheet | null> {
   const step = await stepById(db, stepId)
   const document = step?.paper && (readStepDocument(step.paper) as ArchivedDocument)
@@ -143,7 +148,8 @@ export const stepTemplate: DocumentTemplate = {
   view: 'integrity/step/paper',
   draw: (_deps, db, stepId) => draw(db, stepId),
   unkept: async () => [],
-  // Both files need the list of kinds, and every kind imports this file.
+  // These imports are lazy to avoid a cycle: both files import the list of step kinds, and every step kind imports this
+  // file.
   requireAuthor: async (...args) => (await import('./step-author.ts')).requireStepAuthor(...args),
   recordNumber: async (...args) => (await import('../correction/numbering.actions.ts')).recordNumberAndDate(...args),
 }
@@ -158,16 +164,19 @@ export const categoryName = ({category}: DocketTable): string =>
   category === 'other' ? 'การปฏิบัติหน้าที่หรือความประพฤติของเจ้าหน้าที่' : thai(`docket.category.${category}`)
 
 /**
- * Returns what a paper that leaves the office calls the matter: the stated accusation, or else the category. The
+ * Returns the description of the case for outgoing documents: the stated accusation, or else the category. The
  * complaint's title is never used, because the complainant may have written it.
  */
 export const matterOf = (whose: Whose & Pick<Dossier, 'docket'>): string =>
   statedMatter(whose) || categoryName(whose.docket)
 
-/** A name that is written in by hand. */
+/** A dotted placeholder for a signer's name that is written in by hand. */
 export const pen = `(${dots(40)})`
 
-/** The field in which the writer of a letter states the matter. Its help warns if only the category is known. */
+/**
+ * Builds the form question in which a letter's writer describes the accusation. Its help text warns if only the
+ * complaint's category is known.
+ */
 export const matterAsk = (whose: Parameters<typeof matterOf>[0]) =>
   optionalText(2000, {
     label: 'docket.field.matter',
@@ -175,7 +184,7 @@ export const matterAsk = (whose: Parameters<typeof matterOf>[0]) =>
     first: matterOf(whose),
   })
 
-/** Beside a paper, for whoever reads it. */
+/** Builds the notices, shown beside a step's document, that the document has been amended. */
 export const amendmentNotes = (steps: readonly Step[], id: string, t: Translate) =>
   steps
     .filter((step) => step.kind === 'amended' && step.details.paperStepId === id)

@@ -1,4 +1,5 @@
-// A step that needs a signature goes up as any other paper does.
+// Defines the approval request for a docket step that needs a signature, so that it follows the ordinary approval
+// workflow.
 import {type Deps, nobody, type Tx} from '#core'
 import {conflict, type Message, Refusal, readJson} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -49,7 +50,8 @@ export const proposedStep: ApprovalKind = {
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     const request = {unitId, unitName: office, title: marked, amount: null}
-    // an order that went up without a memorandum is drawn as it was then, so that it can still be signed
+    // An order that was submitted without a covering memorandum is still rendered without one, so that it can still be
+    // signed.
     if (form === 'order' && (frozen === undefined || 'memo' in frozen))
       return {...request, names: {memo: ''}, ...coveringMemo(step.kind, unitId, paper)}
     const document = paper.forSigner
@@ -64,7 +66,8 @@ export const proposedStep: ApprovalKind = {
     return step && storedPaper(step)?.form === 'memo' ? step.letter : null
   },
   toSign: stepToSign,
-  // The step was validated for its own day. An earlier step is recorded with the docket's form for signed papers.
+  // The signature cannot predate the date for which the step was validated. An earlier signature must be entered
+  // through the docket's form for steps signed on paper.
   earliestDay: async (db, id) => (await stepById(db, id))?.onDay,
   stake: stepStake,
   async parents(db, id) {
@@ -98,40 +101,50 @@ export const proposedStep: ApprovalKind = {
 const signedOn = ({proposed}: At, {id}: StepTable, onDay: Day) =>
   ({...proposed.find((each) => each.id === id), onDay}) as Step
 
-/** What the law or the course of the case puts in its way. No signature overcomes that. */
+/** Lists the legal or procedural obstacles to signing a proposed step. A signature cannot override them. */
 async function obstaclesTo(at: At, row: StepTable, on: Day): Promise<Message[]> {
   const kind = kindOf(row.kind)
   if ((row.accusedId !== null && !at.who) || !kind?.when(at)) return [{key: 'docket.problem.overtaken'}]
   return ((await kind.problems?.(at, signedOn(at, row, on))) ?? []).map(({message}) => message)
 }
 
-/** Returns a stored paper without the office's rewording, which is no difference from the records. */
+/**
+ * Returns a stored document in its default wording, so that the office's rewording is not mistaken for a change in the
+ * records.
+ */
 function inShippedWording(stored: string): StepDocument {
   const paper = readStepDocument(stored)
   if (paper.wording) return {...paper, ...shippedBody(paper.wording).document}
-  // Papers of earlier releases have dots where they cite an order without a number.
+  // Documents from earlier releases have a dotted blank where they cite an unnumbered order. Remove it for the
+  // comparison.
   return readStepDocument(stored.replace(/ ที่ \.{20}(?= ลงวันที่)/g, ''))
 }
 
-/** How its paper would read if the same form had been sent on its day with what the docket holds now. */
+/**
+ * Rebuilds a proposed step's document from its original form input and the docket's current data, and lists the lines
+ * that differ.
+ */
 async function changedFacts(now: At, kind: StepKind, row: StepTable): Promise<Message[]> {
   if (!row.typed || !row.paper) return []
   const proposed = now.proposed.filter(({id}) => id !== row.id)
   const at = {...now, proposed, today: row.onDay, who: kind.about === 'docket' ? null : now.who}
   const stored = inShippedWording(row.paper)
-  // its own number is taken by now
+  // Clear the order number, because the step itself has since taken it and validation would reject it as a duplicate.
   const body = {...readJson(row.typed), ...(kind.isOrder && {letter: ''})}
   try {
     const {paper} = (await readStep(kind, {...at, proposedText: JSON.stringify(stored)}, body, [])).step
     return paper ? changedLines(stored, paper) : []
   } catch (error) {
-    // such as a typed name whose bearer was renamed, which holds nothing up
+    // Input that no longer validates, such as the name of someone since renamed, must not block the signature.
     if (error instanceof Refusal) return []
     throw error
   }
 }
 
-/** @throws Refusal conflict: what was proposed is not possible any more, so it can only be sent back */
+/**
+ * Handles the end of a step's approval request: completes the step if approved, and otherwise marks it as returned.
+ * @throws Refusal conflict if the step is no longer possible, in which case it can only be returned.
+ */
 async function ended(tx: Tx, id: string, {state, on, words: text, signature}: Ended, deps: Deps): Promise<void> {
   const dossier = await lockDocket(tx, (await stepById(tx.db, id))?.docketId ?? '')
   const {id: docketId, unitId} = dossier.docket

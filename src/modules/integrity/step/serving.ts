@@ -1,4 +1,4 @@
-// How a paper reached the accused, and from which day he counts as knowing it.
+// Records how a document was served on the accused, and the date on which it is deemed served.
 import deemed from '#rules/parameters/deemed-receipt.json' with {type: 'json'}
 import {addDays, type Day} from '#thai'
 import type {Service} from '../docket/details.ts'
@@ -6,24 +6,24 @@ import type {StepSummary} from '../docket/dossier.ts'
 import * as ask from './ask.ts'
 import type {Refuse} from './step.ts'
 
-/** `order`: any order, of appointment or of a penalty. */
+/** The type of document served. `order` covers both appointment orders and penalty orders. */
 type ServedDocumentKind = keyof typeof deemed
 export type Served = {way: Service; knownOn: Day}
 
-/** `onDay` is the day of handing over or posting. */
+/** Returns the date on which a document is deemed served. `onDay` is the date on which it was handed over or posted. */
 export const knownOn = (documentKind: ServedDocumentKind, method: Service, onDay: Day): Day =>
   method === 'hand' || method === 'refused' ? onDay : addDays(onDay, deemed[documentKind].days[method])
 
 const labelled = (name: string) => ({label: `serving.${name}`, help: `serving.${name}Help`})
 
-/** For `asks`. */
+/** Builds the form questions on how a document was served, for use as a step kind's `asks`. */
 export const servingAsks = () => ({
   way: ask.one(ask.worded('serving.ways', ['hand', 'refused', 'post', 'post-abroad']), labelled('way')),
   witness: ask.optionalText(240, labelled('witness')),
   posted: ask.optionalText(60, {...labelled('posted'), width: 'medium'}),
 })
 
-/** For `details`. A refusal to sign counts only before a witness. */
+/** Builds the stored details of a service step. If the accused refused to sign, a witness is required. */
 export function served(
   documentKind: ServedDocumentKind,
   input: {way: Service; onDay: Day; witness: string | null},
@@ -34,7 +34,7 @@ export function served(
   return {way, knownOn: knownOn(documentKind, way, onDay)}
 }
 
-/** For `says`. */
+/** Adds the date of deemed service to a step's summary, for use as a step kind's `says`. */
 export const servingSummary = (_at: unknown, {details}: {details: Served}, answers: StepSummary): StepSummary => [
   ...answers,
   {label: 'serving.knownOn', value: {key: 'docket.day', values: {day: details.knownOn}}},

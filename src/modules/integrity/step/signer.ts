@@ -1,4 +1,4 @@
-// Who may sign a step on paper, and when a second person must compare it.
+// Determines who may sign a docket step on paper, and when a second person must verify the scan.
 
 import {hasRole, type Office} from '#core'
 import {readJson} from '#lib'
@@ -33,19 +33,23 @@ const concernedIn = ({bars, accused}: Dossier) =>
     officialId,
   }))
 
-/** The chief auditor's own people are the audit unit; those of every other keeper, the Provincial Office and HR. */
+/**
+ * Returns true if an accused is a colleague of the user. The chief audit executive's colleagues are the audit unit;
+ * those of any other case manager are the Provincial Office and HR.
+ */
 async function accusesColleague({db, actor, clock}: Typing, {accused}: Dossier): Promise<boolean> {
   const directory = await directoryOn(db)
   const ids = [actor, ...accused].map(({officialId}) => officialId)
   const files = await db.selectFrom('official').select(['id', 'unitId']).where('id', 'in', ids).execute()
   const unitOf = ({officialId}: Person) => directory.get(files.find(({id}) => id === officialId)?.unitId ?? '')
   if (hasRole(actor, secondReader)) return accused.some((who) => unitOf(who)?.kind === 'audit-unit')
-  // an officer who is assigned from elsewhere
+  // For a case officer assigned from elsewhere, colleagues are the members of that officer's own unit.
   if (!hasRole(actor, ...desks, 'hr-officer')) return accused.some((who) => unitOf(who) === unitOf(actor))
   const ofHr = holders(db, ['hr-head', 'hr-officer'], clock.today())
   const staff = await db.selectFrom('account').select(['officialId', 'name']).where('id', 'in', ofHr).execute()
   const isHome = (id?: string | null) => directory.get(id ?? '')?.kind === 'provincial-office'
-  // superseded postings too, or HR could move him out of the office for as long as it takes to type
+  // Include superseded postings. Otherwise HR could move the accused out of the office just long enough to record the
+  // step.
   const postings = await db
     .selectFrom('officialPosting')
     .select(['officialId', 'unitId'])
@@ -58,7 +62,10 @@ async function accusesColleague({db, actor, clock}: Typing, {accused}: Dossier):
 
 const decided: DocketState[] = ['no-grounds', 'discharged', 'ordered']
 
-/** An overseer whom the case concerns gains by its end, and reads none of its alerts. */
+/**
+ * Returns true if the case involves an oversight officer, who would benefit from its closure and cannot read its
+ * alerts.
+ */
 async function concernsOverseer({db, clock}: Typing, dossier: Dossier): Promise<boolean> {
   const watchers = await watchersOn(db, clock.today())
   return watchers
@@ -66,7 +73,10 @@ async function concernsOverseer({db, clock}: Typing, dossier: Dossier): Promise<
     .some((one) => isBarred(dossier, one) || dossier.accused.some((who) => isSamePerson(one, who)))
 }
 
-/** Whether all the case's papers were signed before the office's records begin and before its first docket. */
+/**
+ * Returns true for a purely historical case: all its documents were signed before the office's records begin and before
+ * the first docket was entered.
+ */
 async function isOrdinaryPast({db, clock}: Typing, {docket: {id: docketId}}: Dossier): Promise<boolean> {
   const starts = await startsOfRecords(db, clock.today())
   const signed = (await stepRowsOf(db, docketId)).filter(({signature, decisionId}) => signature || decisionId)
@@ -75,8 +85,9 @@ async function isOrdinaryPast({db, clock}: Typing, {docket: {id: docketId}}: Dos
 }
 
 /**
- * Any paper against a colleague needs a second person, and so does one that decides a case that concerns an overseer.
- * The decision of any other case raises an alert, since the keeper enters the accused. Revoking counts as deciding.
+ * Determines the safeguards for a step recorded from paper. A second person must verify any document against a
+ * colleague, and any that decides a case involving an oversight officer. Other decisions raise an alert, because the
+ * case manager enters who is accused. A revocation counts as a decision.
  */
 export async function stepStake(typing: Typing, stepId: string): Promise<Stake> {
   const row = await stepById(typing.db, stepId)
@@ -101,7 +112,10 @@ export async function stepStake(typing: Typing, stepId: string): Promise<Stake> 
   }
 }
 
-/** The governor's, unless the docket concerns him. Without `stepId` it serves only to offer and check a name. */
+/**
+ * Returns the authority to sign a step on paper, which is the governor's unless the docket involves the governor.
+ * Without `stepId`, the result serves only to suggest and validate a signer's name.
+ */
 export async function stepPower(typing: Typing, {signed}: StepKind, at: At, stepId?: string): Promise<Power> {
   const office: Office = (signed === 'past-governor' && (await pastGovernor(at))) || 'governor'
   return {

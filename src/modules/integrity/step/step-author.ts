@@ -1,4 +1,4 @@
-// Who may reword the paper of a step, until when, and what a wording must not reveal.
+// Determines who may reword a docket step's document, until when, and what the new wording must not reveal.
 import {type Actor, type Deps, type Reader, recordSeen, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {openDecision, stepsOf, withdrawRequest} from '#services/approvals'
@@ -27,18 +27,22 @@ async function stageOf(db: Reader, actor: Actor, dossier: Dossier, row: StepTabl
   if (!storedPaper(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
   if (row.state === 'proposed') {
     const request = await openDecision(db, stepSubject, row.id)
-    // Rewording proposes the step again. If a colleague did that, its writer could sign it or record its signature.
+    // Only the submitter may reword, because rewording resubmits the step. If a colleague became the submitter, the
+    // original writer could sign the step or record its signature.
     return request && request.proposedBy === actor.accountId && !(await hasSignature(db, request.id))
       ? 'draft'
       : 'frozen'
   }
-  // The report of a committee stays as it is once the case has gone on from it.
+  // A committee's report can no longer be reworded once a later step has been taken.
   const latest = dossier.steps.findLast(({kind}) => !kindOf(kind)?.aside)
   const isReliedOn = kindOf(row.kind)?.by === 'inquire' && latest?.id !== row.id
   return row.state === 'done' && row.decisionId === null && !isReliedOn ? 'unsigned' : 'frozen'
 }
 
-/** Returns the links to the editors of a waiting step's paper and covering memorandum, if this person may use them. */
+/**
+ * Returns the links for rewording a pending step's document and its covering memorandum, or null if the user may not
+ * reword them.
+ */
 export async function wordingLinks(db: Reader, actor: Actor, dossier: Dossier, row: StepTable) {
   if (row.state !== 'proposed' || (await stageOf(db, actor, dossier, row)) !== 'draft') return null
   const memo = storedPaper(row)?.form === 'order' ? wordingPath(coveringMemoName, row.id) : null
@@ -60,7 +64,10 @@ async function resubmit(tx: Tx, deps: Deps, {id, docketId, decisionId}: StepTabl
 /** A shorter phrase of a complaint or statement is likely to be ordinary language. */
 const minPhraseLength = 16
 
-/** The sealed complainant is not among these values, because a refusal would confirm a guess. */
+/**
+ * Lists the confidential names and phrases of a case, which reusable wording must not contain. The sealed complainant
+ * is left out, because a rejection would confirm a guessed name.
+ */
 function privateValues(dossier: Dossier, text: string): string[] {
   const {docket, accused, duties, proposed} = dossier
   const allSteps = [...dossier.steps, ...proposed]
@@ -78,7 +85,7 @@ function privateValues(dossier: Dossier, text: string): string[] {
   ].filter((value) => value !== null)
 }
 
-/** The authors of a paper are those who may take its step. */
+/** Authorises the rewording of a step's document. Its authors are the users who may take that step. */
 export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => {
   const row = orNotFound(await stepById(db, id))
   const {docket, allowed} = orNotFound(await knownDocket(db, caller.ability, row.docketId))

@@ -1,4 +1,5 @@
-// The form of a step: its own questions between the fields that many steps share.
+// Builds and parses the form of a docket step, which combines the step's own questions with the fields that many steps
+// share.
 
 import {z} from 'zod'
 import type {Translate} from '#core'
@@ -28,7 +29,10 @@ function labelOf({area, kind, own = []}: StepKind, name: string, {widget}: field
 
 const longest = 20_000
 
-/** An order always has a number; kinds without `letter` are orders that otherwise take theirs from the register. */
+/**
+ * Builds the questions for a step recorded from paper. The number is required for an order; a kind without `letter` is
+ * an order that normally takes its number from the register.
+ */
 const paperAsks = ({isOrder, letter}: StepKind) => ({
   onDay: ask.day({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),
   letter: (isOrder || !letter ? ask.text : ask.optionalText)(60, {width: 'medium'}),
@@ -48,8 +52,9 @@ async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
 }
 
 /**
- * Questions as fields that refuse nothing: `readAsks` reads them under the docket's lock, as some ask the database.
- * Only days are read beforehand, so that a far one is asked back.
+ * Converts questions to form fields that accept any input. `parseStepAnswers` validates them later under the docket's
+ * lock, because some query the database. Only dates are parsed beforehand, so that the user can be asked to confirm a
+ * distant date.
  */
 export const fieldsOf = (asks: ask.Asks, labels: string): Fields =>
   Object.fromEntries(
@@ -61,13 +66,13 @@ export const fieldsOf = (asks: ask.Asks, labels: string): Fields =>
 
 const anyDay = ask.day({label: 'docket.field.onDay'})
 
-/** For `adapt` of a step's form: the days that are asked back when they are far. */
+/** The date fields of a step's form for which a distant date needs confirmation, for use in the form's `adapt`. */
 export const stepDays = fieldsOf({onDay: anyDay, effectiveOn: anyDay, absentFrom: anyDay}, 'docket.field')
 
 export const firstOf = (asks: ask.Asks) =>
   Object.fromEntries(Object.entries(asks).flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
 
-/** Its fields, and what they hold at first. */
+/** Builds the fields of a step's form and their initial values. */
 export async function formOf(kind: StepKind, at: At, t: Translate, ctx?: Ctx) {
   const asks = await asksOf(kind, at)
   const files = field.files({accept: acceptedFiles(), optional: at.isCorrection || kind.files === 'optional'})
@@ -83,7 +88,10 @@ export async function formOf(kind: StepKind, at: At, t: Translate, ctx?: Ctx) {
   return {fields: widgetsOf(all, kind.area, t, changes).visible, first: firstOf(asks)}
 }
 
-/** The form of a stored step. Earlier versions did not store it: then it is read back from what stands under the step. */
+/**
+ * Returns the form input of a stored step. For steps from earlier releases, which did not store it, the input is
+ * reconstructed from the step's summary.
+ */
 export async function storedAnswers(kind: StepKind, at: At, row: StepTable): Promise<State['body']> {
   const shared = {onDay: formatDay(row.onDay, 'th', 'numeric'), letter: row.letter ?? '', words: row.words ?? ''}
   if (row.typed !== null) return {...readJson(row.typed), ...shared}
@@ -95,7 +103,7 @@ export async function storedAnswers(kind: StepKind, at: At, row: StepTable): Pro
   return {...Object.fromEntries(answers), ...shared}
 }
 
-/** Each answer that can be read, and what is wrong with the others. */
+/** Parses a form's answers, and returns the valid answers together with the errors of the rest. */
 export async function readAsks(asks: Fields, body: State['body']) {
   const answers: Record<string, unknown> = {}
   const problems: Problem[] = []
@@ -107,7 +115,10 @@ export async function readAsks(asks: Fields, body: State['body']) {
   return {answers, problems}
 }
 
-/** Reads a submitted step. @throws Refusal invalid, with all its problems */
+/**
+ * Parses and validates a step's submitted form.
+ * @throws Refusal invalid, listing all errors.
+ */
 export async function readStep(kind: StepKind, at: At, body: State['body'], sent: readonly Upload[]) {
   const uploads = kind.files ? uploadsOf(sent) : []
   const scans = uploadsOf(sent, 'scans')
@@ -125,7 +136,8 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], sent
     uploads,
   } as ask.Answers<ask.Asks> & Shared
   const {onDay, letter, words: text} = input
-  // what came after office hours counts as received on a day that is still to come
+  // The date of receipt can be in the future, because a complaint that arrives after office hours counts as received on
+  // a later day.
   const receivedOn = at.docket.receivedOn < today ? at.docket.receivedOn : today
   const earliest = 'onDay' in answers && (earliestDay(kind, at) ?? receivedOn)
   if (onDay > today) refuse('onDay', 'docket.problem.notYet')
@@ -148,13 +160,14 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], sent
     return value === null ? [] : [{label: labelOf(kind, name, each), value}]
   })
   const isProposed = Boolean(kind.signed && !at.fromPaper)
-  // words that are masked later must not live on in a copy of the form
+  // A completed step's free text is left out of the stored form input, so that no copy survives if the text is later
+  // redacted.
   const names = Object.keys(asks).filter((name) => isProposed || name !== 'words')
   const signer = at.fromPaper ? String(answers.signer) : null
   const step = {
     ...draft,
     said: kind.says?.(at, draft, summary) ?? summary,
-    // only the scan says what was signed on paper
+    // No document is generated for a step signed on paper, because only the scan shows what was signed.
     paper: at.fromPaper ? undefined : await kind.paper?.(at, draft, input),
     typed: Object.fromEntries(names.map((name) => [name, body[name]])),
     uploads,

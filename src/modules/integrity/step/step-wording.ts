@@ -1,4 +1,4 @@
-// The editable wording of a step's paper, and of the memorandum under which an order is proposed.
+// The editable wording of a docket step's document, and of the covering memorandum with which an order is submitted.
 
 import {type DocumentBlock, heading, text} from '#services/approvals'
 import {shippedBody, type Wording} from '#services/documents'
@@ -9,7 +9,10 @@ import {readStepDocument, type StepDocument} from './step.ts'
 /** The name under which the wording editor knows the covering memorandum of an order. */
 export const coveringMemoName = 'docket-memo'
 
-/** Builds the body of a step's paper in the shipped wording. Papers of one `name` share the office's default. */
+/**
+ * Builds the body of a step's document in Mukda's default wording. Documents with the same `name` share one
+ * office-defined default.
+ */
 export function stepBody({docket}: Dossier, name: string, parts: Omit<Wording, 'kind' | 'unitId'>) {
   const {document, wording} = shippedBody({kind: `docket.${name}`, unitId: docket.unitId, ...parts})
   return {...document, wording}
@@ -21,7 +24,10 @@ export const storedPaper = ({paper}: Pick<StepTable, 'paper'>): StepDocument | n
 const byVirtueOf = (block: DocumentBlock) =>
   block.kind === 'text' ? /^อาศัยอำนาจ(.*?)( ผู้ว่าราชการจังหวัด| จึง|$)/s.exec(block.text)?.[1] : undefined
 
-/** Builds the memorandum of an order from the order itself, which states its facts first and then its legal power. */
+/**
+ * Builds an order's covering memorandum from the order's own text, which states the facts first and the legal authority
+ * afterwards.
+ */
 export function coveringMemo(kind: StepTable['kind'], unitId: string, order: StepDocument) {
   const {title, opening, blocks, closing, forSigner} = order
   const whole = [...(opening ? [text(opening)] : []), ...blocks, ...(closing ? [text(closing)] : [])]

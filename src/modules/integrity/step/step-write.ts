@@ -1,4 +1,4 @@
-// Writes a step, whoever takes it: a person through its form, or the program by itself.
+// Writes a docket step, whether a user enters it through a form or Mukda records it automatically.
 
 import {type Deps, recordKinds, type Tx} from '#core'
 import {letterheadOf, officeNames} from '#services/approvals'
@@ -32,13 +32,13 @@ export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'de
     paper?: StepDocument | undefined
     uploads?: readonly Upload[]
     typed?: object
-    /** It waits for a signature. */
+    /** True if the step is submitted for signature and does not count until it is signed. */
     isProposed?: boolean
-    /** Who signed it outside the program. */
+    /** The name of the person who signed the step on paper. */
     signer?: string | null
   }
 
-/** Freezes the names of the office and of the writer's unit in a paper. */
+/** Stores the current names of the office and of the writer's unit in a document. */
 async function withOfficeNames(
   {db, actor}: Tx,
   deps: Deps,
@@ -70,7 +70,10 @@ export async function columnsOf<K extends StepName>(tx: Tx, {deps, docket}: At, 
   }
 }
 
-/** Writes a step into a locked docket and moves the docket on. @returns its id, and the docket afterwards */
+/**
+ * Writes a step to a locked docket and updates the docket's status.
+ * @returns The step's ID and the updated docket.
+ */
 export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewStep<K>) {
   const {kind, paper, uploads = [], isProposed} = step
   const {deps, docket, who} = at

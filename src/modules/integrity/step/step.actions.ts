@@ -25,23 +25,36 @@ import {coveringMemo, storedPaper} from './step-wording.ts'
 import {stepContext, writeStep} from './step-write.ts'
 import {recordedUntil, typedDay} from './true-day.ts'
 
-/** Whether the step can be taken now. One that waits for a signature is not proposed a second time. */
+/**
+ * Returns whether a step is required `next`, merely `possible`, or unavailable (false). A step that already awaits a
+ * signature cannot be proposed again.
+ */
 export const whenOf = (kind: StepKind, now: Now) =>
   now.docket.state === 'withdrawn' ||
   now.proposed.some((step) => step.kind === kind.kind && step.accusedId === (now.who?.id ?? null))
     ? false
     : kind.when(now)
 
-/** Today or, for a step that bears its own day, the earlier day on which it was still possible. */
+/**
+ * Returns a date on which the step is available: today or, if the user enters the step's date (`isDated`), an earlier
+ * date. Returns undefined if there is none.
+ */
 export const openOn = (kind: StepKind, now: Now, isDated: boolean) =>
   [now.today, ...(isDated ? [recordedUntil(now), ...(kind.lapsedAfter?.(now) ?? [])] : [])].find((today) =>
     whenOf(kind, {...now, today}),
   )
 
-/** How often it was taken. A form tells what this was when it was opened, as a step that can recur stays possible. */
+/**
+ * Counts the steps of this kind already taken. A form submits the count from when it was opened, to detect a duplicate
+ * of a repeatable step.
+ */
 export const timesTaken = (kind: StepKind, now: Now): number => ever(now, kind.kind).length
 
-/** Whom a step is about: where there is one accused, he need not be named. @throws Refusal not-found */
+/**
+ * Returns the accused whom a step concerns, or null for a step about the whole docket. `accusedId` may be null if there
+ * is only one accused.
+ * @throws Refusal not-found.
+ */
 export function whoOf({about}: StepKind, {accused}: Dossier, accusedId: string | null) {
   if (about === 'docket') return null
   const who = accusedId === null && accused.length === 1 ? accused[0] : accused.find(({id}) => id === accusedId)
@@ -59,15 +72,17 @@ type Taken = {
 }
 
 /**
- * Takes a step from its form: records it, or submits it for a signature. @returns its id
- * @throws Refusal not-found; forbidden; conflict: not now; invalid
+ * Records a step from its form, or submits it for signature.
+ * @returns The step's ID.
+ * @throws Refusal not-found, forbidden or invalid; conflict if the step is not available now.
  */
 export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string> {
   const {docketId, accusedId = null, body, uploads = []} = taken
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
   const opened = await lockDocketFor(tx, docketId, kind.by)
-  // whoever took an office since must not sign the paper if it concerns him
+  // Refresh the exclusions, so that someone who has recently taken office cannot sign a document in a case that
+  // involves them.
   const dossier = kind.signed ? await guard(tx, docketId) : opened
   const now = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
   const fromPaper = Boolean(kind.signed && taken.fromPaper)
@@ -105,7 +120,10 @@ async function inheritWording(tx: Tx, {docket}: At, id: string, earlierId: strin
   for (const wording of [paper.wording, ...ofMemo]) await copyWording(tx, wording, earlierId, id, docketRecord(docket))
 }
 
-/** Stores the office's wording in the step, whose paper is the source of the request, the clean copy and the archive. */
+/**
+ * Saves the office's wording in the step's stored document, from which the approval request, the signing copy and the
+ * archived copy are all made.
+ */
 async function storeWording(tx: Tx, id: string, unitId: string): Promise<void> {
   const row = await steps.locked(tx, id, null)
   const stored = storedPaper(row)
@@ -128,7 +146,10 @@ export async function submitStep(tx: Tx, deps: Deps, kind: StepKind, id: string,
   await renewAbilities(tx)
 }
 
-/** @throws Refusal conflict: the docket concerns the governor, and nobody below him can sign this */
+/**
+ * Chooses the approval route of a step.
+ * @throws Refusal conflict if the docket involves the governor and no subordinate can sign this step.
+ */
 async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<string> {
   const watchers = await watchersOn(tx.db, tx.today)
   if (!watchers.some((one) => one.holds.includes('governor') && isBarred(dossier, one))) return 'governor'
@@ -140,12 +161,13 @@ async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<s
   return office
 }
 
-/** Does what follows from a step that now counts. */
+/** Runs the `done` handler of a step that has just taken effect, and stores any details that the handler returns. */
 export async function follow(tx: Tx, at: At, id: string): Promise<void> {
   const step = at.steps.find((each) => each.id === id) as Step
   const done = kindOf(step.kind)?.done
   const more = await done?.(tx, {...at, who: at.accused.find((who) => who.id === step.accusedId) ?? null}, step)
-  // somebody who could sit on that day may be concerned by now
+  // Refresh the exclusions after a backdated step, because a member who was eligible on that date may now be involved
+  // in the case.
   if (done && at.today < tx.today) await guard(tx, at.docket.id)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})
@@ -154,7 +176,10 @@ export async function follow(tx: Tx, at: At, id: string): Promise<void> {
   })
 }
 
-/** A number that the register gave was not typed, so it needs no correction. */
+/**
+ * Returns true if the number of a step's document can be entered or corrected by hand. A number that the register
+ * assigned automatically cannot.
+ */
 export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
   state === 'done' &&
   paper !== null &&
@@ -163,7 +188,10 @@ export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
 
 type Numbering = {letter: string; reason: string | null}
 
-/** A paper gets its number from the register of secret papers, often after it was signed. Another needs a reason. */
+/**
+ * Records the number that a step's document received in the register of confidential documents, often after signature.
+ * Changing an existing number requires a reason.
+ */
 export async function numberStep(tx: Tx, deps: Deps, {id, docketId, kind}: StepTable, {letter, reason}: Numbering) {
   const dossier = await lockDocketFor(tx, docketId, kindOf(kind)?.by ?? 'edit')
   const row = await steps.locked(tx, id, null, {docketId, state: 'done'})

@@ -1,4 +1,4 @@
-// The steps of a docket on its page, and those that can be taken now.
+// Builds the parts of a docket's page that show the recorded steps and link to the steps available now.
 
 import type {Actor, Reader, Translate} from '#core'
 import {readJson} from '#lib'
@@ -18,7 +18,7 @@ import {amendmentNotes, describeSummary, paperSigner} from './paper.ts'
 import {mayNumber, openOn, whenOf} from './step.actions.ts'
 import {wordingLinks} from './step-author.ts'
 
-/** The name of a step, with that of the accused where there are several. */
+/** Returns a step's label, followed by the accused's name if the docket has several accused. */
 export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
   const who = accused.length > 1 ? accused.find(({id}) => id === accusedId) : undefined
   return who ? `${t(`docket.step.${kind}`)} (${who.name})` : t(`docket.step.${kind}`)
@@ -32,7 +32,8 @@ export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[
         const when = whenOf(kind, {...opened, who, today})
         if (!when && !openOn(kind, {...opened, who, today}, true)) return []
         const accusedId = who?.id ?? null
-        // what the governor is asked about somebody is answered before he is asked something else
+        // While a step about an accused awaits the governor's signature, no other signed step about that accused is
+        // marked as next.
         const waits = kind.signed && who !== null && opened.proposed.some((step) => step.accusedId === accusedId)
         const href = newStepPath(opened.docket.id, kind.kind, accusedId)
         return {
@@ -91,7 +92,10 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], noteOn: S
 const isRenewed = ({steps, proposed}: Dossier, {id, kind, accusedId}: StepTable) =>
   [...steps, ...proposed].some((step) => step.kind === kind && step.accusedId === accusedId && step.id > id)
 
-/** The newest first, then what stood in corrected ones; apart from them those that wait for a signature. */
+/**
+ * Builds the view models of a docket's steps, newest first, with the superseded versions of corrected steps last. Steps
+ * that await a signature are returned separately.
+ */
 export async function shownSteps(
   {db, actor}: {db: Reader; actor: Actor},
   opened: Opened,
@@ -115,7 +119,7 @@ export async function shownSteps(
   }
 }
 
-/** A step whose paper came back, and that can still be taken, begins from what was typed. */
+/** Links each available step that was returned by an approver to a form prefilled with the earlier input. */
 export function withReturned(links: readonly StepLink[], steps: Awaited<ReturnType<typeof shownSteps>>['steps']) {
   const backOf = ({kind, accusedId}: StepLink) =>
     steps.find((step) => step.again && step.kind === kind && step.accusedId === accusedId)

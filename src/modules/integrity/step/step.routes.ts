@@ -40,7 +40,8 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       action: at.fromPaper ? withParam(at.path, 'paper=1') : at.path,
     }),
     view: 'integrity/step/form',
-    // the questions are the step's own, and `takeStep` reads them once it knows that the step is possible
+    // The form is built here because each step kind has its own questions. `takeStep` parses them after checking that
+    // the step is available.
     async model({kind, ...at}, {page, state}, ctx) {
       const t = translatorFor(ctx)
       const {from, step} = queryOf(ctx)
@@ -93,14 +94,17 @@ async function loadNewStep(ctx: Ctx, deps: Deps) {
 
 type NewStepForm = Awaited<ReturnType<typeof loadNewStep>>
 
-/** @throws Refusal not-found */
+/**
+ * Loads a step of this docket.
+ * @throws Refusal not-found if the docket has no such step.
+ */
 async function stepIn({db}: Deps, {docket}: Dossier, id: string | undefined) {
   const step = await stepById(db, id ?? '')
   if (step?.docketId !== docket.id) throw notFound()
   return step
 }
 
-/** A paper for decision knows only its step. */
+/** Redirects from a step's URL to its docket, because an approval request stores only the step's ID. */
 async function leadToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
   const step = await stepById(db, String(ctx.params.step))
   if (!step || !(await knownDocket(db, ctx.state.caller.ability, step.docketId))) throw notFound()

@@ -1,4 +1,5 @@
-// A kind of step says when it can be taken, what its form asks, which paper it makes and what follows from it.
+// A step kind defines when a docket step can be taken, the questions on its form, the document that it produces, and
+// its effects.
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {type AcceptedBy, frozenJsonReader, type Message, type Problem} from '#lib'
 import type {DocumentBody} from '#services/approvals'
@@ -12,36 +13,48 @@ import type {AccusedTable} from '../docket/tables.ts'
 import type {Answers, Asks} from './ask.ts'
 import {stepDocumentSchema} from './step-document.schema.ts'
 
-/** A docket on a day, for one accused or as a whole. */
+/** A docket on a given date, viewed for one accused (`who`) or, if that is null, as a whole. */
 export type Now = Dossier & {who: AccusedTable | null; today: Day}
-/** `today` is the true day of a step that is recorded later. `fromPaper`: it was signed outside the program. */
+/**
+ * The context in which a step is taken. For a backdated step, `today` is the step's actual date. `fromPaper` is true if
+ * the step was signed outside Mukda.
+ */
 export type At = Now & {
   deps: Deps
   db: Reader
   ability: Ability
   fromPaper?: boolean
   isCorrection?: boolean
-  /** The stored paper of a proposed step that is compared with the records. Its earlier sentences must be kept. */
+  /**
+   * The stored document of a proposed step, set while it is rebuilt for comparison with the current records. The
+   * rebuilt document must keep any older phrasing found in it.
+   */
   proposedText?: string
 }
 
-/** A step that is being taken. The day of one that needs a signature is today until it is signed. */
+/** A step that is not yet stored. If it needs a signature, its date is today until it is signed. */
 export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
 
-/** Always in Thai. A `record` is a paper of a committee, which names its own `signers`. */
+/**
+ * The document that a step produces, always in Thai. The form `record` is a committee's document, which lists its own
+ * `signers`.
+ */
 export type StepDocument = DocumentBody & {
   form: 'order' | 'letter' | 'memo' | 'record'
   title: string
   to?: string
-  /** อ้างถึง and สิ่งที่ส่งมาด้วย of a letter. */
+  /** A letter's reference (อ้างถึง) and enclosure (สิ่งที่ส่งมาด้วย) lines. */
   refers?: string
   enclosed?: string
   signers?: string[][]
-  /** Who asks in a memorandum, if that is not the officer who submits it. */
+  /** The person who makes the request in a memorandum, if different from the officer who submits it. */
   proposer?: {name: string; post: string; unit: string}
-  /** What those who sign read above it. It is no part of the paper that goes out. */
+  /** A note that signers see above the document. It is not part of the issued document. */
   forSigner?: string
-  /** The shipped text and the facts of its body. Minutes, receipts and prescribed forms have none. */
+  /**
+   * The default template and the values of the editable body. Minutes, receipts and prescribed forms are not editable
+   * and have none.
+   */
   wording?: Wording
 }
 
@@ -50,7 +63,7 @@ export const readStepDocument = frozenJsonReader<AcceptedBy<typeof stepDocumentS
   stepDocumentSchema,
 )
 
-/** What the form has of the fields that many steps share. */
+/** The input of the form fields that many step kinds share. */
 export type Shared = Pick<Draft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}
 export type Refuse = (field: string, key: string, values?: Message['values']) => void
 
@@ -59,61 +72,87 @@ type Need = 'required' | 'optional'
 export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   kind: K
   /**
-   * Its file of messages. `<kind>.lead` stands over the form; `<kind>.<field>` is a label, also of `onDay`, `letter`,
-   * `words` and `files` where `own` names them. Its name is `docket.step.<kind>`.
+   * The message file of this step kind. `<kind>.lead` introduces the form and `<kind>.<field>` labels a field,
+   * including `onDay`, `letter`, `words` and `files` if they are listed in `own`. The step's name is the message
+   * `docket.step.<kind>`.
    */
   area: string
   about: 'docket' | 'accused'
-  /** Null: only the program writes it. */
+  /** The permission needed to take the step. Null if only Mukda records it. */
   by: Exclude<Action, 'read'> | null
-  /** `next`: the proceedings wait for it. Asked again when it is recorded, and when it is signed. */
+  /**
+   * Returns `next` if the proceedings require this step now, `possible` if it is optional, or false if it is
+   * unavailable. It is checked again when the step is recorded and when it is signed.
+   */
   when(now: Now): 'next' | 'possible' | false
-  /** It counts once the governor has signed. `past-governor`: where the docket concerns him, the next office signs. */
+  /**
+   * Set if the step takes effect only once the governor signs. With `past-governor`, the next position in rank signs if
+   * the docket involves the governor.
+   */
   signed?: true | 'past-governor'
-  /** The accused is handed its paper, so its `words` may name no witness. */
+  /** Set if the accused receives the step's document, in which case its text (`words`) must not name a witness. */
   handed?: true
   letter?: Need
-  /** Its paper is an order of the province, so a typed number must be free in the register. */
+  /**
+   * Set if the step's document is a provincial order, in which case an entered number must be unused in the register.
+   */
   isOrder?: true
   words?: Need
   files?: Need
   own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]
-  /** The first day it can bear, where that is not the day on which the complaint came. */
+  /** Returns the earliest date that the step may have. The default is the date on which the complaint was received. */
   earliest?(now: Now): Day | undefined
-  /** Last days that have passed, by which it may have been done on paper. */
+  /** Returns the expired deadlines of this step, so that a step done on paper in time can still be recorded. */
   lapsedAfter?(now: Now): Day[]
   /** Whether the step can no longer be proposed, although a signed paper can still be recorded. */
   isOnlyFromPaper?(now: Now): boolean
-  /** Another record that gives it its day and number and stands for its files, so that the form asks none of them. */
+  /**
+   * Returns another record that supplies the step's date and number and replaces its attachments. The form then omits
+   * those fields.
+   */
   takenFrom?(now: Now): Pick<Draft, 'onDay' | 'letter'> | undefined
   asks?(at: At): A | Promise<A>
-  /** From the answers, once each could be read. `refuse` what does not fit together. */
+  /**
+   * Builds the step's stored details from the parsed answers. Call `refuse` to report answers that are inconsistent.
+   */
   details(at: At, input: Answers<A> & Shared, refuse: Refuse): Details[K] | Promise<Details[K]>
-  /** For a step about the docket whose answers may make it one about an accused: his id. */
+  /** Returns the ID of the accused, if the answers make a docket-level step concern one accused. */
   whose?(draft: Draft<K>): string | null
-  /** What prevents it. Asked with the form, and again when it is signed. */
+  /** Returns the errors that block the step. It runs when the form is submitted and again when the step is signed. */
   problems?(at: At, draft: Draft<K>): Promise<Problem[]>
-  /** Figures in it that the register no longer bears out. Unlike `problems`, they do not stop what was signed in ink. */
+  /**
+   * Returns messages about figures in the step that no longer match the personnel register. Unlike `problems`, they do
+   * not block a document already signed on paper.
+   */
   outdated?(at: At, draft: Draft<K>): Promise<Message[]>
-  /** What stands under the step, where it is more than the answers, or other. */
+  /** Builds the summary shown under the step. By default, the summary lists the form's answers. */
   says?(at: At, draft: Draft<K>, answers: StepSummary): StepSummary
   paper?(at: At, draft: Draft<K>, input: Answers<A> & Shared): StepDocument | Promise<StepDocument>
-  /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
+  /**
+   * Applies the step's effects once it is recorded or signed; `at` already contains the step.
+   * @returns Any details that become known only then.
+   */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
   done?(tx: Tx, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
-  /** Takes back what `done` did outside the steps, when it is withdrawn or revoked and before it is corrected. */
+  /**
+   * Undoes the effects of `done` on other records. It runs when the step is withdrawn or revoked, and before it is
+   * corrected.
+   */
   revert?(tx: Tx, at: At, step: Step<K>): Promise<void>
-  /** It stands beside the proceedings: it rests on no step, and none on it. */
+  /** Set if the step is independent of the proceedings: it depends on no other step, and no step depends on it. */
   aside?: true
-  /** Its details hold a day counted from an earlier step, so it is read anew after a correction there. */
+  /**
+   * Set if the details contain a date calculated from an earlier step, and must be recalculated when that step is
+   * corrected.
+   */
   recounted?: true
-  /** It puts a signed paper right, and is offered under that paper. */
+  /** Set if the step amends or revokes a signed document. Its link is then shown under that document. */
   amends?: true
 }
 
 export const stepKind = <K extends StepName, A extends Asks = Record<never, never>>(kind: StepKind<K, A>): StepKind =>
   kind as unknown as StepKind
 
-/** For `when`. */
+/** Returns `next` if the condition is truthy, and otherwise false. For use in a step kind's `when`. */
 export const next = (holds: unknown): 'next' | false => (holds ? 'next' : false)
 export const possible = (holds: unknown): 'possible' | false => (holds ? 'possible' : false)

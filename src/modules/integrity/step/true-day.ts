@@ -1,4 +1,5 @@
-// A step that is recorded after its day is judged as the docket and the calendar stood then.
+// Supports backdated steps, which are validated against the docket and its deadlines as they were on the step's actual
+// date.
 import type {Day} from '#thai'
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {standingOf} from '../docket/standing.ts'
@@ -6,25 +7,28 @@ import {kindOf} from '../kinds.ts'
 import * as ask from './ask.ts'
 import type {Now, StepKind} from './step.ts'
 
-/** The docket as it would stand with only these steps. */
+/** Returns a copy of the docket with only these steps, and with its status recalculated from them. */
 export function withSteps<D extends Dossier>(dossier: D, steps: Step[]): D {
   const partial = {...dossier, steps, proposed: []}
   return {...partial, docket: {...dossier.docket, ...standingOf(partial)}}
 }
 
-/** The day up to which the proceedings are recorded. What has lapsed since may have been done in time on paper. */
+/**
+ * Returns the date of the latest recorded step of the proceedings. A step whose deadline passed after this date may
+ * have been done in time on paper.
+ */
 export function recordedUntil({steps, today}: Pick<Now, 'steps' | 'today'>): Day {
   const days = steps.flatMap(({kind, onDay}) => (kindOf(kind)?.aside || onDay > today ? [] : onDay))
   return days.sort().at(-1) ?? today
 }
 
-/** Undefined unless it lies between the receipt and today. */
+/** Parses the date entered for a step. Returns undefined unless it lies between the complaint's receipt and today. */
 export function typedDay({docket, today}: Now, typed: unknown): Day | undefined {
   const {data: day} = ask.day().schema.safeParse(typed)
   return day && docket.receivedOn <= day && day <= today ? day : undefined
 }
 
-/** A signed paper can be no older than the step that made it possible. */
+/** Returns the earliest date that a step may have. A signed step cannot predate the step that made it possible. */
 export function earliestDay(kind: StepKind, now: Now): Day | undefined {
   if (!kind.signed) return kind.earliest?.(now)
   const {receivedOn} = now.docket

@@ -1,16 +1,22 @@
-// Finds the agreement that an address names, if the reader may see it.
+// Loads the agreement identified in a request's URL, and checks the user's permission.
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {type Ctx, idParam} from '#web'
 import {type Draft, draftOf} from '../indicator/indicator.actions.ts'
 import {type NamedAgreement, visibleAgreement} from './agreement.store.ts'
 
-/** @throws Refusal not-found */
+/**
+ * Loads the agreement identified in the URL.
+ * @throws Refusal not-found if the user may not read it.
+ */
 export async function agreementOf(ctx: Ctx, deps: Deps): Promise<NamedAgreement> {
   return orNotFound(await visibleAgreement(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-/** The same, for readers who may also do this to it. @throws Refusal not-found, forbidden */
+/**
+ * Loads the agreement identified in the URL, and checks that the user may perform `action` on it.
+ * @throws Refusal not-found or forbidden.
+ */
 export async function agreementTo(ctx: Ctx, deps: Deps, action: Action<'Agreement'>): Promise<NamedAgreement> {
   const row = await agreementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Agreement', row)) throw forbidden()
@@ -18,7 +24,8 @@ export async function agreementTo(ctx: Ctx, deps: Deps, action: Action<'Agreemen
 }
 
 /**
- * The draft of the agreement in the address. @throws Refusal not-found, forbidden; conflict: nothing is being drafted
+ * Loads the agreement identified in the URL with its current draft.
+ * @throws Refusal not-found or forbidden; conflict if nothing is being drafted.
  */
 export async function drafted(ctx: Ctx, deps: Deps): Promise<{agreement: NamedAgreement; draft: Draft}> {
   const agreement = await agreementTo(ctx, deps, 'draft')

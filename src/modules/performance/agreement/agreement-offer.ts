@@ -19,7 +19,8 @@ export const offeredAgreements: OfferKind = {
       secret: false,
     }))
   },
-  // targets belong to the office and to nobody personally, so its head may take part in the discussion
+  // No one is recused. The targets belong to the office rather than to a person, so its head may take part in the
+  // discussion.
   concerned: async () => [],
   sharesFiles: true,
 }

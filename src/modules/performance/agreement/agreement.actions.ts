@@ -10,7 +10,10 @@ import {partyFinder} from './parties.ts'
 
 export const recordedBy = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name, version: 1})
 
-/** The official who gives a personal agreement. @throws Refusal invalid at `official` */
+/**
+ * Finds the official who makes a personal agreement: the person named in the form, or else the user.
+ * @throws Refusal invalid on the field `official`.
+ */
 async function personOf(tx: Tx, {unitId, official}: NewAgreement) {
   const own = tx.actor.officialId
   if (official === null && own !== null) return officialParty(tx.db, own)
@@ -25,7 +28,9 @@ async function personOf(tx: Tx, {unitId, official}: NewAgreement) {
 
 /**
  * Drafts an agreement with the scale and periods of its framework.
- * @returns its id @throws Refusal invalid, forbidden; conflict: this side already has one
+ * @returns The agreement's ID.
+ * @throws Refusal invalid or forbidden; conflict if the unit or official already has an agreement for this year and
+ * framework.
  */
 export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): Promise<string> {
   const kind = agreementKinds.find(({value}) => value === input.kind)
@@ -40,7 +45,10 @@ export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): P
   return addAgreement(tx, partyFinder(deps, tx.db), side, frameworkOf(framework, input.fiscalYear, tx.today))
 }
 
-/** @throws Refusal forbidden; conflict: this side already has one */
+/**
+ * Inserts a draft agreement with the current names and positions of both parties.
+ * @throws Refusal forbidden; conflict if the unit or official already has an agreement for this year and framework.
+ */
 export async function addAgreement(
   tx: Tx,
   parties: ReturnType<typeof partyFinder>,

@@ -1,4 +1,4 @@
-// The fields with which an agreement is drafted and gets its terms.
+// The form fields for drafting a performance agreement and setting its terms.
 import {field, type Input, type Versioned} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {someOf} from '../forms.ts'
@@ -16,7 +16,10 @@ export const newAgreementFields = {
 }
 export type NewAgreement = Input<typeof newAgreementFields>
 
-/** A change in mid-period leaves out the parties, which stay the same. */
+/**
+ * The form fields for an agreement's parties, scale and periods. The form for a mid-period change omits the parties,
+ * which stay the same.
+ */
 export const termsFields = {
   makerName: field.omissible(field.text(255)),
   makerPost: field.omissible(field.text(255)),

@@ -42,7 +42,10 @@ import {differences, editionAfter, editionBefore, editionOf, targetsText} from '
 
 type Signed = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
 
-/** Menu entries for the outside party's signatures. One that was recorded from paper is corrected at its mark. */
+/**
+ * Builds the menu entries for correcting the external party's signatures. A signature recorded from paper is corrected
+ * through its paper record instead.
+ */
 function signatureCorrections({row, changes, marks}: Signed, t: Translate) {
   if (!isOutside(row) || row.state !== 'signed') return []
   const path = agreementPath(row.id)
@@ -57,7 +60,7 @@ function signatureCorrections({row, changes, marks}: Signed, t: Translate) {
 
 export type AgreementRead = {
   row: NamedAgreement
-  /** Undefined for a cancelled agreement. */
+  /** The agreement's scores. Undefined for a cancelled agreement. */
   scored: ScoredAgreement | undefined
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
@@ -66,7 +69,7 @@ export type AgreementRead = {
   changes: readonly AgreementChangeTable[]
   deviations: readonly Deviation[]
   draft: Draft | null
-  /** The names of the officials who answer for indicators, by id. */
+  /** The names of the officials responsible for the indicators, by ID. */
   owners: ReadonlyMap<string, string>
   baselines: ReadonlyMap<string, string>
   partyProblems: readonly Problem[]
@@ -78,7 +81,7 @@ export type AgreementRead = {
   history: History
 }
 
-/** `/agreements/:id` */
+/** Builds the model of an agreement's page, `/agreements/:id`. */
 export function agreementPage(read: AgreementRead, reader: PageReader) {
   const {row, draft, reports} = read
   const {ability, lang, t} = reader
@@ -126,7 +129,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
       closedOn: approvalRequest.closedOn,
     })),
     files: read.files,
-    // the mark of what was recorded from paper shows its own scans
+    // Scans are left out of this list, because each paper record shows its own scans.
     otherFiles: read.files.filter(({id}) => !read.marks.flatMap(scansOf).includes(id)),
     panels: read.panels,
     ...historyModel(read.history),
@@ -161,7 +164,10 @@ function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) 
   ]
 }
 
-/** A notice that the framework has changed since a day within this year, if nothing has been signed since that day. */
+/**
+ * Builds a notice that the framework changed during this fiscal year, unless the agreement or a change to it has been
+ * signed since.
+ */
 function frameworkNews(read: AgreementRead, drafts: boolean, {today, t}: PageReader) {
   const {row} = read
   const news = isInForce(row) ? changedSince({...row, periods: periodsOf(row)}, today) : null
@@ -188,7 +194,7 @@ function standingNotice({row, scored}: AgreementRead, t: T) {
   }
 }
 
-/** A notice that the latest paper was sent back or rejected, with a link to the reason. */
+/** Builds a notice that the latest approval request was returned or rejected, with a link to the reason. */
 function returnedNotice({draft, papers: [latest]}: AgreementRead, t: T) {
   if (!draft || !latest || (latest.state !== 'returned' && latest.state !== 'rejected')) return null
   return {
@@ -260,7 +266,7 @@ function rowsShown(
     }))
 }
 
-/** Signatures given by somebody other than the named parties, in their place. */
+/** Lists the signatures that someone other than the named parties gave on their behalf. */
 const inPlaceOf = ({makerName, receiverName}: NamedAgreement, sides: readonly SignedSide[]): readonly SignedSide[] =>
   sides.filter(({lines: [name = '']}) => ![makerName, receiverName].includes(name.replace(/^\(|\)$/g, '')))
 

@@ -1,4 +1,5 @@
-// The agreement as the paper that both sides sign. For a change, the paper shows the old terms and the new ones.
+// The approval request through which both parties sign an agreement. For a change, its document shows the old and the
+// new terms.
 
 import {type Reader, translator} from '#core'
 import {
@@ -47,7 +48,7 @@ export const agreementApproval: ApprovalKind = {
     return (await readDeviations(db, id, t)).map((deviation) => describeDeviation(deviation, t))
   },
   stake: agreementStake,
-  // an official's signature under the earlier text does not count for this one
+  // `signedOn` is null, because an official's signature on the earlier text does not apply to the resubmitted text.
   propose: (tx, deps, id, {note}) => proposeAgreement(tx, deps, id, {note, version: null, signedOn: null}),
   ended: agreementEnded,
   reopen: reopenAgreement,
@@ -94,7 +95,10 @@ const changeBody = ({unitId}: NamedAgreement, reason: string, blocks: DocumentBl
     optional: {เหตุที่เปลี่ยนแปลง: reason},
   })
 
-/** The text of a request that was proposed before requests held the clauses. It must keep reading as it was frozen. */
+/**
+ * Builds the text of an approval request from an earlier release, which did not include the agreement's clauses. The
+ * text must still match what was frozen at submission.
+ */
 function summaryBody(row: NamedAgreement, blocks: DocumentBlock[]) {
   const opening = `ข้าพเจ้า ${partyText(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${partyText(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`
   return {document: {opening, blocks, closing}}
@@ -112,7 +116,7 @@ function factsOf(row: NamedAgreement): DocumentBlock {
   }
 }
 
-/** The table of indicators, for the paper and for printed pages. */
+/** Builds the table of indicators for the approval document and for printed pages. */
 const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
   kind: 'table',
   head: [figure('ที่'), cell('ตัวชี้วัด'), cell('หน่วยวัด'), figure('น้ำหนัก (ร้อยละ)'), cell('เป้าหมายตามระดับคะแนน')],

@@ -1,5 +1,5 @@
-// Whoever may read an agreement may read its events and the evidence for its results. Whoever answers for an indicator
-// may read that indicator's.
+// Registers the record types of agreements. A user who may read an agreement may read its events and the evidence for
+// its results; an official responsible for an indicator may read those of that indicator.
 import {can, canSome, type RecordKind} from '#core'
 import {indicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
 import {visibleResultIds} from '../indicator/result.store.ts'
@@ -18,7 +18,10 @@ const draftFields = new Set([
   'plans',
 ])
 
-/** The history does not show drafts of results to those who only follow an office's agreements. */
+/**
+ * Hides the fields of draft results in the history from users who may read an office's agreements but not report on
+ * them.
+ */
 const fields: NonNullable<RecordKind['fields']> = (ability, {unitId}) => {
   const ofOffice = {unitId, level: 'agency', officialId: null}
   const onlyFollows =

@@ -147,7 +147,10 @@ const stillOpen = async ({db}: Deps, year: number, reader: PageReader) => ({
   ),
 })
 
-/** The open units and the kinds of agreement that the reader may draft. Without a role officials draft only their own. */
+/**
+ * Lists the active units and the types of agreement for which the user may create a draft. An official without a role
+ * can draft only their own agreement.
+ */
 async function draftable({db}: Deps, {ability, actor}: Caller) {
   const mayDraft = (level: Level, unitId: string, officialId: string | null = null) =>
     (officialId === null || isPersonal(level)) && can(ability, 'draft', 'Agreement', {unitId, level, officialId})

@@ -29,8 +29,8 @@ const agreementFacts: Subject = {
 }
 
 /**
- * Agreements as the rules check them. A draft breaks no rule before its fiscal year has begun, so it is left out until
- * it is sent to be signed. Checks for another day use today's indicators.
+ * The compliance rule subject for agreements. Before its fiscal year begins, an agreement is checked only once it has
+ * been submitted for signature. Checks for another date use today's indicators.
  */
 export const agreementRuleSubject: RuleSubject = {
   subject: agreementFacts,
@@ -44,7 +44,8 @@ export const agreementRuleSubject: RuleSubject = {
       const own = indicators.get(row.id) ?? []
       const facts = {
         scale: row.scale,
-        // hundredths of a percent, so that 99.99 stays 99.99; adding floats would not give that
+        // Weights are summed as whole hundredths of a percent and divided afterwards, because adding floats would not
+        // give exact totals such as 99.99.
         weightsTotal: weightsTotal(own) / 100,
         indicators: own.length,
         indicatorsWithoutTargets: own.filter((each) => !hasTargets(each, row.scale)).length,

@@ -37,7 +37,8 @@ export const agreements = entity('agreement', {
   },
   as: {makerName: 'maker', receiverName: 'receiver', scale: 'scoreScale', signedOn: 'day'},
   say: {framework: (framework) => frameworkName(framework, 'th'), periods: (periods) => readJson(periods).join(', ')},
-  // the maker is told by name, the decision is a record of its own
+  // Events identify the responsible party by name, and the approval request has its own history, so these columns are
+  // not logged.
   unlogged: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
 })
 
@@ -84,7 +85,10 @@ const found = (db: Reader, ability: Ability, {fiscalYear, framework, state, text
   )
 }
 
-/** The latest first. `after`: the id of the last agreement on the page before. */
+/**
+ * Returns a page of the agreements that match the filter, newest first. `after` is the ID of the last agreement on the
+ * previous page.
+ */
 export function agreementsFound(
   db: Reader,
   ability: Ability,
@@ -125,9 +129,12 @@ export async function agreedYears(db: Reader, ability: Ability): Promise<number[
   return rows.map(({fiscalYear}) => fiscalYear)
 }
 
-/** @throws Refusal conflict: the same side already has an agreement for this year and framework */
+/**
+ * Checks that the unit or official has no agreement yet for this fiscal year and framework.
+ * @throws Refusal conflict otherwise.
+ */
 export async function assertFirst(db: Writer, {framework, fiscalYear, unitId, officialId}: Side): Promise<void> {
-  // the unit is locked, so that two requests cannot both find nothing there
+  // Lock the unit, so that two concurrent requests cannot both pass the duplicate check.
   await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
   const there = await db
     .selectFrom('agreement')
@@ -141,7 +148,7 @@ export async function assertFirst(db: Writer, {framework, fiscalYear, unitId, of
   if (there) throw conflict('agreement.problem.there')
 }
 
-/** The name and post of an official who gives an agreement. */
+/** Loads the name, position and unit of an official who makes an agreement. */
 export const officialParty = (db: Reader, id: string) =>
   db
     .selectFrom('official')
@@ -151,7 +158,10 @@ export const officialParty = (db: Reader, id: string) =>
     .where('official.id', '=', id)
     .executeTakeFirst()
 
-/** What an official sent up about his own agreement stays his, until he leaves. */
+/**
+ * Builds the SQL condition for the approval requests on agreements that the user may handle as submitter. A request
+ * that an official submitted for their own agreement is reserved for that official until they leave.
+ */
 export const ownAgreementRequests = (_: Reader, ability: Ability) =>
   sql<boolean>`exists (select 1 from agreement where agreement.id = decision.subject_id
     and ${visible(ability, 'propose', agreementSubject, 'agreement')}
@@ -160,8 +170,8 @@ export const ownAgreementRequests = (_: Reader, ability: Ability) =>
       and account.closed_at is null and official.status <> ${leftService})))`
 
 /**
- * The agreements that a check goes through. Left out are cancelled ones, drafts before their fiscal year begins and,
- * when checking for another day, agreements of later years.
+ * Loads a batch of agreements for the compliance check. It omits cancelled agreements, drafts whose fiscal year has not
+ * begun and, when checking another date, all agreements of later years.
  */
 export function agreementsToJudge(
   db: Reader,
@@ -197,8 +207,8 @@ export async function indicatorsToJudge(db: Reader, agreementIds: string[]) {
 type Which = {ids: string[]} | {most: number}
 
 /**
- * Agreements that are not cancelled, each with the number of its indicators: those with the given ids, or the latest
- * `most`.
+ * Lists the uncancelled agreements that the user may put before a committee, each with its number of indicators.
+ * `which` selects them by ID, or limits the list to the latest `most`.
  */
 export function agreementsToOffer(db: Reader, ability: Ability, which: Which) {
   const query = db

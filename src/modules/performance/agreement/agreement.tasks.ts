@@ -16,7 +16,10 @@ import {agreementPath, agreementsPath} from './agreement.ts'
 
 type Report = {agreementId: string; period: number; returnReason?: string | null}
 
-/** Names each report by its agreement and period. The page of a report has the buttons that send and verify it. */
+/**
+ * Builds a task item for each report, labelled by agreement and period. It links to the report's page, where the report
+ * is submitted and verified.
+ */
 async function reportItems(db: Reader, reports: readonly Report[]): Promise<TaskItem[]> {
   const names = await agreementNames(
     db,
@@ -35,7 +38,10 @@ async function reportItems(db: Reader, reports: readonly Report[]): Promise<Task
   )
 }
 
-/** Reports that are overdue, outdated or unverified, and indicators the reader answers for that still lack a result. */
+/**
+ * Lists the user's tasks on agreements: overdue, outdated or unverified reports, and missing results of the indicators
+ * that the user is responsible for.
+ */
 export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
   const today = clock.today()
   const reports = canSome(ability, 'report', 'Agreement')

@@ -1,4 +1,5 @@
-// คำรับรองการปฏิบัติราชการ: what one side promises another for a fiscal year, and the indicators that measure it.
+// A performance agreement (คำรับรองการปฏิบัติราชการ): what one party promises another for a fiscal year, and the
+// indicators that measure it.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {SignedSide} from '#services/approvals'
@@ -12,7 +13,7 @@ export const agreementsPath = '/agreements'
 export const renewalPath = `${agreementsPath}/renewal`
 export const agreementPath = (id: string): string => `${agreementsPath}/${id}`
 
-/** Who gives an agreement, and for what. */
+/** Identifies an agreement by the unit or official that makes it, and by its framework, level and fiscal year. */
 export type Side = Pick<AgreementTable, 'framework' | 'level' | 'fiscalYear' | 'unitId' | 'officialId'>
 
 /** Every framework with each of its levels, as one choice in a form, such as `agency.person`. */
@@ -20,16 +21,19 @@ export const agreementKinds = frameworks.flatMap(({framework, levels}) =>
   levels.map((level) => ({value: `${framework}.${level}`, framework, level})),
 )
 
-/** Whether a person gives the agreement, and not the head of a unit for the unit. */
+/**
+ * Returns true if an agreement at this level is made by an individual, rather than by a unit's head on behalf of the
+ * unit.
+ */
 export const isPersonal = (level: Level): boolean => level === 'group' || level === 'person'
 
 export const periodsOf = ({periods}: Pick<AgreementTable, 'periods'>): number[] => readJson(periods)
 
-/** Whether everybody who uses this program has signed. */
+/** Returns true if every party that uses Mukda has signed. An external party's signature may still be missing. */
 export const isInForce = ({state}: Pick<AgreementTable, 'state'>): boolean =>
   state === 'signed' || state === 'half-signed'
 
-/** Whether the receiving side does not use this program. */
+/** Returns true if the receiving party is outside the province and does not use Mukda. */
 export const isOutside = (row: AgreementTable) => frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
 
 const tones = {
@@ -47,15 +51,18 @@ export const stateBadge = (state: AgreementState, t: Translate) => ({
 
 type Titled = Pick<AgreementTable, 'fiscalYear' | 'officialId' | 'makerName'> & {unitName: string}
 
-/** The title on its papers, in Thai. */
+/** Returns the Thai title of an agreement for its documents. */
 export const agreementTitle = ({fiscalYear, officialId, makerName, unitName}: Titled): string =>
   `คำรับรองการปฏิบัติราชการ ปีงบประมาณ พ.ศ. ${fiscalYear} ${officialId === null ? unitName : makerName}`
 
-/** A party's name and post. Some accounts are named after their post; it is then not repeated. */
+/** Formats a party's name and position. The position is not repeated for an account that is named after it. */
 export const partyText = (name: string, post: string): string =>
   post !== '' && name.startsWith(post) ? name : `${name} ${post}`.trim()
 
-/** Who signed a request for each side. An official's own signature and the ministry's are no steps of it. */
+/**
+ * Returns who signed an approval request for each party. An official's signature on their own agreement and the
+ * ministry's signature are not steps of the request, and are therefore absent.
+ */
 export function signersIn({officialId}: Side, sides: readonly SignedSide[]) {
   const signers = sides.map(({lines: [name = '', ...post]}) => ({
     name: name.replace(/^\(|\)$/g, ''),
@@ -66,7 +73,10 @@ export function signersIn({officialId}: Side, sides: readonly SignedSide[]) {
   return {maker, receiver}
 }
 
-/** The unit for an office, the unit and its head for a group, otherwise the person. */
+/**
+ * Returns a short name for the party that makes an agreement: the unit for an office, the unit and its head for a
+ * group, and otherwise the person.
+ */
 export function shortName(row: Pick<AgreementTable, 'level' | 'officialId' | 'makerName'>, unit?: string): string {
   if (unit === undefined || row.level === 'person') return row.makerName
   return row.officialId === null ? unit : `${unit} (${row.makerName})`

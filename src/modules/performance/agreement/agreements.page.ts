@@ -20,7 +20,7 @@ export const listedStates = [
   'cancelled',
 ] as const satisfies AgreementState[]
 
-/** The address of the list with these filters. */
+/** Builds the URL of the agreement list with these filters. */
 const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string =>
   withQuery(agreementsPath, {year: fiscalYear, framework, state, q: text, after})
 
@@ -34,7 +34,7 @@ type AgreementsPageData = {
   total: number
 }
 
-/** `/agreements` */
+/** Builds the model of the agreement list page, `/agreements`. */
 export function agreementsPage(
   {rows, scored, years, filter, after, more, total}: AgreementsPageData,
   reader: PersonalReader,

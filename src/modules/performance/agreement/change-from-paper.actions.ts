@@ -1,4 +1,4 @@
-// A change of an agreement that both sides signed on paper before it was typed.
+// Records a change to an agreement that both parties signed on paper before it was entered in Mukda.
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
 import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
@@ -20,7 +20,10 @@ import {undoChange} from './signed-change.actions.ts'
 import {noteMaker, receiverPower} from './signer.actions.ts'
 import {lacking, recordOutsideSignature} from './signing.actions.ts'
 
-/** `doneOn` and `signer` are those of the receiving side. `makerName` is null for an official's own agreement. */
+/**
+ * The input for a change signed on paper. `doneOn` and `signer` are the receiving party's signature date and name.
+ * `makerName` is null for an official's own agreement.
+ */
 type SignedChange = Paper & {
   signer: string
   signerPost: string | null
@@ -36,7 +39,9 @@ async function neighbouringDays(db: Reader, row: AgreementTable, {edition}: Agre
   return {previous: dayOf(edition - 1) ?? row.signedOn, next: dayOf(edition + 1)}
 }
 
-/** Checks that the editions stay in the order of their dates. `days` are the typed dates by their fields. */
+/**
+ * Validates that an agreement's versions stay in date order. `days` pairs each form field with the date entered in it.
+ */
 async function orderProblems(db: Reader, row: AgreementTable, change: AgreementChangeTable, days: [string, Day][]) {
   const {previous, next} = await neighbouringDays(db, row, change)
   return days.flatMap(([field, day]) => [
@@ -89,7 +94,7 @@ export const changeSignedOnPaper: PaperAct = {
   async correct(tx, entry, facts, deps) {
     const {row, change} = await lockChange(tx, entry)
     const {doneOn} = facts
-    // If both sides signed on one day, both dates move.
+    // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = change.makerSignedOn === entry.doneOn ? doneOn : (change.makerSignedOn ?? doneOn)
     const problems = await orderProblems(tx.db, row, change, [['doneOn', doneOn]])
     if (makerSignedOn > doneOn) problems.push(problemAt('doneOn', 'agreement.fromPaper.makerLater'))

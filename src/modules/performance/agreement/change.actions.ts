@@ -14,8 +14,8 @@ import {changes, openChange} from './change.store.ts'
 import {editionOf} from './change.ts'
 
 /**
- * Begins the next edition of a signed agreement as a copy of it. The signed one holds until both sides have signed the
- * change.
+ * Starts the next version of a signed agreement as a copy of it. The signed version stays in force until both parties
+ * have signed the change.
  */
 export async function beginChange(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
   const row = await agreements.lockForUpdate(tx, id, 'draft', version)
@@ -36,12 +36,12 @@ export async function withdrawChange(tx: Tx, id: string, {version}: {version: nu
   await changes.change(tx, change, {state: 'withdrawn'}, 'change-withdrawn', {unitId: row.unitId})
 }
 
-// Sets the parties, scale and periods of a draft, which is either a new agreement or a change of a signed one.
 
 /**
- * On another scale the targets are converted, and may be corrected afterwards. Periods for which something was already
- * reported are kept: a change keeps them unasked, otherwise their removal is refused.
- * @throws Refusal not-found, forbidden, conflict, invalid
+ * Sets the parties, scale and periods of a draft agreement or of a draft change. A new scale converts the targets,
+ * which can be corrected afterwards. A period that has been reported on cannot be removed: a change keeps it
+ * automatically, and otherwise the input is rejected.
+ * @throws Refusal not-found, forbidden, conflict or invalid.
  */
 export async function settleTerms(tx: Tx, id: string, input: AgreementTerms): Promise<void> {
   const draft = await draftFor(tx, id)
@@ -59,13 +59,16 @@ export async function settleTerms(tx: Tx, id: string, input: AgreementTerms): Pr
   agreements.tell(tx, agreement, 'terms-settled', agreements.changed(agreement, terms))
 }
 
-/** A correction has the posts, but not the names. */
+/**
+ * Picks the parties' names and positions that the form submitted. The correction form has the positions but not the
+ * names.
+ */
 const partiesOf = ({makerName, makerPost, receiverName, receiverPost}: AgreementTerms) => ({
   ...(makerName !== null && {makerName, receiverName: receiverName ?? ''}),
   ...(makerPost !== null && receiverPost !== null && {makerPost, receiverPost}),
 })
 
-/** The indicator with its targets on the new scale, and without those of periods that were given up. */
+/** Returns an indicator with its targets converted to the new scale, and without the targets of removed periods. */
 export function onTerms(row: IndicatorTable, from: Scale, to: Scale, periods: readonly number[]): IndicatorTable {
   const converted = (targets: number[]) => (from === to ? targets : targetsOnScale(targets, from, to))
   const {prorated, own} = periodTargetsOf(row)

@@ -7,7 +7,8 @@ export const changes = withEvents('agreementChange', {
   of: 'agreementId',
   event: 'performance.agreement',
   as: {signedOn: 'day'},
-  // the event's type and reason, the decision, and what the events of drafting tell step by step
+  // These columns are not logged, because the event's type and reason, the approval request and the individual drafting
+  // events already record them.
   unlogged: ['state', 'reason', 'decisionId', 'newEdition', 'oldEdition'],
 })
 

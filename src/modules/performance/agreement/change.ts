@@ -33,11 +33,13 @@ function storedEdition(json: string): Edition {
 export const editionAfter = ({newEdition}: Pick<AgreementChangeTable, 'newEdition'>): Edition =>
   storedEdition(newEdition)
 
-/** What held until a change was signed. */
+/** Returns the version of the agreement that was in force before this change was signed. */
 export const editionBefore = ({oldEdition, newEdition}: Pick<AgreementChangeTable, 'oldEdition' | 'newEdition'>) =>
   storedEdition(oldEdition ?? newEdition)
 
-/** The targets as people read them, such as `70 / 75 / 80`, or the words for a yes-or-no indicator. */
+/**
+ * Formats an indicator's targets for display, such as `70 / 75 / 80`, or returns the label for a yes-or-no indicator.
+ */
 export const targetsText = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
   if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
   return targetsOf(row).map(formatValue).join(' / ') || t('agreement.noTargets')
@@ -62,7 +64,7 @@ export type Difference = {
   fields: {label: string; before: string; after: string}[]
 }
 
-/** Differences in scale and periods first, then those of each indicator. Whatever stays the same is left out. */
+/** Lists the differences between two versions of an agreement: first in scale and periods, then in each indicator. */
 export const differences = (before: Edition, after: Edition, t: Translate): Difference[] => [
   ...termsChanged(before, after, t),
   ...indicatorsChanged(before.indicators, after.indicators, t),

@@ -17,7 +17,9 @@ const shipped = `
   5. ข้าพเจ้า {ผู้ทำคำรับรอง} ได้ทำความเข้าใจรายละเอียดของคำรับรองแล้ว ขอให้คำรับรองว่าจะมุ่งมั่นปฏิบัติราชการให้เกิดผลตามเป้าหมายของตัวชี้วัดแต่ละตัวในระดับสูงสุด
   6. ผู้รับคำรับรองและผู้ทำคำรับรองเข้าใจคำรับรองและเห็นพ้องกันแล้ว จึงได้ลงลายมือชื่อไว้เป็นสำคัญ`
 
-/** `indicators` is empty for the printed agreement, which has them in its annex. */
+/**
+ * Builds the clauses of an agreement. `indicators` is empty for the printed agreement, which lists them in its annex.
+ */
 export const agreementBody = (row: AgreementTable, indicators: DocumentBlock[]) =>
   shippedBody({
     kind: row.officialId === null ? agreementMatter : 'personal-agreement',
@@ -33,7 +35,10 @@ export const agreementBody = (row: AgreementTable, indicators: DocumentBlock[]) 
     },
   })
 
-/** An author can set the default wording of the whole unit, so the right to propose one's own agreement is not enough. */
+/**
+ * Returns true if the user may reword an agreement's clauses. Permission to submit their own agreement is not enough,
+ * because an author can set the default wording for the whole unit.
+ */
 export const mayRewordAgreement = (ability: Ability, row: AgreementTable): boolean =>
   can(ability, 'propose', agreementSubject, {...row, officialId: null})
 

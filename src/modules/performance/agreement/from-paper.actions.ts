@@ -1,4 +1,4 @@
-// An agreement that both sides signed on paper before it was typed.
+// Records an agreement that both parties signed on paper before it was entered in Mukda.
 
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
@@ -20,10 +20,17 @@ import {scoreAnew} from './signed-change.actions.ts'
 import {noteMaker, receiverPower} from './signer.actions.ts'
 import {lacking, recordOutsideSignature} from './signing.actions.ts'
 
-/** `doneOn` and `signer` are those of the receiving side, which signs last. */
+/**
+ * The input for an agreement signed on paper. `doneOn` and `signer` are the signature date and name of the receiving
+ * party, which signs last.
+ */
 type Signed = Paper & {signer: string; signerPost: string | null; makerSignedOn: Day | null; version: number}
 
-/** Results may have been entered under targets that were mistyped. @throws Refusal invalid */
+/**
+ * Validates an agreement's terms and recalculates its scores, because results may have been entered against mistyped
+ * targets.
+ * @throws Refusal invalid.
+ */
 async function acceptTerms(tx: Tx, row: AgreementTable): Promise<void> {
   const indicators = await indicatorsOf(tx.db, row.id)
   const problems = lacking(row, editionOf(row, indicators))
@@ -31,13 +38,19 @@ async function acceptTerms(tx: Tx, row: AgreementTable): Promise<void> {
   await scoreAnew(tx, row, indicators)
 }
 
-/** Whether it has been reported on, changed or cancelled. A returned report and a withdrawn change do not count. */
+/**
+ * Returns true if the agreement has been reported on, changed or cancelled. A returned report and a withdrawn change do
+ * not count.
+ */
 const isUsed = async (db: Reader, id: string): Promise<boolean> =>
   (await agreementById(db, id))?.state !== 'signed' ||
   (await reportsOf(db, id)).some(({sentOn}) => sentOn !== null) ||
   (await changesOf(db, id)).some(({state}) => state !== 'withdrawn')
 
-/** @throws Refusal invalid, with everything that is missing; conflict unless it is a draft */
+/**
+ * Records a draft agreement as signed on paper by both parties.
+ * @throws Refusal invalid, listing everything that is missing; conflict unless the agreement is a draft.
+ */
 export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
@@ -72,7 +85,7 @@ export const agreementSigned: PaperAct = {
     const {doneOn} = facts
     const changedOn = (await changesOf(tx.db, row.id)).flatMap(({signedOn}) => signedOn ?? [])
     if (changedOn.some((day) => day < doneOn)) throw invalidField('doneOn', 'agreement.fromPaper.afterChange')
-    // a side that signed on the same day moves with it
+    // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = row.makerSignedOn === entry.doneOn ? doneOn : (row.makerSignedOn ?? doneOn)
     if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     if (makerSignedOn !== row.makerSignedOn) {
@@ -90,7 +103,7 @@ export const agreementSigned: PaperAct = {
     if (await isUsed(tx.db, row.id)) throw conflict('agreement.fromPaper.inUse')
     await withdrawEarlierApproval(tx, {...entry, decisionId: row.decisionId}, reason)
     await withdrawSignatures(tx, entry)
-    // what was written stays, like the results, for when it is recorded again
+    // Delete only empty reports. Report text and results are kept for when the agreement is recorded again.
     for (const {id, achievements} of await reportsOf(tx.db, row.id))
       if (achievements === null) await deleteReport(tx.db, id)
     const draft = {state: 'draft', makerSignedOn: null, receiverSignedOn: null, signedOn: null} as const

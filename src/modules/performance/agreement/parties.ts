@@ -1,5 +1,5 @@
-// Finds who gives and who receives an agreement, as far as this program knows who holds their offices, and which way
-// the agreement goes to be signed.
+// Finds the responsible and receiving parties of an agreement from the known post holders, and chooses the agreement's
+// signing route.
 
 import {type Deps, type Office, type Reader, rowById} from '#core'
 import {idsOf, type Problem} from '#lib'
@@ -12,7 +12,10 @@ import {agreementMatter, type Side} from './agreement.ts'
 
 const heads = ['unit-head', 'head-of-office'] as const
 
-/** The Chief's role may reach every agency and district, but he is the head of none. */
+/**
+ * Returns the roles that can count as the head of a unit. The Chief of the Provincial Office may have a scope that
+ * covers agencies and districts, but heads none of them.
+ */
 export function headsOf(units: Directory, unitId: string): readonly Office[] {
   const kind = units.get(units.get(unitId)?.officeId ?? '')?.kind
   return kind === 'agency' || kind === 'district-office' ? ['unit-head'] : heads
@@ -21,26 +24,35 @@ export function headsOf(units: Directory, unitId: string): readonly Office[] {
 const parties = ['maker', 'receiver'] as const
 export type Party = (typeof parties)[number]
 
-/** The agreements of a coming year name the people of its first day. */
+/** Returns the date whose post holders an agreement names: the start of a future fiscal year, or otherwise today. */
 export const namingDay = (year: number, today: Day): Day =>
   fiscalYearStart(year) > today ? fiscalYearStart(year) : today
 
 const holdersOf = (deps: Deps, db: Reader, unitId: string, office: Office, day: Day) =>
   penHolders(deps, db, {office, unitId, matter: agreementMatter, amount: null, proposedBy: null}, day)
 
-/** None for an official's own side, and for the side above the province. */
+/**
+ * Returns the roles that can sign for a party. The list is empty for an official who makes their own agreement, and for
+ * a receiving party above the province.
+ */
 function officesOf({framework, fiscalYear, level, officialId}: Side, party: Party): readonly Office[] {
   if (party === 'maker') return officialId ? [] : level === 'province' ? ['governor'] : heads
   return ({outside: [], governor: ['governor'], head: heads} as const)[frameworkOf(framework, fiscalYear).receiver.side]
 }
 
-/** For one request: it asks once for each office, since many agreements share their parties. */
+/**
+ * Creates a finder for the parties of agreements, for use within one request. It caches the holders of each position,
+ * because many agreements share their parties.
+ */
 export function partyFinder(deps: Deps, db: Reader) {
   const today = deps.clock.today()
   const cache = new Map<string, {name: string; capacity: string; post: string; officePost: string}[]>()
   let units: Directory | undefined
 
-  /** A role often has no end although the retirement of its holder is known. */
+  /**
+   * Loads the holders of a position on a date, without those who will have left by then. A role often has no end date
+   * even though its holder's retirement is known.
+   */
   async function readHolders(unitId: string, office: Office, day: Day) {
     const holders = await holdersOf(deps, db, unitId, office, day)
     if (holders.length === 0) return []
@@ -72,12 +84,15 @@ export function partyFinder(deps: Deps, db: Reader) {
     return all
   }
 
-  /** The holder, or else whoever acts in the post; a delegate only signs for it. The name is empty without either. */
+  /**
+   * Returns a party's name and position: the post holder, or else the person acting in the position, but never a mere
+   * delegate. The name is empty if there is neither.
+   */
   async function of(side: Side, party: Party): Promise<{name: string; post: string}> {
     let offices = officesOf(side, party)
     if (offices === heads) {
       units ??= await directoryOn(db)
-      // the Chief does not follow the head of a group who is about to leave
+      // If a group's own head is about to leave, do not fall back to the Chief of the Provincial Office.
       const hasOwnHead = (await holdersOn(side, party, [today], ['unit-head'])).length > 0
       offices = hasOwnHead ? ['unit-head'] : headsOf(units, side.unitId)
     }
@@ -92,19 +107,22 @@ export function partyFinder(deps: Deps, db: Reader) {
   const namedHolder = async (row: AgreementTable, party: Party, days: Day[]) =>
     (await holdersOn(row, party, days)).find(({name}) => isSameName(name, row[`${party}Name`]))
 
-  /** Whether he was named for the coming year, and had not taken office on that day. */
+  /** Returns true if the party was named for the coming fiscal year and had not yet taken office on `day`. */
   async function isIncoming(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
     const start = fiscalYearStart(row.fiscalYear)
     return today < start && !(await namedHolder(row, party, [day])) && Boolean(await namedHolder(row, party, [start]))
   }
 
-  /** Whether a stand-in is named as if he held the post. */
+  /** Returns true if the agreement gives an acting or delegated signer the title of the actual post holder. */
   async function hasFalsePost(row: AgreementTable, party: Party): Promise<boolean> {
     const named = await namedHolder(row, party, [namingDay(row.fiscalYear, today)])
     return named !== undefined && named.capacity !== 'holder' && named.officePost === row[`${party}Post`]
   }
 
-  /** By his role or, since not every signer has an account, by his file. Any other name is left alone. */
+  /**
+   * Returns true if the named party has left the position by `day`, judged by their role or, since not every signer has
+   * an account, their personnel file. An unknown name gives false.
+   */
   async function hasLeft(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
     const name = row[`${party}Name`]
     if (name === '' || officesOf(row, party).length === 0 || (await namedHolder(row, party, [day]))) return false
@@ -117,7 +135,10 @@ export function partyFinder(deps: Deps, db: Reader) {
     return days.length > 0 && days.every((each) => each !== null && each <= day)
   }
 
-  /** The present holders, where a draft names nobody, one who has left, or one by a post that is not his. */
+  /**
+   * Returns the current post holders for the parties of a draft whose name is missing, who have left, or whose stated
+   * position is wrong.
+   */
   async function newNames(row: AgreementTable) {
     const names: Partial<Record<`${Party}${'Name' | 'Post'}`, string>> = {}
     for (const party of parties) {
@@ -131,7 +152,7 @@ export function partyFinder(deps: Deps, db: Reader) {
     return names
   }
 
-  /** Why the parties of a draft can no longer sign it, today or on the days of their signatures. */
+  /** Lists the reasons why a draft's parties cannot sign it, today or on the given signature dates. */
   async function problems(row: AgreementTable, days = {maker: today, receiver: today}): Promise<Problem[]> {
     const closedOn = (await rowById(db, 'unit', row.unitId))?.closedOn
     if (closedOn && closedOn <= days.maker) return [{field: '', message: {key: 'agreement.problem.unitClosed'}}]
@@ -145,7 +166,7 @@ export function partyFinder(deps: Deps, db: Reader) {
   return {of, hasLeft, isIncoming, newNames, problems}
 }
 
-/** A unit has its own head; the Provincial Office has its Chief. */
+/** Returns the role that signs as a unit's head: the unit head or, as in the Provincial Office, its Chief. */
 async function headOffice(deps: Deps, db: Reader, unitId: string): Promise<Office> {
   for (const office of heads)
     if ((await holdersOf(deps, db, unitId, office, deps.clock.today())).length > 0) return office
@@ -155,8 +176,8 @@ async function headOffice(deps: Deps, db: Reader, unitId: string): Promise<Offic
 const signs = (office: Office) => ({office, kind: 'signature' as const})
 
 /**
- * The ways an agreement can go to be signed. Officials sign their own agreement by sending it, so they are no step
- * here.
+ * The approval routes for signing an agreement. An official signs their own agreement by submitting it, so that
+ * signature is not a step in any route.
  */
 export const signingRoutes: [RouteTemplate, ...RouteTemplate[]] = [
   {id: 'unit-head-governor', label: 'agreement.route.governor', steps: [signs('unit-head'), signs('governor')]},

@@ -1,4 +1,4 @@
-// Puts a change into effect once both sides have signed it.
+// Puts a change to an agreement into effect once both parties have signed it.
 
 import type {Tx} from '#core'
 import type {Day} from '#thai'
@@ -16,8 +16,8 @@ import {changes} from './change.store.ts'
 import {type Edition, editionAfter, editionBefore, editionOf} from './change.ts'
 
 /**
- * The indicators take the agreed terms; dropped ones lose their weight and keep their results. Results are scored
- * again, but reports that were already sent stay as they are.
+ * Applies a signed change to the agreement's indicators. Dropped indicators get a weight of zero and keep their
+ * results. Results are scored again, but submitted reports stay unchanged.
  */
 export async function changeSigned(
   tx: Tx,
@@ -31,7 +31,10 @@ export async function changeSigned(
   await agreements.change(tx, row, {...terms, edition: change.edition}, 'change-signed', payload)
 }
 
-/** Restores the edition before the latest change, which goes back to the state `unsigned`. */
+/**
+ * Restores the version before the latest change, and resets that change to the status and signature date given in
+ * `unsigned`.
+ */
 export async function undoChange(
   tx: Tx,
   row: AgreementTable,

@@ -1,4 +1,5 @@
-// Who may have signed on paper for each side of an agreement, and corrections of such a signature.
+// Determines who may sign an agreement on paper for each party, and corrects the recorded signature of an external
+// party.
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {namedOfficials} from '#modules/personnel'
@@ -33,7 +34,10 @@ async function withMakers({db}: Typing, id: string) {
   return {...row, makers}
 }
 
-/** The route of an agreement with the ministry has only its maker's signature. */
+/**
+ * Returns the people who have a personal interest in an agreement's approval: its responsible party. The result is
+ * empty for an agreement with the ministry, whose route has only the responsible party's signature.
+ */
 export async function agreementStake(typing: Typing, id: string): Promise<Stake> {
   const row = await withMakers(typing, id)
   return isOutside(row) ? {} : {concerned: row.makers}
@@ -42,7 +46,7 @@ export async function agreementStake(typing: Typing, id: string): Promise<Stake>
 export async function receiverPower(typing: Typing, {subjectId}: ActedOn): Promise<Power> {
   const {framework, fiscalYear, unitId, makers} = await withMakers(typing, subjectId)
   const {side} = frameworkOf(framework, fiscalYear).receiver
-  // a head gives his own agreement to the governor
+  // The governor can also sign, as the receiving party of a unit head's own agreement.
   const able = side === 'head' ? [...offices.head, ...offices.governor] : offices[side]
   return {
     ...(await approvalPower(matter)(typing, {subjectId, unitId})),
@@ -52,7 +56,7 @@ export async function receiverPower(typing: Typing, {subjectId}: ActedOn): Promi
   }
 }
 
-/** He also signs the reports. */
+/** Returns who may sign on paper as an agreement's responsible party. The same person signs its reports. */
 export async function makerPower(typing: Typing, {subjectId}: ActedOn): Promise<Power> {
   const {level, unitId, officialId, makers} = await withMakers(typing, subjectId)
   const power = officialId
@@ -62,8 +66,9 @@ export async function makerPower(typing: Typing, {subjectId}: ActedOn): Promise<
 }
 
 /**
- * Checks and lists the maker's signature on paper. A change can name a maker other than the one in the agreement's terms.
- * @throws Refusal invalid at `field`
+ * Validates and records the responsible party's signature on paper. A change may be signed by someone other than the
+ * person named in the agreement.
+ * @throws Refusal invalid on `field`.
  */
 export async function noteMaker(
   tx: Tx,
@@ -85,7 +90,11 @@ export async function noteMaker(
 
 type Received = {receiverName: string; signedOn: Day}
 
-/** For the side above the province. `partId`: the change that was signed, or else the agreement. @throws Refusal invalid */
+/**
+ * Records the paper signature of a receiving party above the province. `partId` is the ID of the signed change, or else
+ * of the agreement.
+ * @throws Refusal invalid.
+ */
 export async function noteReceiver(tx: Tx, deps: Deps, row: AgreementTable, partId: string, input: Received) {
   const on = {subjectId: row.id, unitId: row.unitId, partId}
   const paper = {doneOn: input.signedOn, signer: input.receiverName, paperNumber: null}
@@ -93,11 +102,13 @@ export async function noteReceiver(tx: Tx, deps: Deps, row: AgreementTable, part
   await noteSignature(tx, deps, 'agreement-signed', on, paper, {field: 'receiverName'})
 }
 
-// Corrects what was typed of the signature of a party that does not use this program.
 
 type Signature = {receiverName: string | null; signedOn: Day; reason: string}
 
-/** @throws Refusal conflict */
+/**
+ * Checks that the agreement or change has an external party's signature that can be corrected directly.
+ * @throws Refusal conflict if it has none, or if it was recorded from paper.
+ */
 export async function requireOutsideSignature(db: Reader, row: AgreementTable, change?: AgreementChangeTable) {
   if (!isOutside(row) || (change ?? row).state !== 'signed') throw conflict('agreement.outsideCorrection.none')
   const marks = await paperEntriesOf(db, {subject: agreementSubject, id: row.id})
@@ -105,7 +116,10 @@ export async function requireOutsideSignature(db: Reader, row: AgreementTable, c
     throw conflict('agreement.outsideCorrection.onPaper')
 }
 
-/** The day on which both sides had signed. @throws Refusal invalid at `signedOn` */
+/**
+ * Returns the later of the two parties' signature dates.
+ * @throws Refusal invalid on `signedOn` if that date is in the future.
+ */
 export function signedByBothOn({today}: Tx, makerSignedOn: Day | null, signedOn: Day): Day {
   if (signedOn > today) throw invalidField('signedOn', 'agreement.problem.notYet')
   return makerSignedOn !== null && makerSignedOn > signedOn ? makerSignedOn : signedOn
@@ -124,7 +138,10 @@ export const signatureCorrection = agreements.correction({
   },
 })
 
-/** A change has a day and a signer of its own, and those of the latest stand on the printed agreement. */
+/**
+ * Corrects the date and signer of the external party's signature on a change. The printed agreement shows those of the
+ * latest change, and is then archived again.
+ */
 export const changeSignatureCorrection = changes.correction({
   parent: (tx, id) => agreements.lockForUpdate(tx, id, 'propose', null),
   async apply(tx, change, input: Signature, {deps, parent: row}) {

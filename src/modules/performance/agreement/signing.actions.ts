@@ -1,4 +1,4 @@
-// Sending an agreement, or a change of it, to both sides for signature, and what follows when they have signed.
+// Submits an agreement, or a change to it, for both parties' signatures, and applies the outcome.
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Problem, Refusal} from '#lib'
@@ -23,7 +23,10 @@ import {noteMaker, noteReceiver, signedByBothOn} from './signer.actions.ts'
 
 const thai = translator('th')
 
-/** `signedOn`: the day on which the official signed on paper, if somebody else sends the agreement; otherwise null. */
+/**
+ * The input for submitting an agreement. `signedOn` is the date on which the official signed on paper if someone else
+ * submits it, and is otherwise null.
+ */
 type Proposal = Omit<Routing, 'route'> & {version: number | null; signedOn: Day | null}
 
 /**
@@ -66,7 +69,11 @@ export function lacking(row: AgreementTable, {scale, indicators}: Edition): Prob
   ]
 }
 
-/** The day on which the official signed. @throws Refusal forbidden: somebody else sends it without naming that day */
+/**
+ * Returns the date on which an official signed their own agreement: today if they submit it themselves, or else
+ * `signedOn`.
+ * @throws Refusal forbidden if someone else submits it without that date.
+ */
 function penOf(tx: Tx, {officialId}: AgreementTable, signedOn: Day | null): Day {
   if (tx.actor.officialId === officialId) return tx.today
   if (signedOn === null) throw forbidden('agreement.problem.hisToSign')
@@ -75,7 +82,8 @@ function penOf(tx: Tx, {officialId}: AgreementTable, signedOn: Day | null): Day 
 }
 
 /**
- * Settles the agreement when its paper has been decided. If the paper was sent back, the agreement is a draft again.
+ * Updates an agreement or its open change when the approval request ends. If the request was not approved, it becomes a
+ * draft again.
  */
 export async function agreementEnded(tx: Tx, id: string, ended: Ended, deps: Deps): Promise<void> {
   const row = await agreements.locked(tx, id, null)
@@ -93,21 +101,27 @@ export async function agreementEnded(tx: Tx, id: string, ended: Ended, deps: Dep
   if (state === 'approved') await settleReports(tx, row)
 }
 
-/** @throws Refusal conflict: the paper would show a signature of somebody who had gone, or not yet come */
+/**
+ * Checks that both named parties were in office on their signature dates.
+ * @throws Refusal conflict if a party had already left or had not yet taken office.
+ */
 async function requireInOffice(tx: Tx, deps: Deps, row: AgreementTable, decisionId: string, days: Record<Party, Day>) {
   const finder = partyFinder(deps, tx.db)
   for (const side of ['maker', 'receiver'] as const) {
     const isIncoming = await finder.isIncoming(row, side, days[side])
     if (!isIncoming && !(await finder.hasLeft(row, side, days[side]))) continue
     const name = row[`${side}Name`]
-    // he may act in his former post
+    // Accept the named person if they really signed, because they may be acting in their former position.
     if ((await signedSides(tx.db, decisionId)).some(({lines}) => lines[0] === `(${name})`)) continue
     const key = isIncoming ? 'agreement.problem.partyIncoming' : 'agreement.problem.partyDeparted'
     throw new Refusal('conflict', {key, values: {name}})
   }
 }
 
-/** Undoes `changeEnded`. @throws Refusal conflict if another change or the outside party's signature has followed */
+/**
+ * Undoes `finishChangeApproval`, so that the change awaits signature again.
+ * @throws Refusal conflict if another change or the external party's signature has followed.
+ */
 async function reopenChange(tx: Tx, row: AgreementTable, change: AgreementChangeTable): Promise<void> {
   const waiting = {state: 'proposed', makerSignedOn: row.officialId === null ? null : change.makerSignedOn} as const
   if (change.state === 'half-signed')
@@ -118,7 +132,10 @@ async function reopenChange(tx: Tx, row: AgreementTable, change: AgreementChange
   await undoChange(tx, row, change, waiting)
 }
 
-/** Undoes `agreementEnded` for the latest request. @throws Refusal conflict: something rests on the signatures */
+/**
+ * Undoes `finishAgreementApproval` for the latest approval request.
+ * @throws Refusal conflict if reports, results or changes already depend on the signatures.
+ */
 export async function reopenAgreement(tx: Tx, id: string): Promise<void> {
   const row = await agreements.locked(tx, id, null)
   const [request] = await decisionsOf(tx.db, agreementSubject, id)
@@ -131,7 +148,7 @@ export async function reopenAgreement(tx: Tx, id: string): Promise<void> {
     (await resultsOf(tx.db, id)).length > 0 ||
     (await changesOf(tx.db, id)).length > 0 ||
     (await paperEntriesOf(tx.db, {subject: agreementSubject, id})).length > 0
-  // an official's own signature is lost when his agreement comes back
+  // A returned personal agreement cannot be reopened, because the official's own signature was cleared on its return.
   const isDraft = row.state === 'draft' && row.officialId === null
   if (isUsed || !(isDraft || row.state === (isOutside ? 'half-signed' : 'signed')))
     throw conflict('decision.problem.tookEffect')
@@ -169,7 +186,8 @@ async function changeEnded(tx: Tx, row: AgreementTable, change: AgreementChangeT
 }
 
 /**
- * Records that the other side, which does not use this program, has signed too. @throws Refusal invalid at `signedOn`
+ * Records the signature of an external receiving party, which does not use Mukda.
+ * @throws Refusal invalid on `signedOn`.
  */
 export async function recordOutsideSignature(
   tx: Tx,
@@ -187,7 +205,10 @@ export async function recordOutsideSignature(
   await agreements.change(tx, row, signed, 'signed', {after: {day: signedOn}})
 }
 
-/** The same where that signature comes by itself, and so has not passed the guards yet. */
+/**
+ * Records an external receiving party's signature that is entered on its own, and also runs the checks for paper
+ * signatures, which `recordOutsideSignature` leaves to its caller.
+ */
 export async function recordReceiver(
   tx: Tx,
   deps: Deps,

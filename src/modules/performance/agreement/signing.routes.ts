@@ -69,7 +69,8 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     page: ({change}, t) => (change ? textsOf('agreement.changeTerms', t) : {}),
     run: (tx, {id}, input, {version}) => settleTerms(tx, id, {...input, version}),
     flash: 'agreement.said.settled',
-    // the names belong to the signatures, and decide who needs a second person
+    // A correction cannot change the names, because they belong to the signatures and determine whether a second person
+    // must verify them.
     inCorrection: {
       load: async (ctx: Ctx) => ({...(await proposable(ctx)), change: null}),
       adapt: () => ({makerName: null, receiverName: null}),
@@ -202,14 +203,14 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
   })
 }
 
-/** Links to the wording of a draft agreement or a draft change. */
+/** Builds the callout that links to the wording editor of a draft agreement or draft change. */
 async function wordingCallout({db}: Deps, {id, state}: NamedAgreement, t: Translate) {
   const name = requestDocumentName(agreementMatter)
   if (state === 'draft') return draftCallout(t, name, id, `${agreementPath(id)}/print`)
   return (await openChange(db, id))?.state === 'draft' ? draftCallout(t, name, id) : null
 }
 
-/** Puts the differences from the cascaded indicators above the links of a form's callout. */
+/** Adds the agreement's deviations from its cascaded indicators to a form's callout, above the links. */
 async function withDeviations(
   {db}: Deps,
   {id}: NamedAgreement,
@@ -226,7 +227,10 @@ async function withDeviations(
   }
 }
 
-/** Whether somebody else sends an official's agreement, who must then have signed it on paper. */
+/**
+ * Returns true if the user is submitting another official's agreement, which that official must then have signed on
+ * paper.
+ */
 const isAnothers = ({officialId}: NamedAgreement, {state}: Ctx) =>
   officialId !== null && officialId !== state.caller.actor.officialId
 

@@ -45,7 +45,10 @@ import {formatScore} from './share-card.page.ts'
 
 const one = formPath(':id')
 
-/** The permission depends on the state, so it is not checked in `load`: who sends an old form is told of the change. */
+/**
+ * Builds the form options that require a permission on the appraisal. The permission depends on the status, so it is
+ * not checked in `load`: a user who submits a stale form is told that the appraisal has changed.
+ */
 const openTo = (action: Action<'Appraisal'>) => ({
   requireOpen(row: AppraisalRow, ctx: Ctx) {
     if (!can(ctx.state.caller.ability, action, appraisalSubject, row)) throw forbidden()
@@ -172,7 +175,10 @@ async function grievanceOf(ctx: Ctx, deps: Deps, action: Action<'AppraisalGrieva
   return {...row, entry}
 }
 
-/** The form in the address. @throws Refusal not-found, also where the reader may not see it */
+/**
+ * Loads the appraisal identified in the URL.
+ * @throws Refusal not-found if it does not exist or the user may not see it.
+ */
 export async function formOf(ctx: Ctx, deps: Deps) {
   return orNotFound(await visibleAppraisal(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }

@@ -9,7 +9,10 @@ const underReview: AppraisalState[] = ['scored', 'forwarded']
 const untold: AppraisalState[] = ['under-way', 'scored', 'forwarded', 'reviewed']
 export const toldStates: AppraisalState[] = ['told', 'acknowledged']
 
-/** `as` gives the condition under which the reader stands at a place on the form. */
+/**
+ * Grants the permissions of an official's superiors. `as` returns the condition under which the user is an appraisal's
+ * appraiser, reviewer or upper reviewer.
+ */
 function allowSuperior(
   allow: Abilities['allow'],
   as: (place: 'assessor' | 'reviewer' | 'upper') => Record<string, ConditionSource[string]>,
@@ -29,11 +32,11 @@ function allowSuperior(
 }
 
 /**
- * The rules of a round are public once it is announced. A form may be read by its official, by the superiors it has
- * reached, by the head of the unit and by HR. Its result (`AppraisalResult`, the same rows) is hidden from the official
- * until it is told. Somebody who assessed only a part of the time reads that share alone. HR records what superiors
- * signed on paper (`transcribe`) and may take back only what it recorded. Nobody assesses themselves or keeps their own
- * form, whatever their roles.
+ * Defines the permissions on appraisals. A round's rules are public once it is announced. An appraisal can be read by
+ * its official, the superiors it has reached, the unit head and HR. Its result (`AppraisalResult`, the same rows) is
+ * hidden from the official until it is released. An appraiser for part of the period reads only that segment. HR
+ * records what superiors signed on paper (`transcribe`), and may reopen only what it recorded. No one appraises
+ * themselves or administers their own appraisal, whatever their roles.
  */
 export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, tied, units, mandates}) => {
   if (actor.kind !== 'account') return

@@ -1,5 +1,5 @@
-// What happens after a form is scored: superiors review it, and the official is told, acknowledges the result or files
-// a grievance.
+// The actions on a scored appraisal: superiors review it, HR releases the result, and the official acknowledges it or
+// files a grievance. Steps and grievances entered in error can be withdrawn.
 
 import {type Action, type Deps, differs, type Reasoned, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
@@ -17,7 +17,10 @@ import {takeBack} from './share.actions.ts'
 import {openPlaces} from './succession.actions.ts'
 import type {AppraisalTable} from './tables.ts'
 
-/** @throws Refusal not-found; forbidden; conflict: `version` is not the current one */
+/**
+ * Locks an appraisal and checks that the user may perform `action` on it.
+ * @throws Refusal not-found or forbidden; conflict if `version` is stale.
+ */
 async function lockForm(
   tx: Tx,
   id: string,
@@ -25,15 +28,15 @@ async function lockForm(
   version: number | null,
 ): Promise<AppraisalTable> {
   if (!(await forms.one(tx.db, tx.ability, id))) throw notFound()
-  // what somebody may do depends on the state, so whoever sent an old form is told of the change first
+  // Check the version before the permission, which depends on the status, so that a stale form gives a conflict error.
   const form = await forms.locked(tx, id, version)
   tx.require(action, appraisalSubject, form)
   return form
 }
 
 /**
- * A superior agrees with the scores, or disagrees and says why. The form then goes to the next superior, if there is
- * one.
+ * Records that a superior agrees with an appraisal's scores, or disagrees with a reason. The appraisal then goes to the
+ * next superior, if there is one.
  */
 export async function reviewForm(tx: Tx, id: string, input: Review): Promise<void> {
   const form = await lockForm(tx, id, 'review', input.version)
@@ -48,7 +51,8 @@ export async function recordReviewOnPaper(tx: Tx, deps: Deps, id: string, input:
   if (round && input.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
   const last = (await sharesOfForm(tx.db, id)).at(-1)
   if (round && last) {
-    // it was signed by whoever was in office on its day, though the form may have passed on since
+    // Attribute the review to the superior in office on its date, even if the appraisal has since passed to a
+    // successor.
     const places = openPlaces(await houseAsOf(tx.db, form.unitId, round, input.on), form, last)
     if (differs(form, places)) {
       await forms.update(tx, form, places)
@@ -79,10 +83,10 @@ async function takeReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onP
 }
 
 /**
- * Tells the result to every official whose form is reviewed, and adds it to their file. It can be repeated for forms
- * that are reviewed later; the round stays open until everybody has been told.
- * @returns how many were told @throws Refusal conflict: nothing is reviewed, or the screening committee objects to a
- * list and nobody has decided yet
+ * Releases every reviewed result of a round to its official, and adds it to the personnel file. It can be repeated for
+ * appraisals reviewed later; the round stays open until all results are released.
+ * @returns The number of results released.
+ * @throws Refusal conflict if nothing is reviewed, or an objection of the screening committee is undecided.
  */
 export async function tellResults(tx: Tx, roundId: string): Promise<number> {
   const round = await editableRound(tx, roundId, 'open', 'told')
@@ -120,8 +124,8 @@ export async function recordToldOnPaper(tx: Tx, id: string, input: ToldOnPaper):
 }
 
 /**
- * Adds something the official is to learn; official and assessor both may. @throws Refusal forbidden: the result has
- * been told
+ * Adds a development need to an appraisal. Both the official and the appraiser may do so.
+ * @throws Refusal forbidden once the result has been released.
  */
 export async function planDevelopment(tx: Tx, id: string, input: Development): Promise<void> {
   const {unitId} = await lockForm(tx, id, 'develop', null)
@@ -157,11 +161,13 @@ export async function recordOutcome(tx: Tx, id: string, grievanceId: string, inp
   await grievances.change(tx, row, outcome, 'decided')
 }
 
-// Takes back steps of an appraisal, and grievances, that were entered by mistake.
 
 const unacknowledged = {acknowledgedOn: null, refusalWitness: null, refusalReason: null}
 
-/** Takes back a step and all after it. A result that was told leaves the personnel file until it is told again. */
+/**
+ * Reverts a step of an appraisal and all later steps. A released result is removed from the personnel file until it is
+ * released again.
+ */
 export async function takeBackStep(
   tx: Tx,
   {id, roundId}: {id: string; roundId: string},
@@ -173,7 +179,8 @@ export async function takeBackStep(
   if (step === 'acknowledgement')
     return forms.change(tx, form, {...unacknowledged, state: 'told'}, 'acknowledgement-taken-back', {reason})
   if (form.toldOn !== null) {
-    // in the history that the official still reads, so that he learns why his result is gone
+    // Record this in the appraisal's history, which the official can still read, so that they see why the result
+    // disappeared.
     await forms.change(tx, form, {...unacknowledged, toldOn: null}, 'telling-taken-back', {reason})
     await unfileResult(tx, round, form, reason)
     if (round.state === 'told') await rounds.change(tx, round, {state: 'open'}, 'reopened')
@@ -187,7 +194,10 @@ export async function takeBackStep(
   await results.change(tx, form, {state: 'scored'}, 'reviews-taken-back', {reason})
 }
 
-/** @throws Refusal forbidden: it is somebody else's; conflict: it is decided */
+/**
+ * Withdraws a grievance about an appraisal.
+ * @throws Refusal forbidden if the user may not withdraw it; conflict if it has been decided.
+ */
 export const grievanceWithdrawal = grievances.withdrawal({
   action: 'withdraw',
   async apply(tx, row, {reason}: Reasoned) {
@@ -197,7 +207,10 @@ export const grievanceWithdrawal = grievances.withdrawal({
   },
 })
 
-/** Takes back its outcome. @throws Refusal conflict: it has none */
+/**
+ * Withdraws the recorded outcome of a grievance, which reopens it.
+ * @throws Refusal conflict if it has no outcome.
+ */
 export const outcomeWithdrawal = grievances.withdrawal({
   action: 'edit',
   async apply(tx, row, {reason}: Reasoned) {

@@ -4,7 +4,9 @@ import {appraisalsPath} from '../round/round.ts'
 import {appraisalSubject, assessmentsPath, reviewsPath, shareSubject} from './appraisal.ts'
 import {assessorsShares, formsWaiting, ownShares, type Waiting} from './tasks.store.ts'
 
-/** The next day of each step of an appraisal that is the reader's to take. */
+/**
+ * Lists the user's calendar entries for appraisals: the earliest due date of each type of step that awaits the user.
+ */
 export async function appraisalEntries({db}: Deps, caller: Caller, {to}: Days): Promise<CalendarEntry[]> {
   const {ability, actor} = caller
   const assessed = canSome(ability, 'self-assess', shareSubject)

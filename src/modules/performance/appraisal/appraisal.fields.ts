@@ -1,4 +1,4 @@
-// The fields of the forms about an appraisal as a whole.
+// The form fields for reviewing and acknowledging an appraisal, planning development and recording a grievance.
 import {field, type Input, type Versioned} from '#web'
 import {problemAt} from '#web/fields'
 import {yesOrNo} from '../forms.ts'
@@ -9,14 +9,14 @@ export const reviewFields = {
 }
 export type Review = Versioned<typeof reviewFields>
 
-/** Whoever disagrees must give a reason. */
+/** Validates that a reviewer who disagrees gives a reason. */
 export const checkReview = ({agrees, reason}: Partial<Review>) =>
   agrees === false && reason === null ? [problemAt('reason', 'appraisal.problem.reason')] : []
 
 export const reviewOnPaperFields = {...reviewFields, on: field.actDay({label: 'appraisal.field.signedOn'})}
 export type ReviewOnPaper = Versioned<typeof reviewOnPaperFields>
 
-/** What happened to the printed result: the official signed it, or refused to before a witness. */
+/** The form fields for recording that the official signed the printed result, or refused to sign before a witness. */
 export const toldOnPaperFields = {
   signed: yesOrNo('appraisal.toldOnPaper.signed', 'appraisal.toldOnPaper.refused'),
   on: field.actDay(),

@@ -25,14 +25,16 @@ import type {
   AppraisalTable,
 } from './tables.ts'
 
-// The steps of a form from the agreement on indicators to the official's signature, with the last day of those to come.
 
 const [first, ...others] = steps
-/** The official's own step comes after the first of the steps that `progress.ts` counts. */
+/**
+ * The stages in an appraisal's progress bar: the steps of `progress.ts`, with the official's self-assessment inserted
+ * after the first.
+ */
 const stages = [first, 'self', ...others] as const
 type Place = (typeof stages)[number]
 
-/** Null when no step is left. */
+/** Returns an appraisal's current stage, or null if it is complete. */
 function placeOf({state}: AppraisalRow, shares: readonly AppraisalShareTable[]): Place | null {
   const step = stepOf(
     state,
@@ -77,7 +79,7 @@ export const crumbsOf = (form: AppraisalRow, reader: Pick<PageReader, 't'>) => [
   {label: roundName({...form, number: form.roundNumber}, reader), href: roundPath(form.roundId)},
 ]
 
-/** `/appraisals/:id`. The result is shown only to readers who may see it. */
+/** Builds the model of an appraisal's page, `/appraisals/:id`. The result is included only if the user may see it. */
 export function appraisalPage(read: FormRead, reader: PageReader) {
   const {form, shares, reviews, development, grievances, history} = read
   const {ability, lang, t} = reader
@@ -161,7 +163,10 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
   }
 }
 
-/** Who reviewed a form. For a signature on paper it is the person the form names, not whoever recorded it. */
+/**
+ * Returns the reviewer's name. For a review signed on paper, this is the superior named on the appraisal rather than
+ * the user who recorded it.
+ */
 export function reviewerOf(
   {step, onPaper, recordedByName}: AppraisalReviewTable,
   {form, names}: Pick<FormContent, 'form' | 'names'>,
@@ -216,6 +221,7 @@ function factsOf({form, names}: FormRead, reader: PageReader) {
       note: form.refusalWitness && t('appraisal.refused', {witness: form.refusalWitness}),
     }),
   ]
-  // a missing assessor is shown as missing; other empty facts are left out, since the steps above show what is to come
+  // A missing appraiser is shown as missing. Other empty values are omitted, because the progress bar shows what is
+  // still to come.
   return facts.filter(({value}, at) => value !== null || (at === 1 && !isFromPaper(form)))
 }

@@ -14,7 +14,7 @@ import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 const thai = {t: translator('th')}
 const empty = '-'
 
-/** Scores are left out for readers who may not see them yet. */
+/** Builds the model of the printed appraisal form. Scores are omitted if the user may not see them yet. */
 export function appraisalDocument(
   {form, shares, items, reviews, development, names}: FormContent,
   ability: Ability,

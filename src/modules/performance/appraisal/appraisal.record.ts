@@ -4,8 +4,8 @@ import {rounds} from '../round/round.store.ts'
 import {forms, grievances, results} from './records.store.ts'
 
 /**
- * Events about the result are kept apart from those about the form, because officials may read them only after they are
- * told.
+ * The record types of appraisals. Events about a result are kept separate from those about its appraisal, because the
+ * official may read them only after the result is released.
  */
 export const appraisalRecords: Record<string, RecordKind> = {
   ...rounds.record,

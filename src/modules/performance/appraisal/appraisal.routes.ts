@@ -68,7 +68,7 @@ async function showForm(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'performance/appraisal/show', {...appraisalPage(content, reader), panels, following})
 }
 
-/** The form in the address with everything that belongs to it. */
+/** Loads the appraisal identified in the URL with its segments, items, reviews, development needs and grievances. */
 async function readWhole(ctx: Ctx, deps: Deps): Promise<FormContent> {
   const form = await formOf(ctx, deps)
   const shares = await sharesOfForm(deps.db, form.id)
@@ -86,7 +86,10 @@ async function readWhole(ctx: Ctx, deps: Deps): Promise<FormContent> {
   return form.toldOn ? withNamesOn(deps, whole, form.toldOn) : whole
 }
 
-/** A finished form keeps the names under which it was signed. */
+/**
+ * Replaces the names of people and units with those valid on `day`, so that a finished appraisal keeps the names under
+ * which it was signed.
+ */
 async function withNamesOn({db}: Deps, {form, names, ...rest}: FormContent, day: Day): Promise<FormContent> {
   const units = await formerUnitNames(db, [form.unitId, ...names.keys()], day)
   const [own] = (await formerNameParts(db, [form.officialId], day)).values()
@@ -97,7 +100,7 @@ async function withNamesOn({db}: Deps, {form, names, ...rest}: FormContent, day:
   }
 }
 
-/** The events of the form and, if the reader may see it, of its result. */
+/** Loads the events of an appraisal and, if the user may see the result, those of the result. */
 async function historyOf(ctx: Ctx, deps: Deps, id: string) {
   const {caller, lang} = ctx.state
   const form = await timelineFor(deps, caller, appraisalSubject, id, lang)

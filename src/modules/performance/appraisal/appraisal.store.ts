@@ -46,7 +46,7 @@ export const visibleShare = (
     .where(visible(ability, 'read', 'AppraisalShare', 'appraisalShare'))
     .executeTakeFirst()
 
-/** The shares of a form, the earliest first. */
+/** Lists the segments (shares) of an appraisal, earliest first. */
 export const sharesOfForm = (db: Reader, appraisalId: string): Promise<AppraisalShareTable[]> =>
   db
     .selectFrom('appraisalShare')
@@ -56,7 +56,7 @@ export const sharesOfForm = (db: Reader, appraisalId: string): Promise<Appraisal
     .orderBy('id')
     .execute()
 
-/** The items of these shares, indicators before competencies. */
+/** Lists the items of these appraisal segments, with indicators before competencies. */
 export async function itemsOfShares(db: Reader, shareIds: readonly string[]): Promise<AppraisalItemTable[]> {
   if (shareIds.length === 0) return []
   return db
@@ -104,7 +104,7 @@ export async function namesOf(db: Reader, officialIds: readonly (string | null)[
   return names
 }
 
-/** The assessor of an official in a round; undefined if the official has no form in it. */
+/** Finds an official's appraiser in a round. Returns undefined if the official has no appraisal in that round. */
 export const assessorInRound = (db: Reader, roundId: string, officialId: string) =>
   db
     .selectFrom('appraisal')
@@ -122,13 +122,13 @@ export const insertItems = (db: Writer, rows: AppraisalItemTable[]) =>
 export const deleteItems = (db: Writer, ids: string[]) =>
   db.deleteFrom('appraisalItem').where('id', 'in', ids).execute()
 
-/** Deletes the reviews of a form whose scores are taken back. */
+/** Deletes the reviews of an appraisal, for use when its scores or reviews are withdrawn. */
 export const deleteReviews = (db: Writer, appraisalId: string) =>
   db.deleteFrom('appraisalReview').where('appraisalId', '=', appraisalId).execute()
 
 /**
- * Forms that are reviewed but not told. Forms to which the screening committee objects are left out until somebody has
- * decided on the objection.
+ * The SQL condition for appraisals that are reviewed and ready for release. It excludes those with an undecided
+ * objection from the screening committee.
  */
 const isToBeTold = ({and, eb, not, exists, selectFrom}: ExpressionBuilder<Database, 'appraisal'>) =>
   and([
@@ -145,7 +145,10 @@ const isToBeTold = ({and, eb, not, exists, selectFrom}: ExpressionBuilder<Databa
     ),
   ])
 
-/** Releases the imported results that wait. Nobody acknowledges them in Mukda. @returns how many were released */
+/**
+ * Releases a round's pending imported results, and closes them at once because they are not acknowledged in Mukda.
+ * @returns The number of results released.
+ */
 export async function tellImported(db: Writer, roundId: string, toldOn: string): Promise<number> {
   const [done] = await db
     .updateTable('appraisal')
@@ -158,7 +161,10 @@ export async function tellImported(db: Writer, roundId: string, toldOn: string):
   return Number(done?.numUpdatedRows ?? 0)
 }
 
-/** @returns how many forms were told */
+/**
+ * Marks all reviewed appraisals of a round as released, including imported results.
+ * @returns The number of results released.
+ */
 export async function tellReviewed(db: Writer, roundId: string, toldOn: string): Promise<number> {
   const imported = await tellImported(db, roundId, toldOn)
   const [done] = await db
@@ -170,7 +176,7 @@ export async function tellReviewed(db: Writer, roundId: string, toldOn: string):
   return imported + Number(done?.numUpdatedRows ?? 0)
 }
 
-/** Whether somebody in a round has not been told their result yet. */
+/** Returns true if any result in the round has not been released yet. */
 export async function someUntold(db: Reader, roundId: string): Promise<boolean> {
   const row = await db
     .selectFrom('appraisal')
@@ -194,11 +200,13 @@ const untoldByRound = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .orderBy('appraisalRound.acknowledgedBy'),
 )
 
-/** How many results can be told in each round that the reader keeps, with the last day for acknowledging them. */
+/**
+ * Counts the results ready for release in each round that the user manages, with the deadline for acknowledging them.
+ */
 export const resultsToTell = (db: Reader, ability: Ability) =>
   untoldByRound(db, {rows: visible(ability, 'edit', 'AppraisalRound', 'appraisalRound')})
 
-/** The results of a round that have been told. */
+/** Lists the released results of a round. */
 export const toldForms = (db: Reader, roundId: string) =>
   db
     .selectFrom('appraisal')
@@ -208,7 +216,7 @@ export const toldForms = (db: Reader, roundId: string) =>
     .where('grade', 'is not', null)
     .execute()
 
-/** The released forms of one official in the rounds that end on a day. */
+/** Lists an official's released appraisals in the rounds that end on the given date. */
 export const toldFormsEndingOn = (db: Reader, officialId: string, endsOn: string) =>
   db
     .selectFrom('appraisal')

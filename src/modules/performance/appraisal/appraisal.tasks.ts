@@ -6,7 +6,10 @@ import {resultsToTell} from './appraisal.store.ts'
 import {appraisalSubject, assessmentsPath, reviewsPath, sharePath, shareSubject} from './appraisal.ts'
 import {assessorsShares, formsWaiting, ownShares, type Waiting} from './tasks.store.ts'
 
-/** What waits for the reader as official, assessor, reviewer or HR. It is marked late from the day after it was due. */
+/**
+ * Lists the user's appraisal tasks as official, appraiser, reviewer or HR. A task is marked late from the day after its
+ * due date.
+ */
 export const appraisalTasks: ReadTasks = async (deps, caller) => {
   const {db, clock} = deps
   const {ability} = caller

@@ -1,4 +1,4 @@
-// The form of one official: its addresses and states.
+// The URL paths, permission subjects and statuses of an official's appraisal.
 import {idPattern} from '#lib'
 import type {AppraisalShareTable, AppraisalState, AppraisalTable} from './tables.ts'
 
@@ -9,14 +9,17 @@ export const makeFormsJob = 'performance.make-appraisals'
 export const formsPath = '/appraisals'
 export const assessmentsPath = `${formsPath}/to-assess`
 export const reviewsPath = `${formsPath}/to-review`
-/** Where a superior agrees to many forms at once. */
+/** The URL path at which a reviewer agrees to several appraisals at once. */
 export const agreementPath = `${reviewsPath}/agreement`
 export const formPath = (id: string): string => `${formsPath}/${id}`
 export const sharePath = ({appraisalId, id}: Pick<AppraisalShareTable, 'appraisalId' | 'id'>): string =>
   `${formPath(appraisalId)}/shares/${id}`
 
 export const appraisalSubject = 'Appraisal'
-/** The same rows as `Appraisal`, for readers who may see the result. */
+/**
+ * The permission subject for an appraisal's result. It covers the same rows as `Appraisal`, but only for users who may
+ * see the scores.
+ */
 export const resultSubject = 'AppraisalResult'
 export const shareSubject = 'AppraisalShare'
 export const grievanceSubject = 'AppraisalGrievance'
@@ -24,15 +27,18 @@ export const grievanceSubject = 'AppraisalGrievance'
 type Progress = Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'resultsScore' | 'behaviourScore'>
 
 /**
- * Whether a result was imported. An imported result has only a total, and waits as 'reviewed' until it is released.
- * It is then closed, so that nobody waits for a step, but no day of acknowledging is known.
+ * Returns true if the result was imported. An imported result has only a total, and has the status 'reviewed' until it
+ * is released. It then becomes 'acknowledged', so that no step is pending, but has no acknowledgement date.
  */
 export const isFromPaper = ({state, acknowledgedOn, resultsScore, behaviourScore}: Progress): boolean =>
   state === 'reviewed'
     ? resultsScore === null && behaviourScore === null
     : state === 'acknowledged' && acknowledgedOn === null
 
-/** Whether a result was scored on its form and told to the official. A signed total no longer replaces such a result. */
+/**
+ * Returns true if the result was scored in Mukda and released to the official. A total imported from a signed paper can
+ * no longer replace it.
+ */
 export const isToldFromForm = (form: Progress): boolean =>
   (form.state === 'told' || form.state === 'acknowledged') && !isFromPaper(form)
 
@@ -45,10 +51,10 @@ export const stateTones = {
   acknowledged: 'good',
 } as const satisfies Record<AppraisalState, string>
 
-/** The most forms that can be agreed to at once: one page of the list. */
+/** The maximum number of appraisals that a reviewer can agree to at once, which is one page of the list. */
 const maxAtOnce = 50
 
-/** Reads the forms that a list showed, each as `id.version`. */
+/** Parses a comma-separated list of appraisals, each written as `id.version`. */
 export const seenForms = (text: string): {id: string; version: number}[] =>
   text
     .split(',')
@@ -61,7 +67,10 @@ export const seenForms = (text: string): {id: string; version: number}[] =>
 export const reversibleSteps = ['acknowledgement', 'reviews', 'scores'] as const
 export type ReversibleStep = (typeof reversibleSteps)[number]
 
-/** What HR can take back once the assessor no longer can. An imported result has its own way back. */
+/**
+ * Lists the steps of an appraisal that HR can revert once the appraiser no longer can. An imported result is withdrawn
+ * through a separate action.
+ */
 export function stepsToTakeBack(
   form: Progress & Pick<AppraisalTable, 'reviewerId' | 'reviewerOffice'>,
 ): ReversibleStep[] {

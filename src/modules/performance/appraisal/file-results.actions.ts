@@ -1,4 +1,4 @@
-// Adds the results of a round to the personnel files of officials who have been told.
+// Adds the released appraisal results of a round to the officials' personnel files.
 
 import {type Tx, translator} from '#core'
 import {recordAppraisalResults, removeAppraisalResult} from '#modules/personnel'
@@ -9,7 +9,10 @@ import type {AppraisalRoundTable, AppraisalTable} from './tables.ts'
 
 const thai = translator('th')
 
-/** Adds each result that has been told to the official's file once, and corrects it there if it has changed. */
+/**
+ * Adds each released result of a round to the official's personnel file, or updates the existing entry if the result
+ * has changed.
+ */
 export async function fileResults(tx: Tx, round: AppraisalRoundTable): Promise<void> {
   const name = roundName(round, {t: thai})
   const forms = await toldForms(tx.db, round.id)

@@ -1,4 +1,5 @@
-// A result that is corrected or removed in the personnel file changes in its round, from which pay is calculated.
+// When an appraisal result is corrected or removed in the personnel file, applies the same change to its round, from
+// which salary increases are calculated.
 import {can, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid} from '#lib'
 import {type FiledResults, isOwnFile} from '#modules/personnel'
@@ -15,7 +16,10 @@ import type {AppraisalTable} from './tables.ts'
 
 type Entry = Parameters<FiledResults['withdraw']>[1]
 
-/** Locks the round and the form that wrote an entry. Returns null for an entry that was typed by hand. */
+/**
+ * Locks the round and the appraisal from which a personnel file entry was created. Returns null for an entry made by
+ * hand.
+ */
 async function lockSource(tx: Tx, {officialId, validFrom, details}: Entry) {
   for (const {id, roundId} of await toldFormsEndingOn(tx.db, officialId, validFrom ?? '')) {
     const round = await rounds.locked(tx, roundId, null)
@@ -38,7 +42,7 @@ export const filedResults: FiledResults = {
     const {appraisalRound, appraisalGrade, appraisalScore} = input.details
     const score = appraisalScore ? Math.round(Number(appraisalScore) * 100) : null
     const grade = score === null ? null : gradeOf(score, bandsOf(round))
-    // A grade that was left as it stood follows the new score.
+    // If the user left the rating unchanged, it is recalculated from the new score.
     const contradicts = grade !== null && appraisalGrade !== grade && appraisalGrade !== entry.details.appraisalGrade
     const problems = [
       ...(appraisalRound === entry.details.appraisalRound
@@ -51,7 +55,8 @@ export const filedResults: FiledResults = {
     if (score === null || problems.length > 0) throw invalid(problems)
     if (score !== form.score) {
       await requireKeeper(tx, form)
-      // The two parts no longer add up to the total. The levels stay on the form's shares.
+      // Clear the results and behaviour scores, which no longer add up to the total. The levels remain on the
+      // appraisal's segments.
       await results.change(tx, form, {score, grade, resultsScore: null, behaviourScore: null}, 'recorded-from-paper', {
         reason,
       })

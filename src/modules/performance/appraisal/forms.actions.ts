@@ -1,4 +1,4 @@
-// Makes the forms of a round for everybody in it, and each night adapts them to changes in the register.
+// Creates the appraisals of everyone in a round, and synchronises them with the personnel register each night.
 
 import {type Tx, transact} from '#core'
 import {idsOf} from '#lib'
@@ -27,7 +27,10 @@ import {followSuccessors} from './succession.actions.ts'
 import {inCircles, type Superior} from './superiors.ts'
 import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
-/** Plans the job that makes the forms of an announced round. @returns the job's address */
+/**
+ * Schedules the job that creates the appraisals of an announced round.
+ * @returns The job's URL path.
+ */
 export async function planForms(tx: Tx, roundId: string): Promise<string> {
   const round = await editableRound(tx, roundId, 'announced', 'open')
   const slot = `${makeFormsJob} ${round.id}`
@@ -50,14 +53,15 @@ export const makeForms: JobRunner = (deps, run) =>
     return result
   })
 
-/** The nightly job: people who joined, moved, or got another head since the day before. */
+/** The nightly job that updates the appraisals of open rounds for officials who joined, moved or got a new head. */
 export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
   const total = {made: 0, changed: 0}
   for (const {id} of await openRounds(deps.db)) {
     if (signal.aborted) return null
     const followed = await transact(deps, caller, async (tx) => {
       const round = await rounds.locked(tx, id, null)
-      // Imported results that wait for the screening open a round, although HR has asked for no forms.
+      // Skip a round that is open only because imported results await screening, since HR has not asked for appraisals
+      // to be created.
       const isOnPaper = round.openedAt === null && (await formsOfRound(tx.db, id)).every(isFromPaper)
       if (round.state !== 'open' || isOnPaper) return {made: 0, changed: 0}
       const {made, changed} = await followRegister(tx, round)
@@ -72,7 +76,10 @@ export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
 
 type Followed = {made: number; changed: number}
 
-/** Makes missing forms, and corrects the shares of existing ones as long as nobody has scored them. */
+/**
+ * Creates a round's missing appraisals, and updates the unscored segments of existing appraisals to match the personnel
+ * register.
+ */
 async function followRegister(
   tx: Tx,
   round: AppraisalRoundTable,
@@ -117,7 +124,7 @@ async function followRegister(
       add(parts)
       continue
     }
-    // whoever moved out before the last month is on the payroll of his new office, which appraises him
+    // An official who moved out before the round's last month is on the new office's payroll, and is appraised there.
     const wasGone = (legs.get(person.id)?.at(-1)?.to ?? round.endsOn) < `${round.endsOn.slice(0, 8)}01`
     const made = wasGone || isElsewhere(person.id) ? null : newForm(making, person, wanted)
     if (!made) continue
@@ -130,7 +137,10 @@ async function followRegister(
   return {made: fresh.forms.length, changed: new Set([...changed, ...succeeded]).size}
 }
 
-/** Two people must not assess each other, even through others. Their assessors are left open for HR to name. */
+/**
+ * Clears the appraisers of officials who would appraise each other, directly or through others, so that HR can assign
+ * them.
+ */
 function openCircles(shares: ReadonlyMap<string, Share[]>): void {
   const assessors = new Map([...shares].map(([id, own]) => [id, own.at(-1)?.assessor?.officialId ?? null]))
   for (const id of inCircles(assessors)) for (const share of shares.get(id) ?? []) share.assessor = null
@@ -144,7 +154,10 @@ const assignedTo = ({assigned, assessorId, assessorOffice}: AppraisalShareTable)
   return assessorOffice === null ? null : {officialId: null, office: assessorOffice}
 }
 
-/** Brings one form in line with the register. @returns the shares to add, or null if nothing changed */
+/**
+ * Updates one appraisal to match the personnel register.
+ * @returns The segments to insert, or null if nothing changed.
+ */
 async function followOne(tx: Tx, making: Making, {person, form, stored, wanted}: One) {
   const last = wanted.at(-1)
   if (form.state !== 'under-way' || !last) return null
@@ -153,7 +166,7 @@ async function followOne(tx: Tx, making: Making, {person, form, stored, wanted}:
     const at = left.findIndex(({unitId, startsOn}) => unitId === share.unitId && startsOn === share.startsOn)
     return {share, row: at < 0 ? null : (left.splice(at, 1)[0] ?? null)}
   })
-  // shares that are scored keep the days they were scored for
+  // A scored segment must keep the dates for which it was scored.
   const isMoved = pairs.some(({share, row}) => row?.state === 'scored' && row.endsOn !== share.endsOn)
   if (isMoved || left.some(({state}) => state === 'scored')) return null
   const changes = pairs.flatMap(({share, row}) => {

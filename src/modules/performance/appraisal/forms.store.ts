@@ -1,4 +1,4 @@
-// Queries over all forms of a round at once, and the reported levels that forms take over.
+// Bulk queries on the appraisals of a round, and on the reported indicator levels with which appraisals are prefilled.
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {asAssessed} from '../indicator/assessment.ts'
 import {outdatedReports} from '../report/report.store.ts'
@@ -14,7 +14,7 @@ export type Person = {
   onProbationSince: string | null
 }
 
-/** Everybody of one kind of staff who works in these units today, whatever their status. */
+/** Lists the officials of one staff category who are in these units today, whatever their status. */
 export const peopleIn = (db: Reader, unitIds: readonly string[], personnelType: string): Promise<Person[]> =>
   db
     .selectFrom('official')
@@ -38,8 +38,8 @@ export const openRoundsAllTold = (db: Reader) =>
 type Period = {id: string; startsOn: string; endsOn: string}
 
 /**
- * Whether somebody has a form for the same time in another round: one person has one appraisal for one period. In a
- * round that is destroyed anybody may have had one.
+ * Returns a function that tests whether an official has an appraisal in another round that overlaps this one, since a
+ * period is appraised only once. If such a round was destroyed, everyone is assumed to have had one.
  */
 export async function appraisedElsewhere(db: Reader, {id, startsOn, endsOn}: Period) {
   const rows = await db
@@ -74,7 +74,7 @@ export type OwnedIndicator = {
   targets: string
 }
 
-/** The indicators of a year's signed agreements, by the official who answers for them. */
+/** Loads the indicators of a year's signed agreements, grouped by the ID of the responsible official. */
 export async function ownedIndicators(db: Reader, fiscalYear: number): Promise<Map<string, OwnedIndicator[]>> {
   const rows = await db
     .selectFrom('indicator')
@@ -110,14 +110,16 @@ export async function dropShares(db: Writer, ids: string[]): Promise<void> {
   await inBatches(ids, (batch) => db.deleteFrom('appraisalShare').where('id', 'in', batch).execute())
 }
 
-// Levels that were reported for agreement indicators, for forms that use the same indicators.
 
-/** Scales from 1 to 5 match the levels of a form; results on other scales cannot be used. */
+/**
+ * Divides an agreement score to give an appraisal level in hundredths. Only results on the scale from 1 to 5 match
+ * appraisal levels.
+ */
 const hundredths = 1000
 
 /**
- * The level of each indicator in the last report that was sent on a period ending in the round, in hundredths. It is
- * null for a result that is outdated, has no data or is not due yet.
+ * Loads each indicator's level, in hundredths, from the latest submitted agreement report whose period ends within the
+ * round. The level is null if the result is outdated, has no data or is not due yet.
  */
 export async function reportedLevels(db: Reader, {form, items}: ShareRead) {
   const indicatorIds = ['', ...items.flatMap(({indicatorId}) => indicatorId ?? [])]

@@ -1,11 +1,15 @@
-// What told appraisals say that people have to learn, and who stands above them, for their development.
+// Queries for staff development: the competency gaps and development needs in released appraisals, and each official's
+// superiors.
 import {type Ability, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {resultSubject} from './appraisal.ts'
 import {houseDuring} from './house.store.ts'
 import {superiorsOn} from './superiors.ts'
 
-/** Forms whose result is told: before that a gap would give it away. Without an ability all, for counts only. */
+/**
+ * Builds the query for released appraisals only, because a competency gap would reveal an unreleased result. A null
+ * `ability` skips the permission check, and must be used only for counts.
+ */
 export const toldAppraisals = (db: Reader, ability: Ability | null) =>
   db
     .selectFrom('appraisal')
@@ -21,8 +25,8 @@ export async function hasDestroyedRound(db: Reader, fiscalYear: number): Promise
 export type ToldAppraisals = ReturnType<typeof toldAppraisals>
 
 /**
- * The competencies judged below the level expected of the post, or below `least`. Only the last share of a form counts:
- * its assessor is the form's, and may not read what an earlier one wrote.
+ * Builds the query for the competencies scored below the level expected of the position, or below `minLevel`. Only an
+ * appraisal's last segment counts, because its appraiser may not read what an earlier appraiser wrote.
  */
 export const gapsIn = (forms: ToldAppraisals, least: number) =>
   forms
@@ -46,11 +50,14 @@ export const gapsIn = (forms: ToldAppraisals, least: number) =>
       ]),
     )
 
-/** What official and assessor wrote on the form itself. */
+/** Builds the query for the development needs that the official and the appraiser entered on these appraisals. */
 export const wishesIn = (forms: ToldAppraisals) =>
   forms.innerJoin('appraisalDevelopment', 'appraisalDevelopment.appraisalId', 'appraisal.id')
 
-/** @returns who stands above an official on a day, the nearest first; null is the governor */
+/**
+ * Returns a function that lists the IDs of an official's superiors on a date, nearest first. Null stands for the
+ * governor.
+ */
 export async function superiorsIn(db: Reader, unitId: string, day: Day) {
   const house = await houseDuring(db, unitId, {startsOn: day, endsOn: day})
   return (official: {id: string; unitId: string}): (string | null)[] =>

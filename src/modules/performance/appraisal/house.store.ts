@@ -7,10 +7,16 @@ import {type AssessingHouse, type Claim, headSpans} from './superiors.ts'
 
 type Period = {startsOn: Day; endsOn: Day}
 
-/** Higher than the rank of any post, so that people named by HR come first. */
+/**
+ * The rank of a unit appraiser assigned by HR. It exceeds the rank of any position, so that the assignment takes
+ * precedence.
+ */
 const namedRank = 100
 
-/** The units of a province with who heads each from day to day: whoever HR named, otherwise the holder of the post. */
+/**
+ * Loads the province's units with the head of each on every day of a period: the appraiser assigned by HR, or else the
+ * post holder.
+ */
 export async function houseDuring(db: Reader, unitId: string, period: Period): Promise<AssessingHouse> {
   const units = await db
     .selectFrom('unit')
@@ -46,7 +52,10 @@ export async function houseDuring(db: Reader, unitId: string, period: Period): P
   }
 }
 
-/** The same with the successors of the heads who have gone by a day: a round is scored after its end. */
+/**
+ * Loads the appraisal hierarchy of a period, plus the successors of heads who have left by `day`. Successors are needed
+ * because a round is scored after it ends.
+ */
 export async function houseAsOf(db: Reader, unitId: string, period: Period, day: Day): Promise<AssessingHouse> {
   const house = await houseDuring(db, unitId, period)
   const headIds = [...house.heads.values()].flat().map(({officialId}) => officialId)
@@ -74,7 +83,10 @@ const namedDuring = (db: Reader, {startsOn, endsOn}: Period) =>
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', startsOn)]))
     .execute()
 
-/** A unit and all units below it, except those that have a round of their own and what is below them. */
+/**
+ * Returns the IDs of a unit and all units below it, except the units in `without`, which have their own round, and
+ * their subunits.
+ */
 export function unitsUnder({units}: AssessingHouse, unitId: string, without: readonly string[]): string[] {
   const below = Map.groupBy(units.entries(), ([, {reportsToId}]) => reportsToId)
   const found: string[] = []

@@ -1,4 +1,5 @@
-// A new form: its shares according to the register, the items each is judged by, and the superiors.
+// Builds a new appraisal: its segments according to the personnel register, the items scored in each segment, and its
+// superiors.
 import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
 import {formatValue} from '../decimal.ts'
@@ -9,7 +10,7 @@ import type {Share} from './shares.ts'
 import {type AssessingHouse, type Superior, superiorsInOffice, unitsAbove} from './superiors.ts'
 import type {AppraisalItemTable, AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
-/** What is the same for all forms of a round. */
+/** The data that is shared when creating all appraisals of a round. */
 export type Making = {
   round: AppraisalRoundTable
   competencies: Competencies
@@ -24,7 +25,10 @@ const place = (superior: Superior | undefined | null) => ({
   office: superior?.office ?? null,
 })
 
-/** The assessor and the superiors above, as of the last day of the share. `assigned`: an assessor named by HR. */
+/**
+ * Returns the columns for an appraisal's appraiser and reviewers, as of the end date of the segment. `assigned` is an
+ * appraiser assigned by HR.
+ */
 export function placesOf(house: AssessingHouse, officialId: string, share: Share, assigned: Superior | null = null) {
   const assessor = assigned ?? share.assessor
   const after = [assessor?.officialId ?? assessor?.office ?? null]
@@ -42,7 +46,10 @@ export function placesOf(house: AssessingHouse, officialId: string, share: Share
 const isOnProbation = ({onProbationSince}: Person, endsOn: Day): boolean =>
   onProbationSince !== null && onProbationSince <= endsOn
 
-/** What a form takes from its round and from the register. */
+/**
+ * Builds the columns that an appraisal copies from its round and from the personnel register: position, probation and
+ * weights.
+ */
 export function termsOf(round: AppraisalRoundTable, person: Person) {
   const onProbation = isOnProbation(person, round.endsOn)
   return {
@@ -108,7 +115,10 @@ export function newShare(making: Making, person: Person, appraisalId: string, sh
   return {row, items: itemsOf(making, person, row)}
 }
 
-/** The competencies of the position, and the agreement indicators that the official answers for in that office. */
+/**
+ * Builds a segment's items: the competencies of the position, and the agreement indicators for which the official is
+ * responsible in that office.
+ */
 function itemsOf({competencies, house, indicators}: Making, person: Person, share: AppraisalShareTable) {
   const offices = unitsAbove(house, share.unitId)
   const owned = (indicators.get(person.id) ?? []).filter(({unitId}) => offices.includes(unitId))

@@ -1,10 +1,10 @@
-// Appraisals and what belongs to them, written together with their events.
+// The entity definitions of appraisals and their related rows, which record an audit trail event with each write.
 import {entity, type Reader, withEvents} from '#core'
 import {formatWeight} from '../decimal.ts'
 import {namesOf} from './appraisal.store.ts'
 import {appraisalSubject, formPath, grievanceSubject, resultSubject} from './appraisal.ts'
 
-/** Records that are named after the official or the unit they are about. */
+/** Creates a name loader for a table whose records are named after the official or unit that they concern. */
 export const namedAfter =
   (whom: 'officialId' | 'unitId', table: 'appraisal' | 'appraisalGrievance' | 'unitAssessor') =>
   async (db: Reader, ids: string[]): Promise<Map<string, string>> => {
@@ -18,19 +18,22 @@ const event = 'performance.appraisal'
 const named = {name: namedAfter('officialId', 'appraisal'), event}
 const scores = {resultsScore: formatWeight, behaviourScore: formatWeight}
 
-/** What a form takes from its round and from the register when it is made. */
+/** The columns that an appraisal copies from its round and from the personnel register when it is created. */
 const made = ['roundId', 'officialId', 'positionTitle', 'positionLevel', 'onProbation'] as const
 const weights = ['resultsWeight', 'behaviourWeight'] as const
-/** Actions name the superiors themselves. */
+/**
+ * The columns that identify the superiors. They are not logged automatically, because actions add the superiors' names
+ * to their events.
+ */
 const superiors = ['assessorId', 'assessorOffice', 'reviewerId', 'reviewerOffice', 'upperId', 'upperOffice'] as const
 
-/** Lock a form before changing any of its shares. */
+/** The appraisal entity. Lock an appraisal before changing any of its segments. */
 export const forms = entity('appraisal', {
   ...named,
   subject: appraisalSubject,
   page: {label: 'appraisal.one', href: formPath},
   as: {acknowledgedOn: 'day'},
-  // officials may not read their scores here before they are told
+  // Scores are not logged here, because the official can read this history before the result is released.
   unlogged: [
     ...made,
     ...weights,
@@ -44,7 +47,7 @@ export const forms = entity('appraisal', {
   ],
 })
 
-/** The same rows for what only readers of the result may know. */
+/** A second entity over the appraisal table, whose events are visible only to users who may see the result. */
 export const results = entity('appraisal', {
   ...named,
   subject: resultSubject,
@@ -62,7 +65,7 @@ export const shares = withEvents('appraisalShare', {
   ...ofResult,
   own: ['version'],
   say: scores,
-  // what officials write of themselves is for their assessor
+  // The self-assessment comment is not logged, because it is meant for the appraiser.
   unlogged: ['roundId', 'officialId', 'number', ...period, ...assessor, ...scored, 'selfComment', 'selfAssessedAt'],
 })
 
@@ -70,7 +73,7 @@ export const reviews = withEvents('appraisalReview', {
   ...ofResult,
   own: ['recordedAt', 'recordedByName'],
   as: {reviewedOn: 'day', step: 'reviewStep'},
-  // the event's type and reason
+  // These columns are already recorded as the event's type and reason.
   unlogged: ['agrees', 'onPaper', 'reason'],
 })
 
@@ -86,6 +89,6 @@ export const grievances = entity('appraisalGrievance', {
   event: 'performance.appraisal-grievance',
   name: namedAfter('officialId', 'appraisalGrievance'),
   page: {label: 'appraisal.grievance.one'},
-  // the form and its official give the record its name
+  // These IDs are not logged, because the record's name already identifies the official.
   unlogged: ['appraisalId', 'officialId'],
 })

@@ -3,12 +3,15 @@
 import {timesOver, wholeWeight} from '../decimal.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
-/** Level 5 of 5. */
+/** The highest level that an item can be given, 5.00, in hundredths. */
 export const highestLevel = 500
 
 type ScoredItem = Pick<AppraisalItemTable, 'weight' | 'score'>
 
-/** The score of one part, from 0 to 100; null if it has no items or one of them has no level yet. */
+/**
+ * Calculates the weighted score of an appraisal's results or behaviour part, as 0 to 100 in hundredths. Returns null if
+ * the part has no items or an item has no level yet.
+ */
 export function partScore(items: readonly ScoredItem[]): number | null {
   if (items.length === 0 || items.some(({score}) => score === null)) return null
   return timesOver(
@@ -20,7 +23,10 @@ export function partScore(items: readonly ScoredItem[]): number | null {
 
 type Counted = Pick<AppraisalShareTable, 'days' | 'resultsScore' | 'behaviourScore'>
 
-/** The shares of a form, weighted by their days; null until every one is scored. */
+/**
+ * Averages one part's score over an appraisal's segments, weighted by their days. Returns null until every segment is
+ * scored.
+ */
 function byDays(shares: readonly Counted[], part: 'resultsScore' | 'behaviourScore'): number | null {
   const days = shares.reduce((sum, share) => sum + share.days, 0)
   if (days === 0 || shares.some((share) => share[part] === null)) return null
@@ -33,7 +39,7 @@ function byDays(shares: readonly Counted[], part: 'resultsScore' | 'behaviourSco
 
 export type Scores = Pick<AppraisalTable, 'resultsScore' | 'behaviourScore' | 'score'>
 
-/** The scores of both parts, and the total by the weights of the form. */
+/** Calculates an appraisal's results score, behaviour score and weighted total. */
 export function scoresOf(
   shares: readonly Counted[],
   {resultsWeight, behaviourWeight}: Pick<AppraisalTable, 'resultsWeight' | 'behaviourWeight'>,

@@ -1,4 +1,5 @@
-// One share of a form as a card: its indicators, the scores and comments, and what the reader may do with it.
+// Shows one appraisal segment (share) as a card, with its indicators, scores, comments and the actions available to the
+// user.
 import {type Action, can, type Office} from '#core'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
@@ -7,7 +8,10 @@ import type {AppraisalRow} from './appraisal.store.ts'
 import {appraisalSubject, sharePath, shareSubject} from './appraisal.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
-/** The state of a share as the messages name it. `self-assessed`: the official has given their own view. */
+/**
+ * Returns a segment's status as used in message keys. The extra status `self-assessed` means that the official has
+ * finished the self-assessment.
+ */
 export const standingOf = ({state, selfAssessedAt}: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
   state === 'under-way' && selfAssessedAt !== null ? 'self-assessed' : state
 
@@ -21,7 +25,10 @@ export type Names = ReadonlyMap<string, string>
 export const superiorName = (id: string | null, office: Office | null, names: Names, {t}: Pick<PageReader, 't'>) =>
   id !== null ? (names.get(id) ?? null) : office && t(`decision.office.${office}`)
 
-/** `count`: how many shares the form has. `sees`: whether the reader may see the assessor's scores and comments. */
+/**
+ * Builds the card of an appraisal segment. `count` is the appraisal's number of segments, and `canSeeScores` says
+ * whether the user may see the appraiser's scores and comments.
+ */
 export function shareShown(
   share: AppraisalShareTable,
   count: number,
@@ -97,7 +104,10 @@ export function shareShown(
   }
 }
 
-/** Indicators and competencies as two lists. `sees`: whether to include the assessor's levels. */
+/**
+ * Builds separate lists of indicators and competencies. The appraiser's levels and notes are included only if
+ * `canSeeScores` is true.
+ */
 function itemsShown(items: readonly AppraisalItemTable[], sees: boolean) {
   const shown = (kind: AppraisalItemTable['kind']) =>
     items

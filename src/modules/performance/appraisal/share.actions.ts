@@ -1,4 +1,4 @@
-// Settles the indicators of a share, and records how the official and the assessor rate them.
+// Sets the indicators of an appraisal segment (share), and records how the official and the appraiser rate them.
 import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
 import {conflict, forbidden, idsOf, newId, notFound} from '#lib'
 import {isOwnFile} from '#modules/personnel'
@@ -21,7 +21,10 @@ import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './ta
 
 export type Place = {appraisalId: string; shareId: string}
 
-/** In their order; the weights add up to 100. `agreed`: the assessor settles them. */
+/**
+ * The input for a segment's indicators, in order, with weights that add up to 100%. `agreed` is true if the appraiser
+ * finalises them.
+ */
 type Indicators = {
   indicators: Pick<AppraisalItemTable, 'name' | 'target' | 'weight'>[]
   agreed: boolean
@@ -37,7 +40,10 @@ type Levels = {
 
 type LockedShare = {form: AppraisalTable; share: AppraisalShareTable; items: AppraisalItemTable[]}
 
-/** @throws Refusal not-found; forbidden; conflict: somebody else changed it, or it is already scored */
+/**
+ * Locks an appraisal and loads one of its segments for editing. The user needs permission for one of `actions`.
+ * @throws Refusal not-found or forbidden; conflict if someone else changed the segment or it is already scored.
+ */
 async function lockShare(
   tx: Tx,
   {appraisalId, shareId}: Place,
@@ -55,14 +61,17 @@ async function lockShare(
   return {form, share, items: await itemsOfShares(tx.db, [shareId])}
 }
 
-/** Whether HR is recording what the assessor signed on the printed form. The trail says so. */
+/**
+ * Returns true if the user is HR recording what the appraiser signed on the printed form. The audit trail marks such
+ * entries as recorded from paper.
+ */
 const isFromPaper = ({ability}: Tx, share: AppraisalShareTable) =>
   !can(ability, 'assess', shareSubject, share) && can(ability, 'transcribe', shareSubject, share)
 
 /**
- * Writes the indicators of a share. Official and assessor can both write them until the assessor settles them; after
- * that only the assessor can. Indicators that keep their name keep their levels and notes. @throws Refusal conflict:
- * already settled
+ * Saves the indicators of a segment. The official and the appraiser can both edit them until the appraiser finalises
+ * them; afterwards only the appraiser can. An indicator whose name is unchanged keeps its levels and notes.
+ * @throws Refusal conflict if the official edits finalised indicators.
  */
 export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed, version}: Indicators): Promise<void> {
   const {form, share, items} = await lockShare(tx, place, version, 'assess', 'transcribe', 'self-assess')
@@ -99,7 +108,10 @@ export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed,
   })
 }
 
-/** Events that more people may read than the result. */
+/**
+ * Returns the event options that put an event in the appraisal's history, which more people may read than the result's
+ * history.
+ */
 const aboutForm = ({unitId}: AppraisalTable) => ({subject: appraisalSubject, unitId})
 
 /** Records how the official rates their own work. @throws Refusal conflict: the indicators are not settled yet */
@@ -112,8 +124,9 @@ export async function assessOneself(tx: Tx, place: Place, input: Levels): Promis
 }
 
 /**
- * Records the assessor's levels. `finished` closes the share; when the last share of a form is closed, the form goes to
- * the reviewer. @throws Refusal conflict: indicators not settled, or the time of the share is not over
+ * Records the appraiser's levels for a segment. `finished` closes the segment, and closing the last one sends the
+ * appraisal to the reviewer.
+ * @throws Refusal conflict if the indicators are not finalised or the segment's period has not ended.
  */
 export async function scoreShare(tx: Tx, place: Place, input: Levels): Promise<void> {
   const {form, share, items} = await lockShare(tx, place, input.version, 'assess', 'transcribe')
@@ -135,7 +148,7 @@ export async function scoreShare(tx: Tx, place: Place, input: Levels): Promise<v
   if (input.finished) await settleForm(tx, form)
 }
 
-/** Once every share is scored, the form gets its score and grade and goes to the superior above the assessor. */
+/** Once every segment is scored, calculates the appraisal's score and rating and passes it to the reviewer. */
 async function settleForm(tx: Tx, form: AppraisalTable): Promise<void> {
   const all = await sharesOfForm(tx.db, form.id)
   const scores = scoresOf(all, form)
@@ -148,8 +161,8 @@ async function settleForm(tx: Tx, form: AppraisalTable): Promise<void> {
 }
 
 /**
- * Reopens a scored share, as long as nobody above the assessor has reviewed the form. HR may reopen only what it
- * recorded itself. @throws Refusal conflict
+ * Reopens a scored segment. HR may reopen only a segment that it recorded from paper.
+ * @throws Refusal conflict if the segment is not scored or the appraisal has been reviewed.
  */
 export async function reopenShare(tx: Tx, {appraisalId, shareId}: Place): Promise<void> {
   if (!(await visibleShare(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
@@ -163,8 +176,9 @@ export async function reopenShare(tx: Tx, {appraisalId, shareId}: Place): Promis
 }
 
 /**
- * Takes back scores together with the result and its reviews. The levels stay for the assessor to look at again.
- * @returns what an event says of it
+ * Reopens scored segments, and clears the appraisal's result and reviews. The levels are kept for the appraiser to
+ * reconsider.
+ * @returns The changed values, for the audit trail event.
  */
 export async function takeBack(
   tx: Tx,

@@ -1,4 +1,4 @@
-// The fields in which the indicators of a share are written and its items are rated.
+// The form fields for entering the indicators of an appraisal segment (share) and rating its items.
 import type {Problem} from '#lib'
 import {field, type Input} from '#web'
 import {flag, optionalText, problemAt} from '#web/fields'
@@ -8,7 +8,7 @@ import {rowKeys} from '../forms.ts'
 import {highestLevel} from './score.ts'
 import type {AppraisalItemTable} from './tables.ts'
 
-/** The most indicators that can be agreed for one share. */
+/** The maximum number of indicators in one appraisal segment. */
 const mostIndicators = 12
 const openRows = 4
 
@@ -35,7 +35,7 @@ export const indicatorRows = (keys: readonly string[]) =>
     }),
   })
 
-/** A row for each indicator that is stored or was typed, and some empty ones. */
+/** Returns the row keys of the indicator form: one for each stored or entered indicator, plus a few blank rows. */
 export function indicatorKeys(stored: number, typed: Readonly<Record<string, unknown>>): string[] {
   const last = rowKeys(mostIndicators).findLastIndex(
     (key, at) => at < stored || typed[`name${key}`] || typed[`target${key}`] || typed[`weight${key}`],
@@ -43,10 +43,16 @@ export function indicatorKeys(stored: number, typed: Readonly<Record<string, unk
   return rowKeys(Math.min(mostIndicators, Math.max(openRows, last + 3)))
 }
 
-/** `agreed` is the button with which the assessor settles them. */
+/**
+ * The fields of a segment's indicator form. `agreed` is set by the button with which the appraiser finalises the
+ * indicators.
+ */
 export const indicatorsFields = {indicators: indicatorRows([]), agreed: field.hidden(flag())}
 
-/** There must be an indicator, each with a name and a weight, and the weights must add up to 100. */
+/**
+ * Validates that there is at least one indicator, that each has a name and a weight, and that the weights add up to
+ * 100.
+ */
 export function checkIndicators({indicators = []}: Partial<Input<typeof indicatorsFields>>): Problem[] {
   const used = indicators.filter(({name, target, weight}) => name || target || weight)
   if (used.length === 0) return [problemAt('name0', 'form.required')]
@@ -56,7 +62,7 @@ export function checkIndicators({indicators = []}: Partial<Input<typeof indicato
       .map((part) => problemAt(part + row.key, 'form.required')),
   )
   const sum = used.reduce((total, {weight}) => total + (weight ?? 0), 0)
-  // a weight that cannot be read has a problem of its own, and the sum would be wrong
+  // Skip the sum check if a weight could not be parsed, because that field already has its own error.
   if (missing.length > 0 || used.some(({weight}) => weight === undefined) || sum === wholeWeight) return missing
   return [problemAt(`weight${used.at(-1)?.key}`, 'appraisal.problem.weights', {sum: formatWeight(sum)})]
 }
@@ -85,7 +91,10 @@ function levelRows(kind: Item['kind'], items: readonly Item[], assesses: boolean
   })
 }
 
-/** A level for every item. `finished` is the button that sends them; until then some may be missing. */
+/**
+ * Builds the form fields for giving each item a level. `finished` is set by the button that submits the levels; a draft
+ * may leave some empty.
+ */
 export const levelsFields = (items: readonly Item[], assesses: boolean) => ({
   result: levelRows('result', items, assesses),
   competency: levelRows('competency', items, assesses),

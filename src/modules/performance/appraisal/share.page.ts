@@ -11,7 +11,7 @@ export type ShareRead = {
   form: AppraisalRow
   share: AppraisalShareTable
   items: readonly AppraisalItemTable[]
-  /** Where to return to: the form, or the share for somebody who may see nothing else of the form. */
+  /** The URL to return to: the appraisal's page, or the segment's page if the user may see only that segment. */
   back: string
 }
 
@@ -30,7 +30,7 @@ export const indicatorValues = (record: ShareRead) =>
     ]),
   )
 
-/** `toSettle`: whether the reader is offered to settle the indicators. */
+/** Builds the page for editing a segment's indicators. `toSettle` adds the button that finalises them. */
 export const indicatorsPage = (page: FormPage, keys: readonly string[], toSettle: boolean, {t}: PageReader) => ({
   ...page,
   rows: keys.map((key) => ({
@@ -42,7 +42,10 @@ export const indicatorsPage = (page: FormPage, keys: readonly string[], toSettle
   send: toSettle ? {name: 'agreed', label: t('appraisal.indicators.settle')} : null,
 })
 
-/** The prefix of the messages of the form for levels. */
+/**
+ * Returns the message key prefix of the rating form, which differs for self-assessment, scoring and recording from
+ * paper.
+ */
 export function levelsKey({share}: ShareRead, assesses: boolean, {ability}: Pick<PageReader, 'ability'>): string {
   if (!assesses) return 'appraisal.selfAssessment'
   return can(ability, 'assess', shareSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
@@ -82,7 +85,8 @@ export function levelsPage(
 }
 
 /**
- * The levels given so far. For assessors, an indicator taken from an agreement starts with the level reported there.
+ * Returns the rating form's initial values. For an appraiser, an unrated indicator from a performance agreement
+ * defaults to the level reported there.
  */
 export function levelValues({items, share}: ShareRead, reported: Reported, assesses: boolean) {
   const levels = items.flatMap((item) => {

@@ -32,11 +32,14 @@ import {type Names, shareShown} from './share-card.page.ts'
 import {followingShown} from './tasks.page.ts'
 import {nextToAssess} from './tasks.store.ts'
 
-// The page of a single share, for somebody who assessed an official for only a part of the round.
-
+/**
+ * Builds the page of a single appraisal segment, for an appraiser who appraised the official for only part of the
+ * round.
+ */
 function sharePage({form, share, items, names}: ShareRead & {names: Names}, reader: PageReader) {
   const {ability} = reader
-  // readers see the levels they gave themselves, or a result they may read, but not another assessor's levels
+  // Users see the levels that they gave themselves. They see another appraiser's levels only if they may read the
+  // result.
   const sees = can(ability, 'assess', shareSubject, share) || can(ability, 'read', resultSubject, form)
   const card = shareShown(share, 2, {form, items, names}, sees, reader)
   return {
@@ -51,7 +54,7 @@ const one = sharePath({appraisalId: ':id', id: ':share'})
 
 type Actions = readonly Action<'AppraisalShare'>[]
 
-/** The assessor, or HR copying what the assessor signed on paper. */
+/** The permissions that allow scoring: as the appraiser, or as HR recording what the appraiser signed on paper. */
 const scoring: Actions = ['assess', 'transcribe']
 
 const may = (ctx: Ctx, actions: Actions, {share}: ShareRead): boolean =>
@@ -61,7 +64,10 @@ const placeOf = ({share}: ShareRead): Place => ({appraisalId: share.appraisalId,
 const leadOf = ({form, share}: ShareRead) => ({name: fullName(form), from: share.startsOn, to: share.endsOn})
 const keysOf = (record: ShareRead, ctx: Ctx) => indicatorKeys(indicatorsIn(record).length, ctx.state.body)
 
-/** The pages of one share: its indicators, the official's own view and the assessor's levels. */
+/**
+ * Registers the pages of an appraisal segment: its indicators, the official's self-assessment and the appraiser's
+ * levels.
+ */
 export function shareRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showShare(ctx, deps))
   const form = formGroup(router, deps, {
@@ -149,8 +155,8 @@ export function shareRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * The share in the address. Of the form itself only the name and the round are used, since some readers may see no
- * more.
+ * Loads the segment identified in the URL. Pages use only the official's name and the round from its appraisal, because
+ * some users may see nothing more.
  */
 async function shareOf(ctx: Ctx, deps: Deps): Promise<ShareRead> {
   const {id = '', share: shareId = ''} = ctx.params

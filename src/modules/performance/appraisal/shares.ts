@@ -1,4 +1,5 @@
-// Divides a form by time: one share for each unit and assessor, which counts by the days worked there.
+// Divides an appraisal into segments (shares), one for each unit and appraiser. Each segment is weighted by the days
+// worked in it.
 
 import type {Leg} from '#modules/personnel'
 import {addDays, type Day, daysBetween} from '#thai'
@@ -10,7 +11,10 @@ type Worked = Pick<Leg, 'from' | 'to' | 'unitId' | 'works'>
 
 const isSame = (a: Superior | null, b: Superior | null) => a?.officialId === b?.officialId && a?.office === b?.office
 
-/** The shares of an official with these postings (legs), the earliest first. Days not worked are not counted. */
+/**
+ * Calculates an official's appraisal segments from their posting periods (`legs`), earliest first. Days not worked are
+ * not counted.
+ */
 export function sharesOf(house: AssessingHouse, officialId: string, legs: readonly Worked[]): Share[] {
   const shares: Share[] = []
   for (const leg of legs)
@@ -31,7 +35,7 @@ export function sharesOf(house: AssessingHouse, officialId: string, legs: readon
     }))
 }
 
-/** A leg, divided at the days on which one of the superiors changed. */
+/** Splits a posting period at each date on which one of the superiors changed. */
 function piecesOf(house: AssessingHouse, {from, to, unitId}: Worked): {from: Day; to: Day}[] {
   const changes = unitsAbove(house, unitId).flatMap((unit) => (house.heads.get(unit) ?? []).map((span) => span.from))
   const days = [...new Set([from, ...changes.filter((day) => day > from && day <= to)])].sort()

@@ -1,4 +1,5 @@
-// Steps of a form that are still open go to superiors who are in office. Steps that were taken keep their names.
+// Reassigns the pending steps of an appraisal to the superiors now in office. Completed steps keep their original
+// superiors.
 import {differs, type Tx} from '#core'
 import {departedAmong} from '#modules/personnel'
 import {formsOfRound, sharesOfRound} from './forms.store.ts'
@@ -6,7 +7,7 @@ import {forms, shares} from './records.store.ts'
 import {type AssessingHouse, superiorsInOffice} from './superiors.ts'
 import type {AppraisalShareTable, AppraisalTable} from './tables.ts'
 
-/** The superiors of the steps that a form has before it. `last`: its last share. */
+/** Returns the superiors for an appraisal's remaining steps. `last` is its last segment. */
 export function openPlaces(
   house: AssessingHouse,
   form: AppraisalTable,
@@ -28,7 +29,11 @@ export function openPlaces(
   }
 }
 
-/** Also for forms that are partly scored, or whose official has left. @returns the ids of the forms that changed */
+/**
+ * Reassigns a round's pending steps to the successors of departed superiors, even if an appraisal is partly scored or
+ * its official has left.
+ * @returns The IDs of the changed appraisals.
+ */
 export async function followSuccessors(tx: Tx, roundId: string, house: AssessingHouse): Promise<string[]> {
   const all = await sharesOfRound(tx.db, roundId)
   const named = all.flatMap(({assigned, assessorId}) => (assigned === 1 && assessorId ? assessorId : []))
@@ -36,7 +41,7 @@ export async function followSuccessors(tx: Tx, roundId: string, house: Assessing
   const changed: string[] = []
   const lastShares = new Map(all.map((share) => [share.appraisalId, share]))
   for (const share of all) {
-    // a share without an assessor waits for HR to break a circle
+    // A segment without an appraiser is skipped, because it waits for HR to resolve a circular assignment.
     const follows = share.assigned === 1 ? gone.has(share.assessorId ?? '') : (share.assessorId ?? share.assessorOffice)
     if (share.state === 'scored' || !follows) continue
     const [assessor] = superiorsInOffice(house, share, share.startsOn)

@@ -3,10 +3,10 @@
 import type {Office} from '#core'
 import {addDays, type Day} from '#thai'
 
-/** A person in the register, or an office whose holder need not be in it. */
+/** A superior: either an official in the personnel register, or a position whose holder need not be in the register. */
 export type Superior = {officialId: string; office: null} | {officialId: null; office: Office}
 
-/** Both days are included. */
+/** A period in which an official heads a unit. Both dates are inclusive. */
 export type Span = {from: Day; to: Day; officialId: string}
 
 type Period = {startsOn: Day; endsOn: Day}
@@ -14,18 +14,20 @@ type House = {
   units: ReadonlyMap<string, {reportsToId: string | null; kind: string}>
   /** Who heads each unit on each day of the round. */
   heads: ReadonlyMap<string, readonly Span[]>
-  /** By unit: its heads who have gone since, and who heads it now, if anybody does. */
+  /** For each unit, the heads during the round who have since left, and the current head, if any. */
   successions?: ReadonlyMap<string, {departed: readonly string[]; headId: string | null}>
 }
 
 export type {House as AssessingHouse}
 
-/** `rank`: if several people could head a unit, the one with the highest rank does. */
+/**
+ * A period in which an official could head a unit. Of several candidates, the one with the highest `rank` is the head.
+ */
 export type Claim = Span & {rank: number}
 
 /**
- * Who heads a unit from day to day. Days on which nobody did go to the next head, who will have to sign for that time
- * too, or to the last one if nobody follows.
+ * Calculates who heads a unit in each part of a period. A vacancy is assigned to the next head, who must also sign for
+ * that time, or to the previous head if no one follows.
  */
 export function headSpans(claims: readonly Claim[], {startsOn, endsOn}: Period): Span[] {
   const begins = [startsOn, ...claims.flatMap(({from, to}) => [from, addDays(to, 1)])]
@@ -65,7 +67,7 @@ export function unitsAbove({units}: House, unitId: string): string[] {
   return above
 }
 
-/** The people above an official who works in a unit, the nearest first. */
+/** Lists the superiors of an official in a unit on a given date, nearest first. */
 export function superiorsOn(house: House, officialId: string, unitId: string, day: Day): Superior[] {
   const found: Superior[] = []
   for (const at of unitsAbove(house, unitId)) {
@@ -78,8 +80,8 @@ export function superiorsOn(house: House, officialId: string, unitId: string, da
 }
 
 /**
- * Who can act now for a time that somebody worked in a unit: its superiors on that day, with their successors in place
- * of those who have gone. `after`: only those above these, who have their own step on the form.
+ * Lists an official's superiors on `day`, replacing those who have since left with their successors. Only superiors
+ * above those in `after`, who already have a step in the appraisal, are returned.
  */
 export function superiorsInOffice(
   house: House,
@@ -99,7 +101,7 @@ export function superiorsInOffice(
   return above([...new Map(present.map((each) => [each.officialId, each])).values()])
 }
 
-/** Everybody who would be assessed, through others, by themselves. */
+/** Returns the IDs of the officials whose chain of appraisers leads back to themselves. */
 export function inCircles(assessors: ReadonlyMap<string, string | null>): Set<string> {
   const circling = new Set<string>()
   const done = new Set<string>()

@@ -19,9 +19,9 @@ declare module '#core' {
 type Recorded = {recordedAt: string; recordedByName: string}
 
 /**
- * 'announced': decided and published. 'open': everybody in it has a form, and somebody has yet to be told their result.
- * 'told': everybody has been told. `toldOn` is the day on which the first results were told.
- * 'destroyed': by a disposal list, with all its forms.
+ * The status of an appraisal round. 'announced': approved and published. 'open': everyone has an appraisal, and some
+ * results are unreleased. 'told': all results are released (`toldOn` is the date of the first release). 'destroyed':
+ * disposed of under a disposal list, with all its appraisals.
  */
 export type RoundState = 'draft' | 'proposed' | 'approved' | 'announced' | 'open' | 'told' | 'destroyed'
 
@@ -56,7 +56,7 @@ export type AppraisalRoundTable = Recorded & {
   announcementNumber: string | null
   openedAt: string | null
   toldOn: string | null
-  /** When the screening committee met, and its opinion on the round. The salary round follows both. */
+  /** The date on which the screening committee met, and its opinion on the round. The salary round uses both. */
   screenedOn?: string | null
   screening?: string | null
   destroyedOn: string | null
@@ -64,13 +64,15 @@ export type AppraisalRoundTable = Recorded & {
 }
 
 /**
- * 'under-way': some share is not scored yet. 'scored': waiting for the reviewer. 'forwarded': waiting for the superior
- * above the reviewer. 'reviewed': ready to be told. 'told': waiting for the official to acknowledge the result.
+ * The status of an appraisal. 'under-way': a segment is not scored yet. 'scored': waiting for the reviewer.
+ * 'forwarded': waiting for the superior above the reviewer. 'reviewed': ready for release. 'told': released, and
+ * waiting for the official's acknowledgement.
  */
 export type AppraisalState = 'under-way' | 'scored' | 'forwarded' | 'reviewed' | 'told' | 'acknowledged'
 
 /**
- * The form of one official in a round. Scores are hundredths (8525 is 85.25 of 100), null until every share is scored.
+ * The appraisal of one official in a round. Scores are in hundredths (8525 is 85.25 out of 100), and are null until
+ * every segment is scored.
  */
 export type AppraisalTable = Recorded & {
   id: string
@@ -102,8 +104,8 @@ export type AppraisalTable = Recorded & {
 }
 
 /**
- * The part of a round that an official worked in one unit under one assessor. A form has one or more shares, which
- * count in proportion to their days.
+ * A segment (share) of an appraisal: the part of a round that an official worked in one unit under one appraiser. An
+ * appraisal has one or more segments, weighted by their days.
  */
 export type AppraisalShareTable = {
   id: string
@@ -119,7 +121,7 @@ export type AppraisalShareTable = {
   assessorOffice: Office | null
   /** 1 if HR named the assessor. Later changes in the register then do not replace them. */
   assigned: number
-  /** A share that a signed total has closed is 'scored', and has no `scoredAt`. */
+  /** The segment's status. A segment closed by importing a signed total score is 'scored' but has no `scoredAt`. */
   state: 'agreeing' | 'under-way' | 'scored'
   resultsScore: number | null
   behaviourScore: number | null
@@ -133,7 +135,10 @@ export type AppraisalShareTable = {
   version: number
 }
 
-/** Somebody who assesses the people of a unit between two days in place of the holder of its directing post. */
+/**
+ * An official assigned to appraise a unit's staff for a period, instead of the holder of the unit's managerial
+ * position.
+ */
 export type UnitAssessorTable = Recorded & {
   id: string
   unitId: string
@@ -170,8 +175,8 @@ export type AppraisalReviewTable = Recorded & {
   reason: string | null
   reviewedOn: string
   /**
-   * 1 if the review was signed on the printed form. It is then by the superior the form names for that step, and
-   * `recordedByName` only recorded it.
+   * 1 if the review was signed on the printed form. The reviewer is then the superior named on the appraisal for that
+   * step, and `recordedByName` is only the user who entered it.
    */
   onPaper: number
 }

@@ -43,7 +43,7 @@ function tasksPage(
   }
 }
 
-/** `/appraisals/to-assess`: whom the reader assesses, and by when. */
+/** Builds the page `/appraisals/to-assess`, which lists the officials whom the user appraises, with due dates. */
 export function assessmentsPage(found: readonly ShareRow[], {done, after}: AppraisalTasksQuery, reader: PageReader) {
   const {t, today} = reader
   const shown = found.slice(0, pageSize)
@@ -82,7 +82,7 @@ export function assessmentsPage(found: readonly ShareRow[], {done, after}: Appra
 export const followingShown = (next: ShareRow | undefined) =>
   next ? {name: fullName(next), href: sharePath(next)} : null
 
-/** `/appraisals/to-review`: forms that wait for the reader's opinion. */
+/** Builds the page `/appraisals/to-review`, which lists the appraisals that await the user's review. */
 export function reviewsPage(found: readonly AppraisalRow[], after: string | null, reader: PageReader) {
   const shown = found.slice(0, pageSize)
   const rows = shown.map((row) => ({

@@ -1,4 +1,4 @@
-// Forms and shares that wait for a reader, and the reader's own forms.
+// Queries for the appraisals and segments (shares) that await a user's action, and for the user's own appraisals.
 import {sql} from 'kysely'
 import {
   type Ability,
@@ -18,7 +18,7 @@ import type {AppraisalShareTable} from './tables.ts'
 
 export const pageSize = 50
 
-/** The forms of one official, the latest round first. There are two or three a year. */
+/** Lists an official's appraisals, latest round first. There are only two or three a year. */
 export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> => ofOfficial(db, {officialId})
 
 const ofOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
@@ -48,7 +48,8 @@ const namedShares = (db: Reader, ability: Ability) =>
 export type ShareRow = Awaited<ReturnType<ReturnType<typeof namedShares>['execute']>>[number]
 
 /**
- * `after`: the last share of the page before. One row more than a page is read, to know whether another page follows.
+ * The filter of the appraiser's task list. `after` is the ID of the last segment on the previous page. The query reads
+ * one extra row to detect a further page.
  */
 export type AppraisalTasksQuery = {done: boolean; after: string | null}
 
@@ -64,9 +65,8 @@ const awaitsAssessor = ({state, endsOn}: Pick<AppraisalShareTable, 'state' | 'en
   state === 'agreeing' || (state === 'under-way' && endsOn <= today)
 
 /**
- * The next person the reader has to assess after these shares of one form. It is somebody who waits for the same step:
- * after scoring the next to score, after agreeing on indicators the next to agree with. Undefined while the shares
- * themselves still wait for the reader.
+ * Finds the next segment for an appraiser who has dealt with the given segments. It awaits the step just completed:
+ * scoring, or agreeing on indicators. Returns undefined while the given segments still await the appraiser.
  */
 export async function nextToAssess(
   db: Reader,
@@ -94,10 +94,10 @@ export const formsToReview = (db: Reader, ability: Ability, after: string | null
     .limit(sql.lit(pageSize + 1))
     .execute()
 
-/** How many wait, and the earliest day on which one of them is due. */
+/** The number of pending items and their earliest due date. */
 export type Waiting = {count: number; dueOn: Day | null; sole?: SoleShare}
 
-/** The share and its round, which hold only for a count of one. */
+/** Identifies a pending segment and its round. The values are meaningful only if exactly one segment is pending. */
 type SoleShare = {id: string; appraisalId: string; number: number; fiscalYear: number}
 
 const waiting = ([row]: {count: number | string | bigint; dueOn: string | null}[]): Waiting => ({
@@ -112,7 +112,7 @@ type ShareCount = SoleShare & {
   scoredBy: string | null
 }
 
-/** Shares that are being agreed or whose time is over. */
+/** Builds the query for unscored segments whose indicators are still being agreed or whose period has ended. */
 const openShares = (db: Reader, rows: SqlCondition, today: Day) =>
   shares(db, rows)
     .where('appraisalShare.state', 'in', ['agreeing', 'under-way'])
@@ -145,14 +145,17 @@ function byStep(rows: ShareCount[]): {agreeing: Waiting; ended: Waiting} {
 
 const openToAssessor = cachedQuery(countOpen)
 
-/** Shares whose indicators the assessor has yet to settle, and those that he can score. */
+/**
+ * Counts the segments whose indicators the user has yet to finalise as appraiser, and those that the user can now
+ * score.
+ */
 export async function assessorsShares(db: Reader, ability: Ability, today: Day) {
   if (!(await hasOpenShares(db, ability.rulesFor('assess', 'AppraisalShare'), today))) return byStep([])
   return byStep(await openToAssessor(db, {rows: sharesFor(ability, 'assess'), today}))
 }
 
 const openToOfficial = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day; officialId: string}) => {
-  // shares have no index by official, so one's own are found through one's forms
+  // Segments have no index on the official, so they are found through the official's appraisals.
   const forms = db.selectFrom('appraisal').select('appraisal.id').where('appraisal.officialId', '=', values.officialId)
   const indicators = db
     .selectFrom('appraisalItem')
@@ -169,7 +172,7 @@ const openToOfficial = cachedQuery((db: Reader, values: {rows: SqlCondition; tod
     )
 })
 
-/** Shares whose indicators the official has yet to write, and those in which he has yet to assess himself. */
+/** Counts the user's own segments that still need indicators, and those that still need a self-assessment. */
 export async function ownShares(db: Reader, {ability, actor}: Caller, today: Day) {
   const officialId = actor.officialId ?? ''
   if (!(await hasOpenShares(db, {officialId}, today))) return byStep([])
@@ -194,13 +197,13 @@ const hasFormsDue = whoHas((db) =>
     .where('state', 'in', ['scored', 'forwarded', 'told']),
 )
 
-/** Forms that wait for the reader's review or acknowledgement. */
+/** Counts the appraisals that await the user's review or acknowledgement. */
 export async function formsWaiting(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<Waiting> {
   if (!(await hasFormsDue(db, ability.rulesFor(action, 'Appraisal')))) return waiting([])
   return waiting(await formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}))
 }
 
-/** How many forms of a round are in each state. */
+/** Counts a round's appraisals by status. */
 export async function formCounts(db: Reader, ability: Ability, roundId: string): Promise<Map<string, number>> {
   const rows = await db
     .selectFrom('appraisal')
@@ -212,7 +215,7 @@ export async function formCounts(db: Reader, ability: Ability, roundId: string):
   return new Map(rows.map(({state, count}) => [state, Number(count)]))
 }
 
-/** The first hundred forms with a share that has no assessor. */
+/** Lists the first 100 appraisals of a round that have a segment without an appraiser. */
 export const withoutAssessor = (db: Reader, ability: Ability, roundId: string): Promise<AppraisalRow[]> =>
   appraisalsWithNames(db)
     .where('appraisal.roundId', '=', roundId)

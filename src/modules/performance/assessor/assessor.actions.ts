@@ -1,4 +1,5 @@
-// HR names an assessor, for a unit or for one share. Nobody may assess themselves, not even through others.
+// The actions with which HR assigns an appraiser to a unit or to one appraisal segment. No one may appraise themselves,
+// even through a chain of appraisers.
 import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound} from '#lib'
 import {departedAmong, officialsCalled, provinceOfUnit} from '#modules/personnel'
@@ -20,7 +21,7 @@ const reason = field.textarea(2000, {rows: 2})
 
 export const unitAssessorFields = {unitId: field.reference(), assessor, fromDay: field.date(), reason}
 
-/** A form has the assessor's name, a handover his id. */
+/** An appraiser, given by name when entered in a form, or by ID in a handover of work. */
 type Assessor = string | {officialId: string}
 type UnitAssessorInput = Omit<Input<typeof unitAssessorFields>, 'assessor'> & {
   assessor: Assessor
@@ -30,7 +31,7 @@ type UnitAssessorInput = Omit<Input<typeof unitAssessorFields>, 'assessor'> & {
 export const endFields = {toDay: field.date(), reason}
 type AssessorEnd = Input<typeof endFields>
 
-/** Names another assessor for one share. */
+/** The form fields for assigning a different appraiser to one appraisal segment. */
 export const assignmentFields = {assessor, reason}
 type Assignment = {assessor: Assessor; reason: string; version: number}
 
@@ -50,7 +51,11 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
   return only.id
 }
 
-/** @throws Refusal invalid at `assessor`: unknown, or out of service on each of these days */
+/**
+ * Resolves an appraiser to an official's ID.
+ * @throws Refusal invalid on `assessor` if the name is unknown, or the official is out of service on all the given
+ * dates.
+ */
 async function servingAssessor(db: Reader, unitId: string, assessor: Assessor, ...days: string[]): Promise<string> {
   const id = typeof assessor === 'string' ? await officialMeant(db, unitId, assessor) : assessor.officialId
   for (const day of days) if ((await departedAmong(db, [id], day)).size === 0) return id
@@ -58,8 +63,9 @@ async function servingAssessor(db: Reader, unitId: string, assessor: Assessor, .
 }
 
 /**
- * Names the assessor of one share, whatever the register says.
- * @throws Refusal invalid at `assessor`: the official, or somebody the official assesses; conflict
+ * Assigns the appraiser of one segment, overriding the personnel register.
+ * @throws Refusal invalid on `assessor` if that person is the appraised official or is appraised by them; conflict if
+ * the segment has changed or is scored.
  */
 export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, input: Assignment): Promise<void> {
   const seen = orNotFound(await visibleAppraisal(tx.db, tx.ability, appraisalId))
@@ -69,7 +75,8 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
   tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
-  // whoever served to its end may have scored it on paper before he left, and whoever came since can score it now
+  // Accept someone in service at the segment's end, who may have scored it on paper before leaving, or someone in
+  // service today, who can score it now.
   const officialId = await servingAssessor(
     tx.db,
     form.unitId,
@@ -98,8 +105,8 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
 }
 
 /**
- * Follows the assessors in the round's forms upwards from the new one.
- * @throws Refusal invalid at `assessor`: the official would assess themselves through others
+ * Checks that a new appraiser creates no cycle, by following the round's chain of appraisers upwards.
+ * @throws Refusal invalid on `assessor` if the chain leads back to the official.
  */
 async function refuseCircle(db: Reader, roundId: string, officialId: string, assessorId: string): Promise<void> {
   const passed = new Set<string>()
@@ -111,8 +118,8 @@ async function refuseCircle(db: Reader, roundId: string, officialId: string, ass
 }
 
 /**
- * Names who assesses the people of a unit from a day on. The one named before ends the day before. Forms that nobody
- * has scored change at once.
+ * Assigns the appraiser of a unit's staff from a given date, and ends the previous assignment on the day before. A job
+ * updates unscored appraisals straight away.
  */
 export async function nameUnitAssessor(tx: Tx, input: UnitAssessorInput): Promise<void> {
   const {unitId, fromDay, reason} = input
@@ -141,7 +148,10 @@ async function circling(db: Reader, house: AssessingHouse, day: string): Promise
   )
 }
 
-/** Ends the assignment; from the next day the register decides again. @throws Refusal not-found; invalid at `toDay` */
+/**
+ * Ends a unit appraiser's assignment. From the next day, the personnel register determines the appraiser again.
+ * @throws Refusal not-found; invalid on `toDay`.
+ */
 export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
   const row = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
   if (row.toDay !== null && row.toDay < tx.today) throw conflict('appraisal.problem.ended')
@@ -150,7 +160,10 @@ export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorE
   await planJob(tx.db, {kind: followJob, slot: followJob})
 }
 
-/** Withdraws an assignment that was entered by mistake. The one that ended the day before takes over its time. */
+/**
+ * Withdraws a unit appraiser's assignment that was entered in error. The immediately preceding assignment is extended
+ * to cover its period.
+ */
 export const assessorWithdrawal = unitAssessors.withdrawal({
   action: 'edit',
   version: 'none',

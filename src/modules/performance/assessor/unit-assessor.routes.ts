@@ -48,7 +48,7 @@ function assessorsPage(rows: readonly Named[], reader: PageReader) {
   }
 }
 
-/** The pages on which HR names assessors where the register names none. */
+/** Registers the pages on which HR assigns appraisers where the personnel register provides none. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: assessorsPath,

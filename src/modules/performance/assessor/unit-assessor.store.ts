@@ -9,7 +9,7 @@ export const unitAssessors = entity('unitAssessor', {
   own: ['recordedAt', 'recordedByName'],
   name: namedAfter('unitId', 'unitAssessor'),
   page: {label: 'unitAssessor.one'},
-  // the assessor is told by name, the reason as that of the event
+  // These columns are not logged, because the event records the appraiser's name and has its own reason.
   unlogged: ['officialId', 'reason'],
 })
 

@@ -1,4 +1,4 @@
-// Who assesses the people of a unit whose head holds no directing post, such as the leader of a group.
+// A unit assessor appraises the staff of a unit whose head holds no managerial position, such as a group leader.
 import {appraisalsPath} from '../round/round.ts'
 
 export const assessorsPath = `${appraisalsPath}/assessors`

@@ -1,9 +1,10 @@
 import type {DefineAbilities} from '#core'
 
 /**
- * HR follows the forms and scores of its offices. An agency's clerk and the head of a unit follow their own forms. The
- * governor sees how scores are spread. A committee sees all scores of the round it screens; its secretary, or HR,
- * records its opinions. Everybody may read the published names.
+ * Defines the permissions for monitoring an appraisal round. HR sees the progress and scores of its offices. An
+ * agency's clerk and a unit head see the progress in their own units. The governor sees the score distribution. A
+ * committee sees all scores of the round that it screens, and its secretary or HR records its opinions. Everyone may
+ * read the announcement of top ratings.
  */
 export const calibrationAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return

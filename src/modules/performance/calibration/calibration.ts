@@ -1,4 +1,4 @@
-// The pages about all forms of a round: their addresses, filters and tabs, and the offices they name.
+// The URL paths, filters, tabs and office lookups shared by the pages that cover all appraisals of a round.
 
 import {type Ability, canSome, type Translate} from '#core'
 import {idPattern} from '#lib'
@@ -9,7 +9,7 @@ import {type Step, steps} from './step.ts'
 
 export const progressPath = `${appraisalsPath}/progress`
 export const waitingPath = `${appraisalsPath}/waiting`
-/** Where HR records many printed signatures at once. */
+/** The URL path at which HR records the paper signatures of many appraisals at once. */
 export const signedPath = `${waitingPath}/signed`
 export const spreadPath = `${appraisalsPath}/calibration`
 export const scoresPath = `${appraisalsPath}/scores`
@@ -17,7 +17,7 @@ export const honoursPath = `${appraisalsPath}/honours`
 
 export const screeningSubject = 'AppraisalScreening'
 
-/** The jobs that write lists which are too long to be sent at once. */
+/** The background jobs that export lists too long for an immediate download. */
 export const exportWaitingJob = 'performance.export-waiting'
 export const exportScoresJob = 'performance.export-scores'
 export const exportSpreadJob = 'performance.export-spread'
@@ -25,7 +25,7 @@ export const exportSpreadJob = 'performance.export-spread'
 export const groupings = ['unit', 'assessor'] as const
 export type Grouping = (typeof groupings)[number]
 
-/** The filters in an address. Values that make no sense are ignored. */
+/** The filters parsed from a URL's query string. Invalid values are ignored. */
 export type CalibrationQuery = {
   round: string | null
   unit: string | null
@@ -54,13 +54,16 @@ const links = [
   {key: 'honours', href: honoursPath, icon: 'flag', action: null},
 ] as const
 
-/** The menu that leads from a round to the pages about its forms. */
+/** Builds the menu that links from a round to its progress, distribution, scores and top ratings pages. */
 export const followMenu = (round: string, {ability, t}: {ability: Ability; t: Translate}) =>
   links
     .filter(({action}) => action === null || canSome(ability, action, 'Appraisal'))
     .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: withQuery(href, {round}), icon}))
 
-/** `scores`: whether the reader may see the scores of the round. `honours`: whether names are published, or can be. */
+/**
+ * Which optional tabs to show. `scores` is true if the user may see the round's scores, and `honours` if the top
+ * ratings are or can be published.
+ */
 type Open = {scores: boolean; honours: boolean}
 
 export function tabsOf(current: string, round: string, ability: Ability, {scores, honours}: Open, t: Translate) {

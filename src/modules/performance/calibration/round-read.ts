@@ -1,4 +1,4 @@
-// Finds the round a page is about, and what the reader may know of it.
+// Selects the appraisal round that a page shows, and determines which of its data the user may see.
 import {type Caller, can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, idParam, type PageReader, pageHead, queryOf, readerOf} from '#web'
@@ -8,7 +8,7 @@ import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'
 
 export type RoundRead = {
   asked: CalibrationQuery
-  /** Null if no round has forms yet. */
+  /** The selected round, or null if no round has appraisals yet. */
   round: FollowedRound | null
   rounds: readonly FollowedRound[]
   /**
@@ -18,13 +18,13 @@ export type RoundRead = {
   screens: boolean
 }
 
-/** What the page shows: how far the round is, or its results. */
+/** Whether a page shows a round's progress or its results. */
 export type About = 'progress' | 'results'
 
 /**
- * The round that was asked for. Otherwise the latest usual one that has ended or, if there is none, the latest. For
- * progress, a round no longer counts after its last day for acknowledging results. @throws Refusal not-found, also if
- * the reader may not see the round
+ * Selects the round named in the query. The default is the user's latest relevant round that has ended, or else the
+ * latest round. For progress pages, an ended round is preferred only until its acknowledgement deadline.
+ * @throws Refusal not-found if the requested round does not exist or the user may not see it.
  */
 export async function readRound(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
@@ -44,7 +44,10 @@ export async function readRound(
   return {asked: params, round, rounds, screens: round !== null && screens(ability, round)}
 }
 
-/** The rounds of the province, and for the people of an agency also its own; all where there are none of these. */
+/**
+ * Lists the rounds that can be the user's default: those of the province and, for agency staff, those of their agency.
+ * Falls back to all recent rounds.
+ */
 async function usualRounds(db: Deps['db'], ability: Caller['ability'], latest: FollowedRound[]) {
   const follows = (unitId: string) => can(ability, 'follow', 'Appraisal', {unitId})
   const usual = latest.filter(
@@ -69,7 +72,10 @@ export async function readingOf(ctx: Ctx, deps: Deps, about: About): Promise<Rea
   return {...(await readRound(deps, ctx.state.caller, queryOf(ctx), about)), reader: readerOf(ctx, deps)}
 }
 
-/** The round with the id in the address. @throws Refusal not-found */
+/**
+ * Loads the round identified in the URL.
+ * @throws Refusal not-found if the user may not see it.
+ */
 export async function followedRound(ctx: Ctx, deps: Deps): Promise<FollowedRound> {
   const id = idParam(ctx)
   const [round] = await roundsFollowed(deps.db, ctx.state.caller.ability, id)
@@ -77,21 +83,27 @@ export async function followedRound(ctx: Ctx, deps: Deps): Promise<FollowedRound
   return round
 }
 
-/** The same for HR. @throws Refusal not-found, forbidden */
+/**
+ * Loads the round identified in the URL, and checks that the user may edit it.
+ * @throws Refusal not-found or forbidden.
+ */
 export async function editableFollowedRound(ctx: Ctx, deps: Deps): Promise<FollowedRound> {
   const round = await followedRound(ctx, deps)
   if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
   return round
 }
 
-/** @throws Refusal not-found: readers who may know no scores are not told that there are any */
+/**
+ * Loads the context of a page that shows scores.
+ * @throws Refusal not-found if the user may see no scores, so that their existence is not revealed.
+ */
 export async function readingOfScores(ctx: Ctx, deps: Deps): Promise<Reading> {
   const reading = await readingOf(ctx, deps, 'results')
   if (!knowsScores(ctx.state.caller.ability, reading)) throw notFound()
   return reading
 }
 
-/** Shown instead of any of these pages until a round has forms. */
+/** Builds the empty page that replaces a calibration page while no round has appraisals. */
 export function noRoundPage(page: 'progress' | 'waiting' | 'spread' | 'scores' | 'honours', {t}: PageReader) {
   return {
     ...pageHead(t(`calibration.${page}.title`), {label: t('appraisalRound.many'), href: appraisalsPath}),

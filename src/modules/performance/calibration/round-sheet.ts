@@ -1,5 +1,5 @@
-// What all files about a round have in common: their name, the event recorded when somebody downloads one, and how their
-// rows are read.
+// Shared code for the spreadsheet exports of an appraisal round: the file name, the download event and batched reading
+// of rows.
 
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
@@ -8,8 +8,8 @@ import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {roundName, roundSubject} from '../round/round.ts'
 
 /**
- * `list`: which list the file holds, for the trail. `round` is null before the first round has forms; the file is then
- * empty.
+ * Returns the file name and audit trail event of a round's export. `list` names the exported list in the event. `round`
+ * is null while no round has appraisals, and the file is then empty.
  */
 export const sheetOfRound = (
   round: AppraisalRoundTable | null,
@@ -28,8 +28,8 @@ export const sheetOfRound = (
 const stretch = 1000
 
 /**
- * Reads the rows of a long list in stretches of 1,000, each beginning after the last row before, and turns them into
- * cells.
+ * Creates a generator that reads a long list in batches of 1,000, each starting after the previous batch's last row,
+ * and converts the rows to cells.
  */
 export const stretches = <Row>(fetch: (last: Row | null, limit: number) => Promise<Row[]>) =>
   async function* cells(cellsOf: (row: Row) => WrittenCell[]): AsyncGenerator<WrittenCell[], undefined> {

@@ -1,12 +1,13 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 
-/** The most rounds a page offers, which is enough for some years. */
+/** The maximum number of rounds in a page's selector, which covers several years. */
 const most = 12
 
 /**
- * Rounds that have forms, the latest first, each with its screening committee and the day its names were published. The
- * round with the id `asked` comes first, however old it is. `provincial`: only the rounds of a whole province.
+ * Lists the visible rounds that have appraisals, latest first, each with its screening committee and the publication
+ * date of its top ratings. The round `roundId` comes first, however old it is. `provincial` limits the list to
+ * province-wide rounds.
  */
 export function roundsFollowed(db: Reader, ability: Ability, roundId: string | null, {provincial = false} = {}) {
   const wanted = roundId ?? ''

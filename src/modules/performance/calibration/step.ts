@@ -1,8 +1,9 @@
-// How far a round is. Each form waits at one step, and the announcement gives a last day for every step.
+// The steps of an appraisal round. Each unfinished appraisal is pending at one step, and the round's announcement sets
+// a deadline for every step.
 import type {Day} from '#thai'
 import type {AppraisalRoundTable, AppraisalState} from '../appraisal/tables.ts'
 
-/** At the step 'tell' the result is reviewed and waits for HR. */
+/** The steps of an appraisal, in order. At 'tell', the result is reviewed and waits for HR to release it. */
 export const steps = ['agree', 'score', 'review', 'tell', 'acknowledge'] as const
 export type Step = (typeof steps)[number]
 
@@ -16,8 +17,8 @@ export const recordedBy = {review: 'transcribe', acknowledge: 'witness'} as cons
 export type SignedStep = keyof typeof recordedBy
 
 /**
- * The step at which a form waits; null when nothing is left to do. `agreeing`: a share has indicators that are not
- * settled.
+ * Returns the step at which an appraisal is pending, or null if it is complete. `agreeing` is true if a segment's
+ * indicators are not yet agreed.
  */
 export function stepOf(state: AppraisalState, agreeing: boolean): Step | null {
   if (state === 'under-way') return agreeing ? 'agree' : 'score'
@@ -28,7 +29,7 @@ export function stepOf(state: AppraisalState, agreeing: boolean): Step | null {
 
 type Days = Pick<AppraisalRoundTable, 'agreedBy' | 'scoredBy' | 'reviewedBy' | 'acknowledgedBy'>
 
-/** The last day of a step. Results have to be told by the last day for acknowledging them. */
+/** Returns a step's due date. Results must be released by the deadline for acknowledging them. */
 export const dueOn = (step: Step, {agreedBy, scoredBy, reviewedBy, acknowledgedBy}: Days): Day =>
   ({agree: agreedBy, score: scoredBy, review: reviewedBy, tell: acknowledgedBy, acknowledge: acknowledgedBy})[step]
 

@@ -12,7 +12,7 @@ declare module '#core' {
 
 type Recorded = {recordedAt: string; recordedByName: string}
 
-/** A reminder from HR to everybody for whom the forms of a unit waited at a step. */
+/** A reminder from HR to everyone responsible for a unit's appraisals that are pending at one step. */
 export type AppraisalReminderTable = Recorded & {
   id: string
   roundId: string
@@ -51,7 +51,10 @@ export type AppraisalOpinionTable = Recorded & {
   version: number
 }
 
-/** The published names of a round; `percents` is JSON, `{grade, percent}[]` in hundredths of a percent. */
+/**
+ * The announcement of a round's top ratings. `percents` is JSON, `{grade, percent}[]`, with each rating's salary
+ * increase in hundredths of a percent.
+ */
 export type AppraisalHonoursTable = Recorded & {
   id: string
   roundId: string

@@ -16,13 +16,13 @@ type CoverageRead = {
   agreements: readonly CoverageAgreement[]
   indicators: readonly CoverageIndicator[]
   years: readonly number[]
-  /** The agreement that was asked for, or the first of the province. */
+  /** The ID of the requested agreement. If it matches none, the province's first agreement is shown. */
   of: string
 }
 
 type Shown = Covered<CoverageIndicator, CoverageAgreement>
 
-/** The most carriers shown for one indicator. The workbook has all of them. */
+/** The maximum number of cascaded indicators shown under one provincial indicator. The workbook lists them all. */
 const mostCarriers = 60
 
 const chosenIn = ({agreements, of}: CoverageRead): CoverageAgreement | null =>
@@ -34,7 +34,7 @@ function coveragePage(read: CoverageRead, reader: YearReader) {
   const chosen = chosenIn(read)
   const covered = chosen ? coverageOf(chosen.id, indicators, agreements) : []
   const uncarried = covered.filter(({reach}) => reach === null)
-  // drafts at lower levels that can still take an indicator
+  // Check whether the user has any lower-level draft to which an indicator can still be cascaded.
   const takers = agreements.some(
     (each) => each.state === 'draft' && each.level !== 'province' && can(ability, 'draft', 'Agreement', each),
   )
@@ -95,11 +95,14 @@ function coveredRow({indicator, carriers, counts, reach}: Shown, takers: boolean
 
 type Flat = Carrier<CoverageIndicator, CoverageAgreement> & {depth: number}
 
-/** A list in which each carrier is followed by those that carry it further. */
+/** Flattens a tree of cascaded indicators depth first, adding each indicator's depth. */
 const flat = (carriers: Shown['carriers'], depth: number): Flat[] =>
   carriers.flatMap((each) => [{...each, depth}, ...flat(each.carriers, depth + 1)])
 
-/** `above`: the name of the province's indicator, which is not repeated where a carrier has the same. */
+/**
+ * Builds the row of a cascaded indicator. Its name is omitted if it equals `above`, the name of the provincial
+ * indicator.
+ */
 const carrierRow = ({agreement, indicator, depth}: Flat, above: string, {t, nameOf}: YearReader) => ({
   id: indicator.id,
   href: agreementPath(agreement.id),
@@ -113,8 +116,8 @@ const carrierRow = ({agreement, indicator, depth}: Flat, above: string, {t, name
 const percent = (weight: number) => weight / (wholeWeight / 100)
 
 /**
- * A row for each indicator of the province with each one that carries it. Indicators that nobody carries have a row of
- * their own.
+ * Builds the coverage workbook, with one row per pair of provincial and cascaded indicator. An unassigned provincial
+ * indicator gets a single row.
  */
 function coverageSheet(read: CoverageRead, unitId: string, {t, year, nameOf}: YearReader): Sheet {
   const chosen = chosenIn(read)
@@ -154,7 +157,7 @@ function coverageSheet(read: CoverageRead, unitId: string, {t, year, nameOf}: Ye
   }
 }
 
-/** The page that shows who carries each indicator of the province. */
+/** Registers the page that shows to whom each provincial indicator is cascaded. */
 export function coverageRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: coveragePath,

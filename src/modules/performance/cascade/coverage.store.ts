@@ -24,7 +24,7 @@ export const agreementsIn = (db: Reader, ability: Ability, year: number) =>
 
 export type CoverageAgreement = Awaited<ReturnType<typeof agreementsIn>>[number]
 
-/** The indicators of the provinces' agreements of a year, and every indicator that carries another. */
+/** Lists the indicators of a year's provincial agreements, and every indicator cascaded from another. */
 export const cascadeIn = (db: Reader, ability: Ability, year: number) =>
   ofYear(db, ability, year)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')

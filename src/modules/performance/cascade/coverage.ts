@@ -1,18 +1,18 @@
-// Who carries what: for each indicator of the province, the indicators of agencies, groups and persons that contribute
-// to it.
+// Calculates cascade coverage: for each provincial indicator, the indicators of agencies, groups and individuals that
+// contribute to it.
 import type {Level} from '../framework/framework.ts'
 
 export type Carried = {id: string; agreementId: string; parentId: string | null; weight: number}
 
 export type Carrier<I extends Carried, A> = {indicator: I; agreement: A; carriers: Carrier<I, A>[]}
 
-/** The lowest level at which an indicator is carried; null if nobody carries it. */
+/** The lowest level to which an indicator is cascaded, or null if it is unassigned. */
 export type Reach = Exclude<Level, 'province'> | null
 
 export type Covered<I extends Carried, A> = {
   indicator: I
   carriers: Carrier<I, A>[]
-  /** How many agreements at each level carry it. */
+  /** The number of agreements at each level to which the indicator is cascaded. */
   counts: Record<Exclude<Level, 'province'>, number>
   reach: Reach
 }
@@ -20,8 +20,8 @@ export type Covered<I extends Carried, A> = {
 const below = ['agency', 'group', 'person'] as const
 
 /**
- * The indicators of one agreement, each with all that carry it, directly or through others. `all`: every indicator of
- * the year. Should the data ever contain a circle, it is followed only once.
+ * Returns each indicator of an agreement with the tree of indicators cascaded from it. `all` holds every indicator of
+ * the year. A cycle in the data is followed only once.
  */
 export function coverageOf<I extends Carried, A extends {id: string; level: Level}>(
   agreementId: string,
@@ -52,6 +52,6 @@ const levelsIn = <I extends Carried, A extends {id: string; level: Level}>(
   carriers: readonly Carrier<I, A>[],
 ): {id: string; level: Level}[] => carriers.flatMap((each) => [each.agreement, ...levelsIn(each.carriers)])
 
-/** The total weight of indicators that nobody carries, in hundredths of a percent. */
+/** Returns the total weight of the indicators that are not cascaded to anyone, in hundredths of a percent. */
 export const uncarriedWeight = (covered: readonly {indicator: Carried; reach: Reach}[]): number =>
   covered.reduce((sum, {indicator, reach}) => sum + (reach === null ? indicator.weight : 0), 0)

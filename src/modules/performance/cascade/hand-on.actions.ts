@@ -1,4 +1,5 @@
-// ถ่ายทอดตัวชี้วัด: copies an indicator of a higher agreement into lower ones, which then carry it.
+// Cascades an indicator (ถ่ายทอดตัวชี้วัด): copies it from a higher agreement into lower agreements, linked to the
+// original.
 import type {Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {recordedBy} from '../agreement/agreement.actions.ts'
@@ -16,10 +17,10 @@ import {saveAsked} from './negotiation.store.ts'
 
 export const carriersPath = (indicatorId: string): string => `${indicatorPath(indicatorId)}/carriers`
 
-/** Indicators are handed on only to lower levels, so none can ever carry itself. */
+/** Returns true if `level` is lower than `above`. Indicators cascade only downwards, which prevents cycles. */
 export const isBelow = (level: Level, above: Level): boolean => levels.indexOf(level) > levels.indexOf(above)
 
-/** `weight`: the weight of the indicator in each agreement that takes it. */
+/** The IDs of the agreements to which an indicator is cascaded, and its weight in each of them. */
 type HandOn = {agreements: readonly string[]; weight: number}
 
 const plain = (name: string): string => name.replace(/\s/g, '')

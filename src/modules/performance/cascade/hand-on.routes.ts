@@ -56,7 +56,7 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The indicator in the address, and the drafts at lower levels that the reader may change. */
+/** Loads the indicator identified in the URL, and the lower-level drafts that the user may edit. */
 async function readIndicator(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const indicator = await visibleIndicator(deps.db, ability, idParam(ctx))

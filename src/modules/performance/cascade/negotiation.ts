@@ -9,12 +9,18 @@ import {fractionText, targetsIn, targetsOf, wholeYear} from '../indicator/measur
 import {targetsOnScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 
-/** An indicator of a higher agreement. `askedWeight` is null if the link to it was copied from last year. */
+/**
+ * An indicator cascaded from a higher agreement. `askedWeight` is the weight requested for it, or null if the link was
+ * copied from last year.
+ */
 type Asked = IndicatorTable & {scale: Scale; askedWeight: number | null}
 
 export type Offer = {agreement: AgreementTable; indicators: readonly IndicatorTable[]}
 
-/** One term that differs. `isEasier` is true if the offered targets give a higher score for the same result. */
+/**
+ * A term in which an agreement differs from a cascaded indicator. `isEasier` is true if the offered targets give a
+ * higher score for the same result.
+ */
 export type Deviation = {name: string; term: string; asked: string; offered: string; isEasier: boolean}
 
 type Term = Omit<Deviation, 'name'>
@@ -57,7 +63,10 @@ function compareTerms(asked: Asked, offered: IndicatorTable, agreement: Agreemen
   ].filter((each) => each.asked.replace(/\s/g, '') !== each.offered.replace(/\s/g, ''))
 }
 
-/** Lists every term that differs, and every asked indicator that the offer leaves out. */
+/**
+ * Lists every term in which an agreement differs from its cascaded indicators, and every cascaded indicator that it
+ * omits.
+ */
 export const listDeviations = (asked: readonly Asked[], {agreement, indicators}: Offer, t: Translate): Deviation[] =>
   asked.flatMap((parent) => {
     const offered = indicators.find((row) => row.parentId === parent.id && !isDropped(row))

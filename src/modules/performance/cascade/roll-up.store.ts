@@ -5,7 +5,10 @@ import {fractionOf} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {type Carrier, nearest} from './roll-up.ts'
 
-/** An assessed value replaces the reported one. The denominator stays, so the numerator follows from that value. */
+/**
+ * Returns a result's figures when HR's assessed value replaces the reported value. The denominator is kept and the
+ * numerator is recalculated.
+ */
 function assessedFigures(
   value: number,
   denominator: number | null,
@@ -16,7 +19,10 @@ function assessedFigures(
   return {value, numerator: timesOver(value, denominator, fraction.multiplier * oneUnit), denominator}
 }
 
-/** Who carries each indicator, and what they sent for a period. All count, so that every reader gets one figure. */
+/**
+ * Loads, by parent indicator ID, the cascaded indicators with their submitted results for a period. No permission
+ * filter applies, so that every user gets the same combined figure.
+ */
 export async function carriersOf(db: Reader, agreementIds: string[], period: number): Promise<Map<string, Carrier[]>> {
   const rows = await db
     .selectFrom('indicator as parent')

@@ -1,4 +1,4 @@
-// What lower agreements have reported on an indicator, combined into a result for the indicator that they carry.
+// Rolls up the results that lower agreements reported on cascaded indicators into a result for the parent indicator.
 import {isStorable} from '../decimal.ts'
 import {levels} from '../framework/framework.ts'
 import {type Figures, isPercentage} from '../indicator/figures.ts'
@@ -7,7 +7,10 @@ import type {AgreementTable, IndicatorResultTable, IndicatorTable, RollUp} from 
 
 export const rollUps = ['sum', 'mean', 'weighted'] as const satisfies RollUp[]
 
-/** An indicator of a lower agreement. Its figures are null until its report on the period is sent. */
+/**
+ * A cascaded indicator of a lower agreement with its result. The figures are null until that agreement's report for the
+ * period is submitted.
+ */
 export type Carrier = Figures &
   Pick<IndicatorTable, 'id' | 'weight' | 'measure' | 'direction'> &
   Pick<AgreementTable, 'level' | 'unitId' | 'officialId'> & {name: string; isSent: boolean; notDue: boolean}
@@ -19,7 +22,10 @@ const plain = (measure: string): string => measure.replace(/\s/g, '').toLowerCas
 export const isComparable = (indicator: IndicatorTable, {measure, direction}: Carrier): boolean =>
   plain(measure) === plain(indicator.measure) && (direction === 'yes-no') === (indicator.direction === 'yes-no')
 
-/** Only the highest level counts, because an agency's figure already includes those of its groups and people. */
+/**
+ * Keeps only the results of the highest level present, because an agency's figure already includes those of its groups
+ * and staff.
+ */
 export function nearest(carriers: readonly Carrier[]): Carrier[] {
   const highest = levels.find((level) => carriers.some((carrier) => carrier.level === level))
   return carriers.filter(({level}) => level === highest)
@@ -28,11 +34,14 @@ export function nearest(carriers: readonly Carrier[]): Carrier[] {
 const withValue = (indicator: IndicatorTable, carriers: readonly Carrier[]): Carrier[] =>
   carriers.filter((carrier) => carrier.value !== null && isComparable(indicator, carrier))
 
-/** A bare percentage cannot join a signed sum of fractions, which still holds for the others. */
+/**
+ * Returns true if a result has no numerator and denominator, although the agreed roll-up sums fractions. Such a result
+ * is left out of the sum.
+ */
 export const lacksParts = (indicator: IndicatorTable, {value, denominator}: Carrier): boolean =>
   indicator.rollUp === 'sum' && fractionOf(indicator) !== null && value !== null && denominator === null
 
-/** Those with a value that can be combined. One that is missing is left out, and never taken as zero. */
+/** Lists the cascaded results whose values can be rolled up. A missing value is omitted rather than counted as zero. */
 export const counted = (indicator: IndicatorTable, carriers: readonly Carrier[]): Carrier[] =>
   withValue(indicator, carriers).filter((carrier) => !lacksParts(indicator, carrier))
 
@@ -43,7 +52,10 @@ const valueIn = ({value}: Carrier): bigint => BigInt(value ?? 0)
 
 const bare = (value: number): Figures => ({value, numerator: null, denominator: null})
 
-/** Fractions add up by their numerators and denominators. Percentages without them have no sum. */
+/**
+ * Sums cascaded results, adding numerators and denominators for a fraction. Returns null for percentages that lack
+ * those parts.
+ */
 function sumOf(indicator: IndicatorTable, rows: readonly Carrier[]): Figures | null {
   const fraction = fractionOf(indicator)
   if (!fraction) return isPercentage(indicator) ? null : bare(Number(total(rows, valueIn)))
@@ -53,7 +65,10 @@ function sumOf(indicator: IndicatorTable, rows: readonly Carrier[]): Figures | n
   return {value: fractionValue(indicator, fraction, numerator, denominator), numerator, denominator}
 }
 
-/** The results that the carriers' figures come to. `weighted` goes by the indicator's weight in each agreement. */
+/**
+ * Calculates the result of each applicable roll-up method. `weighted` uses the indicator's weight in each lower
+ * agreement.
+ */
 export function offersFor(indicator: IndicatorTable, carriers: readonly Carrier[]): Offer[] {
   const rows = counted(indicator, carriers)
   if (rows.length === 0 || indicator.direction === 'yes-no') return []
@@ -75,13 +90,16 @@ export function offersFor(indicator: IndicatorTable, carriers: readonly Carrier[
 export const offerBy = (way: RollUp | null | undefined, indicator: IndicatorTable, carriers: readonly Carrier[]) =>
   offersFor(indicator, carriers).find(({rollUp}) => rollUp === way)
 
-/** Those whose values a result does not account for: they were left out of it, or no way of combining gives what was typed. */
+/**
+ * Lists the cascaded results that a parent's result does not reflect: either the roll-up omitted them, or no roll-up
+ * method gives the value entered.
+ */
 export function unaccounted(
   indicator: IndicatorTable,
   result: Pick<IndicatorResultTable, 'value' | 'rollUp'>,
   carriers: readonly Carrier[],
 ): Carrier[] {
-  // unless it was signed so, an agency's figure is not made up of its people's
+  // Results of groups and individuals count only if the signed agreement specifies a roll-up.
   const rows = withValue(indicator, carriers).filter(({level}) => indicator.rollUp || level === 'agency')
   const isSame = ({value}: Figures) => value === result.value
   if (result.rollUp || offersFor(indicator, rows).some(isSame)) return rows.filter((row) => lacksParts(indicator, row))

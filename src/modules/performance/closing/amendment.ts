@@ -40,7 +40,10 @@ export function buildScoreChanges(previous: Edition, scores: readonly PrintedSco
   ])
 }
 
-/** Marks a notice as the amendment with this number. The first notice of an agency stays unmarked. */
+/**
+ * Marks an agency's result notice as amendment `number`, and adds a note on the score that it replaces. An agency's
+ * first notice is returned unchanged.
+ */
 export function amendNotice(
   notice: Notice,
   {agreementId, score}: Omit<PrintedScore, 'name'>,

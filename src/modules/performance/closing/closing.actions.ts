@@ -27,7 +27,10 @@ export async function beginClosing(tx: Tx, key: ClosingKey): Promise<string> {
   return existing?.id ?? insertOrRefuse({execute}, () => conflict('refusal.changed'))
 }
 
-/** A sheet cannot be dated before the last day of its year, nor an amendment before the previous approval. */
+/**
+ * Validates that a closing sheet is not dated before the end of its fiscal year, and that an amendment is not dated
+ * before the previous approval.
+ */
 function validateDay(field: string, stated: Day, {fiscalYear}: ClosingKey, previous?: Day | null): Problem[] {
   if (previous) return validateAmendmentDay(field, stated, previous)
   const day = fiscalYearEnd(fiscalYear)

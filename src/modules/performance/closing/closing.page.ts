@@ -17,7 +17,7 @@ export const closingCrumbs = ({fiscalYear}: ClosingKey, t: Translate) => [
 const attention = (title: string, texts: string[]) =>
   texts.length > 0 ? [{...callout('attention', null, title), items: texts.map((text) => ({text, href: null}))}] : []
 
-/** `/agreements/closings/:id` */
+/** Builds the page of a year-end score sheet, `/agreements/closings/:id`. */
 export async function closingPage(deps: Deps, caller: Caller, closing: Closing, lang: Lang) {
   const {db} = deps
   const {id} = closing

@@ -1,4 +1,4 @@
-// The closing sheet on the approval route, and the printed notice of an agency.
+// The approval request for the year-end score sheet (closing sheet), and each agency's printed result notice.
 import {type Reader, translator} from '#core'
 import {type ApprovalKind, shownDocument, stepsOf, yearlyDocumentRoutes} from '#services/approvals'
 import {readSignatureLines} from '#services/documents'

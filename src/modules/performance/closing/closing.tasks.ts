@@ -7,10 +7,13 @@ import {findClosing, readRecentNotices, readRequests} from './closing.store.ts'
 import {readAgencyScores} from './closing.text.ts'
 import {type ClosingKey, closingPath, closingSubject, newClosingPath, noticePath} from './closing.ts'
 
-/** For how many days after its approval a notice stays on the agency's Today. */
+/** The number of days after approval for which a result notice stays on the agency's Today page. */
 const noticeDays = 60
 
-/** Asks for a closing sheet once an agency has reported on the whole year, and for an amendment once a score differs. */
+/**
+ * Returns HR's task to submit the closing sheet once an agency has reported on the whole year, or to amend it once a
+ * score differs from the approved score.
+ */
 const readSheetTasks = cached(async (db: Reader, key: ClosingKey): Promise<Task[]> => {
   const closing = await findClosing(db, key)
   const requests = closing && (await readRequests(db, closing.id))

@@ -139,7 +139,8 @@ export const drawClosing: ApprovalKind['draw'] = async (db, id, frozenNames) => 
   const province = freezeName(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
   const {agencies} = await readAgencyScores(db, closing)
   const {approved} = await readRequests(db, id)
-  // The replaced edition is frozen with the request. A request that was frozen without it keeps its text.
+  // The reference to the replaced version is frozen with the request. An older request frozen without that reference
+  // must keep its original text.
   const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined
   const previousId = freezeName('amends', replaced?.id ?? '')
   const previous = previousId
@@ -159,7 +160,7 @@ export const drawClosing: ApprovalKind['draw'] = async (db, id, frozenNames) => 
     ),
     optional: {จังหวัด: province, ปีงบประมาณ: String(fiscalYear), จำนวนหน่วยงาน: String(agencies.length)},
   })
-  // The number is frozen so that a request does not count its own approval.
+  // The amendment number is frozen, so that a request's own approval does not increase it.
   const amendment = freezeName('amendment', String(approved.length))
   const title = markAmendment(closingTitle(closing), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}

@@ -11,7 +11,7 @@ import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 export type ClosingKey = {unitId: string; fiscalYear: number}
 export type Closing = ClosingKey & {id: string; recordedAt: string; recordedByName: string; version: number}
 
-/** What one agency is told of its score. */
+/** The notice that informs one agency of its final score. */
 const noticeSchema = z.object({title: z.string(), agency: z.string(), document: documentBodySchema})
 export type Notice = z.infer<typeof noticeSchema>
 

@@ -6,7 +6,10 @@ import {reportPath} from '../report/report.ts'
 import {provinceScores} from './province-scores.ts'
 import {dashboardPath as href} from './reading.ts'
 
-/** Who is late with a report, and how many of the province's indicators were weak when last reported. */
+/**
+ * Builds the Monday briefing's items on agreements: agencies with overdue reports, outdated reports, and the number of
+ * provincial indicators that were weak when last reported.
+ */
 export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', agreementSubject)) return []
   const [overdue, {present, lastYear}, outdated] = await Promise.all([

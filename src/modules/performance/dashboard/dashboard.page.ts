@@ -22,7 +22,8 @@ const maxAgencies = 4
 
 export const overview: NonNullable<Module['overview']> = async ({db}, {ability, today, t}) => {
   const unitId = await provinceUnit(db)
-  // to somebody who reads only his own office's agreement, the province's must not seem unrecorded
+  // Show no card to a user who may not read the province's agreement, because the card would wrongly say that none is
+  // recorded.
   if (unitId === null || !can(ability, 'read', agreementSubject, {unitId, level: 'province'})) return []
   const year = fiscalYearOf(today)
   const scores = await provinceScores(db, ability, today)
@@ -33,7 +34,7 @@ export const overview: NonNullable<Module['overview']> = async ({db}, {ability, 
   return [unrecordedCard(heading, t('overview.agreement.none', {year}), t)]
 }
 
-/** Last year's score under the name of its year, and why there is none of the present year. */
+/** Builds a card with last year's score, labelled with its year, and a note on why the current year has no score. */
 export const lastYearCards = (
   id: string,
   {present, lastYear}: Awaited<ReturnType<typeof provinceScores>>,
@@ -50,7 +51,7 @@ export const lastYearCards = (
     }
   })
 
-/** The score, and the indicators that cost it the most. */
+/** Builds the card with an agreement's score and the indicators that lower it most. */
 function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Card {
   const {agreement, measured, score, outdated} = scored
   const highest = highestScore(agreement.scale)
@@ -77,7 +78,9 @@ function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Car
   })
 }
 
-/** The selected agreement and, if there are any, the agencies with the lowest scores. */
+/**
+ * Builds the dashboard's cards: the selected agreement and, if there are any agencies, those with the lowest scores.
+ */
 function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {t, nameOf}: YearReader): Card[] {
   const weight = t('dashboard.reportedWeight', {weight: formatWeight(chosen.reported)})
   const own = {...agreementCard(chosen, '#indicators', t), note: {label: weight, href: null}}
@@ -86,7 +89,7 @@ function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
   const periods = new Set(
     agencies.flatMap(({score, scorePeriod}) => (score === null ? (scorePeriod ?? []) : [scorePeriod])),
   )
-  // the period is named once if all have the same, and otherwise beside each name
+  // Show the period once if all agencies share it, and otherwise beside each agency's name.
   const [shared = null] = periods.size === 1 ? periods : []
   const rows = agencies
     .map(({agreement, score, scorePeriod: period, outdated, notDue}) => ({
@@ -136,7 +139,7 @@ export function dashboardPage({scored, chosen, years}: DashboardRead, reader: Ye
     lead: t(chosen ? 'dashboard.lead' : 'dashboard.none', {year}),
     others: othersOf(scored, chosen, reader),
     cards: chosen ? dashboardCards(chosen, scored, reader) : [],
-    // the first tile is the score, which has a card
+    // Skip the first tile, the score, because it has its own card.
     otherTiles: shown?.tiles.slice(1) ?? [],
     shown,
     empty: {why: t('dashboard.none', {year}), todo: t('dashboard.noneTodo'), action: null},
@@ -159,7 +162,10 @@ function othersOf(scored: readonly ScoredAgreement[], chosen: ScoredAgreement | 
   }))
 }
 
-/** The selected agreement in figures, its weakest indicators, and how the agreements below it stand. */
+/**
+ * Builds the summary of the selected agreement: its key figures, its weakest indicators, and the status of the
+ * lower-level agreements.
+ */
 export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], reader: YearReader) {
   const {lang, t, nameOf} = reader
   const {agreement, measured} = chosen
@@ -206,7 +212,7 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
     scored.map((each) => each.agreement),
   )
   const uncarried = covered.filter(({reach}) => reach === null).length
-  // a zero is good news only when there was something to count
+  // A count of zero is shown as good only if there was data to count (`isKnown`).
   const count = (key: string, value: number, isKnown: boolean, note: string | null, href: string) => ({
     label: t(`dashboard.tile.${key}`),
     value: String(value),

@@ -1,5 +1,5 @@
-// ผลการปฏิบัติราชการตามคำรับรอง: the dashboard printed for a meeting, and as a workbook.
-// Official papers are always in Thai.
+// The performance report on agreements (ผลการปฏิบัติราชการตามคำรับรอง): the dashboard printed for a meeting, always in
+// Thai, and a workbook of the year's indicators, targets, results and scores.
 
 import {type Reader, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
@@ -16,9 +16,11 @@ import {indicatorRow, sourceText, standingText, targetText, valueText} from './i
 import {dashboardPath, type YearReader} from './reading.ts'
 import type {Measured, ScoredAgreement} from './standing.ts'
 
-// The indicators of a year's agreements as a workbook, with targets, results and scores.
 
-/** Writes numbers as numbers, so that a spreadsheet can calculate with them. */
+/**
+ * Converts a fixed-point integer to a numeric cell that a spreadsheet can calculate with. `one` is the integer that
+ * represents 1.
+ */
 const figure = (units: number, one: number): WrittenCell => units / one
 
 export function dashboardSheet(

@@ -45,8 +45,8 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
 const ofOffices = ['province', 'agency', 'group'] as const
 
 /**
- * The agreements of offices in the year that was asked for. The selected one is that in the address, or the first of
- * the province.
+ * Loads the scored office agreements of the requested year. The selected agreement is the one named in the URL, or else
+ * the province's first.
  */
 async function readDashboard(ctx: Ctx, deps: Deps) {
   const reader = await yearReader(ctx, deps)

@@ -1,4 +1,4 @@
-// An indicator as a row of the dashboard, which its printed page and workbook use too.
+// Formats an indicator as a row for the dashboard, its printed page and its workbook.
 import type {Translate} from '#core'
 import {formatScore, formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
@@ -9,13 +9,15 @@ import {outdatedText} from '../report/outdated.ts'
 import type {Measured, ScoredAgreement, Standing} from './standing.ts'
 import type {YearIndicator, YearResult} from './year.store.ts'
 
-// The scores of an indicator over the periods of a year as a small line, drawn between the lowest and highest score.
-
+/** The dimensions of an indicator's sparkline, in SVG units. */
 const width = 72
 const height = 24
 const edge = 4
 
-/** Null if nothing was reported. */
+/**
+ * Builds a sparkline of an indicator's scores over the year, scaled from the lowest to the highest possible score.
+ * Returns null if nothing was reported.
+ */
 function trendLine(results: readonly Pick<YearResult, 'period' | 'score'>[], scale: Scale, t: Translate) {
   const last = results.at(-1)
   if (!last) return null
@@ -41,11 +43,17 @@ const tones = {
   coming: 'neutral',
 } as const satisfies Record<Standing, string>
 
-/** Null unless the indicator is both late and weak, where its standing says only the first. */
+/**
+ * Describes the weak last result of an indicator that is also overdue, because its status shows only that it is
+ * overdue. Returns null otherwise.
+ */
 const alsoWeak = ({standing, weakness}: Measured, t: Translate): string | null =>
   standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null
 
-/** The standing in the words of `dashboard.standing` or `dashboard.why`, with the weakness of a late indicator. */
+/**
+ * Formats an indicator's status with the messages under `dashboard.standing` or `dashboard.why`, and adds the weak last
+ * result of an overdue indicator.
+ */
 export const standingText = (measured: Measured, keyPrefix: 'standing' | 'why', t: Translate): string =>
   [t(`dashboard.${keyPrefix}.${measured.standing}`, {period: measured.ended ?? 0}), alsoWeak(measured, t)]
     .filter(Boolean)
@@ -58,7 +66,10 @@ export function valueText(value: number | null, {direction}: Pick<YearIndicator,
   return formatValue(value)
 }
 
-/** Says that a score is final, and why it differs from the reported score or from the present records. */
+/**
+ * Lists notes on an agreement's score: that it is final, and why it differs from the reported score or from the current
+ * records.
+ */
 export function scoreNotes(scored: ScoredAgreement, t: Translate): string[] {
   const {final, isChangedSinceClosing, calculatedScore, sentScore, measured} = scored
   const isAssessed = measured.some(({results}) => results.at(-1)?.assessment)
@@ -72,14 +83,19 @@ export function scoreNotes(scored: ScoredAgreement, t: Translate): string[] {
   ]
 }
 
-/** What whoever reads a score has to know about it. */
+/**
+ * Lists the caveats on an agreement's score: an outdated report, the score's notes, and results that are not due yet.
+ */
 export const cautionsOf = (scored: ScoredAgreement, t: Translate): string[] => [
   ...(scored.outdated ? [outdatedText(scored.outdated, t)] : []),
   ...scoreNotes(scored, t),
   ...(scored.notDue > 0 ? [t('agreement.report.notDue', {weight: formatWeight(scored.notDue)})] : []),
 ]
 
-/** Which report a score comes from and whether HR's verification holds for it; null if none was sent. */
+/**
+ * Describes which report a score comes from, whether HR has verified it, and any caveats. Returns null if there is
+ * nothing to describe.
+ */
 export function sourceText(scored: ScoredAgreement, t: Translate): string | null {
   const {scorePeriod: period, verification, outdated} = scored
   const key = outdated ? 'dashboard.period' : `dashboard.source.${verification}`

@@ -4,9 +4,9 @@ import {isSigned, type ScoredAgreement, scoredAgreements} from './standing.ts'
 import {readAgreements} from './year.store.ts'
 
 /**
- * The province's agreements of the present year. A year's last report is sent after it has ended, so `lastYear` has
- * the signed ones of the year before, until a report on the present year is due or sent.
- * `known`: the present year's agreements, if the caller has read them.
+ * Loads the province's scored agreements of the current fiscal year. Until a report on this year is due or submitted,
+ * `lastYear` holds the previous year's signed agreements, because a year's final report arrives after it ends. Pass
+ * `known` if this year's agreements are already loaded.
  */
 export async function provinceScores(db: Reader, ability: Ability, today: Day, known?: readonly ScoredAgreement[]) {
   const scoresOf = async (year: number) =>

@@ -14,7 +14,10 @@ export type YearReader = PersonalReader & {
   nameOf(agreement: Pick<YearAgreement, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
 }
 
-/** @throws Refusal not-found: the reader may see no agreement at all */
+/**
+ * Builds the request context for the pages on a year's agreements.
+ * @throws Refusal not-found if the user may see no agreements at all.
+ */
 export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
   const reader = readerOf(ctx, deps)
   const {ability, today} = reader
@@ -55,7 +58,7 @@ export function agreementTabs(current: Place, {actor, year, t}: Pick<YearReader,
   }
 }
 
-/** Links to the years that have agreements and to the current one. */
+/** Builds links to the selected fiscal year and to every year that has agreements. */
 export const yearLinks = (path: string, current: number, known: readonly number[]) =>
   [...new Set([...known, current])]
     .sort((a, b) => b - a)

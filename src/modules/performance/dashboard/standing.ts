@@ -1,5 +1,5 @@
-// How an indicator stands within its year: whether it was reported, how close it is to its target, and whether it
-// improves.
+// Calculates agreement scores and each indicator's status within its year: whether it was reported, how close it is to
+// its target, and its trend.
 
 import {readJson} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
@@ -12,12 +12,15 @@ import type {Outdated} from '../report/outdated.ts'
 import {type VerificationState, verificationOf} from '../report/report.ts'
 import type {AgreementsRead, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
 
-/** `coming`: no period has ended, or its result is not due yet. `awaited`: nothing was reported for the last period. */
+/**
+ * An indicator's status. `coming` means that no period has ended or its result is not due yet; `awaited` that the
+ * latest ended period has no result.
+ */
 export type Standing = 'full' | 'on-way' | 'behind' | 'no-data' | 'awaited' | 'coming'
 
 export type Trend = 'better' | 'worse' | 'same'
 
-/** The last day of a period that is so many months long. */
+/** Returns the end date of the reporting period that covers the first `months` months of a fiscal year. */
 export const periodEnd = (fiscalYear: number, months: number): Day =>
   addDays(addMonths(fiscalYearStart(fiscalYear), months), -1)
 
@@ -25,13 +28,16 @@ export const periodEnd = (fiscalYear: number, months: number): Day =>
 export const endedPeriod = (periods: readonly number[], fiscalYear: number, today: Day): number | null =>
   periods.findLast((months) => periodEnd(fiscalYear, months) < today) ?? null
 
-/** The points of the middle level. An indicator below them lags behind. */
+/** Returns the score of a scale's middle level. An indicator that scores lower counts as behind. */
 const middleScore = (scale: Scale): number => {
   const points = levelPoints[scale]
   return points[Math.floor(points.length / 2)] ?? 0
 }
 
-/** `results` are in the order of their periods; `ended` comes from `endedPeriod`. */
+/**
+ * Determines an indicator's status from its results, which must be in period order. `ended` is the latest ended period,
+ * from `findLatestEndedPeriod`.
+ */
 export function standingOf(results: readonly YearResult[], ended: number | null, scale: Scale): Standing {
   const last = results.at(-1)
   if (!last || (ended !== null && last.period < ended)) return ended === null ? 'coming' : 'awaited'
@@ -42,7 +48,10 @@ export function standingOf(results: readonly YearResult[], ended: number | null,
 
 type Weakness = 'behind' | 'no-data'
 
-/** What is wrong with the latest result, even if a later one is overdue. */
+/**
+ * Returns whether the latest result is behind target or has no data, even if a later result is overdue. Returns null if
+ * neither applies.
+ */
 function weaknessOf(results: readonly YearResult[], scale: Scale): Weakness | null {
   const standing = standingOf(results, null, scale)
   return standing === 'behind' || standing === 'no-data' ? standing : null
@@ -58,7 +67,7 @@ export type Measured = {
   indicator: YearIndicator
   results: readonly YearResult[]
   standing: Standing
-  /** The period that the standing is about, in months. */
+  /** The latest ended period, in months, to which the status refers. */
   ended: number | null
   weakness: Weakness | null
   trend: Trend | null
@@ -86,9 +95,9 @@ export type ScoredAgreement = {
   period: number | null
   verification: VerificationState
   outdated: Outdated | null
-  /** The score that the report gave. A signed change may have scored its results again since. */
+  /** The score in the submitted report. A signed change may have rescored the results since. */
   sentScore: number | null
-  /** The total weight of the indicators that it reported as not due yet. */
+  /** The total weight of the indicators reported as not due yet. */
   notDue: number
   /** The total weight of the reported indicators, in hundredths of a percent. */
   reported: number

@@ -35,7 +35,10 @@ export type YearIndicator = Pick<
   | 'targets'
   | 'periodTargets'
 >
-/** `value` and `score` are the ones that count. `sentScore`: that of the whole report, as it was sent. */
+/**
+ * An indicator's result in a submitted report. `value` and `score` are HR's assessed figures if there are any.
+ * `sentScore` is the whole report's score at submission.
+ */
 type SentResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
   Verification & {sentScore: number | null; assessment?: {reportedValue: number | null; reason: string} | null}
 export type YearResult = SentResult & {score: number}
@@ -49,13 +52,16 @@ export type AgreementsRead = {
   finalScores?: FinalScore[]
 }
 
-/** The agreements of one year, those of one side within a framework in all years, or those with these ids. */
+/** Selects agreements by fiscal year and level, by party and framework across all years (`like`), or by ID. */
 type DashboardYearQuery =
   | {year: number; levels: readonly Level[]}
   | {like: Pick<AgreementTable, 'framework' | 'level' | 'unitId' | 'officialId'>}
   | {ids: readonly string[]}
 
-/** Null reads every agreement, for a document whose author was checked already. */
+/**
+ * The permissions by which agreements are filtered. Null reads every agreement, for a document whose author is already
+ * authorised.
+ */
 type Viewer = Ability | null
 
 function within(db: Reader, ability: Viewer, query: DashboardYearQuery) {
@@ -96,7 +102,7 @@ const agreementsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): P
 const indicatorsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearIndicator[]> =>
   within(db, ability, query)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
-    // indicators that a later edition dropped have no weight
+    // Skip indicators that a later version dropped, which have a weight of zero.
     .where('indicator.weight', '>', 0)
     .select([
       'indicator.id',
@@ -114,7 +120,7 @@ const indicatorsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): P
     .orderBy('indicator.number')
     .execute()
 
-/** Only what was sent, whoever reads: a draft never moves a score. */
+/** Loads only the results of submitted reports, for every user, so that a draft never affects a score. */
 async function resultsOf(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<SentResult[]> {
   const rows = await within(db, ability, query)
     .innerJoin('indicatorResult', 'indicatorResult.agreementId', 'agreement.id')
@@ -134,7 +140,7 @@ async function resultsOf(db: Reader, ability: Viewer, query: DashboardYearQuery)
   }))
 }
 
-/** Takes the same queries, however many agreements there are. */
+/** Loads agreements with their indicators, submitted results and final scores, in a fixed number of queries. */
 export async function readAgreements(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<AgreementsRead> {
   const agreements = await agreementsOf(db, ability, query)
   if (agreements.length === 0) return {agreements, indicators: [], results: [], outdated: []}

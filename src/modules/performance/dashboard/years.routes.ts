@@ -11,7 +11,6 @@ import {type YearReader, yearReader} from './reading.ts'
 import {type Measured, type ScoredAgreement, scoredAgreements} from './standing.ts'
 import {agreementSide, readAgreements} from './year.store.ts'
 
-// Compares one side's agreements within a framework from year to year, indicator by indicator.
 
 /**
  * The score as a share of the highest possible, in hundredths of a percent, because scales can differ between years.
@@ -19,14 +18,17 @@ import {agreementSide, readAgreements} from './year.store.ts'
 const shareOfFull = ({score, agreement}: ScoredAgreement): number | null =>
   score === null ? null : Math.round((score * 10_000) / highestScore(agreement.scale))
 
-/** Names are typed again each year, so spaces and punctuation are ignored when they are compared. */
+/**
+ * Normalises an indicator's name for comparison by removing spaces and punctuation, because names are retyped each
+ * year.
+ */
 const sameName = (name: string): string => name.replace(/[^\p{L}\p{M}\p{N}]/gu, '').toLowerCase()
 
 type ComparedIndicator = {name: string; cells: (Measured | null)[]}
 
 /**
- * Indicators matched by name, those of the latest year first. `years` are in order of time; each has one cell, null
- * where it lacked the indicator.
+ * Matches indicators across years by name, listing those of the latest year first. `years` is in chronological order.
+ * Each row has one cell per year, which is null if that year lacks the indicator.
  */
 function comparedIndicators(years: readonly ScoredAgreement[]): ComparedIndicator[] {
   const found = new Map<string, ComparedIndicator>()
@@ -40,7 +42,10 @@ function comparedIndicators(years: readonly ScoredAgreement[]): ComparedIndicato
   return [...found.values()]
 }
 
-/** `years` are in order of time and include `of`. */
+/**
+ * Builds the page that compares the agreement `of` with the same party's earlier agreements, indicator by indicator.
+ * `years` is in chronological order and includes `of`.
+ */
 function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reader: YearReader) {
   const {t, lang, nameOf} = reader
   const title = t('dashboard.comparison.title')
@@ -93,7 +98,7 @@ function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reade
   }
 }
 
-/** The most years that fit beside each other on a page. */
+/** The maximum number of years that fit side by side on the page. */
 const mostYears = 5
 
 /** The page that compares an agreement with those of earlier years. */

@@ -3,7 +3,7 @@
 import table from '#rules/parameters/agreement-frameworks.json' with {type: 'json'}
 import {type Day, fiscalYearEnd, fiscalYearStart, type Lang} from '#thai'
 
-/** The levels of agreements from the top down. Each carries what the level above it has promised. */
+/** The levels of agreements, from highest to lowest. Indicators cascade from each level to those below it. */
 export const levels = ['province', 'agency', 'group', 'person'] as const
 export type Level = (typeof levels)[number]
 
@@ -13,10 +13,16 @@ export type Scale = (typeof scales)[number]
 /** The months after the start of a fiscal year at whose end progress can be reported. */
 export const possiblePeriods = [3, 6, 9, 12] as const
 
-/** `outside`: somebody who does not use this program. `head`: the head of the agency. */
+/**
+ * The receiving party of an agreement. `outside` is a party that does not use Mukda, and `head` is the head of the
+ * agency.
+ */
 type Receiver = {side: 'outside' | 'governor' | 'head'; post: string}
 
-/** What a framework requires from a day on. Agreements may deviate from it where its `certainty` is `doubtful`. */
+/**
+ * A framework's scale, periods and receiving party for a range of dates. Agreements may deviate from them if the
+ * citation's `certainty` is `doubtful`.
+ */
 export type FrameworkVersion = {
   from: Day
   to: Day | null
@@ -35,8 +41,9 @@ const known = (framework: string): Framework | undefined => frameworks.find((eac
 export const frameworkName = (framework: string, lang: Lang): string => known(framework)?.name[lang] ?? framework
 
 /**
- * What a framework requires on a day of a fiscal year (by default the first). Days before its first version get that
- * version. @throws Error for a framework that is not in the table
+ * Returns the version of a framework in force on a date within a fiscal year, by default its first day. A date before
+ * the first version gets that version.
+ * @throws Error if the framework is unknown.
  */
 export function frameworkOf(framework: string, fiscalYear: number, on?: Day): FrameworkVersion {
   const versions = known(framework)?.versions ?? []
@@ -50,7 +57,10 @@ export function frameworkOf(framework: string, fiscalYear: number, on?: Day): Fr
 
 type Agreed = {framework: string; fiscalYear: number; scale: Scale; periods: readonly number[]}
 
-/** The version that came into force during the year, if the agreement still differs from it; otherwise null. */
+/**
+ * Returns the framework version that came into force during the year if the agreement's scale or periods still differ
+ * from it, and otherwise null.
+ */
 export function changedSince({framework, fiscalYear, scale, periods}: Agreed, today: Day): FrameworkVersion | null {
   const now = frameworkOf(framework, fiscalYear, today)
   if (now === frameworkOf(framework, fiscalYear)) return null

@@ -22,7 +22,10 @@ import {type ImportedIndicator, isSame, readIndicators} from './indicator-rows.t
 import {bare, type ReadRow} from './read-rows.ts'
 import {readResults} from './result-rows.ts'
 
-/** The agreement and the columns of a table that the reader may send now. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Loads the agreement and the expected columns for an import, and checks that the user may import now.
+ * @throws Refusal not-found, forbidden or conflict.
+ */
 export async function importPlace(db: Reader, ability: Ability, {id = '', what = ''}: About) {
   const agreement = idPattern.test(id) ? await visibleAgreement(db, ability, id) : undefined
   if (!agreement) throw notFound()
@@ -38,7 +41,10 @@ export async function importPlace(db: Reader, ability: Ability, {id = '', what =
   return {...place, draft: null, columns: resultColumns}
 }
 
-/** Keeps what a table gives, so that it can be checked before it takes effect. */
+/**
+ * Creates the handler for an uploaded workbook of indicators or results. It stores the parsed rows, so that they can be
+ * previewed before they are applied.
+ */
 export async function agreementIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {agreement, what, office, draft, columns} = await importPlace(db, ability, about)
   const {id: agreementId, unitId} = agreement
@@ -46,7 +52,8 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
   return {
     office,
     from: {label: draft ? 'agreementImport.indicators' : 'agreementImport.resultsShort', href},
-    // the second target is another column on another scale
+    // The form's name includes the scale, because a field such as the second target is a different column on each
+    // scale.
     form: {
       name: draft ? `indicators:${draft.agreement.scale}` : 'results',
       columns: [...columns, ...(draft ? [] : fractionColumns), ...dashboardColumns],
@@ -79,7 +86,10 @@ export async function targetOf(db: Reader, agreement: AgreementTable, what: stri
   return {...target, period: {from, to: addDays(addMonths(from, months), -1), round}}
 }
 
-/** Leaves out the rows of other agreements and periods. The indicators of a single one suit any draft. */
+/**
+ * Removes the rows that belong to other agreements or periods. A file with the indicators of just one agreement can be
+ * imported into any draft.
+ */
 async function ownRows(db: Reader, agreement: AgreementTable, what: string, table: Table): Promise<Table> {
   const sideOf = ({maker, framework}: TableRow['values']) => (maker && framework ? wordKey(maker + framework) : null)
   const sides = new Set(table.rows.flatMap(({values}) => sideOf(values) ?? []))
@@ -132,7 +142,8 @@ async function withOwners(
     const name = row.input?.owner
     if (!row.input || !name) return row
     const namesakes = called.get(name) ?? []
-    // an exported workbook has only the name
+    // An exported workbook has only the owner's name, so among namesakes prefer the official who already owned this
+    // indicator.
     const earlier = namesakes.filter(({id}) => known.has(id + bare(row.name)))
     const found = earlier.length > 0 ? earlier : namesakes
     if (found.length > 0 && found.every(({id}) => gone.has(id)))
@@ -156,7 +167,10 @@ async function openImport(tx: Tx, agreementId: string, id: string): Promise<Agre
   return row
 }
 
-/** Applies every row that is new or changed, or none if one fails. @returns how many */
+/**
+ * Applies every new or changed row of an import, or none if any row fails.
+ * @returns The number of rows applied.
+ */
 export async function applyImport(tx: Tx, agreementId: string, id: string, version: number | null): Promise<number> {
   const row = await openImport(tx, agreementId, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')

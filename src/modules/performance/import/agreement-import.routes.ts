@@ -110,8 +110,8 @@ function previewPage(agreement: NamedAgreement, row: AgreementImportTable, write
   }
 }
 
-// The workbook for filling in indicators or results. It starts with what the agreement already has, so that this can be
-// corrected too.
+// The template workbooks below are prefilled with the agreement's current indicators or results, so that an import can
+// also correct them.
 
 const thai = translator('th')
 
@@ -175,8 +175,8 @@ function resultsTemplate(
 const all = importsPath(':id', ':what')
 
 /**
- * Takes indicators of a draft, or results of a period, from a workbook: it is sent, checked by the reader, then
- * applied.
+ * Registers the routes that import a draft's indicators or a period's results from a workbook: upload, preview and
+ * apply.
  */
 export function agreementImportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {

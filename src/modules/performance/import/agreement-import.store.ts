@@ -7,11 +7,11 @@ export const imports = withEvents('agreementImport', {
   of: 'agreementId',
   event: 'performance.agreement-import',
   as: {fileName: 'file'},
-  // the event's type, and rows whose effect has events of its own
+  // These columns are not logged. The event's type shows the status, and the imported rows have their own events.
   unlogged: ['what', 'content', 'state'],
 })
 
-/** A workbook of an agreement that the reader may see. */
+/** Finds an import of an agreement. The caller must have checked that the user may see the agreement. */
 export const importOf = (db: Reader, agreementId: string, id: string): Promise<AgreementImportTable | undefined> =>
   db
     .selectFrom('agreementImport')

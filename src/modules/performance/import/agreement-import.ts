@@ -9,7 +9,10 @@ import type {ImportedIndicator} from './indicator-rows.ts'
 import type {ReadRow} from './read-rows.ts'
 import type {ImportedResult} from './result-rows.ts'
 
-/** `what`: `indicators`, or the months of a period. */
+/**
+ * Returns the URL path of an agreement's imports. `what` is `indicators`, or the length in months of the period whose
+ * results are imported.
+ */
 export const importsPath = (agreementId: string, what: string): string =>
   `${agreementPath(agreementId)}/imports/${what}`
 

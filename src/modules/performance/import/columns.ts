@@ -113,7 +113,10 @@ export const resultColumns: Column[] = [
   {field: 'note', heading: 'คำอธิบาย หรือเหตุที่ไม่มีข้อมูล', also: ['คำอธิบาย', 'คำชี้แจง', 'หมายเหตุ'], kind: 'lines', width: 50},
 ]
 
-/** The parts of a result that has a formula. They follow the other columns, whose places programs may rely on. */
+/**
+ * The numerator and denominator columns of a result with a formula. They come after the other columns, because other
+ * software may rely on those columns' positions.
+ */
 export const fractionColumns = ['numerator', 'denominator'].map(
   (field): Column => ({
     field,
@@ -136,7 +139,7 @@ const dashboardColumn = (field: string, key: string, ...also: string[]): Column 
 /** The last column of the template for results. It lets the import notice the template of another agency. */
 export const agencyColumn = dashboardColumn('maker', 'dashboard.agency.title')
 
-/** In the workbook of a whole year, these say whose row it is, and of which period its result is. */
+/** The columns of the dashboard's yearly export that identify each row's agency, framework and period. */
 export const dashboardColumns = [
   agencyColumn,
   dashboardColumn('framework', 'dashboard.frameworks'),

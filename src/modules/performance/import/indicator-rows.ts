@@ -10,17 +10,22 @@ import type {IndicatorTable} from '../tables.ts'
 import {indicatorColumns} from './columns.ts'
 import {bare, emptiedBy, parseRow, type ReadRow} from './read-rows.ts'
 
-/** An indicator from a row, as the table keeps it, without what the file has no column for. */
+/**
+ * An indicator parsed from a workbook row, in its database form. Fields for which the file has no column are absent.
+ */
 export type ImportedIndicator = Pick<IndicatorTable, 'name' | 'weight' | 'measure' | 'direction' | 'targets'> &
   Partial<Pick<IndicatorTable, 'dataSource' | 'evidence' | 'ownerOfficialId'>> & {owner: string | null}
 
-/** 0.4, 0.3 and 0.3 may be shares of the whole that lost their format. Thirds that were rounded come close to 1. */
+/**
+ * Returns true if the weights look like fractions of 1, such as 0.4, 0.3 and 0.3, that lost their percent format. The
+ * tolerance allows for rounded thirds.
+ */
 function areFractions(rows: readonly TableRow[]): boolean {
   const total = rows.reduce((sum, {values}) => sum + (Number(values.weight) || 0), 0)
   return Math.abs(total - 1) < 0.025 && !rows.some(({written}) => /%|ร้อยละ/.test(cleanCell(written.weight)))
 }
 
-/** The cells that can be read, so that all problems of a row are found at once. */
+/** Parses each cell separately and keeps the valid values, so that all errors in a row can be reported at once. */
 const readable = (cells: TableRow['values']): Partial<IndicatorInput> =>
   Object.fromEntries(
     Object.entries(indicatorFields).map(([name, {schema}]) => [name, schema.safeParse(cells[name]).data]),
@@ -35,7 +40,7 @@ function directionOf(typed: TableRow['values']) {
 
 const problemIf = (holds: boolean, field: string, key: string) => (holds ? [{field, message: {key}}] : [])
 
-/** Does not look for owners; that is done later for all rows at once. */
+/** Parses and validates the rows of an indicator workbook. Owners are resolved later, for all rows at once. */
 export function readIndicators({rows, reading}: Table, scale: Scale, indicators: readonly IndicatorTable[]) {
   const columns = indicatorColumns(scale)
   const byName = new Map(indicators.map((each) => [bare(each.name), each]))
@@ -48,7 +53,7 @@ export function readIndicators({rows, reading}: Table, scale: Scale, indicators:
     const stored = Object.fromEntries(
       (before ? targetsOf(before) : []).map((it, at) => [targetNames[at], formatValue(it)]),
     )
-    // a dash is a unit of measure for what is only done or not
+    // Use the unit of measure as written, because a dash is a valid unit for a yes-or-no indicator.
     const typed = {...stored, ...values, measure: cleanCell(written.measure)}
     typed.direction ||= directionOf(typed) ?? before?.direction
     const {data, problems: inCells} = parseRow(indicatorFields, typed)
@@ -80,6 +85,6 @@ export function readIndicators({rows, reading}: Table, scale: Scale, indicators:
   })
 }
 
-/** Whether the agreement already has the indicator exactly like this. */
+/** Returns true if an imported indicator is identical to the stored indicator. */
 export const isSame = ({owner: _, ...input}: ImportedIndicator, before: IndicatorTable | undefined): boolean =>
   before !== undefined && !differs(before, input)

@@ -1,4 +1,4 @@
-// The rows of a preview of indicators or results.
+// Shared types and parsing for the preview rows of an indicator or result import.
 
 import {type Message, Refusal} from '#lib'
 import type {TableRow} from '#lib/tables'
@@ -8,7 +8,7 @@ import {type Fields, parseFields} from '#web'
 import type {IndicatorTable} from '../tables.ts'
 import type {Column} from './columns.ts'
 
-/** A row and what will happen to it. `empty`: a result that is not filled in yet. */
+/** A parsed row with the outcome that importing it will have. `empty` means a result that has not been filled in. */
 export type ReadRow<Input> = {
   row: number
   sheet?: string
@@ -22,11 +22,11 @@ export type ReadRow<Input> = {
 
 export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
 
-/** The headings of the empty cells that delete a stored value. */
+/** Returns the headings of a row's empty cells that would erase a stored value. */
 export const emptiedBy = ({values}: TableRow, columns: readonly Column[], stored: Record<string, unknown>): string[] =>
   columns.filter(({field}) => values[field] === '' && stored[field] != null).map(({heading}) => heading)
 
-/** Reads the cells of a row by the fields of the form. `data` is null if they have problems. */
+/** Parses a row's cells with the schemas of form fields. `data` is null if any cell is invalid. */
 export function parseRow<F extends Fields>(fields: F, cells: Record<string, unknown>) {
   try {
     return {data: parseFields(fields, cells), problems: []}

@@ -22,7 +22,7 @@ export type ImportedResult = {
 const yes = ['ได้', 'มี', 'ทำได้', '1']
 const no = ['ไม่ได้', 'ไม่มี', 'ทำไม่ได้', '0']
 
-/** The words people write for yes and no. */
+/** Converts the various words for yes and no to `yes` or `no`. Any other text is returned unchanged. */
 function answerOf(text: string): string {
   const means = (key: string, more: string[]) =>
     [...langs.map((lang) => translator(lang)(key).toLowerCase()), ...more].some(
@@ -33,8 +33,8 @@ function answerOf(text: string): string {
 }
 
 /**
- * The numerator and denominator of a row, unless they are empty or stored already. A template has the stored value
- * beside its parts, so whichever of the two was changed counts.
+ * Parses a row's numerator and denominator. `parts` is null if they are empty or unchanged, because a template shows
+ * both the value and its parts, and whichever the user edited counts.
  */
 function changedParts({values}: TableRow, known: GridRow | undefined) {
   const fraction = known && fractionOf(known.indicator)
@@ -43,7 +43,7 @@ function changedParts({values}: TableRow, known: GridRow | undefined) {
     const noFormula = {field: 'numerator', message: {key: 'agreementImport.noFormula'}}
     return {parts: null, problems: values.value ? [] : [noFormula]}
   }
-  // the name of a part ends with its unit: เงินที่เบิกจ่ายแล้ว (ล้านบาท)
+  // The label of a numerator or denominator ends with its unit in brackets, as in เงินที่เบิกจ่ายแล้ว (ล้านบาท).
   const figureOf = (part: 'numerator' | 'denominator') =>
     withoutMeasure(values[part] ?? '', /\(([^()]+)\)$/.exec(fraction[part])?.[1] ?? '')
   const typed = {numerator: figureOf('numerator'), denominator: figureOf('denominator')}

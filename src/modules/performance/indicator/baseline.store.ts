@@ -1,4 +1,5 @@
-// ข้อมูลพื้นฐาน: last year's result. It is never copied, because the final one comes after the new year was drafted.
+// An indicator's baseline (ข้อมูลพื้นฐาน) is last year's result. It is looked up rather than copied, because the final
+// result arrives after the new agreement is drafted.
 import {type Ability, type Reader, type Translate, visible} from '#core'
 import {idsOf} from '#lib'
 import {wordKey} from '#lib/tables'
@@ -8,7 +9,10 @@ import {asAssessed} from './assessment.ts'
 import {wholeYear} from './measurement.ts'
 import {valueShown} from './result.page.ts'
 
-/** A line for each indicator that was copied from last year's, or has the name of one, by its id. */
+/**
+ * Returns the baseline text, by indicator ID, for each indicator that was copied from last year or has the same name as
+ * one of last year's indicators.
+ */
 export async function baselinesOf(
   db: Reader,
   {framework, fiscalYear, unitId, officialId}: AgreementTable,

@@ -1,15 +1,15 @@
-// The figures that are typed for a result: what is wrong with them, what they come to, and what looks mistyped.
+// Validates the figures entered for an indicator's result, calculates its value, and detects likely typing errors.
 import type {Message, Problem} from '#lib'
 import {formatScore, formatValue, isStorable, oneUnit} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {fractionOf, fractionValue, periodTargetsOf, targetsOf} from './measurement.ts'
 
-/** What a value was worked out from. */
+/** The inputs from which a result's value was calculated. */
 export type Basis = Pick<IndicatorResultTable, 'numerator' | 'denominator' | 'rollUp'>
 
 export type Figures = Pick<IndicatorResultTable, 'value' | 'numerator' | 'denominator'>
 
-/** A field that could not be read is undefined. */
+/** The figures entered in a form. A field that could not be parsed is undefined. */
 type Typed = {[Name in keyof Figures]?: Figures[Name] | undefined}
 
 /** The value of the fraction if both its parts were typed, else the value that was typed. */
@@ -31,12 +31,15 @@ export function figureProblems(indicator: IndicatorTable, typed: Typed): Problem
   return at('value', 'problem.otherValue', {value: formatValue(calculated)})
 }
 
-/** A result as its form shows it. A value that follows from its parts is left empty, so that they can be corrected. */
+/**
+ * Converts a stored result to form values. A value calculated from its numerator and denominator is left empty, so that
+ * they can be corrected.
+ */
 export function typedFigures(indicator: IndicatorTable, result: Figures | undefined) {
   const {value = null, numerator = null, denominator = null} = result ?? {}
   if (value === null) return {value, numerator: null, denominator: null}
   if (indicator.direction === 'yes-no') return {value: value > 0 ? 'yes' : 'no'}
-  // a signed change may have altered the formula since
+  // Check that the parts still give the stored value, because a signed change may have altered the formula.
   if (numerator !== null && denominator !== null && valueFrom(indicator, {numerator, denominator}) === value)
     return {value: null, numerator: formatValue(numerator), denominator: formatValue(denominator)}
   return {value: formatValue(value), numerator: null, denominator: null}
@@ -49,7 +52,10 @@ export const isPercentage = (indicator: IndicatorTable): boolean =>
 export const resultBefore = (results: readonly IndicatorResultTable[], indicatorId: string, period: number) =>
   results.findLast((row) => row.indicatorId === indicatorId && row.period < period && row.value !== null)
 
-/** Every period begins on 1 October, so a count adds up, and so does whatever has targets that grow over the year. */
+/**
+ * Guesses whether an indicator's value accumulates over the year. Every period starts on 1 October, so this holds for
+ * counts and for indicators whose targets grow during the year.
+ */
 function isCumulative(indicator: IndicatorTable): boolean {
   const {prorated, own} = periodTargetsOf(indicator)
   const grows = Object.values(own).some((targets) => Math.max(...targets) < Math.max(...targetsOf(indicator)))
@@ -59,7 +65,10 @@ function isCumulative(indicator: IndicatorTable): boolean {
   return prorated || grows || (/สะสม|เบิกจ่าย/.test(words) && indicator.direction === 'rising') || !isLevel
 }
 
-/** Also against a later period, whose figure may have been entered before this one was corrected. */
+/**
+ * Warns if a cumulative value decreases from one period to the next. It also compares with the following period, whose
+ * figure may have been entered before this correction.
+ */
 function fallsOf(
   indicator: IndicatorTable,
   entered: Typed & {period: number},
@@ -72,7 +81,8 @@ function fallsOf(
     [resultBefore(results, indicator.id, entered.period), entered],
     [entered, next],
   ].flatMap(([from, to]) => {
-    // a fraction may fall because its denominator grew, but what its numerator counts cannot
+    // Compare numerators where possible. A fraction can fall because its denominator grew, but the numerator's count
+    // cannot.
     const part = from?.numerator != null && to?.numerator != null ? 'numerator' : 'value'
     const before = from?.[part] ?? Number.NaN
     const after = to?.[part] ?? Number.NaN
@@ -84,10 +94,13 @@ function fallsOf(
   })
 }
 
-/** A misplaced decimal point changes a value at least this much. */
+/** The smallest factor by which a misplaced decimal point changes a value. */
 const typoFactor = 10
 
-/** Questions about a value that is possible but unlikely. One that is stored already has been asked about. */
+/**
+ * Lists confirmation prompts for a result that is valid but unlikely. A value that is already stored is not questioned
+ * again.
+ */
 export function doubtsAbout(
   indicator: IndicatorTable,
   period: number,

@@ -25,7 +25,10 @@ import {type MeasurementInput, measurementOf, measurementProblems} from './measu
 import {resultsOf} from './result.store.ts'
 import {levelPoints} from './score.ts'
 
-/** Finds the official who answers for an indicator, by name within the province. */
+/**
+ * Finds the official responsible for an indicator by name within the province. Returns a field error if the name is
+ * unknown or ambiguous.
+ */
 export async function ownerOf(
   db: Reader,
   unitId: string,
@@ -38,7 +41,7 @@ export async function ownerOf(
   return {id: null, problems: [{field: 'owner', message: {key, values: {name}}}]}
 }
 
-/** Every problem that an indicator has among the others of its agreement. `id`: null for a new one. */
+/** Validates an indicator against the other indicators of its agreement. `id` is null for a new indicator. */
 export async function indicatorProblems(
   db: Reader,
   {agreement, indicators}: Draft,
@@ -77,7 +80,11 @@ async function fieldsOf(tx: Tx, draft: Draft, id: string | null, input: Indicato
 const targetsOfInput = (input: IndicatorInput, scale: Scale): number[] =>
   targetNames.slice(0, levelPoints[scale].length).flatMap((name) => input[name] ?? [])
 
-/** @returns the id of the indicator @throws Refusal invalid, with every problem at its field */
+/**
+ * Adds an indicator to an agreement's draft.
+ * @returns The indicator's ID.
+ * @throws Refusal invalid, with each error on its field.
+ */
 export async function addIndicator(tx: Tx, agreementId: string, input: IndicatorInput): Promise<string> {
   const draft = await draftFor(tx, agreementId)
   const row: IndicatorTable = {
@@ -109,7 +116,10 @@ export async function changeIndicator(tx: Tx, agreementId: string, id: string, i
   await saveChanged(tx, draft, row, await fieldsOf(tx, draft, id, input))
 }
 
-/** Sets the targets of the periods and the fraction. @throws Refusal invalid, with every problem at its field */
+/**
+ * Sets a draft indicator's period targets, formula and roll-up method.
+ * @throws Refusal invalid, with each error on its field.
+ */
 export async function setMeasurement(tx: Tx, agreementId: string, id: string, input: MeasurementInput): Promise<void> {
   const draft = await draftFor(tx, agreementId)
   const row = drafted(draft, id, input.version)
@@ -119,7 +129,7 @@ export async function setMeasurement(tx: Tx, agreementId: string, id: string, in
   await saveChanged(tx, draft, row, measurementOf(input))
 }
 
-/** The same for the way of combining alone, which is asked when the indicator is handed on. */
+/** Sets only a draft indicator's roll-up method, which the user chooses when cascading the indicator. */
 export const setRollUp = (tx: Tx, row: IndicatorTable, rollUp: RollUp) => changeInDraft(tx, row, {rollUp})
 
 export async function changeInDraft(
@@ -144,8 +154,8 @@ async function saveChanged(tx: Tx, draft: Draft, row: IndicatorTable, fields: Pa
 }
 
 /**
- * Who answers for an indicator is not among the signed terms, so it changes without a new edition. An edition that is
- * under way follows, or its signing would bring the former owner back.
+ * Changes the official responsible for an indicator. The owner is not a signed term, so no new version is needed. An
+ * open change is updated too, or signing it would restore the former owner.
  */
 export async function passIndicator(
   tx: Tx,
@@ -177,7 +187,8 @@ export async function removeIndicator(tx: Tx, agreementId: string, id: string, v
     draft,
     draft.indicators.filter((each) => each !== row),
   )
-  // HR withdraws the request by removing the indicator. A removal by the agreement's own side is part of its offer.
+  // If HR removes a cascaded indicator, the cascade itself is withdrawn. If the agreement's own party removes it, the
+  // omission shows as a deviation.
   if (row.parentId && can(tx.ability, 'verify', 'Agreement', draft.agreement))
     await deleteAsked(tx.db, agreementId, row.parentId)
   agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicators.fieldsOf(row)})
@@ -205,7 +216,7 @@ export async function weighIndicators(
   agreements.tell(tx, draft.agreement, 'weighed', {before, after})
 }
 
-/** The indicators a form showed, each with its version, to notice changes made meanwhile. */
+/** Builds a token from the indicators' IDs and versions, with which the weights form detects concurrent changes. */
 export const weighedVersion = (rows: readonly IndicatorTable[]): string =>
   rows.map(({id, version}) => `${id.slice(-6)}${version}`).join('.')
 
@@ -223,18 +234,22 @@ export function notWholeAt(rows: readonly Pick<IndicatorTable, 'id'>[], total: n
   }
 }
 
-// The part of an agreement that is being drafted: the indicators of a new agreement, or a change of a signed one. The
-// signed indicators stay as they are until both sides have signed the change.
 
-/** `agreement` has the scale and periods of the draft. */
+/**
+ * The editable terms of a new agreement, or of a change to a signed agreement. The signed indicators stay unchanged
+ * until both parties sign the change. `agreement` carries the draft's scale and periods.
+ */
 export type Draft = {agreement: AgreementTable; change: AgreementChangeTable | null; indicators: IndicatorTable[]}
 
-/** The agreement itself: before it is signed, or to correct a copying error. */
+/** Loads an agreement's own terms as a draft, for editing before signature or for correcting a transcription error. */
 export async function asDraft(db: Reader, agreement: AgreementTable): Promise<Draft> {
   return {agreement, change: null, indicators: await indicatorsOf(db, agreement.id)}
 }
 
-/** Null if nothing is being drafted. */
+/**
+ * Loads an agreement's current draft, which is the unsigned agreement or its draft change. Returns null if nothing is
+ * being drafted.
+ */
 export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Draft | null> {
   if (agreement.state === 'draft') return asDraft(db, agreement)
   const change = await openChange(db, agreement.id)
@@ -243,7 +258,10 @@ export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Dr
   return {agreement: {...agreement, scale, periods: JSON.stringify(periods)}, change, indicators}
 }
 
-/** The same, locked, for somebody who may change the draft. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Locks an agreement and returns its current draft, for a user who may edit it.
+ * @throws Refusal not-found or forbidden; conflict if nothing is being drafted.
+ */
 export async function draftFor(tx: Tx, id: string): Promise<Draft> {
   const agreement = await agreements.lockForUpdate(tx, id, 'draft', null)
   if (isBeingCorrected(tx, id)) return asDraft(tx.db, agreement)
@@ -252,7 +270,11 @@ export async function draftFor(tx: Tx, id: string): Promise<Draft> {
   return draft
 }
 
-/** A figure must not be read as yes or no, nor the reverse. @throws Refusal conflict */
+/**
+ * Checks that no indicator with results switches between numeric and yes-or-no, which would change the meaning of those
+ * results.
+ * @throws Refusal conflict.
+ */
 export async function assertResultsFit(db: Reader, agreementId: string, rows: readonly IndicatorTable[]) {
   const entered = (await resultsOf(db, agreementId)).filter(
     ({value, assessedValue}) => (assessedValue ?? value) !== null,
@@ -265,8 +287,8 @@ export async function assertResultsFit(db: Reader, agreementId: string, rows: re
 }
 
 /**
- * Replaces the indicators of the draft and numbers them in this order.
- * @throws Refusal conflict: an indicator that would be removed is carried by a lower agreement
+ * Replaces a draft's indicators, and numbers them in the given order.
+ * @throws Refusal conflict if a removed indicator is cascaded to a lower agreement.
  */
 export async function saveDraft(
   tx: Tx,

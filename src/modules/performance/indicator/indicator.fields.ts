@@ -12,7 +12,7 @@ export const weightSchema = decimal({places: weightPlaces, min: 1, max: wholeWei
 
 const valueSchema = optionalDecimal({places: valuePlaces})
 
-/** Its label depends on the scale of the agreement. */
+/** The field for one level's target. Its label is set by the form, because it depends on the agreement's scale. */
 const target = field.custom({kind: 'text', optional: true, width: 'figure'}, valueSchema)
 
 export const indicatorFields = {
@@ -65,7 +65,10 @@ export const fractionFields = ({numerator, denominator}: Pick<Fraction, 'numerat
   denominator: part('denominator', {name: denominator}, 1),
 })
 
-/** Without an indicator the value is a number. */
+/**
+ * Builds the form fields for a result's value and note. The value is numeric unless the given indicator is of the
+ * yes-or-no type.
+ */
 export const resultFields = (indicator?: IndicatorTable) => ({
   value: indicator?.direction === 'yes-no' ? answered : measured(indicator?.measure ?? ''),
   note: field.textarea(8000, {

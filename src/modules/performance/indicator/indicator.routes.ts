@@ -141,7 +141,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     adapt: ({draft}) => ({weights: weightRows(draft.indicators)}),
     values: ({draft}) =>
       Object.fromEntries(draft.indicators.map(({id, weight}) => [`weight-${id}`, formatWeight(weight)])),
-    // like a version, it is the present one also when the form comes back
+    // Like a record's version, the concurrency token is refreshed when the form is redisplayed after an error.
     page: ({draft}) => ({hidden: [{name: 'seen', value: weighedVersion(draft.indicators)}]}),
     check({weights = []}, {draft}) {
       const problem = weights.every(({weight}) => weight) && notWholeAt(draft.indicators, weightsTotal(weights))
@@ -155,7 +155,10 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
 
 const partsOfYear = ({agreement}: Draft): number[] => periodsOf(agreement).filter((months) => months < wholeYear)
 
-/** Targets beyond the scale are not shown, but read, so that whoever sends one is told. */
+/**
+ * Labels the target fields for the agreement's scale. Fields beyond the scale are hidden but still parsed, so that
+ * submitting one gives an error.
+ */
 const targetWidgets = ({agreement: {scale}}: OfAgreement) =>
   Object.fromEntries(
     targetNames.map((name, at) => [

@@ -8,7 +8,10 @@ import {formatWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {fractionText, periodTargetsText} from './measurement.ts'
 
-/** Events about indicators. Drafts of a signed agreement are kept elsewhere, so `saveDraft` writes the rows. */
+/**
+ * Describes indicators for the audit trail. `saveDraftIndicators` writes the rows, because a signed agreement's draft
+ * indicators are stored in its change instead.
+ */
 export const indicators = withEvents('indicator', {
   subject: agreementSubject,
   of: 'agreementId',
@@ -21,7 +24,8 @@ export const indicators = withEvents('indicator', {
     periodTargets: (_, row) => periodTargetsText(row, translator('th')),
     fraction: (_, row) => fractionText(row, translator('th')),
   },
-  // where it stands in the list, what the event of handing it on tells, and where its baseline is read
+  // These columns are not logged: the position in the list, the parent (which the cascade event covers) and the link to
+  // last year's baseline.
   unlogged: ['number', 'parentId', 'previousId'],
 })
 
@@ -35,7 +39,10 @@ export const indicatorsOf = (db: Reader, agreementId: string): Promise<Indicator
     .orderBy('id')
     .execute()
 
-/** An indicator of an agreement that the reader may read, or one the reader answers for. */
+/**
+ * Builds the query for the indicators that the user may read: those in readable agreements, and those the user is
+ * responsible for.
+ */
 const readable = (db: Reader, ability: Ability) =>
   db
     .selectFrom('indicator')
@@ -58,7 +65,7 @@ export const insertIndicators = async (db: Writer, rows: IndicatorTable[]): Prom
 export const overwriteIndicator = (db: Writer, {id, ...row}: IndicatorTable) =>
   db.updateTable('indicator').set(row).where('id', '=', id).execute()
 
-/** Whether an indicator of a lower agreement carries this one. */
+/** Returns true if this indicator is cascaded to a lower agreement that is not cancelled. */
 export const isCarried = async (db: Reader, id: string): Promise<boolean> =>
   (await db
     .selectFrom('indicator')
@@ -68,15 +75,15 @@ export const isCarried = async (db: Reader, id: string): Promise<boolean> =>
     .where('agreement.state', '<>', 'cancelled')
     .executeTakeFirst()) !== undefined
 
-/** Only for drafts, whose indicators have no results yet. */
+/** Deletes an indicator. Use it only for drafts, whose indicators have no results yet. */
 export async function deleteIndicator(db: Writer, id: string): Promise<void> {
-  // those of cancelled agreements may still point to it
+  // Indicators of cancelled agreements may still refer to this indicator as their parent.
   await db.updateTable('indicator').set({parentId: null}).where('parentId', '=', id).execute()
   await db.deleteFrom('askedIndicator').where('parentId', '=', id).execute()
   await db.deleteFrom('indicator').where('id', '=', id).execute()
 }
 
-/** Who answers for which indicators in the agreements of a unit, in any year. */
+/** Lists the name and responsible official of every indicator in a unit's agreements, across all years. */
 export const ownersInUnit = (db: Reader, unitId: string) =>
   db
     .selectFrom('indicator')
@@ -90,7 +97,7 @@ export async function indicatorNames(db: Reader, ids: string[]): Promise<Map<str
   return new Map(rows.map(({id, name}) => [id, name]))
 }
 
-/** The names of the officials who answer for these indicators, by official id. */
+/** Loads the names of the officials responsible for these indicators, by official ID. */
 export async function ownersOf(db: Reader, rows: readonly Pick<IndicatorTable, 'ownerOfficialId'>[]) {
   const ids = [...new Set(rows.flatMap(({ownerOfficialId}) => ownerOfficialId ?? []))]
   if (ids.length === 0) return new Map<string, string>()
@@ -103,8 +110,8 @@ export async function ownersOf(db: Reader, rows: readonly Pick<IndicatorTable, '
 }
 
 /**
- * The indicators an official answers for, by name or through an agreement of their own. Only agreements in force count;
- * the latest year comes first.
+ * Lists the indicators for which an official is responsible, as their owner or through the official's own agreement.
+ * Only agreements in force count, latest year first.
  */
 export async function indicatorsOwned(db: Reader, ability: Ability, officialId: string) {
   const own = await db.selectFrom('agreement').select('id').where('officialId', '=', officialId).execute()

@@ -1,4 +1,4 @@
-// ตัวชี้วัด: what is measured, its weight, and a target for each level of the agreement's scale.
+// An indicator (ตัวชี้วัด): what is measured, its weight, and a target for each level of the agreement's scale.
 
 import type {Problem} from '#lib'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
@@ -14,11 +14,14 @@ export const targetNames = ['target1', 'target2', 'target3', 'target4', 'target5
 
 type Targets = Partial<{direction: Direction} & Record<(typeof targetNames)[number], number | null>>
 
-/** A list of targets under the names of a form's fields. */
+/** Converts a list of targets to an object keyed by the form's field names. */
 const namedTargets = (targets: readonly number[]): Targets =>
   Object.fromEntries(targets.map((target, level) => [targetNames[level], target]))
 
-/** A later edition can drop an indicator: it then has no weight but keeps its results. */
+/**
+ * Returns true if a later version of the agreement dropped the indicator, which then has a weight of zero but keeps its
+ * results.
+ */
 export const isDropped = ({weight}: Pick<IndicatorTable, 'weight'>): boolean => weight === 0
 
 /** Whether the indicator has everything it needs to be scored. */
@@ -31,8 +34,8 @@ const at = (field: string, key: string, values?: Record<string, string | number>
 })
 
 /**
- * Problems with targets, each at its field. Either all levels have a target or none, and each must go further than the
- * one before.
+ * Validates an indicator's targets. Either every level has a target or none does, and each target must be more
+ * demanding than the previous one.
  */
 export function targetProblems(input: Targets, scale: Scale): Problem[] {
   if (!input.direction) return []
@@ -56,25 +59,33 @@ export function targetProblems(input: Targets, scale: Scale): Problem[] {
 export const weightsTotal = (rows: readonly Pick<IndicatorTable, 'weight'>[]): number =>
   rows.reduce((sum, {weight}) => sum + weight, 0)
 
-/** A problem if the weights of all indicators exceed 100. */
+/** Validates that the total weight of an agreement's indicators does not exceed 100%. */
 export function overWhole(total: number, field: string): Problem[] {
   if (total <= wholeWeight) return []
   return [at(field, 'overWhole', {total: formatWeight(total), over: formatWeight(total - wholeWeight)})]
 }
 
-/** They stop fitting when the indicator's direction is changed after they were set. */
+/**
+ * Returns true if an indicator's period targets are still valid. Changing its direction afterwards can invalidate them.
+ */
 const periodTargetsFit = (row: IndicatorTable, scale: Scale): boolean =>
   Object.values(periodTargetsOf(row).own).every(
     (targets) => targetProblems({direction: row.direction, ...namedTargets(targets)}, scale).length === 0,
   )
 
-/** Percentages add up only by their numerators and denominators. */
+/**
+ * Validates that a percentage indicator that is rolled up by sum has a numerator and a denominator, without which
+ * percentages cannot be added.
+ */
 export const sumProblems = (row: IndicatorTable, field: string): Problem[] =>
   row.rollUp === 'sum' && row.direction !== 'yes-no' && isPercentage(row) && row.fraction === null
     ? [at(field, 'noSum', {number: row.number})]
     : []
 
-/** Everything that keeps an agreement from being signed. `id`: the indicator a problem belongs to, or null. */
+/**
+ * Lists the indicator errors that prevent an agreement from being signed. `id` is the indicator concerned, or null for
+ * a general error.
+ */
 export function lacksOf(rows: readonly IndicatorTable[], scale: Scale): (Problem & {id: string | null})[] {
   const counted = rows.filter((row) => !isDropped(row))
   if (counted.length === 0) return [{...at('', 'noIndicators'), id: null}]

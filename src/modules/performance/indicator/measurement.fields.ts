@@ -57,7 +57,7 @@ export function measurementProblems(input: Partial<MeasurementInput>, row: Indic
   return [...inTargets, ...missing.map((name) => ({field: name, message: {key: 'agreement.problem.wholeFraction'}}))]
 }
 
-/** The columns for valid input. */
+/** Converts the measurement form's validated input to indicator columns. */
 export function measurementOf(input: MeasurementInput): Pick<IndicatorTable, 'periodTargets' | 'fraction' | 'rollUp'> {
   const {prorated, numeratorName: numerator, denominatorName: denominator} = input
   const own = byPeriod(input.targets)

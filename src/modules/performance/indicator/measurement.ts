@@ -7,12 +7,18 @@ import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 /** The period of a whole year, in months. */
 export const wholeYear = 12
 
-/** `own`: targets by the months of a period. `prorated`: the other periods get their share of the year's targets. */
+/**
+ * An indicator's targets for interim periods. `own` holds explicit targets, keyed by the period's length in months. If
+ * `prorated` is true, other periods get a proportional share of the yearly targets.
+ */
 export type PeriodTargets = {prorated: boolean; own: Record<string, number[]>}
 
 export const multipliers = ['100', '1', '1000', '100000'] as const
 
-/** The names of what is counted. The result is numerator / denominator * multiplier. */
+/**
+ * An indicator's formula, with the labels of its numerator and denominator. The result is numerator / denominator *
+ * multiplier.
+ */
 export type Fraction = {numerator: string; denominator: string; multiplier: number}
 
 export type Targeted = Pick<IndicatorTable, 'direction' | 'targets' | 'periodTargets'>
@@ -28,7 +34,10 @@ export const storedPeriodTargets = ({prorated, own}: PeriodTargets): string | nu
 export const fractionOf = ({direction, fraction}: Pick<IndicatorTable, 'direction' | 'fraction'>): Fraction | null =>
   fraction === null || direction === 'yes-no' ? null : readJson<Fraction>(fraction)
 
-/** Editions and sent reports keep indicators as JSON, and older ones lack these columns. */
+/**
+ * Fills missing measurement columns with null. Agreement versions and submitted reports store indicators as JSON, and
+ * older JSON lacks these columns.
+ */
 export const withMeasurement = (row: IndicatorTable): IndicatorTable => ({
   ...row,
   previousId: row.previousId ?? null,
@@ -37,19 +46,25 @@ export const withMeasurement = (row: IndicatorTable): IndicatorTable => ({
   rollUp: row.rollUp ?? null,
 })
 
-/** The targets that the result of a period is scored against. Without any of its own they are the year's. */
+/**
+ * Returns the targets against which a period's result is scored: the period's own targets, or else the yearly targets,
+ * prorated if so agreed.
+ */
 export function targetsIn(row: Targeted, period: number): number[] {
   const {prorated, own} = periodTargetsOf(row)
   return own[period] ?? targetsOf(row).map((target) => (prorated ? timesOver(target, period, wholeYear) : target))
 }
 
-/** Whether a part of the year is scored against the targets of the whole. */
+/** Returns true if an interim period is scored against the full-year targets. */
 export function usesYearTargets(row: Targeted, period: number): boolean {
   const {prorated, own} = periodTargetsOf(row)
   return row.direction !== 'yes-no' && period < wholeYear && !prorated && !own[period]
 }
 
-/** a / b as a value with two decimals, so that what is shown is what is scored; with four if the targets have more. */
+/**
+ * Divides `a` by `b` and rounds to two decimals, so that the displayed value is the scored value. It keeps four
+ * decimals if any target has more than two.
+ */
 export function calculatedValue(row: Targeted, a: bigint, b: bigint): number {
   const hundredth = oneUnit / 100
   const targets = [...targetsOf(row), ...Object.values(periodTargetsOf(row).own).flat()]
@@ -62,14 +77,14 @@ export const fractionValue = (row: Targeted, {multiplier}: Fraction, numerator: 
 
 const listed = (targets: readonly number[]): string => targets.map(formatValue).join(' / ')
 
-/** The targets of one period, which say so if they are those of the whole year. */
+/** Formats a period's targets, with a note if they are the full-year targets. */
 export function targetsInText(row: Targeted, period: number, t: Translate): string {
   if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
   const targets = listed(targetsIn(row, period))
   return usesYearTargets(row, period) ? t('agreement.measurement.ofYear', {targets}) : targets
 }
 
-/** Empty if every period has the year's targets. */
+/** Describes an indicator's period targets. Returns an empty string if every period uses the yearly targets. */
 export function periodTargetsText(row: Targeted, t: Translate): string {
   const {prorated, own} = periodTargetsOf(row)
   return [
@@ -80,20 +95,26 @@ export function periodTargetsText(row: Targeted, t: Translate): string {
   ].join('; ')
 }
 
-/** Empty if the result is not a fraction. */
+/** Describes an indicator's formula. Returns an empty string if the result is not a fraction. */
 export function fractionText(row: Pick<IndicatorTable, 'direction' | 'fraction'>, t: Translate): string {
   const fraction = fractionOf(row)
   return fraction ? t('agreement.measurement.formula', fraction) : ''
 }
 
-/** Empty if the result is not taken from lower agreements. */
+/**
+ * Describes how an indicator's result is rolled up from lower agreements. Returns an empty string if it is not rolled
+ * up.
+ */
 export const rollUpText = ({direction, rollUp}: IndicatorTable, t: Translate): string =>
   rollUp === null || direction === 'yes-no' ? '' : t(`agreement.rolledUp.${rollUp}`)
 
-/** Empty unless a figure was typed although a way of combining is signed. */
+/**
+ * Returns a note that a result was entered by hand although the agreement specifies a roll-up, or otherwise an empty
+ * string.
+ */
 export const typedText = (row: IndicatorTable, result: IndicatorResultTable | undefined, t: Translate): string =>
   rollUpText(row, t) && result?.value != null && !result.rollUp ? t('agreement.measurement.typed') : ''
 
-/** What was agreed beyond the year's targets, a line each. */
+/** Describes an indicator's period targets, formula and roll-up method, with one line for each that is set. */
 export const measurementLines = (row: IndicatorTable, t: Translate): string[] =>
   [periodTargetsText(row, t), fractionText(row, t), rollUpText(row, t)].filter(Boolean)

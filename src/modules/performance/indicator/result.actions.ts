@@ -21,8 +21,8 @@ export const mayReport = (ability: Tx['ability'], agreement: AgreementTable, ind
   can(ability, 'report', 'Agreement', agreement) || can(ability, 'report', 'Indicator', indicator)
 
 /**
- * Records what was reached in a period, with its evidence, and scores it by the targets of that period.
- * @throws Refusal not-found, forbidden; conflict: the period has not begun, or its report was sent; invalid
+ * Records an indicator's result for a period with its evidence, and scores it against that period's targets.
+ * @throws Refusal not-found, forbidden or invalid; conflict if the period has not begun or its report is submitted.
  */
 export async function recordResult(
   tx: Tx,
@@ -48,7 +48,8 @@ export async function recordResult(
   const before = await lockedResult(tx.db, indicatorId, period)
   if ((before?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const {id: agreementId, unitId} = agreement
-  // a workbook gives only the value, and leaves what it was worked out from alone while it stays the same
+  // A workbook may supply only the value. If the value is unchanged, keep the stored numerator, denominator and roll-up
+  // method.
   const basis = before?.value === value ? before : {numerator: null, denominator: null, rollUp: null}
   const {
     numerator = basis.numerator,
@@ -58,7 +59,8 @@ export async function recordResult(
   // HR's assessment outlasts a corrected figure, but a result that is not due has nothing to assess.
   const assessment = input.notDue ? {assessedValue: null, assessedScore: null, assessmentReason: null} : {}
   const result = {indicatorId, agreementId, period, value, numerator, denominator, rollUp, score, note, ...assessment}
-  // the score is always named, so that the history hides the note from those who may not see drafts
+  // The event always includes the score, because that field makes the history hide the note from users who may not see
+  // drafts.
   const after = {
     indicator: indicator.name,
     period,
@@ -70,7 +72,7 @@ export async function recordResult(
     await storeFile(tx, {name, bytes, subject: resultSubject, subjectId: id, unitId, field})
 }
 
-/** Results can be recorded from the first day of a period until its report is sent. */
+/** Checks that a period accepts results, which it does from its first day until its report is submitted. */
 export async function assertOpen(tx: Tx, agreement: AgreementTable, period: number): Promise<void> {
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
   const report = orNotFound(await lockedReport(tx.db, agreement.id, period))

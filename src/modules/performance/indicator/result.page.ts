@@ -21,7 +21,7 @@ import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
 
 type Of = {indicator: IndicatorTable; agreement: NamedAgreement}
 
-/** Somebody who may not read the agreement returns to the list of their own indicators. */
+/** Builds the breadcrumbs to the agreement or, if the user may not read it, to the list of their own indicators. */
 const above = ({agreement}: Of, {ability, t}: Pick<PageReader, 'ability' | 't'>) =>
   can(ability, 'read', 'Agreement', agreement)
     ? crumbsTo(agreement, t)
@@ -71,7 +71,9 @@ export function assessmentShown(
   return {value, score: scoreShown(result.assessedScore), reason: result.assessmentReason}
 }
 
-/** What a value was worked out from, such as `206 ÷ 250`, and where it departs from the lower agreements. */
+/**
+ * Describes how a result was calculated, such as `206 ÷ 250`, and how it differs from the results of lower agreements.
+ */
 export function basisText(row: Progress, t: PageReader['t']): string | null {
   if (!row.result) return null
   const {numerator, denominator, rollUp} = row.result
@@ -82,12 +84,13 @@ export function basisText(row: Progress, t: PageReader['t']): string | null {
   return [parts, way, ...remarks].filter(Boolean).join(' · ') || null
 }
 
-/** `/indicators/:id` */
+/** Builds the model of an indicator's page, `/indicators/:id`. */
 export function indicatorPage(read: IndicatorRead, reader: PageReader) {
   const {indicator, agreement, owner, reports, results, evidence} = read
   const {ability, t} = reader
   const writes = isInForce(agreement) && mayReport(ability, agreement, indicator)
-  // whoever answers for single indicators may not see the others, and so not the grid
+  // A user responsible only for individual indicators gets the single-result form, because the grid would show the
+  // other indicators.
   const formOf = (period: number) =>
     can(ability, 'report', 'Agreement', agreement)
       ? `${gridPath(agreement.id, period)}#row-${indicator.id}`
@@ -139,7 +142,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
 
 type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId: string | null; unitName: string}
 
-/** `/indicators`: the indicators the reader answers for. */
+/** Builds the page `/indicators`, which lists the indicators that the user is responsible for. */
 export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: PersonalReader) {
   const place = {
     ...pageHead(t('agreement.own.title')),

@@ -1,4 +1,4 @@
-// The page of an indicator with its results, for those who answer for it and those who may read its agreement.
+// The routes for an indicator and its results, available to its responsible official and to readers of its agreement.
 
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idsOf, invalid, notFound} from '#lib'
@@ -52,7 +52,8 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       const result = results.find((row) => row.period === period)
       const {rows} = await readGrid(deps.db, agreement, Number.isInteger(period) ? period : 0)
       const mayWait = rows.some((row) => row.indicator.id === indicator.id && row.mayWait && !isBound(row))
-      // a tick that is stored or sent all the same is refused, not taken for ‘no data’
+      // Keep the 'not due' field if it is stored or submitted although not allowed, so that it is rejected rather than
+      // treated as 'no data'.
       const hasNotDue = mayWait || result?.score === null || Boolean(ctx.state.body?.notDue)
       return {indicator, agreement, period, results, result, hasNotDue}
     },
@@ -80,7 +81,8 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     questions: ({indicator, period, results}, input) => doubtsAbout(indicator, period, input, results),
     version: ({result}) => result?.version ?? 0,
     async page(record, t, ctx) {
-      // not in `load`: an unsigned agreement has no reports yet, and a program that sends a result is told why
+      // This check is not in `load`, so that an API client that posts a result to an unsigned agreement, which has no
+      // reports yet, gets the real reason instead of not-found.
       if (!(await reportsOf(deps.db, record.agreement.id)).some(({period}) => period === record.period))
         throw notFound()
       return resultPlace(record, {ability: ctx.state.caller.ability, t})

@@ -17,7 +17,8 @@ export const results = withEvents('indicatorResult', {
     assessedValue: formatValue,
     assessedScore: formatScore,
   },
-  // the indicator is told by name, the note and HR's reason as the event's reason
+  // These columns are not logged. The event records the indicator's name, and stores the note or HR's reason as its own
+  // reason.
   unlogged: ['indicatorId', 'note', 'assessmentReason'],
 })
 
@@ -34,7 +35,10 @@ export const resultsOf = (db: Reader, agreementId: string): Promise<IndicatorRes
 export const resultsOfIndicator = (db: Reader, indicatorId: string): Promise<IndicatorResultTable[]> =>
   db.selectFrom('indicatorResult').selectAll().where('indicatorId', '=', indicatorId).orderBy('period').execute()
 
-/** Lock the agreement first: a result that somebody else has just recorded is then seen. */
+/**
+ * Locks and returns an indicator's result for a period. Lock the agreement first, so that a result inserted
+ * concurrently is found.
+ */
 export const lockedResult = (
   db: Writer,
   indicatorId: string,
@@ -45,7 +49,10 @@ export const lockedResult = (
     db.selectFrom('indicatorResult').selectAll().where('indicatorId', '=', indicatorId).where('period', '=', period),
   ).executeTakeFirst()
 
-/** The results of sent reports that the reader may see, and drafts only where he may write them. */
+/**
+ * Builds the query for the IDs of the results that the user may see: those in submitted reports, and drafts only if the
+ * user may edit them.
+ */
 export const visibleResultIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('indicatorResult')

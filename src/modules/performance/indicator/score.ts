@@ -32,7 +32,10 @@ export function scoreOf({scale, direction, targets, value}: Scored): number {
   return low + timesOver(Math.abs(value - from), high - low, Math.abs(to - from))
 }
 
-/** Converts targets to the levels of another scale along the same lines. Empty if a level has no target. */
+/**
+ * Converts targets to the levels of another scale by linear interpolation. Returns an empty list if any level lacks a
+ * target.
+ */
 export function targetsOnScale(targets: readonly number[], from: Scale, to: Scale): number[] {
   if (targets.length !== levelPoints[from].length) return []
   const steps = levelPoints[to].length - 1

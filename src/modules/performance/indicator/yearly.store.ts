@@ -2,10 +2,16 @@ import type {Reader} from '#core'
 import {oneUnit} from '../decimal.ts'
 import {targetsOf, wholeYear} from './measurement.ts'
 
-/** A province's year, and between which numbers the highest target of an indicator has to lie. */
+/**
+ * Selects a province's indicators for a fiscal year. An indicator's highest target must be greater than `above` and no
+ * greater than `most`.
+ */
 export type Yearly = {unitId: string; fiscalYear: number; above: number; most: number}
 
-/** The indicators of the province's agreements in force that can take a score measured elsewhere, with their results. */
+/**
+ * Lists the indicators in the province's agreements in force that can take a score from another module as their yearly
+ * result, with their current results.
+ */
 export async function yearlyIndicators(db: Reader, {unitId, fiscalYear, above, most}: Yearly) {
   const rows = await db
     .selectFrom('indicator')

@@ -1,4 +1,5 @@
-// A signed total becomes the result of a form. Officials see it once it was told to them, or the round is screened.
+// Records total scores signed on paper as appraisal results. An official sees the result once it has a notification
+// date or the round has been screened.
 import {type Caller, can, type Deps, type NewRow, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {Table} from '#lib/tables'
@@ -33,13 +34,19 @@ import {checkScores, gradeProblems, type Scoring, scoringOf} from './score-rows.
 
 const announced = ['announced', 'open', 'told'] as const
 
-/** Grades follow from the announced bands. */
+/**
+ * Returns the message key of the reason why a round cannot take scores yet, or null. The round must have ended and be
+ * announced, because ratings follow from the announced bands.
+ */
 function whyNotScorable({state, endsOn}: AppraisalRoundTable, today: Day): string | null {
   if (!announced.some((each) => each === state)) return 'paperScores.problem.notAnnounced'
   return today < endsOn ? 'paperScores.problem.notOver' : null
 }
 
-/** @throws Refusal conflict */
+/**
+ * Checks that a round can take imported scores.
+ * @throws Refusal conflict if it is not announced or has not ended.
+ */
 export function assertScorable(round: AppraisalRoundTable, today: Day): void {
   const why = whyNotScorable(round, today)
   if (why) throw conflict(why)
@@ -61,7 +68,7 @@ function assertAfterEnd({endsOn}: AppraisalRoundTable, doneOn: Day): void {
   if (doneOn < endsOn) throw invalidField('doneOn', 'appraisal.problem.beforeEnd', {day: endsOn})
 }
 
-/** Brings the round's state and first day of telling in line with its forms. */
+/** Recalculates a round's status and first release date from its appraisals. */
 export async function followForms(tx: Tx, round: AppraisalRoundTable, verb: string, after: {count?: number} = {}) {
   const all = await formsOfRound(tx.db, round.id)
   const days = all.flatMap(({toldOn}) => toldOn ?? []).sort()
@@ -69,13 +76,16 @@ export async function followForms(tx: Tx, round: AppraisalRoundTable, verb: stri
   await rounds.change(tx, round, {state, toldOn: days[0] ?? null}, verb, {after})
 }
 
-/** A form that went with a merged or voided file may have been the last one that its round waited for. */
+/**
+ * Completes the open rounds whose results are all released. An appraisal removed with a merged or voided personnel file
+ * may have been the last pending one.
+ */
 export async function followRemovedForms(tx: Tx): Promise<void> {
   for (const round of await openRoundsAllTold(tx.db)) await followForms(tx, round, 'scores-corrected')
   await tx.flush()
 }
 
-/** Who assessed and reviewed on paper is not known. */
+/** The empty superior columns of an imported result, whose appraiser and reviewers are unknown. */
 const noSuperiors = {
   assessorId: null,
   assessorOffice: null,
@@ -85,7 +95,10 @@ const noSuperiors = {
   upperOffice: null,
 }
 
-/** A list may also come from the screening committee. A second person sees only the score that he has to compare. */
+/**
+ * Returns who may sign a list of scores on paper, allowing for a list from the screening committee. If the list
+ * includes the entering user's own score, the second person sees only that score for verification.
+ */
 async function scoresPower(typing: Typing, on: ActedOn, scored: {officialId: string; score: number | null}[]) {
   const scores = new Map(scored.map(({officialId, score}) => [officialId, score]))
   const listed = await namedOfficials(typing.db, [...scores.keys()])
@@ -99,10 +112,17 @@ async function scoresPower(typing: Typing, on: ActedOn, scored: {officialId: str
   return {...(await roundPower(typing, on, ['deputy-governor', 'head-of-office'])), listed, facts}
 }
 
-/** `doneOn` is the day on which the results were told, or null if the officials do not know them yet. */
+/**
+ * The details of a signed list of scores. `doneOn` is the date on which officials were notified of their results, or
+ * null if they have not been.
+ */
 type ScoresPaper = Omit<Paper, 'doneOn'> & {doneOn: Day | null}
 
-/** Takes every row that is new or changed. @returns how many @throws Refusal conflict: there is none */
+/**
+ * Imports every new or changed row of a score workbook.
+ * @returns The number of rows imported.
+ * @throws Refusal conflict if there are none.
+ */
 export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table, paper: ScoresPaper): Promise<number> {
   const round = await editableRound(tx, id, ...announced)
   const {rows, scoring} = await checkScores(tx, deps.keys, round, table)
@@ -114,7 +134,10 @@ export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table,
 
 type Scored = {officialId: string; score: number}
 
-/** For a list that is sent to a salary round. Locks those of these rounds that take results from the sender now. */
+/**
+ * Prepares appraisal rounds to receive the scores of a list uploaded to a salary round. It locks the rounds, and
+ * records scores only in those that accept them from this user now.
+ */
 export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly string[]) {
   const scorings: Scoring[] = []
   const onForms = new Map<string, number | null>()
@@ -127,15 +150,21 @@ export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly strin
   const scoringFor = (officialId: string) => scorings.find(({obstacle}) => obstacle(officialId) === null)
   return {
     exists: scorings.length > 0,
-    /** A form that its assessor gave the same total keeps its reviews, and is released as usual. */
+    /**
+     * Returns true if a round will import this official's score. An appraisal already scored in Mukda with the same
+     * total is skipped, so it keeps its reviews and is released as usual.
+     */
     takes(officialId: string, score: number) {
       const scoring = scoringFor(officialId)
       const form = scoring?.known.get(officialId)
       return scoring !== undefined && !(form?.score === score && !isFromPaper(form))
     },
-    /** Released or not, if the sender may read it. */
+    /** Returns the score in the official's appraisal, released or not, if the user may read it. */
     scoreOnForm: (officialId: string) => onForms.get(officialId) ?? null,
-    /** `bands` hold for whoever is taken by no round. */
+    /**
+     * Validates a listed rating against its score, using the bands of the official's round, or `bands` if no round
+     * accepts the official.
+     */
     gradeProblem(officialId: string, ...[bands, score, written]: Parameters<typeof gradeProblems>) {
       const scoring = scoringFor(officialId)
       return gradeProblems(scoring ? bandsOf(scoring.round) : bands, score, written)[0]
@@ -148,8 +177,9 @@ export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly strin
 }
 
 /**
- * Closes the shares of a form that gets a signed total. Agreed indicators, levels and a self-assessment stay on it.
- * @returns the shares to drop, which are those of a form that was never begun
+ * Closes the segments of an appraisal that receives an imported total, keeping their indicators, levels and
+ * self-assessment.
+ * @returns The IDs of the segments to delete, if the appraisal was never started.
  */
 async function closeShares(tx: Tx, own: readonly AppraisalShareTable[]): Promise<string[]> {
   if (own.every(({state}) => state === 'agreeing')) return own.map(({id}) => id)
@@ -193,7 +223,11 @@ async function recordResults(tx: Tx, deps: Deps, scoring: Scoring, taken: Scored
   await fileResults(tx, round)
 }
 
-/** For a result that was recorded for the wrong person. A form that was begun goes on. @throws Refusal conflict */
+/**
+ * Withdraws an imported result, such as one recorded for the wrong person. An appraisal that had been started in Mukda
+ * resumes.
+ * @throws Refusal conflict if the result was not imported or other records depend on it.
+ */
 export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId: string}, reason: string) {
   const round = await editableRound(tx, roundId, ...announced)
   const form = await forms.lockForUpdate(tx, id, 'edit', null)

@@ -1,4 +1,5 @@
-// A workbook is checked anew each time it is looked at, because the register may have changed meanwhile.
+// The routes that import appraisal scores from a workbook. The workbook is validated again on every preview, because
+// the personnel register may have changed.
 import {assertUnchanged, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {rowAt, type Table} from '#lib/tables'
@@ -64,7 +65,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${paperScoresPath(':id')}/example.xlsx`, async (ctx) => {
     const {target} = await scoresFormOf(deps.db, await editable(ctx))
-    // the whole name stands in one column
+    // The example has the full name in one column, so it needs no surname column.
     const columns = scoresForm.columns.filter((column) => column.field !== 'surname')
     await sendExample(ctx, 'paperScores.form.upload.title', columns, undefined, target)
   })
@@ -91,7 +92,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
     },
     async widgets(row, t, ctx) {
       const {signer} = await offerSigners(deps, 'appraisal-scores')(row, t, ctx)
-      // a list need not be signed
+      // No signer is preselected, because a list of scores need not be signed.
       return {signer: {...signer, initial: undefined}}
     },
     version: ({sent}) => sent.version,

@@ -1,7 +1,7 @@
 import type {Reader, Writer} from '#core'
 import type {Day} from '#thai'
 
-/** Moves the day on which results from paper were told. */
+/** Changes the notification date of a round's imported results from `from` to `to`. */
 export const moveToldDay = (db: Writer, roundId: string, from: Day, to: Day) =>
   db
     .updateTable('appraisal')
@@ -12,7 +12,7 @@ export const moveToldDay = (db: Writer, roundId: string, from: Day, to: Day) =>
     .where('acknowledgedOn', 'is', null)
     .execute()
 
-/** Whether a grievance, an opinion of the screening committee or a plan of development rests on a form. */
+/** Returns true if a grievance, a screening opinion or a development plan refers to the appraisal. */
 export async function isReferredTo(db: Reader, id: string): Promise<boolean> {
   for (const table of ['appraisalGrievance', 'appraisalOpinion', 'appraisalDevelopment', 'individualPlan'] as const)
     if (await db.selectFrom(table).select('id').where('appraisalId', '=', id).executeTakeFirst()) return true

@@ -1,4 +1,4 @@
-// The results of a round that was appraised on paper, as a workbook gives them.
+// The workbook format for importing the results of a round that was appraised on paper.
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
@@ -30,13 +30,13 @@ export const scoresFormOf = async (
 
 type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}
 
-/** A row and what will become of it. `result` is null if it is refused. */
+/** A workbook row with the outcome that importing it will have. `result` is null if the row is rejected. */
 export type ScoreRow = {
   place: number
   name: string
   outcome: 'new' | 'changed' | 'same' | 'refused'
   problems: AtColumn[]
-  /** Why it is not known whom the row means. */
+  /** The reason why the row could not be matched to an official, or null if it was matched. */
   unmatched: Message | null
   result: Result | null
 }

@@ -1,4 +1,4 @@
-// Finds whom each row means, and checks it against the round. Nothing is written.
+// Matches each row of a score workbook to an official and validates it against the round, without writing anything.
 import {type Ability, can, type Reader} from '#core'
 import type {Keys, Problem} from '#lib'
 import type {Table} from '#lib/tables'
@@ -24,7 +24,7 @@ const wrong = (at: string, key: string, values = {}) => problemAt(at, `paperScor
 
 type Bands = Parameters<typeof gradeOf>[1]
 
-/** A list that names another level than its score gives has a mistake in one of the two. */
+/** Validates that the rating written in a row matches the rating that its score gives. */
 export function gradeProblems(bands: Bands, score: number, written?: string): Problem[] {
   const grade = gradeOf(score, bands)
   return grade && written && bare(written) !== bare(grade) ? [wrong('grade', 'grade', {grade})] : []
@@ -34,7 +34,10 @@ type Sight = {db: Reader; ability: Ability}
 
 export type Scoring = Awaited<ReturnType<typeof scoringOf>>
 
-/** Whose result a round takes from a list, on whichever page the list is sent. */
+/**
+ * Loads a round's officials and appraisals for a score import from any page. The returned `obstacle` gives the reason
+ * why an official's score cannot be imported, or null.
+ */
 export async function scoringOf({db, ability}: Sight, round: AppraisalRoundTable) {
   const house = await houseDuring(db, round.unitId, round)
   const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(db, round))

@@ -1,4 +1,4 @@
-// An agreement is kept as both sides signed it, and again whenever a change is signed or its signature is withdrawn.
+// Archives an agreement's document when both parties have signed it, and again whenever a change is signed or undone.
 
 import type {Deps, Recorded, Tx} from '#core'
 import {archiveIssued} from '#services/documents'

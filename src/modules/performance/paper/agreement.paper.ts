@@ -1,5 +1,5 @@
-// คำรับรองการปฏิบัติราชการ as a printed paper, with the indicators on a landscape page. Official papers are always in
-// Thai.
+// The printed performance agreement (คำรับรองการปฏิบัติราชการ), with its indicators on a landscape page. Official
+// documents are always in Thai.
 
 import {type Reader, translator} from '#core'
 import {readJson} from '#lib'
@@ -33,7 +33,10 @@ const side = (name: string, post: string, as: string, signedOn: Day | null) => (
   signed: signedOn === null ? 'วันที่ ........................................' : `วันที่ ${long(signedOn)}`,
 })
 
-/** Whoever signed need not be the party that the draft named. A later edition also has its own days. */
+/**
+ * Returns an agreement with the names, positions and dates of the actual signatures on its latest version. The signers
+ * may differ from the parties that the draft named.
+ */
 async function asSigned(db: Reader, agreement: AgreementTable): Promise<AgreementTable> {
   const change = (await changesOf(db, agreement.id)).find(({state}) => state === 'signed')
   const signed = {
@@ -49,7 +52,7 @@ async function asSigned(db: Reader, agreement: AgreementTable): Promise<Agreemen
   for (const party of ['maker', 'receiver'] as const) {
     const signer = signers[party]
     if (!signer || !signed[`${party}SignedOn`]) continue
-    // the named party keeps his post as it was typed
+    // If the named party signed in person, keep the position title that was entered in the agreement.
     if (!change && !signer.isStandIn && isSameName(signer.name, agreement[`${party}Name`])) continue
     signed[`${party}Name`] = signer.name
     signed[`${party}Post`] = signer.post
@@ -115,7 +118,10 @@ function agreementDocument(
   }
 }
 
-/** A yes-or-no indicator reaches either the lowest or the highest points, so the levels between stay empty. */
+/**
+ * Builds an indicator's row in the annex. A yes-or-no indicator earns only the lowest or the highest score, so the
+ * levels between are blank.
+ */
 function annexRow({number, name, measure, weight, direction, targets, dataSource}: IndicatorTable, levels: number) {
   const values = readJson(targets)
   const at = (level: number): string => {

@@ -13,7 +13,7 @@ import {agreementSheet} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
 import {reportDocument, reportSheet} from './report.paper.ts'
 
-/** An agreement and its reports as official papers to print. */
+/** Registers the routes that print an agreement and its reports as official documents. */
 export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
   const one = agreementPath(':id')
   router.get(`${one}/print`, async (ctx) => {
@@ -38,7 +38,7 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
       )
     const t = translatorFor(ctx)
     const outdated = (await outdatedReports(deps.db, [found.agreement])).find((each) => each.period === period)
-    // only the latest edition was verified
+    // The verification note applies only to the latest version, so it is omitted when a specific version is requested.
     const text = outdated ? outdatedText(outdated, t) : !ctx.query.edition && verifiedText(report, t)
     const since = text ? [{text, href: null}] : []
     await showIssued(ctx, deps, reportSheet, report.id, {drafting: !report.sentOn, since})

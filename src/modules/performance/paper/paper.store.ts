@@ -42,7 +42,10 @@ export async function periodOnPaper(
   return {results, report}
 }
 
-/** Who was named as having signed a report or a change on paper. Only a change has a `maker` beside its signer. */
+/**
+ * Finds the name recorded as having signed a report or change (`partId`) on paper. Pass `maker` for the responsible
+ * party's signature, which only a change records separately.
+ */
 export async function paperSigner(db: Reader, agreementId: string, partId: string, side?: 'maker') {
   const entry = await db
     .selectFrom('paperRecord')

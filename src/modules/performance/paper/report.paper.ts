@@ -1,4 +1,5 @@
-// รายงานการประเมินผลตนเอง: the report on a period, with the result and score of each indicator.
+// The printed self-assessment report (รายงานการประเมินผลตนเอง) for a period, with the result and score of each
+// indicator.
 
 import type {Deps, Reader} from '#core'
 import {directoryOn} from '#modules/personnel'
@@ -29,7 +30,10 @@ type ReportPayload = {
   signer?: string | undefined
 }
 
-/** Whoever signed the letter, or else holds the office on the day: its head may have changed since the agreement. */
+/**
+ * Finds a report's signer: the person who signed it on paper, or else the post holder on the submission date, because
+ * the head may have changed since the agreement.
+ */
 async function signerOf(deps: Deps, db: Reader, agreement: AgreementTable, {id, sentOn}: AgreementReportTable) {
   const signer = await paperSigner(db, agreement.id, id)
   if (signer || agreement.officialId) return signer ?? agreement.makerName
@@ -59,14 +63,16 @@ export const reportSheet: DocumentTemplate = {
   unkept: unarchivedIn('agreement-report', 'agreementReport', 'sentOn'),
 }
 
-/** A report that was sent is printed with the indicators and scale it was sent with. */
+/**
+ * Builds the model of the printed report. A submitted report uses the indicators and scale that it was submitted with.
+ */
 export function reportDocument({agreement, indicators, period, results, report, unit, signer}: ReportPayload) {
   const rows = progressIn(report ?? {period, progress: null}, indicators, results)
   const {score, reported} = scoreOfPeriod(rows)
   const weight = weightNotDue(rows)
   const notDue = weight > 0 ? ` ${thai('agreement.report.notDue', {weight: formatWeight(weight)})}` : ''
   const {fiscalYear, scale, makerName, makerPost} = agreement
-  // an acting title is the maker's own
+  // An 'acting for' prefix applies only to the person who made the agreement, so it is removed for any other signer.
   const post = signer === makerName ? makerPost : makerPost.replace(/^.*(ราชการแทน|รักษาการในตำแหน่ง)\s*/, '')
   const full = highestScore(report?.scale ?? scale) / onePoint
   const missing = thai('setting.records.missing')
@@ -89,7 +95,7 @@ export function reportDocument({agreement, indicators, period, results, report, 
         name: `${indicator.name} (${indicator.measure})`,
         weight: formatWeight(indicator.weight),
         target: `${targetText(indicator, period, thai)}${usesYearTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
-        // a column of figures does not wrap, so the full words are in the note
+        // Use a short label for 'not due', because a numeric column does not wrap. The full wording is in the notes.
         value: result?.score === null ? 'รอวัดผล' : value,
         score: scoreShown(result?.score) ?? '-',
         weighted: weightedText({indicator, result}, rows) ?? '-',

@@ -18,7 +18,10 @@ import {missingIn, sideKey, type WithIndicators} from './renewal.ts'
 
 const ownerIds = (agreement?: WithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
 
-/** Drafts are made in August and people move in October, so a draft that exists may need other names. */
+/**
+ * Plans the renewal of last year's agreements, including updated parties and indicator owners for existing drafts,
+ * because drafts are made in August and staff move in October.
+ */
 export async function renewalPlan(deps: Deps, db: Reader, ability: Ability, year: number) {
   const today = deps.clock.today()
   const renewals = await renewalsOf(db, ability, year, today)
@@ -50,7 +53,11 @@ export async function renewalPlan(deps: Deps, db: Reader, ability: Ability, year
   return plan
 }
 
-/** @returns how many drafts were made or changed @throws Refusal conflict: the list is not the one that was seen */
+/**
+ * Creates or updates the new year's drafts from the selected agreements of last year.
+ * @returns The number of drafts created or changed.
+ * @throws Refusal conflict if the list has changed since it was displayed.
+ */
 export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: Ticks): Promise<number> {
   const plan = await renewalPlan(deps, tx.db, tx.ability, year)
   const chosen = tickedAmong(
@@ -71,7 +78,7 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: T
       if (Object.keys(names).length > 0) await agreements.change(tx, row, names, 'terms-settled')
       for (const {row, ownerOfficialId} of owners) await changeInDraft(tx, row, {ownerOfficialId})
     }
-    // what both sides agreed otherwise holds on until the framework itself changes
+    // Keep last year's agreed scale and periods, unless the framework itself has changed.
     const rules = frameworkOf(side.framework, year, tx.today)
     const terms = rules === frameworkOf(side.framework, year - 1) ? {...source, periods: periodsOf(source)} : rules
     const id = target?.id ?? draftIds.get(key) ?? (await addAgreement(tx, parties, side, terms))
@@ -82,7 +89,10 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: T
   return draftIds.size
 }
 
-/** Next year's copy left out the owner who was going, so his handover does not list it. */
+/**
+ * Assigns a successor to next year's ownerless copies of an indicator. The copies omitted the departing owner, so that
+ * owner's handover does not list them.
+ */
 export async function passCopies(tx: Tx, indicatorId: string, successorId: string, reason: string): Promise<void> {
   for (const copy of await ownerlessCopies(tx.db, tx.ability, indicatorId)) {
     const ownerOf = await stayingOwners(tx, [successorId], copy.fiscalYear)
@@ -90,7 +100,10 @@ export async function passCopies(tx: Tx, indicatorId: string, successorId: strin
   }
 }
 
-/** An owner is left out once he has left the service, or the agency whose agreement it is. */
+/**
+ * Returns a function that keeps an indicator's owner for the new year, or gives null if the owner has left the service
+ * or the agreement's agency.
+ */
 async function stayingOwners({db, today}: {db: Reader; today: Day}, ids: readonly (string | null)[], year: number) {
   const before = await unitsOfStaff(db, ids, fiscalYearStart(year - 1))
   const now = await unitsOfStaff(db, ids, namingDay(year, today))
@@ -102,7 +115,10 @@ async function stayingOwners({db, today}: {db: Reader; today: Day}, ids: readonl
   }
 }
 
-/** After a merger the weights exceed 100, so the draft cannot be signed until somebody has weighed them again. */
+/**
+ * Copies last year's missing indicators into a draft. After units merge, the weights exceed 100%, and must be adjusted
+ * before the draft can be signed.
+ */
 async function copyIndicators(
   tx: Tx,
   source: WithIndicators,
@@ -124,7 +140,10 @@ async function copyIndicators(
   for (const row of copies) agreements.tell(tx, agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
 }
 
-/** Links what was linked last year, whichever of the two agreements was drafted first. */
+/**
+ * Recreates last year's cascade links between the new year's indicators, whichever of the two agreements was drafted
+ * first.
+ */
 async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>): Promise<void> {
   const units = await presentUnits(tx.db)
   const rowsOf = async (fiscalYear: number) =>
@@ -148,7 +167,7 @@ async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>):
     const {agreement} = child
     const isOpen = agreement.state === 'draft' && can(tx.ability, 'draft', 'Agreement', agreement)
     if (!isOpen || !isBelow(agreement.level, parent.agreement.level)) continue
-    // after a merger two of last year's lead to the same child
+    // Mark the child as linked, because after a merger two of last year's indicators can map to it.
     child.parentId = parent.id
     const draft = await draftFor(tx, agreement.id)
     const linked = {...orNotFound(draft.indicators.find((row) => row.id === child.id)), parentId: parent.id}

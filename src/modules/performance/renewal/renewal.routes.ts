@@ -21,7 +21,7 @@ import {frameworkName} from '../framework/framework.ts'
 import {renewAgreements, renewalPlan} from './renewal.actions.ts'
 import {isMerged} from './renewal.ts'
 
-/** In August and September the coming year is meant. */
+/** The default fiscal year is the one this many days ahead, so that August and September select the coming year. */
 const daysAhead = 61
 
 export function renewalRoutes(router: Routes, deps: Deps): void {

@@ -5,7 +5,10 @@ import {withUnits} from '../agreement/agreement.store.ts'
 import {namingDay} from '../agreement/parties.ts'
 import {isMerged, type Renewal, sideKey, takesCopy, type WithIndicators} from './renewal.ts'
 
-/** Those that the reader may draft; without one, all. */
+/**
+ * Loads a fiscal year's agreements with their indicators. If `ability` is given, only those that the user may draft are
+ * included.
+ */
 export async function agreementsOfYear(db: Reader, year: number, ability?: Ability): Promise<WithIndicators[]> {
   const all = withUnits(db).where('agreement.fiscalYear', '=', year)
   const query = ability ? all.where(visible(ability, 'draft', 'Agreement', 'agreement')) : all
@@ -33,7 +36,10 @@ export const ownerlessCopies = (db: Reader, ability: Ability, indicatorId: strin
     .where(visible(ability, 'draft', 'Agreement', 'agreement'))
     .execute()
 
-/** For each unit the open one that does its work now, through any number of mergers. A closed one has none. */
+/**
+ * Maps each unit ID to the active unit that now does its work, following any mergers. A unit closed without a successor
+ * is omitted.
+ */
 export async function presentUnits(db: Reader) {
   const directory = await directoryOn(db)
   const present = new Map(directory)
@@ -53,7 +59,10 @@ export async function unitsOfStaff(db: Reader, officialIds: readonly (string | n
   return new Map((await postsHeldOn(db, ids, day)).map(({officialId, agencyId}) => [officialId, agencyId]))
 }
 
-/** What becomes of each of last year's agreements. Those of merged units come last, after their successors' own. */
+/**
+ * Determines the renewal status of each of last year's agreements. Agreements of merged units come last, after those of
+ * their successors.
+ */
 export async function renewalsOf(db: Reader, ability: Ability, year: number, today: Day): Promise<Renewal[]> {
   const sources = (await agreementsOfYear(db, year - 1, ability)).filter(
     ({state, indicators}) => state !== 'cancelled' && indicators.length > 0,
@@ -68,7 +77,9 @@ export async function renewalsOf(db: Reader, ability: Ability, year: number, tod
     namingDay(year, today),
   )
 
-  /** No register names the head of a group, so he is known by the agreement that was drafted for him. */
+  /**
+   * Identifies a group's new head from the agreement drafted for them, because no register records the heads of groups.
+   */
   function newHeadOf(unitId: string) {
     const ofGroup = (row: WithIndicators) => row.level === 'group' && row.unitId === unitId && row.state !== 'cancelled'
     const oldHeads = sources.filter(ofGroup).map(({officialId}) => officialId)
@@ -97,7 +108,7 @@ export async function renewalsOf(db: Reader, ability: Ability, year: number, tod
     .sort((a, b) => Number(isMerged(a)) - Number(isMerged(b)))
 }
 
-/** How many of last year's agreements the reader has still to start from, and how many have their successor. */
+/** Counts last year's agreements that the user has yet to renew, and those already renewed. */
 export async function renewalProgress(db: Reader, ability: Ability, year: number, today: Day) {
   const {open = [], done = []} = Object.groupBy(await renewalsOf(db, ability, year, today), ({state}) => state)
   return {open: open.length, done: done.length}

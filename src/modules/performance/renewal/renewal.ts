@@ -1,4 +1,4 @@
-// A year's agreements start as copies of the year before.
+// Renewal creates a fiscal year's agreements as copies of the previous year's agreements.
 
 import {wordKey} from '#lib/tables'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
@@ -7,7 +7,10 @@ import type {IndicatorTable} from '../tables.ts'
 
 export type WithIndicators = NamedAgreement & {indicators: IndicatorTable[]}
 
-/** `source` is last year's agreement, `side` who makes it now, and `target` what that side has for the new year. */
+/**
+ * The renewal of one agreement. `source` is last year's agreement, `side` identifies who makes it this year, and
+ * `target` is that party's existing agreement for the new year.
+ */
 export type Renewal = {
   id: string
   source: WithIndicators
@@ -16,7 +19,10 @@ export type Renewal = {
   state: 'open' | 'done' | 'cancelled' | 'unitClosed' | 'makerGone' | 'headGone'
 }
 
-/** An official has one agreement, wherever he works. */
+/**
+ * Returns a key for an agreement's framework and responsible party. An official's key ignores the unit, because an
+ * official has one agreement wherever they work.
+ */
 export const sideKey = ({framework, unitId, officialId}: Omit<Side, 'level' | 'fiscalYear'>): string =>
   `${framework} ${officialId ?? unitId}`
 
@@ -26,7 +32,10 @@ export const isMerged = ({source, side}: Pick<Renewal, 'source' | 'side'>): bool
 export const missingIn = (target: readonly IndicatorTable[], source: readonly IndicatorTable[]): IndicatorTable[] =>
   source.filter(({name}) => !target.some((each) => wordKey(each.name) === wordKey(name)))
 
-/** A draft takes each source once. One that was written by hand takes only what a merger brings. */
+/**
+ * Returns true if a draft should receive the source agreement's indicators. Each source is copied only once, and a
+ * draft written by hand receives indicators only from a merged unit.
+ */
 export function takesCopy({state, indicators}: WithIndicators, renewal: Pick<Renewal, 'source' | 'side'>): boolean {
   const offered = renewal.source.indicators
   if (state !== 'draft' || indicators.some(({previousId}) => offered.some(({id}) => id === previousId))) return false

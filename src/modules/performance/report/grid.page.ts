@@ -11,7 +11,10 @@ import {fractionOf, fractionText, rollUpText, targetsInText} from '../indicator/
 import type {IndicatorTable} from '../tables.ts'
 import {type Grid, type GridRow, isBound, type TypedRow} from './grid.ts'
 
-/** Without a row: every field that a row can have, for the description that programs read. */
+/**
+ * Builds the fields of one row of the results grid. Without a row, it returns every possible field, for the API
+ * description.
+ */
 function cellsOf(row: GridRow | undefined): Fields {
   const fraction = row ? fractionOf(row.indicator) : {numerator: '', denominator: ''}
   const {value, note} = resultFields(row?.indicator)
@@ -23,7 +26,8 @@ function cellsOf(row: GridRow | undefined): Fields {
   const blank = row && isBound(row) ? null : 'agreement.grid.typed'
   const rollUp = field.select(rollUps, 'agreement.rollUp', {optional: true, blank, options})
   const cells = {
-    // a choice that was offered stays readable, so that whoever sends it is told if it has gone
+    // Keep parsing the roll-up field even when no roll-up is on offer, so that submitting a stale choice gives an
+    // error.
     ...(!row || (row.carriers.length > 0 && row.indicator.direction !== 'yes-no') ? {rollUp} : {}),
     ...(fraction && fractionFields(fraction)),
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,
@@ -31,7 +35,7 @@ function cellsOf(row: GridRow | undefined): Fields {
     notDue: field.checkbox(),
     evidence: field.files({accept: acceptedFiles()}),
   }
-  // the summary of errors has only a field's label to say which row it is in
+  // Labels include the indicator's number, because the error summary identifies a row only by its field's label.
   const values = {number: row?.indicator.number ?? 0}
   return Object.fromEntries(
     Object.entries<Fields[string]>(cells).map(
@@ -52,7 +56,10 @@ export const gridRows = (rows: readonly GridRow[]) =>
     fieldsOf: (id) => cellsOf(rows.find(({indicator}) => indicator.id === id)),
   }) as field.Field<TypedRow[]>
 
-/** A result that was taken from lower agreements shows how, and no figures of its own, for as long as it is offered. */
+/**
+ * Returns the grid's initial values. A rolled-up result shows its roll-up method instead of figures, as long as that
+ * roll-up is still available.
+ */
 export const gridValues = (rows: readonly GridRow[]) =>
   Object.fromEntries(
     rows.flatMap(({indicator, result, offer}) => {
@@ -63,7 +70,10 @@ export const gridValues = (rows: readonly GridRow[]) =>
     }),
   )
 
-/** The rows of `/agreements/:id/reports/:period/results`, each with what one needs to judge its figure. */
+/**
+ * Builds the rows of `/agreements/:id/reports/:period/results`, each with its targets, previous result and cascaded
+ * results.
+ */
 export const gridShown = (
   {rows, period, results}: Grid,
   form: FormModel,

@@ -13,16 +13,16 @@ import {difference} from './sources.ts'
 
 export const gridPath = (id: string, period: string | number): string => `${reportPath(id, period)}/results`
 
-/** `mayWait`: whether its result can be reported as not due yet. */
+/** An indicator's row in the results grid. `mayWait` is true if its result can be reported as not due yet. */
 export type GridRow = Progress & {carriers: Carrier[]; offer: Offer | undefined; mayWait: boolean}
 
-/** Whether the signed way gives a figure, so that no other is taken. */
+/** Returns true if the agreed roll-up method yields a value, in which case no other value may be entered. */
 export const isBound = ({indicator, offer}: GridRow): boolean => Boolean(indicator.rollUp && offer)
 
-/** `results` are those of all periods. */
+/** The results grid of one period. `results` holds the results of all periods, for comparison. */
 export type Grid = {period: number; rows: GridRow[]; results: IndicatorResultTable[]; version: number}
 
-/** What was typed in a row, whose `key` is the indicator's id. A field that the row lacks or that is wrong is undefined. */
+/** The input of one grid row, whose `key` is the indicator's ID. An absent or invalid field is undefined. */
 export type TypedRow = {key: string; note?: string | null; notDue?: boolean | null; evidence?: Upload[]} & Partial<
   Figures & Basis
 >
@@ -37,7 +37,8 @@ export function gridOf(
   const rows = progressOf(indicators, results, period).map((row) => {
     const {indicator} = row
     const below = carriers.get(indicator.id) ?? []
-    // what was combined before the way was a term of agreements goes on as it began
+    // Older agreements have no roll-up method among their terms, so they keep the method that their results already
+    // used.
     const used = results.find(({indicatorId, rollUp}) => indicatorId === indicator.id && rollUp)?.rollUp
     const mayWait =
       period < Math.max(...periodsOf({periods})) &&
@@ -50,7 +51,8 @@ export function gridOf(
       mayWait,
     }
   })
-  // Neither editions nor versions ever go down, so their sum changes with anything that the form shows.
+  // The grid's version is the agreement's edition plus the results' versions. None of them ever decreases, so any
+  // change alters the sum.
   const version = results.reduce((sum, row) => sum + (row.period === period ? row.version : 0), edition)
   return {period, rows, results, version}
 }
@@ -66,7 +68,7 @@ const hasFigures = ({value, numerator, denominator}: Partial<Figures>): boolean 
 
 const at = (field: string, key: string, values = {}) => [{field, message: {key: `agreement.problem.${key}`, values}}]
 
-/** What a result must satisfy, whether it comes from the grid, its own form, a workbook or another module. */
+/** Validates an indicator's result, whether it comes from the grid, its own form, a workbook or another module. */
 export function resultProblems({indicator, offer, mayWait}: GridRow, input: Omit<TypedRow, 'key'>): Problem[] {
   const wrong = figureProblems(indicator, input)
   if (wrong.length > 0) return wrong
@@ -81,7 +83,7 @@ export function resultProblems({indicator, offer, mayWait}: GridRow, input: Omit
 function rowProblems(row: GridRow, {key: _, evidence = [], ...input}: TypedRow): Problem[] {
   if (input.rollUp && (hasFigures(input) || input.notDue)) return at('rollUp', 'typedAndTaken')
   if (input.rollUp) return row.offer?.rollUp === input.rollUp ? [] : at('rollUp', 'notOffered')
-  // a cell that could not be read has its error already
+  // A cell that could not be parsed already has its own error.
   if (Object.values(input).includes(undefined as never)) return figureProblems(row.indicator, input)
   const isEmpty = Object.values(input).every((part) => part === null || part === false)
   return isEmpty && evidence.length === 0 && !row.result ? [] : resultProblems(row, input)
@@ -92,7 +94,7 @@ export const gridProblems = (grid: Grid, typed: readonly TypedRow[]): Problem[] 
     rowProblems(row, input).map(({field, message}) => ({field: rowField(field, input.key), message})),
   )
 
-/** The rows of valid input that differ from what is stored. A row that was left empty is not reported yet. */
+/** Returns the rows of validated input that differ from the stored results. An empty row counts as not yet reported. */
 export function changedRows(grid: Grid, typed: readonly TypedRow[]) {
   return paired(grid, typed).flatMap(({row, input}) => {
     const {numerator = null, denominator = null, note = null, evidence = []} = input
@@ -105,7 +107,10 @@ export function changedRows(grid: Grid, typed: readonly TypedRow[]) {
   })
 }
 
-/** Unlikely values, and results from lower agreements that are incomplete or have changed since they were taken. */
+/**
+ * Lists confirmation prompts for unlikely values, and for rolled-up results that are incomplete or have changed since
+ * they were saved.
+ */
 export function gridQuestions(grid: Grid, typed: readonly TypedRow[]): Message[] {
   const changed = changedRows(grid, typed)
   const doubts = changed.flatMap(({indicator, result, carriers, next}) => {
@@ -120,7 +125,7 @@ export function gridQuestions(grid: Grid, typed: readonly TypedRow[]): Message[]
       questions.push({key: 'agreement.doubt.changed', values: {...values, before: formatValue(result.value)}})
     return questions
   })
-  // also of rows that stay as they are, because the figures below may have changed instead
+  // Check unchanged rows too, because the lower agreements' results may have changed instead.
   const differences = grid.rows.flatMap(({indicator, result, carriers}) => {
     const next = changed.find((row) => row.indicator === indicator)?.next ?? result
     const others = next ? unaccounted(indicator, next, carriers).map(({value}) => value) : []

@@ -1,4 +1,5 @@
-// A sent report keeps its figures on purpose, so they are compared with the lower agreements' before anybody reads them.
+// Detects outdated reports. A submitted report's figures are deliberately frozen, so they are compared with the lower
+// agreements' current results before display.
 import type {Translate} from '#core'
 import type {Message} from '#lib'
 import {type Carrier, counted, offerBy, unaccounted} from '../cascade/roll-up.ts'
@@ -8,10 +9,16 @@ import {targetsIn} from '../indicator/measurement.ts'
 import {scoreOf, weightedScore} from '../indicator/score.ts'
 import {type Progress, reportPath} from './report.ts'
 
-/** `changes` are by indicator. `score`: what the report would come to now, if that can be calculated. */
+/**
+ * A submitted report that no longer matches the lower agreements. `changes` is keyed by indicator ID. `score` is the
+ * score that it would have now, or null if that cannot be calculated.
+ */
 export type Outdated = {agreementId: string; period: number; score: number | null; changes: Map<string, Message>}
 
-/** Null while a result agrees with the reports below. `value`: what they come to now. */
+/**
+ * Returns how the lower agreements' results have changed since a result was recorded, with the current rolled-up
+ * `value`. Returns null if they still match.
+ */
 export function changeBelow({indicator, result, sources}: Progress, carriers: readonly Carrier[] = []) {
   if (!result) return null
   const change = (key: string, value: number | null = null) => {
@@ -23,10 +30,11 @@ export function changeBelow({indicator, result, sources}: Progress, carriers: re
   if (offer && offer.value !== result.value) return change('agreement.report.basisChanged', offer.value)
   if (!offer && result.rollUp) return change('agreement.report.basisGone')
   if (!sources) return null
-  // a difference that was known on sending has been explained
+  // Ignore differences that were known, and therefore explained, when the report was submitted.
   const known = {...sources.values, ...sources.unaccounted}
   const isNew = unaccounted(indicator, result, carriers).some(({id, value}) => known[id] !== value)
-  // a figure that the province typed may have been worked out from the agencies' by hand
+  // A withdrawn agency result counts as a change, because the province may have calculated its own figure from it by
+  // hand.
   const isGone = !offer && carriers.some(({id, level, value}) => level === 'agency' && id in known && value === null)
   return isNew || isGone ? change('agreement.report.basisCorrected') : null
 }
@@ -50,7 +58,7 @@ export function outdatedOf(
   return {agreementId, period, changes, score: rows.some(({change}) => change?.value === null) ? null : score}
 }
 
-/** The few words that go wherever the report's score does. */
+/** Formats the short warning that accompanies an outdated report's score. */
 export const outdatedText = ({score}: Outdated, t: Translate): string =>
   score === null ? t('agreement.outdated.unknown') : t('agreement.outdated.now', {score: formatScore(score)})
 

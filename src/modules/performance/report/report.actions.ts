@@ -23,7 +23,10 @@ export const reportFields = {
 }
 type ReportInput = Versioned<typeof reportFields>
 
-/** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Locks an agreement and its report for a period, and checks that the user may perform `action`.
+ * @throws Refusal not-found, forbidden or conflict.
+ */
 async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
   const agreement = await agreements.lockForUpdate(tx, id, action, null)
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
@@ -75,7 +78,10 @@ export async function sendReport(
 
 const signature = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
 
-/** HR has checked a sent report against its evidence. @throws Refusal conflict: it is not sent, or verified already */
+/**
+ * Records that HR has checked a submitted report against its evidence.
+ * @throws Refusal conflict if the report is not submitted, already verified or outdated.
+ */
 export async function verifyReport(tx: Tx, id: string, period: number, version: number): Promise<void> {
   const {report, about} = await reportFor(tx, id, period, 'verify', version)
   if (report.sentOn === null) throw conflict('agreement.problem.notReported')
@@ -87,14 +93,14 @@ export async function verifyReport(tx: Tx, id: string, period: number, version: 
 
 const unverified = {verifiedOn: null, verifiedByName: null}
 
-/** For a report that was verified by mistake. It stays sent. */
+/** Withdraws a verification that was recorded in error. The report stays submitted. */
 export async function withdrawVerification(tx: Tx, id: string, period: number, version: number): Promise<void> {
   const {report, about} = await reportFor(tx, id, period, 'verify', version)
   if (report.verifiedOn === null) throw conflict('agreement.problem.notVerified')
   await reports.change(tx, report, unverified, 'verification-withdrawn', about)
 }
 
-/** HR returns a report for correction. What had been sent stays as an edition of its paper. */
+/** Returns a submitted report for correction. The submitted version stays in the document archive. */
 export async function reopenReport(
   tx: Tx,
   id: string,
@@ -108,13 +114,16 @@ export async function reopenReport(
   await reports.change(tx, report, none, 'report-reopened', {...about, reason})
 }
 
-// A report on indicators that an agency sent by letter. HR enters its results first, as the agency would.
 
 function assertAfterEnd({endsOn}: AgreementReportTable, doneOn: Day): void {
   if (doneOn < endsOn) throw invalidField('doneOn', 'agreement.report.letter.beforeEnd', {day: endsOn})
 }
 
-/** @throws Refusal invalid: results are missing, or the day lies within the period; conflict: it is sent already */
+/**
+ * Records a report that an agency sent by letter. HR enters its results beforehand, as the agency would.
+ * @throws Refusal invalid if results are missing or the date is before the period's end; conflict if the report is
+ * already submitted.
+ */
 export async function recordReport(tx: Tx, deps: Deps, id: string, period: number, input: Paper & ReportInput) {
   const {achievements, obstacles, plans, version, doneOn} = input
   const {agreement, report} = await reportFor(tx, id, period, 'reopen', version)
@@ -125,11 +134,15 @@ export async function recordReport(tx: Tx, deps: Deps, id: string, period: numbe
   await sendReport(tx, deps, id, period, version + 1, doneOn)
 }
 
-/** It is withdrawn by reopening the report. */
+/**
+ * The handlers for a report recorded from a letter. There is no `withdraw` handler, because the record is withdrawn by
+ * reopening the report.
+ */
 export const agreementReported: PaperAct = {
   label: 'agreement.report.letter.act',
   subject: agreementSubject,
-  // the day of the letter decides whether the report was late
+  // Recording one's own report counts as a personal matter, because the letter's date decides whether the report was
+  // late.
   async power(typing, on) {
     const power = await makerPower(typing, on)
     return {...power, isOwnMatter: isOwnMatter(typing.actor, await agreementStake(typing, on.subjectId))}
@@ -148,7 +161,11 @@ export const agreementReported: PaperAct = {
   },
 }
 
-/** Records every row that was changed, or none. @returns how many @throws Refusal not-found, forbidden, conflict, invalid */
+/**
+ * Saves all changed rows of the results grid, or none if any is invalid.
+ * @returns The number of rows saved.
+ * @throws Refusal not-found, forbidden, conflict or invalid.
+ */
 export async function recordResults(
   tx: Tx,
   id: string,

@@ -35,15 +35,15 @@ type ReportPageData = {
   agreement: NamedAgreement
   report: AgreementReportTable
   progress: readonly Progress[]
-  /** The indicators and results as they are now, which differ from those of a sent report. */
+  /** The current indicators and results, which may differ from those frozen in a submitted report. */
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
-  /** By indicator. */
+  /** The results of lower agreements, by parent indicator ID. */
   carriers: ReadonlyMap<string, Carrier[]>
   formState: FormState
 }
 
-/** `/agreements/:id/reports/:period`: รายงานการประเมินตนเอง */
+/** Builds the page of a self-assessment report (รายงานการประเมินตนเอง), `/agreements/:id/reports/:period`. */
 export function reportPage(data: ReportPageData, reader: PageReader) {
   const {agreement, report, progress, indicators, results, carriers, formState} = data
   const {ability, today, t} = reader
@@ -113,7 +113,7 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
       weight: formatWeight(indicator.weight),
       targets: targetsText({...indicator, targets: JSON.stringify(targetsIn(indicator, report.period))}, t),
       hasYearTargets: usesYearTargets(indicator, report.period),
-      // for programs; people enter results in the grid
+      // This link is for API clients. Users enter results in the grid.
       record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
       value: result ? valueShown(indicator, result, t) : null,
       basis: basisText({indicator, result, ...rest}, t),
@@ -155,7 +155,7 @@ export function verifiedText(report: AgreementReportTable, t: PageReader['t']): 
   return report.verifiedOn && t(key, {name: report.verifiedByName ?? '', day: report.verifiedOn})
 }
 
-/** Why a report came back, or why its reader sees nothing of it yet. */
+/** Builds the notice that explains why a report was returned, or that the user can see it only after submission. */
 function noticeOf({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageReader['t']) {
   if (sentOn !== null) return null
   if (!reports) return callout('info', null, t('agreement.report.onlySent'))

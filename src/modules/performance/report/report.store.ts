@@ -29,7 +29,8 @@ export const reports = withEvents('agreementReport', {
   of: 'agreementId',
   event: 'performance.agreement',
   say: {score: formatScore},
-  // the event's type, time and reason, and the results as they were then
+  // These columns are not logged, because they repeat the event's type, time and reason, or are a snapshot of the
+  // results.
   unlogged: ['endsOn', 'scale', 'progress', 'sentOn', 'returnReason'],
 })
 
@@ -85,7 +86,7 @@ export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
     .orderBy('unit.id')
     .execute()
 
-/** Those of offices first, and the oldest first. */
+/** Lists overdue reports, with those of offices before those of individuals, and then oldest first. */
 export const overdueReports = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
   overdue(db, visible(ability, may, 'Agreement', 'agreement'), today)
     .select(['agreementReport.agreementId', 'agreementReport.period', 'agreementReport.returnReason'])
@@ -95,7 +96,10 @@ export const overdueReports = (db: Reader, ability: Ability, today: Day, may: 'r
     .limit(maxOpenItems)
     .execute()
 
-/** Whether the reports on a whole year that the reader may send are all sent; undefined if he has none. */
+/**
+ * Returns true if every full-year report that the user may submit for a fiscal year has been submitted, or undefined if
+ * there are none.
+ */
 export async function areFinalReportsSent(db: Reader, ability: Ability, year: number): Promise<boolean | undefined> {
   const rows = await db
     .selectFrom('agreementReport')
@@ -179,7 +183,7 @@ const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCon
   withoutResult(db, rows, today).select(({fn}) => fn.countAll().as('count')),
 )
 
-/** The indicators and periods that `resultsMissing` counts. */
+/** Lists the user's indicators that lack a result for an ended period whose report is not submitted. */
 export const listResultsMissing = (db: Reader, ability: Ability, today: Day, limit: number) =>
   withoutResult(db, visible(ability, 'report', 'Indicator', 'indicator'), today)
     .select(['indicator.id', 'indicator.name', 'agreement.fiscalYear', 'agreementReport.period'])
@@ -195,7 +199,7 @@ const hasIndicatorsDue = whoHas((db, today) =>
     .distinct(),
 )
 
-/** How many indicators of an official lack a result for a period that is over and not reported. */
+/** Counts the missing results of the user's indicators, for ended periods whose report is not submitted. */
 export async function resultsMissing(db: Reader, ability: Ability, today: Day): Promise<number> {
   if (!(await hasIndicatorsDue(db, ability.rulesFor('report', 'Indicator'), today))) return 0
   const [row] = await countWithoutResult(db, {rows: visible(ability, 'report', 'Indicator', 'indicator'), today})
@@ -209,7 +213,7 @@ export const readGrid = async (db: Reader, agreement: AgreementTable, period: nu
     carriers: await carriersOf(db, [agreement.id], period),
   })
 
-/** The sent reports that can rest on those of lower agreements. */
+/** Builds the query for the submitted reports that may depend on the results of lower agreements. */
 const resting = (db: Reader) =>
   db
     .selectFrom('agreementReport as report')
@@ -240,6 +244,9 @@ const outdatedSince = cached((db, rows: SqlCondition, fiscalYear: number) =>
   compared(db, resting(db).where('agreement.fiscalYear', '>=', fiscalYear).where(rows)),
 )
 
-/** Those of this fiscal year and the last, whose final report is sent after it has ended. */
+/**
+ * Lists the outdated reports of this fiscal year and the previous year, whose final report is submitted after that year
+ * ends.
+ */
 export const recentlyOutdated = (db: Reader, ability: Ability, action: 'read' | 'reopen', today: Day) =>
   outdatedSince(db, visible(ability, action, 'Agreement', 'agreement'), fiscalYearOf(today) - 1)

@@ -1,4 +1,5 @@
-// รายงานการประเมินตนเอง: what was achieved in a period, what got in the way, and what is planned next.
+// The self-assessment report (รายงานการประเมินตนเอง) on an agreement: a period's achievements, obstacles and further
+// plans.
 
 import type {Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
@@ -16,7 +17,10 @@ export const reportPath = (id: string, period: string | number): string => `${ag
 
 type Values = Record<string, number | null>
 
-/** When a report was sent: how many carried an indicator, and by their id the values that counted or were unaccounted for. */
+/**
+ * A snapshot of an indicator's cascaded results at submission. `of` is their number. `values` holds those included and
+ * `unaccounted` those not reflected in the result, both by indicator ID.
+ */
 type Sources = {of: number; values: Values; unaccounted?: Values}
 
 export type Progress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
@@ -36,7 +40,7 @@ export const progressOf = (
     .map((indicator) => ({indicator, result: inPeriod.get(indicator.id) ?? null}))
 }
 
-/** Reports that earlier versions sent lack the newer columns. */
+/** Parses a submitted report's frozen results, filling in the columns that reports from earlier releases lack. */
 const storedProgress = (json: string): Progress[] =>
   readSentProgress(json).map(({indicator, result, ...rest}) => ({
     ...rest,
@@ -49,7 +53,9 @@ const storedProgress = (json: string): Progress[] =>
     },
   }))
 
-/** The same for a report; one that was sent keeps the progress of that time. */
+/**
+ * Returns a report's indicators with their results: the frozen snapshot if it is submitted, or else the current data.
+ */
 export const progressIn = (
   {period, progress}: Pick<AgreementReportTable, 'period' | 'progress'>,
   indicators: readonly IndicatorTable[],
@@ -76,13 +82,16 @@ export const weightNotDue = (rows: readonly Progress[]): number =>
 export const notDueShown = (weight: number, t: Translate): string | null =>
   weight > 0 ? t('agreement.report.notDueShort', {weight: formatWeight(weight)}) : null
 
-/** What a result adds to the score of its period, in which only the indicators that are due have weight. */
+/**
+ * Formats a result's weighted contribution to the period's score. Indicators that are not due yet are excluded from the
+ * total weight.
+ */
 export const weightedText = ({indicator, result}: Progress, rows: readonly Progress[]): string | null =>
   result?.score == null
     ? null
     : formatScore(timesOver(indicator.weight, result.score, wholeWeight - weightNotDue(rows)))
 
-/** For those who only read an agreement, a result exists once its report is sent. */
+/** Keeps only the results of submitted reports, which are all that a read-only user may see. */
 export const sentResults = (results: readonly IndicatorResultTable[], reports: readonly AgreementReportTable[]) =>
   results.filter((result) => reports.some(({period, sentOn}) => period === result.period && sentOn !== null))
 
@@ -94,7 +103,10 @@ export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportT
 export type Verification = Pick<AgreementReportTable, 'verifiedOn' | 'verifiedByName' | 'recordedByName'>
 export type VerificationState = 'sent' | 'verified' | 'selfVerified'
 
-/** The smallest office has nobody else to verify a report, so its readers are told when one person did both. */
+/**
+ * Returns a submitted report's verification status. It is `selfVerified` if one person both submitted and verified the
+ * report, which is allowed because a small office has no one else.
+ */
 export const verificationOf = ({
   verifiedOn,
   verifiedByName,
@@ -112,6 +124,6 @@ export function reportBadge(report: AgreementReportTable, today: Day, t: Transla
   return {tone: tones[shown], label: t(`agreement.report.${shown}`)}
 }
 
-/** A period is open for results once the one before it is over. */
+/** Returns true if a period is open for results, which it is once all earlier periods have ended. */
 export const hasBegun = (reports: readonly AgreementReportTable[], period: number, today: Day): boolean =>
   reports.every((report) => report.period >= period || report.endsOn < today)

@@ -1,4 +1,4 @@
-// How a result stands to what the lower agreements reported, for those who send it and those who read it.
+// Compares an indicator's result with the results that lower agreements reported, for a report's submitter and readers.
 import type {Message} from '#lib'
 import {type Carrier, counted, unaccounted} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
@@ -13,7 +13,10 @@ export function withSources({indicator, result}: Progress, carriers: readonly Ca
   return {indicator, result, sources: {of: carriers.length, values, unaccounted: others}}
 }
 
-/** Names the values that a result does not account for, if there are any. `as`: a remark beside it, or a question. */
+/**
+ * Builds a message that lists the lower agreements' values that a result does not reflect, if any. `as` selects a
+ * remark beside the result or a confirmation prompt.
+ */
 export function difference(
   as: 'remark' | 'question',
   {number, direction}: IndicatorTable,

@@ -1,4 +1,4 @@
-// The reports that Today and the briefing count, one by one and whatever their year.
+// Lists individually, across all years, the pending reports that the Today page and the Monday briefing count.
 import {canSome, type Reader} from '#core'
 import {openWork, type PageReader} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
@@ -6,7 +6,10 @@ import {agreementPath} from '../agreement/agreement.ts'
 import {overdueReports, recentlyOutdated, reportsToVerify} from './report.store.ts'
 import {reportPath} from './report.ts'
 
-/** `may`: whether the unsent ones are those that the reader may send, or all that he may read. */
+/**
+ * Builds the list of outdated, unverified and overdue reports. `may` selects the overdue reports that the user may
+ * submit (`report`) or may read (`read`).
+ */
 export async function waitingReports(db: Reader, {ability, today, lang, t}: PageReader, may: 'report' | 'read') {
   const [outdated, unverified, unsent] = await Promise.all([
     canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],

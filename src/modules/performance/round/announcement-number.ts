@@ -3,7 +3,9 @@ import type {Message} from '#lib'
 import {announcementRegister, typedNumberQuestions} from '#services/registers'
 import type {Day} from '#thai'
 
-/** Asks back the number of an announcement if it is far beyond the last number of the province's register. */
+/**
+ * Returns a confirmation prompt if an announcement's number is far beyond the last number in the province's register.
+ */
 export async function announcementNumberQuestions(
   db: Reader,
   {unitId}: {unitId: string | null},

@@ -1,4 +1,4 @@
-// What the signer of a round's announcement is warned of.
+// The warnings shown to the signer of an appraisal round's announcement.
 import {type Module, type Reader, translator} from '#core'
 import type {Message} from '#lib'
 import {isSourceConfirmed} from '#services/settings'
@@ -7,7 +7,10 @@ import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {roundById} from './round.store.ts'
 import {roundSubject, schemeOf} from './round.ts'
 
-/** Returns the warning for the signer, unless nothing is cited or the source is confirmed. */
+/**
+ * Returns a warning that the legal source cited in a round's announcement is unconfirmed, or undefined if it is
+ * confirmed or none is cited.
+ */
 export async function sourceDoubt(db: Reader, round: AppraisalRoundTable): Promise<Message | undefined> {
   const {instrument, certainty} = schemeOf(round).citation
   if (!instrument || certainty === 'confirmed' || (await isSourceConfirmed(db, 'appraisal.sourceChecked')))
@@ -21,7 +24,7 @@ export function latenessWarning({announcedOn, startsOn}: AppraisalRoundTable, to
   return announcedOn === null && days > 0 ? {key: 'appraisalRound.notAnnounced', values: {days}} : undefined
 }
 
-/** Puts the lateness of an announcement on its request and routing slip. */
+/** Adds a warning to the approval request and approval slip of an announcement that is late. */
 export const recordWarnings: NonNullable<Module['recordWarnings']> = async ({db, clock}, _, {subject, id}, {lang}) => {
   const round = subject === roundSubject ? await roundById(db, id) : undefined
   const warning = round && latenessWarning(round, clock.today())

@@ -1,4 +1,4 @@
-// The announcement of a round as a sheet of paper. It is kept when it is published.
+// The printed announcement of an appraisal round, which is archived when it is published.
 
 import {notFound} from '#lib'
 import {
@@ -54,7 +54,7 @@ export const announcement: DocumentTemplate = {
       announcedOn: round.announcedOn,
       signer: postOf(office, names),
       signerName: approval?.signedByName ?? holder?.name ?? null,
-      // the line between name and post, of somebody who signed in another's place
+      // The signature lines between name and position, present when someone signed on another's behalf.
       signedAs: readSignatureLines(approval?.signature ?? '[]').slice(1, -1),
       back: roundPath(id),
     }

@@ -1,5 +1,5 @@
-// The competencies by which behaviour is judged. A new round starts with the usual ones; after its announcement it
-// keeps its own.
+// The competencies on which behaviour is appraised. A new round starts with the defaults and, once announced, keeps its
+// own list.
 import table from '#rules/parameters/competencies.json' with {type: 'json'}
 
 /** Competencies for everybody, and further ones for each type of position. */
@@ -9,7 +9,7 @@ const expected: Record<string, Record<string, number>> = table.expected
 
 export const positionTypes: readonly string[] = Object.keys(table.expected)
 
-/** Staff without a type of position have only those for everybody. */
+/** Returns a copy of the default competencies. Staff without a position type have only those in `forAll`. */
 export const usualCompetencies = (): Competencies => ({
   forAll: [...table.forAll],
   byType: structuredClone(table.byType),
@@ -17,7 +17,7 @@ export const usualCompetencies = (): Competencies => ({
 
 type Position = {positionType: string | null; positionLevel: string | null}
 
-/** The competencies of a position, each with the expected level; null if the table gives none. */
+/** Lists the competencies of a position, each with its expected level, which is null if the table defines none. */
 export function competenciesOf({forAll, byType}: Competencies, {positionType, positionLevel}: Position) {
   const level = expected[positionType ?? '']?.[positionLevel ?? ''] ?? null
   const names = [...new Set([...forAll, ...(byType[positionType ?? ''] ?? [])])]

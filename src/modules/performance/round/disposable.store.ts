@@ -1,5 +1,5 @@
-// A round is destroyed with all its forms. Its name, unit, days, weights and bands stay, and so does what was written
-// into personnel files, orders and individual plans.
+// Disposes of an appraisal round with all its appraisals. Its name, unit, dates, weights and bands are kept, as is
+// everything written to personnel files, orders and individual development plans.
 
 import {inBatches, lockRow, type Reader, type Tx, visible} from '#core'
 import {idsOf} from '#lib'
@@ -38,7 +38,7 @@ async function lastDayOf(db: Reader, {id, acknowledgedBy}: AppraisalRoundTable):
   return days.reduce((last, day) => (day > last ? day : last), acknowledgedBy)
 }
 
-/** The names of those who were appraised and of their superiors, and all that anybody wrote. */
+/** Collects a round's personal data: the names of the appraised officials and their superiors, and all free text. */
 async function textsOf(db: Reader, id: string): Promise<string[]> {
   const forms = formsOf(db, id)
   const shares = sharesOf(db, id)
@@ -74,7 +74,10 @@ async function textsOf(db: Reader, id: string): Promise<string[]> {
   return [...names, ...valuesIn(written)]
 }
 
-/** Forms or grievances that were withdrawn have no row any more, so their last event names the round. */
+/**
+ * Finds the IDs of a round's withdrawn appraisals or grievances. Their rows are deleted, so they are found through the
+ * withdrawal event, which names the round.
+ */
 const withdrawnFrom = (db: Reader, roundId: string, type: string) =>
   db
     .selectFrom('event')
@@ -105,7 +108,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     await db.deleteFrom(table).where('roundId', '=', id).execute()
   await inBatches(shares, (some) => db.deleteFrom('appraisalItem').where('shareId', 'in', some).execute())
   await inBatches(forms, async (some) => {
-    // a plan has its own copy of the needs that it took from a form
+    // Only unlink a development plan, which has its own copy of the needs from the appraisal.
     await db.updateTable('individualPlan').set({appraisalId: null}).where('appraisalId', 'in', some).execute()
     for (const table of ['appraisalShare', 'appraisalReview', 'appraisalDevelopment', 'appraisalGrievance'] as const)
       await db.deleteFrom(table).where('appraisalId', 'in', some).execute()
@@ -129,7 +132,8 @@ export const disposableRounds: Disposable = {
     const rows = await db
       .selectFrom('appraisalRound')
       .selectAll()
-      // everybody reads a round, but only those who keep it read its forms
+      // Require the edit permission, because everyone may read a round but only its HR staff may read all its
+      // appraisals.
       .where(visible(ability, 'edit', roundSubject, 'appraisalRound'))
       .where('state', '=', 'told')
       .where('acknowledgedBy', '<=', until)
@@ -154,7 +158,7 @@ export const disposableRounds: Disposable = {
   },
   async lock(tx, id) {
     await rounds.locked(tx, id, null)
-    // a grievance is filed under the lock of its form alone
+    // Lock the appraisals too, because filing a grievance locks only its appraisal.
     await lockRow(tx.db, formsOf(tx.db, id).select('id')).execute()
   },
   destroy,

@@ -1,4 +1,5 @@
-// Assessors may have told their staff the results before HR released them in Mukda. HR then states the true date.
+// Corrects the date on which a round's results were released, because appraisers may have notified their staff before
+// HR released the results in Mukda.
 import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {entryPath, paperEntriesOf} from '#services/from-paper'
@@ -9,7 +10,10 @@ import {editableRound} from './round.actions.ts'
 import {rounds} from './round.store.ts'
 import {roundSubject} from './round.ts'
 
-/** Returns the date of the round's first results. @throws Refusal conflict: no result is released */
+/**
+ * Returns the date on which a round's first results were released.
+ * @throws Refusal conflict if no result is released.
+ */
 export function assertReleased({toldOn}: AppraisalRoundTable): Day {
   if (toldOn === null) throw conflict('calibration.problem.notTold')
   return toldOn
@@ -24,7 +28,7 @@ export async function paperCorrectionPath(db: Reader, {id, toldOn}: AppraisalRou
 
 type Correction = Reasoned & {toldOn: Day; version: number}
 
-/** Corrects the date of the round's first results, on the round and on their forms. */
+/** Corrects the release date of a round's first results, on the round and on those appraisals. */
 export async function correctReleaseDate(tx: Tx, id: string, {toldOn, reason, version}: Correction): Promise<void> {
   const round = await editableRound(tx, id, 'open', 'told')
   assertUnchanged(round, version)

@@ -1,7 +1,10 @@
 import type {Reader, Writer} from '#core'
 import type {Day} from '#thai'
 
-/** Returns the date of the earliest act that must follow the round's first release, if there is any. */
+/**
+ * Returns the earliest date of anything that must follow a round's first release: a later release, an acknowledgement,
+ * a grievance or the publication of top ratings.
+ */
 export async function firstActAfterRelease(db: Reader, roundId: string, releasedOn: Day): Promise<Day | undefined> {
   const forms = await db
     .selectFrom('appraisal')

@@ -1,4 +1,4 @@
-// The results of the rounds of a period, for the salary increase that rests on them.
+// Provides the appraisal results of a period to the salary increase that is based on them.
 import {type Ability, can, type Reader} from '#core'
 import {committeesOfKind} from '#modules/committee'
 import type {Day} from '#thai'
@@ -7,7 +7,10 @@ import {screeningKind} from '../calibration/screening/index.ts'
 import {bandsOf, roundPath} from './round.ts'
 import {schemeOn} from './scheme.ts'
 
-/** Also the rounds of agencies that appraise by themselves. The province's own comes first. */
+/**
+ * Loads the appraisal rounds of a staff category that end on a date, including agencies' own rounds. The province's
+ * round is preferred as `main`.
+ */
 export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKind: string, endsOn: Day) {
   const rounds = await db
     .selectFrom('appraisalRound as round')
@@ -58,7 +61,10 @@ export async function replaceableScore(db: Reader, ability: Ability, roundIds: r
   return {score: form.score, isFromPaper: isFromPaper(form)}
 }
 
-/** Everybody who has a form in these rounds, and whose name is therefore published there. */
+/**
+ * Returns the IDs of the officials who have an appraisal in these rounds, and whose top ratings those rounds therefore
+ * publish.
+ */
 export async function appraisedIn(db: Reader, roundIds: readonly string[]): Promise<Set<string>> {
   const rows = await db
     .selectFrom('appraisal')

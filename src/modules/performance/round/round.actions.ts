@@ -23,7 +23,10 @@ import {roundById, rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts
 import {bandsOf, roundMatter, roundRecord, roundSubject} from './round.ts'
 import {periodsOf, schemeOn, staffKinds} from './scheme.ts'
 
-/** The bands that the office has set, as JSON by kind of staff. Those of an announced round count before them. */
+/**
+ * Loads the rating bands from the office's setting, as JSON by staff category. The bands of an announced round take
+ * precedence over them.
+ */
 export async function ownBands(db: Reader, today: Day): Promise<Record<string, string>> {
   const staffKind = 'พนักงานราชการ'
   const setting = await readSetting(db, 'appraisal.employeeBands', today)
@@ -102,7 +105,10 @@ function asUsual(staffKind: string, fiscalYear: number) {
   }
 }
 
-/** The round, locked, for HR. @throws Refusal not-found, forbidden; conflict: it is in another state */
+/**
+ * Locks an appraisal round that the user may edit.
+ * @throws Refusal not-found or forbidden; conflict if its status is not one of `states`.
+ */
 export async function editableRound(tx: Tx, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
   const round = await rounds.lockForUpdate(tx, id, 'edit', null)
   if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
@@ -136,14 +142,20 @@ export const roundWithdrawal = rounds.withdrawal({
   },
 })
 
-/** Sends the announcement up for decision. @returns the id of the paper */
+/**
+ * Submits a round's announcement for approval.
+ * @returns The ID of the approval request.
+ */
 export async function proposeRound(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const round = await editableRound(tx, id, 'draft')
   await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
   return propose(tx, deps, {matter: roundMatter, subjectId: id, ...input})
 }
 
-/** Settles the round when its paper has been decided. After a rejection or return it is a draft again. */
+/**
+ * Updates a round when the approval request for its announcement ends. After a rejection or return, the round is a
+ * draft again.
+ */
 export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: Ended): Promise<void> {
   const round = await rounds.locked(tx, id, null)
   if (round.state !== 'proposed') throw notFound()
@@ -152,7 +164,10 @@ export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: En
   await rounds.change(tx, round, settled, state, {after: {day: on}})
 }
 
-/** Undoes `roundEnded`. @throws Refusal conflict: it is announced */
+/**
+ * Undoes `finishRoundApproval`, so that the round awaits approval again.
+ * @throws Refusal conflict if it has been announced.
+ */
 export async function reopenRound(tx: Tx, id: string): Promise<void> {
   const round = await rounds.locked(tx, id, null)
   if (round.state !== 'draft' && round.state !== 'approved') throw conflict('decision.problem.tookEffect')
@@ -184,7 +199,10 @@ export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publi
   )
 }
 
-/** Only a round of the province itself has a register of announcements. @throws Refusal invalid at `field` */
+/**
+ * Validates an announcement's number against the register of announcements, which only a province-wide round has.
+ * @throws Refusal invalid on `field`.
+ */
 export async function requireOwnNumber(
   tx: Tx,
   {unitId}: AppraisalRoundTable,
@@ -202,11 +220,13 @@ export async function requireOwnNumber(
 export const mayEditRound = (ability: Tx['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
   can(ability, 'edit', roundSubject, round)
 
-// The announcement of a round that was signed on paper before it was typed.
 
 type Signed = Paper & {paperNumber: string; signer: string; signerPost: string | null; version: number}
 
-/** @throws Refusal invalid at `doneOn` or `paperNumber`; conflict unless it is a draft */
+/**
+ * Records a round's announcement that was signed on paper before it was entered in Mukda.
+ * @throws Refusal invalid on `doneOn` or `paperNumber`; conflict unless the round is a draft.
+ */
 export async function recordAnnouncement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
   const round = await editableRound(tx, id, 'draft')
   assertUnchanged(round, input.version)
@@ -226,7 +246,10 @@ export const keepsRound: NonNullable<PaperAct['mayKeep']> = async (db, ability, 
   return round !== undefined && mayEditRound(ability, round)
 }
 
-/** The governor's; for an agency's own round also its head's. */
+/**
+ * Returns who may sign a round's documents on paper: the governor, the positions in `others` and, for an agency's own
+ * round, its head.
+ */
 export async function roundPower(typing: Typing, {subjectId, unitId}: ActedOn, others: Office[] = []) {
   const heads =
     (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)

@@ -1,4 +1,4 @@
-// The fields in which the rules of a round are settled and announced.
+// The form fields for setting and announcing the rules of an appraisal round.
 import type {Problem} from '#lib'
 import {field, type Versioned} from '#web'
 import {problemAt, words} from '#web/fields'
@@ -63,7 +63,10 @@ export function announcementValues(round: AppraisalRoundTable) {
   }
 }
 
-/** Weights must add up to 100, each band must begin below the one before, and no step may end before the one before. */
+/**
+ * Validates a round's rules: the weights add up to 100, the bands' lower limits descend, and the deadlines of the steps
+ * are in order.
+ */
 export const checkAnnouncement = (input: Partial<Announcement>, round: AppraisalRoundTable): Problem[] => [
   ...weightProblems(input, schemeOf(round)),
   ...bandProblems(input, schemeOf(round)),

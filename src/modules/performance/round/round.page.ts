@@ -27,7 +27,7 @@ import {
   schemeOf,
 } from './round.ts'
 
-/** The salary module imports this one, so its path cannot be imported here. */
+/** The URL path of salary rounds, duplicated here because importing it from the salary module would create a cycle. */
 const salaryRoundsPath = '/personnel/salary-rounds'
 
 type Standing = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
@@ -39,7 +39,7 @@ export const roundBadge = (round: Standing, {t}: Pick<PageReader, 't'>) => ({
   label: t(isPartlyTold(round) ? 'appraisalRound.partlyTold' : `appraisalRound.state.${round.state}`),
 })
 
-/** While results are partly told, the badge tells HR how many people know theirs. */
+/** Builds a round's status badge. While only some results are released, it shows HR how many. */
 function countedBadge(round: RoundRow, counts: ReadonlyMap<string, number> | undefined, reader: PageReader) {
   const badge = roundBadge(round, reader)
   if (!counts || !isPartlyTold(round)) return badge
@@ -65,7 +65,7 @@ type RoundRead = {
   isSourceChecked: boolean
 }
 
-/** `/appraisal/rounds/:id` */
+/** Builds the model of a round's page, `/appraisal/rounds/:id`. */
 export function roundPage(read: RoundRead, reader: PageReader) {
   const {round, forms, papers, panels, history} = read
   const {ability, lang, t} = reader
@@ -145,8 +145,8 @@ export function roundPage(read: RoundRead, reader: PageReader) {
 }
 
 /**
- * Officials must know the rules before the round begins, so a late announcement is pointed out. A round that was typed
- * after it had begun may well have been announced on paper.
+ * Builds a warning if the announcement is late, because officials must know the rules before the round begins. A draft
+ * entered after the start gets only a hint, as it may have been announced on paper.
  */
 function lateness({announcedOn, startsOn, state, recordedAt}: RoundRow, {today, t}: PageReader) {
   const days = daysBetween(startsOn, announcedOn ?? today)
@@ -186,8 +186,8 @@ const removeButton = ({version}: RoundRow, path: string, {t}: PageReader) =>
 const notReady = ['under-way', 'scored', 'forwarded']
 
 /**
- * The button first lists what speaks against telling the results now: forms that are not ready, or a missing opinion of
- * the screening committee.
+ * Builds the button that releases results. Its confirmation warns of unfinished appraisals and of a missing opinion
+ * from the screening committee.
  */
 function tellButton(
   {state, version}: RoundRow,
@@ -250,11 +250,11 @@ type RoundsRead = {
   year: number
   years: readonly number[]
   rounds: readonly RoundRow[]
-  /** The reader's own forms; null if the account belongs to no official. */
+  /** The user's own appraisals, or null if the account is not linked to an official. */
   own: readonly AppraisalRow[] | null
 }
 
-/** `/appraisal`: the reader's own forms, and the rounds of a fiscal year. */
+/** Builds the page `/appraisal`, with the user's own appraisals and the rounds of a fiscal year. */
 export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageReader) {
   const {ability, t} = reader
   const canEdit = canSome(ability, 'edit', roundSubject)

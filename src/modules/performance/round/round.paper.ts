@@ -1,4 +1,4 @@
-// The announcement of a round as the paper that is sent up for decision.
+// The approval request for an appraisal round's announcement.
 
 import type {Reader} from '#core'
 import {orNotFound, readJson} from '#lib'
@@ -50,7 +50,10 @@ export const roundApproval: ApprovalKind = {
 
 const long = (day: string) => formatDay(day, 'th', 'long')
 
-/** A name such as 'ครั้งที่ 1 ประจำปีงบประมาณ พ.ศ. 2570', without the number if there is one round a year. */
+/**
+ * Formats a round's period, such as 'รอบที่ 1 ประจำปีงบประมาณ พ.ศ. 2570'. The number is omitted if there is one round a
+ * year.
+ */
 export function periodName(round: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>) {
   const number = schemeOf(round).rounds.length > 1 ? `รอบที่ ${round.number} ` : ''
   return `${number}ประจำปีงบประมาณ พ.ศ. ${round.fiscalYear}`
@@ -80,9 +83,9 @@ async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names
   const {say, usedNames} = nameFreezer(frozen)
   const unitName = say(round.unitId, round.unitName)
   const {about, people, citation} = schemeOf(round)
-  // A request that was proposed with the citation at its end must keep reading as it was frozen.
+  // Older requests were submitted with the citation at the end, and must still match their frozen text.
   const citesAtEnd = say('citationPlace', frozen ? 'end' : 'opening') === 'end'
-  // Earlier requests used the terms of the civil service for every kind of staff, and must keep them too.
+  // Older requests used civil service terminology for every staff category, and must keep that wording.
   const usesCivilServiceTerms =
     isOfCivilServants(round) || say('staffTerms', frozen ? 'civil-service' : 'own') !== 'own'
   const source = citation.instrument ? `${citesAtEnd ? 'ที่มา: ' : 'และสอดคล้องกับ'}${citation.instrument}` : ''
@@ -149,7 +152,7 @@ function roundFacts(round: RoundRow, usesCivilServiceTerms: boolean): Record<str
   }
 }
 
-/** Added only if other weights apply to officials on probation. */
+/** Builds the row of weights for officials on probation, or no row if their weights are the usual ones. */
 const probationRows = (round: RoundRow) =>
   round.probationResultsWeight === round.resultsWeight
     ? []

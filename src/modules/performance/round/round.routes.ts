@@ -185,7 +185,10 @@ async function roundOrRest(ctx: Ctx, deps: Deps): Promise<RoundRow> {
   return orNotFound(await visibleRound(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-/** The round in the address. @throws Refusal not-found, also if the reader may not see it, or it is destroyed */
+/**
+ * Loads the appraisal round identified in the URL.
+ * @throws Refusal not-found if it does not exist, is destroyed, or the user may not see it.
+ */
 export async function roundOf(ctx: Ctx, deps: Deps): Promise<RoundRow> {
   const round = await roundOrRest(ctx, deps)
   if (round.destroyedOn) throw notFound()

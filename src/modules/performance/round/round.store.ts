@@ -20,14 +20,14 @@ export const rounds = entity('appraisalRound', {
     label: 'appraisalRound.one',
     table: 'appraisal_round',
     href: roundPath,
-    // every scan but that of its announcement shows scores
+    // Every scan except that of the announcement shows scores, and is hidden from users who may not read results.
     async hidesFiles({db}, ability, id, fileId = ''): Promise<boolean> {
       if (can(ability, 'read', 'AppraisalResult', {unitId: (await roundById(db, id))?.unitId})) return false
       const entries = await paperEntriesOf(db, {subject: roundSubject, id})
       return !entries.some((entry) => entry.act === 'appraisal-announced' && scansOf(entry).includes(fileId))
     },
   },
-  // everybody may read an announced round, but only its own HR the history and the scans of scores
+  // Everyone may read an announced round, but only its HR staff may read its history and the scans of scores.
   historyReadBy: 'edit',
   as: {probationResultsWeight: 'probation'},
   say: {
@@ -44,7 +44,7 @@ export const rounds = entity('appraisalRound', {
       return [...new Set([...forAll, ...Object.values(byType).flat()])].join(', ')
     },
   },
-  // the event's type and time
+  // These columns are not logged separately. Most of them repeat the event's type and time.
   unlogged: ['probationBehaviourWeight', 'state', 'decisionId', 'approvedOn', 'openedAt', 'toldOn'],
 })
 
@@ -69,7 +69,10 @@ export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): 
       .orderBy('appraisalRound.id'),
   )
 
-/** Rounds of earlier years that are not told yet, or have a form that the reader may read and that is not. */
+/**
+ * Lists the rounds of earlier years that are not fully released, or that have an unreleased appraisal that the user may
+ * read.
+ */
 export function roundsOpenBefore(db: Reader, ability: Ability, fiscalYear: number): Promise<RoundRow[]> {
   const untold = db
     .selectFrom('appraisal')
@@ -122,11 +125,14 @@ export const roundsOfUnit = (db: Reader, unitId: string): Promise<AppraisalRound
     .orderBy('id', 'desc')
     .execute()
 
-/** Rounds in which somebody has yet to be told their result. */
+/** Lists the open rounds, in which some results are not yet released. */
 export const openRounds = (db: Reader): Promise<AppraisalRoundTable[]> =>
   db.selectFrom('appraisalRound').selectAll().where('state', '=', 'open').orderBy('id').execute()
 
-/** Units with their own round for the same staff and time. They are left out of this round. */
+/**
+ * Returns the IDs of the units that have their own round for the same staff category and period, and are therefore left
+ * out of this round.
+ */
 export async function unitsWithOwnRound(db: Reader, {id, staffKind, startsOn}: AppraisalRoundTable): Promise<string[]> {
   const rows = await db
     .selectFrom('appraisalRound')
@@ -138,7 +144,7 @@ export async function unitsWithOwnRound(db: Reader, {id, staffKind, startsOn}: A
   return rows.map(({unitId}) => unitId)
 }
 
-/** Open units for which the reader may keep rounds. */
+/** Lists the active units for which the user may manage appraisal rounds. */
 export const unitsToAppraise = (db: Reader, ability: Ability) =>
   db
     .selectFrom('unit')

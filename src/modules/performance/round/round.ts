@@ -13,7 +13,7 @@ export const releaseDatePath = (id: string): string => `${roundPath(id)}/release
 
 export const appraisalsCrumb = (t: Translate) => ({label: t('appraisalRound.many'), href: appraisalsPath})
 
-/** The workbook that leads from the results to an order on pay rises. */
+/** Returns the URL path of the results workbook that serves as the annex of a salary increase order. */
 export const salaryAnnexPath = (id: string): string => `${roundPath(id)}/salary-annex.xlsx`
 
 export const roundSubject = 'AppraisalRound'
@@ -41,7 +41,7 @@ export const schemeOf = ({staffKind, startsOn}: Pick<AppraisalRoundTable, 'staff
 
 type Named = Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>
 
-/** A name such as 'ข้าราชการ รอบที่ 1 ปีงบประมาณ พ.ศ. 2570'. */
+/** Formats a round's name, such as 'ข้าราชการ รอบที่ 1 ปีงบประมาณ พ.ศ. 2570'. */
 export const roundName = (round: Named, {t}: {t: Translate}): string =>
   t(schemeOf(round).rounds.length > 1 ? 'appraisalRound.name' : 'appraisalRound.yearName', {
     kind: round.staffKind,
@@ -49,7 +49,10 @@ export const roundName = (round: Named, {t}: {t: Translate}): string =>
     year: round.fiscalYear,
   })
 
-/** For disposal lists and holds. Its end tells apart the rounds of several units and kinds of staff. */
+/**
+ * Returns a round's reference code for disposal lists and legal holds. The suffix distinguishes the rounds of different
+ * units and staff categories.
+ */
 export const roundCode = ({id, number, fiscalYear}: Pick<AppraisalRoundTable, 'id' | 'number' | 'fiscalYear'>) =>
   `${number}/${fiscalYear}-${codeOf(id)}`
 

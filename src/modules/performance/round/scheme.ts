@@ -1,4 +1,4 @@
-// What each kind of staff requires of a round, as dated data. To add a kind, add it to the table.
+// The appraisal rules for each staff category, as dated data. To support another category, add it to the table.
 import table from '#rules/parameters/appraisal-schemes.json' with {type: 'json'}
 import {type Day, fiscalYearStart, type Lang} from '#thai'
 
@@ -7,13 +7,13 @@ export type Band = {grade: string; from: number}
 export const publishedGrades = ['ดีเด่น', 'ดีมาก'] as const
 
 /**
- * Weights and scores are in hundredths of a percent. `certainty` 'office': the numbers are the office's own, not taken
- * from a legal text.
+ * The appraisal rules for a staff category over a range of dates. Weights and scores are in hundredths of a percent. A
+ * `certainty` of 'office' means that the numbers are the office's own and not from a legal text.
  */
 export type Scheme = {
   from: Day
   to: Day | null
-  /** Days as `MM-DD`. */
+  /** The rounds of a year, with start and end dates as `MM-DD`. */
   rounds: {number: number; startsOn: string; endsOn: string}[]
   about: Record<Lang, string>
   people: Record<Lang, string>

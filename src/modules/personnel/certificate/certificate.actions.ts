@@ -29,7 +29,10 @@ export const answerFields = {
   }),
 }
 
-/** For a certificate that was signed as a draft. Without them it gets the next number and today's date. */
+/**
+ * The optional number and date fields for a certificate that was already signed as a printed draft. If they are empty,
+ * it gets the next number and today's date.
+ */
 export const numberingFields = {
   number: field.integer(1, 999_999, {label: 'certificate.number', help: 'certificate.numberHelp', optional: true}),
   issuedOn: field.date({
@@ -44,16 +47,16 @@ export const numberingFields = {
 type CertificateRequest = Input<typeof requestFields>
 type CertificateAnswer = Versioned<typeof answerFields> & Partial<Input<typeof numberingFields>>
 
-/** A certificate is issued with a signer, or refused with a reason. */
+/** Validates that issuing a certificate names a signer, and that refusing it gives a reason. */
 export const checkAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer>) => [
   ...(outcome === 'issue' && signer === null ? [problemAt('signer', 'form.choiceRequired')] : []),
   ...(outcome === 'refuse' && reason === null ? [problemAt('reason', 'form.required')] : []),
 ]
 
 /**
- * A request by the official himself, or by HR in his name.
- * @returns its id
- * @throws Refusal not-found, forbidden, invalid
+ * Records a request for a certificate, made by the official or by HR on their behalf.
+ * @returns The request's ID.
+ * @throws Refusal not-found, forbidden or invalid.
  */
 export async function askCertificate(
   tx: Tx,
@@ -127,7 +130,7 @@ export async function settleCertificate(
   return outcome
 }
 
-/** An issued certificate is revoked, and keeps its number and text. A refused one waits again. */
+/** Revokes an issued certificate, which keeps its number and text, or reopens a refused request. */
 export async function withdrawCertificate(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const request = orNotFound(await visibleCertificate(tx.db, tx.ability, id))
   const {officialId, unitId} = request

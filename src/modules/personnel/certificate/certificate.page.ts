@@ -12,7 +12,7 @@ import type {CertificateState} from './tables.ts'
 
 const tones = {waiting: 'attention', issued: 'good', refused: 'neutral', revoked: 'neutral'} as const
 
-/** A line of a list. It leads to the printed certificate, or to the form to issue it. */
+/** Builds a certificate's list row, which links to the printed certificate or to the form that issues it. */
 function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
   const mayIssue = can(ability, 'issue', 'Certificate', {id: row.officialId, unitId: row.unitId})
   const issues = row.state === 'waiting' && mayIssue
@@ -52,9 +52,8 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
   }
 }
 
-// The part of an official's file about his certificates, for himself and for HR, with a link to ask for another.
 
-/** The newest certificates, if the reader may see any. */
+/** Lists an official's newest certificates, or none if the user may not read them. */
 export const certificatesKnown = async (db: Reader, ability: Ability, row: OfficialRow): Promise<CertificateRow[]> =>
   can(ability, 'read', 'Certificate', row) ? certificatesOf(db, row.id) : []
 
@@ -76,7 +75,7 @@ export function certificatesPanel(
   return [{view: 'personnel/certificate/_of-official', model, tab: 'documents'}]
 }
 
-/** The events for his timeline: each certificate with its purpose. */
+/** Builds the entries for an official's timeline: each issued certificate with its purpose. */
 export const certificateEvents = (rows: readonly CertificateRow[], moment: Moment | null, t: Translate) =>
   rows.flatMap(({number, numberYear, issuedOn, purpose}) =>
     number === null || issuedOn === null || (moment !== null && issuedOn > (moment.knownOn ?? moment.asOf))

@@ -18,17 +18,19 @@ import {certificateBody, certificatePrint, certificatesPath, readCertificatePayl
 
 const blank = '................'
 
-/** The offices that sign a certificate. */
+/** The positions whose holders can sign a certificate. */
 const offices = ['governor', 'head-of-office', 'unit-head'] as const
 
 type CertificateDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
 
-/** The people who may sign today. For the people of a group, the head of its office signs. */
+/**
+ * Lists the people who may sign a certificate today. For staff of a group, the head of the group's parent office signs.
+ */
 export async function certificateSigners(deps: CertificateDeps, db: Reader, {unitId}: {unitId: string}) {
   return signersOf(deps, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
 }
 
-/** What a certificate would say if it were issued now. */
+/** Builds the text that a certificate would have if it were issued now. */
 export async function certificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
   const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
   const {status} = await datedRowsOf(db, row.id)
@@ -39,7 +41,10 @@ export async function certificateContent(db: Reader, row: OfficialRow, request: 
   return {text: paragraphsOf((await rewordedBody(db, wording, request.id)) ?? document), wording}
 }
 
-/** The office at the top is the province's own, or that of the unit whose head signs. A draft has no day. */
+/**
+ * Builds a certificate's letterhead, date line and signature. The letterhead is the province's, or that of the unit
+ * whose head signs. A draft's date is blank.
+ */
 export async function certificateFrame(db: Reader, row: OfficialRow, signer: Signer | undefined, on: Day | null) {
   const unit = await officeOfUnit(db, row.unitId)
   const signature = signer?.lines ?? []
@@ -60,7 +65,10 @@ export function certificateDocument(row: CertificateRow, back: string) {
   return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
 }
 
-/** `signerId` chooses who signs a draft. Without it, the draft names the first who may sign. */
+/**
+ * Creates the document template for certificates. `signerId` selects a draft's signer, which defaults to the first
+ * eligible signer.
+ */
 export const certificateTemplate = (signerId?: string): DocumentTemplate => ({
   name: 'certificate',
   view: 'personnel/certificate/print',
@@ -83,6 +91,6 @@ export const certificateTemplate = (signerId?: string): DocumentTemplate => ({
     const record = {subject: 'Certificate', subjectId: id, unitId}
     return {record, href: certificatePrint(id), stage: state === 'waiting' ? 'draft' : 'frozen'}
   },
-  // Earlier certificates are shown from the text that their record stores.
+  // Older certificates need no archiving, because they are shown from the text stored in their record.
   unkept: async () => [],
 })

@@ -4,8 +4,8 @@ import {certificateNumbers} from './certificate.store.ts'
 import {certificatePrint} from './certificate.ts'
 
 /**
- * HR of the province issues certificates, because it keeps the register of their numbers. An official reads his own,
- * but nobody issues one to himself.
+ * Defines the permissions on certificates. Provincial HR issues them, because it maintains their number register.
+ * Officials can read their own certificates, but no one issues a certificate to themselves.
  */
 export const certificateAbilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   if (actor.kind !== 'account') return
@@ -16,7 +16,7 @@ export const certificateAbilities: DefineAbilities = ({actor, allow, forbid, has
   forbid('issue', 'Certificate', {id: actor.officialId})
 }
 
-/** Whoever may read a certificate may read its events. */
+/** The record type of certificates. A user who may read a certificate may also read its events. */
 export const certificateRecord: RecordKind = {
   label: 'certificate.one',
   table: 'certificate',

@@ -62,7 +62,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
       }
     },
     run: (tx, {row}, input) => askCertificate(tx, row.id, input),
-    // an official goes back to his page to wait; HR goes on to issue the certificate
+    // An official returns to their own page to wait, while HR continues to the form that issues the certificate.
     redirect: (id, {row, isOwn}) => (isOwn ? `${officialPath(row.id)}/owner` : `${certificatesPath}/${id}/issue`),
     flash: (_, {isOwn}) => (isOwn ? 'certificate.said.asked' : null),
     created: true,
@@ -126,7 +126,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     const row = await certificateOf(ctx, deps)
     if (row.issuedOn === null) return printDraft(ctx, deps, row)
     const mine = row.officialId === ctx.state.caller.actor.officialId
-    // Whoever has just issued the certificate goes back to the work that still waits.
+    // A user who has just issued the certificate returns to their remaining tasks on the home page.
     const forIssuer = followsChange(ctx) ? '/' : `${certificatesPath}?state=issued`
     const back = mine ? `${officialPath(row.officialId)}/owner` : forIssuer
     if (row.state === 'issued' && (await lastEdition(deps.db, 'certificate', row.id)))
@@ -140,7 +140,10 @@ const retirementWarnings = ({clock}: Deps, {retiresOn: day, status}: OfficialRow
     ? [{key: 'certificate.pastRetirement', values: {day}}]
     : []
 
-/** Only whoever may issue a certificate sees its draft, which links to a copy for each possible signer. */
+/**
+ * Shows a certificate's draft, with a link to a copy for each possible signer. Only users who may issue the certificate
+ * can see it.
+ */
 async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}: CertificateRow): Promise<void> {
   if (state !== 'waiting' || !can(ctx.state.caller.ability, 'issue', 'Certificate', {id: officialId, unitId}))
     throw notFound()

@@ -7,7 +7,8 @@ export const certificates = withEvents('certificate', {
   event: 'personnel.certificate',
   own: ['version'],
   as: {issuedOn: 'day'},
-  // the event's type, time, actor and reason; the number is told with its year, the text stands on the certificate
+  // These columns are not logged. They repeat the event's type, time, actor and reason; the year is logged with the
+  // number, and the text is on the certificate.
   unlogged: ['state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName', 'reason', 'numberYear', 'said'],
 })
 
@@ -23,7 +24,7 @@ const visibleCertificates = (db: Reader, ability: Ability) =>
 
 export type CertificateRow = Awaited<ReturnType<typeof certificatesOf>>[number]
 
-/** How many certificates an official's file shows. */
+/** The maximum number of certificates loaded for one official's file. */
 const mostOfOne = 50
 
 const latestOfOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
@@ -33,7 +34,10 @@ const latestOfOfficial = cachedQuery((db: Reader, {officialId}: {officialId: str
 /** The newest certificates of one official. The caller must check that the reader may see them. */
 export const certificatesOf = (db: Reader, officialId: string) => latestOfOfficial(db, {officialId})
 
-/** The certificates in a state, newest first, beginning after a place. */
+/**
+ * Lists the visible certificates with a given status, newest first. `before` is the ID of the last certificate on the
+ * previous page.
+ */
 export const certificatesIn = (
   db: Reader,
   ability: Ability,

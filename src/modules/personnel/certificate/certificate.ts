@@ -23,7 +23,7 @@ const certificatePayloadSchema = z.object({
 export type CertificatePayload = z.infer<typeof certificatePayloadSchema>
 export const readCertificatePayload = frozenJsonReader('certificate', certificatePayloadSchema)
 
-/** The words for each kind of staff, its service and its pay. */
+/** The Thai terms for each staff category's name, service and pay. */
 const labels: Record<PersonnelType, {is: string; serves: string; pay: string}> = {
   ข้าราชการ: {is: 'ข้าราชการพลเรือนสามัญ', serves: 'รับราชการ', pay: 'เงินเดือน'},
   พนักงานราชการ: {is: 'พนักงานราชการ', serves: 'ปฏิบัติงาน', pay: 'ค่าตอบแทน'},
@@ -34,7 +34,7 @@ type Certified = {row: OfficialRow; unit: string; breaks: readonly Break[]; move
 
 const day = (of: Day) => formatDay(of, 'th', 'long')
 
-/** Each period of service with its first and last day. The last one is left open. */
+/** Formats an official's periods of service with their start and end dates. The last period has no end date. */
 function periodsText(enteredOn: Day, breaks: readonly Break[]): string {
   const returns = breaks.flatMap(({from, backOn}) => {
     const until = from === null ? 'ถึงวันที่พ้นจากราชการซึ่งไม่ปรากฏในทะเบียน' : `ถึงวันที่ ${day(addDays(from, -1))}`
@@ -43,7 +43,7 @@ function periodsText(enteredOn: Day, breaks: readonly Break[]): string {
   return [`ตั้งแต่วันที่ ${day(enteredOn)}`, ...returns].join(' ')
 }
 
-/** The sentences of a certificate, for the official as he is today. */
+/** Builds a certificate's text from the official's current data. */
 export function certificateBody(
   provinceId: string,
   {row, unit, breaks, movedOn}: Certified,

@@ -8,7 +8,10 @@ declare module '#core' {
 
 export type CertificateState = 'waiting' | 'issued' | 'refused' | 'revoked'
 
-/** `said` is the text as it was issued, as JSON (`Said`). `reason` is why it was refused or revoked. */
+/**
+ * A request for a certificate and its outcome. `said` is the issued text (`CertificatePayload` as JSON). `reason` is
+ * why it was refused or revoked.
+ */
 type CertificateTable = {
   id: string
   officialId: string

@@ -9,12 +9,12 @@ import {contracted} from '../order/renewal/renewal.ts'
 import type {ContractTab} from './contract.ts'
 
 /**
- * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
- * export.
+ * The filter for the list of contracts. `units` is null for all units. `may` selects the officials whom the user may
+ * read, or only those whom the user may also export.
  */
 export type ContractQuestion = {units: readonly string[] | null; until: Day; may: 'read' | 'export'}
 
-/** The last day for people without a contract, which sorts them after all others. */
+/** The placeholder end date for employees without a contract, which sorts them last. */
 export const noEnd = '9999-12-31'
 
 const endsOn = sql<string>`coalesce(contract.ends_on, ${noEnd})`
@@ -34,7 +34,7 @@ function allEmployed(db: Reader) {
     .where('official.status', '<>', leftService)
 }
 
-/** Those whose contracts the reader may see. */
+/** Builds the query for the government employees in service whose contracts the user may see. */
 function employed(db: Reader, ability: Ability, {units, may}: ContractQuestion) {
   let query = allEmployed(db).where(visible(ability, 'read', 'Official', 'official', 'contract'))
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
@@ -48,7 +48,10 @@ const within = (tab: ContractTab, until: Day): RawBuilder<SqlBool> => {
   return tab === 'due' ? sql`contract.ends_on <= ${until}` : sql`contract.ends_on > ${until}`
 }
 
-/** To find these, the database goes through every contract ever recorded. */
+/**
+ * Loads, by unit, the IDs of the employees whose contract ends by a date. It is cached, because the query scans every
+ * contract ever recorded.
+ */
 const allDue = cached(async (db: Reader, until: Day) => {
   const rows = await allEmployed(db).select(['official.id', 'official.unitId']).where(within('due', until)).execute()
   return [...Map.groupBy(rows, ({unitId}) => unitId)].map(([unitId, due]) => ({unitId, ids: new Set(idsOf(due))}))
@@ -81,7 +84,7 @@ export async function countContracts(
 
 export type ContractRow = Awaited<ReturnType<typeof contractRows>>[number]
 
-/** In order of the last day, then of name; at most `limit` after a place. */
+/** Lists up to `limit` contracts after the cursor `after`, sorted by end date and then by name. */
 export const contractRows = (
   db: Reader,
   ability: Ability,

@@ -7,10 +7,13 @@ export const contractsPath = `${officialsPath}/contracts`
 
 const monthsAhead = 6
 
-/** Contracts that end by this day need a renewal now. */
+/** Returns the cut-off date for renewals: contracts that end by this date need to be renewed now. */
 export const foreseenUntil = (today: Day): Day => addMonths(today, monthsAhead)
 
-/** `due`: ended, or ending within these months. `none`: no contract is recorded. */
+/**
+ * The tabs of the contract list. `due` has the contracts that have ended or end within six months, and `none` the
+ * employees with no recorded contract.
+ */
 export const contractTabs = ['due', 'later', 'none'] as const
 export type ContractTab = (typeof contractTabs)[number]
 

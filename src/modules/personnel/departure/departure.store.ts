@@ -6,7 +6,10 @@ import {leftService} from '../official/official-status.ts'
 import {backOn, kindsOfAction, type OrderAction, statusAfter} from '../order/order.ts'
 import {isOutForGood, isOutOn, lastDayIn, movingDays, type Naming, type Posting, type Timeline} from './departure.ts'
 
-/** A secret order counts only once the file shows it. One that a later order is going to undo does not count. */
+/**
+ * Builds the query for the entries of issued orders that have not yet taken effect. It omits secret orders, which count
+ * only once the file shows them, and orders that a later order will undo.
+ */
 export const comingLines = (db: Reader) =>
   db
     .selectFrom('personnelOrderLine as line')
@@ -26,7 +29,9 @@ export const comingLines = (db: Reader) =>
       ),
     )
 
-/** Everybody who has left, or may have a departure around today. */
+/**
+ * Returns the IDs of the officials who have left, or who may have a departure within `noticeDays` of today or later.
+ */
 export async function possiblyDeparting(db: Reader, today: Day, noticeDays: number): Promise<string[]> {
   const found = await Promise.all([
     comingLines(db).execute(),
@@ -56,12 +61,15 @@ type Row = Omit<Posting, 'recordedOn'> & {
   officialId: string
   recordedAt: string
   certainty: number
-  /** Of an order, its action. */
+  /** The official's status or, in a row of kind `order`, the order's action. */
   status: string | null
   untilOn: Day | null
 }
 
-/** What has taken effect; also what the file holds for a coming day; also orders that wait, and age. */
+/**
+ * The levels of certainty for a timeline. `begun` covers changes in effect, `recorded` adds future changes in the file,
+ * and `expected` adds pending orders and retirement by age.
+ */
 const certainties = {begun: 0, recorded: 1, expected: 2}
 
 const changesOf = cachedQuery((db: Reader, {ids}: {ids: string[]}) => {
@@ -86,7 +94,10 @@ const changesOf = cachedQuery((db: Reader, {ids}: {ids: string[]}) => {
     .orderBy('changes.kind')
 })
 
-/** An order that waits stands as the rows that it will write. */
+/**
+ * Returns an official's postings or statuses in date order. A pending order is represented by the rows that it will
+ * write.
+ */
 function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
   const rows: Row[] = []
   for (const row of all) {
@@ -105,7 +116,10 @@ function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
 
 type Ids = readonly (string | null)[]
 
-/** Plans and new papers go by what is expected; what somebody holds ends by his file, and his roles also by age. */
+/**
+ * Loads the posting and status timelines of officials, and returns a lookup by ID. Plans and new documents use
+ * `expected`. Existing responsibilities end according to the file alone, and roles also end at retirement age.
+ */
 export async function timelines(db: Reader, officialIds: Ids, certainty: keyof typeof certainties) {
   const rows: Row[] = []
   const named = [...new Set(officialIds)].filter((id) => id !== null)
@@ -121,7 +135,10 @@ export async function timelines(db: Reader, officialIds: Ids, certainty: keyof t
 export const readTimeline = async (db: Reader, id: string | null, certainty: keyof typeof certainties) =>
   (await timelines(db, [id], certainty))(id)
 
-/** Those whose files have them out of service on a day. With `moved`, also those who have moved by then. */
+/**
+ * Returns the IDs of those officials who are recorded as out of service on `day`. With `moved`, it also includes those
+ * who have moved by then.
+ */
 export async function departedAmong(db: Reader, ids: readonly string[], day: Day, moved?: Naming) {
   const of = await timelines(db, ids, 'recorded')
   return new Set(
@@ -129,7 +146,7 @@ export async function departedAmong(db: Reader, ids: readonly string[], day: Day
   )
 }
 
-/** Those who are expected to have left for good by a day. */
+/** Returns the IDs of those officials who are expected to have left permanently by `day`. */
 export async function goneBy(db: Reader, ids: Ids, day: Day) {
   const of = await timelines(db, ids, 'expected')
   return new Set(ids.filter((id) => isOutForGood(of(id), day)))
@@ -142,7 +159,10 @@ export async function lastDays(db: Reader, ids: Ids): Promise<LastDayOf> {
   return (officialId, unitId) => lastDayIn(of(officialId), unitId)
 }
 
-/** @throws Refusal invalid at `field`: he will have left on one of these days */
+/**
+ * Checks that an official is expected still to be in the unit on all the given dates.
+ * @throws Refusal invalid on `field` otherwise.
+ */
 export async function requireStaying(
   db: Reader,
   field: string,

@@ -1,4 +1,5 @@
-// `isOutOn` and `movingDays` for queries that must filter. They see what is recorded; a test holds both ways equal.
+// SQL equivalents of `isOutOfServiceOn` and `listMoveDates`, for filtering in queries. They use recorded data only, and
+// a test checks that both implementations agree.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
@@ -20,7 +21,7 @@ const isAround = (alias: string, unitId: Operand) =>
     and (${sql.ref(`${alias}.id`)} in (centre.id, centre.parent_id, centre.reports_to_id)
       or ${sql.ref(`${alias}.parentId`)} = centre.id))`
 
-/** The first of his moving days. */
+/** Builds the SQL expression for the date of an official's first move to another office after `since`. */
 export const movingDay = (officialId: Operand, since: Operand, awayFrom?: Operand) =>
   sql<Day | null>`(select min(arrival.valid_from) from official_posting as arrival
     join unit as new_unit on new_unit.id = arrival.unit_id

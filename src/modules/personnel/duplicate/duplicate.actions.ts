@@ -1,4 +1,5 @@
-// Merges two files of one person, and voids a file that was made by mistake. The trail of the file that ends stays as it is.
+// Merges two personnel files of the same person, and voids a file created in error. The audit trail of the closed file
+// is left unchanged.
 import {isReferenced, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Message, newId, notFound, Refusal} from '#lib'
 import {renewAbilities, tieAlert} from '#services/accounts'
@@ -41,33 +42,37 @@ import {
 } from './duplicate.store.ts'
 import {formerFiles, mayClose} from './former-file.ts'
 
-// Works out the one file that two become. Reads and writes nothing.
 
 export type File = {row: OfficialRow; rows: DatedRows}
 type DatedRow = DatedRows[DatedKind][number]
 
 type JoinedFile = {
   next: OfficialRow
-  /** The rows that are valid afterwards, latest first. */
+  /** The posting, salary and status rows that are valid after the merger, latest first. */
   rows: DatedRows
   superseded: Record<DatedKind, DatedRow[]>
   added: Record<DatedKind, DatedRow[]>
-  /** The day on which he came back, if one file is of an earlier time in service. */
+  /** The date on which the official returned to service, if one file covers an earlier period of service. */
   backOn: Day | null
-  /** What the files disagree on, so that one must be corrected first. */
+  /** The fields on which the files disagree, and which must be corrected before merging. */
   conflicts: ('status' | 'personnelType')[]
 }
 
 const isValid = ({supersededAt}: DatedRow): boolean => supersededAt === null
 
-/** Whether `later` was begun for somebody who had left the service that `earlier` tells of. */
+/**
+ * Returns true if the file `later` was created for someone returning after they left the service recorded in `earlier`.
+ */
 function isReturn(earlier: File, later: File): boolean {
   const leftOn = earlier.rows.status.find(isValid)?.validFrom ?? ''
   const {enteredOn} = later.row
   return earlier.row.status === leftService && earlier.row.enteredOn < enteredOn && leftOn <= enteredOn
 }
 
-/** `ordered`: the ids of the rows that orders wrote. */
+/**
+ * Calculates the file that results from merging two files, without database access. `ordered` holds the IDs of the
+ * dated rows that orders wrote.
+ */
 export function joinFiles(
   kept: File,
   other: File,
@@ -82,11 +87,12 @@ export function joinFiles(
   const validIn = ({rows}: File, kind: DatedKind): DatedRow[] => rows[kind].filter(isValid)
   const all = byKind((kind) => [...validIn(present, kind), ...validIn(second, kind)])
   const rows = byKind((kind) => {
-    // what the later file says without a day holds from his return, not from the beginning
+    // Undated rows in the later file apply from the official's return, not from the beginning.
     const first = validIn(present, kind).map((row) =>
       backOn && row.validFrom === null ? {...row, id: newId(), validFrom: backOn, recordedAt: times.now} : row,
     )
-    // he may have left by an order on the very day of his return
+    // After a return, rows written by orders get no priority, because an order may have ended the earlier service on
+    // the very date of the return.
     return oneEachDay([...first, ...validIn(second, kind)], backOn ? new Set() : ordered)
   })
   const next = rowOn(undatedOf(kept.row, present.row, second.row, backOn), rows as DatedRows, times)
@@ -103,7 +109,7 @@ export function joinFiles(
   }
 }
 
-/** Of the rows of one day, what an order wrote holds; else the first that says anything. */
+/** Keeps one row per date: the row that an order wrote, or else the first row that has a value. */
 function oneEachDay(rows: DatedRow[], ordered: ReadonlySet<string>): DatedRow[] {
   const days = [...Map.groupBy(rows, ({validFrom}) => validFrom ?? '')].sort(([a], [b]) => (a < b ? 1 : -1))
   const isFilled = (row: DatedRow) => !('salary' in row) || row.salary !== null
@@ -114,7 +120,10 @@ const contact = ['sex', 'education', 'phone', 'email'] as const
 const probation = ['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'] as const
 const absence = ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn'] as const
 
-/** Who he is follows the file that is kept; how he serves, the present one. The second fills in what that leaves empty. */
+/**
+ * Merges the undated fields of two files. Identity comes from the `kept` file and service details from the `present`
+ * file, with empty values filled from `second`.
+ */
 function undatedOf(kept: OfficialRow, present: OfficialRow, second: OfficialRow, backOn: Day | null): OfficialRow {
   const filling = [...contact.map((field) => [field] as const), ...(backOn ? [] : [probation, absence])]
   const filled = filling.flatMap((fields) => (present[fields[0]] === null ? fields : []))
@@ -123,15 +132,14 @@ function undatedOf(kept: OfficialRow, present: OfficialRow, second: OfficialRow,
     ...present,
     ...Object.fromEntries(filled.map((field) => [field, second[field]])),
     ...{id, nationalIdSealed, nationalIdIndex, title, firstName, surname, birthDate, createdAt, version},
-    // time as another kind of staff is not service of this kind
+    // Earlier service counts towards the date of first appointment only if it was in the same staff category.
     enteredOn: backOn && second.personnelType === present.personnelType ? second.enteredOn : present.enteredOn,
   }
   const derived = derivedOf(row, row.formerNames)
   return {...row, ...derived, retiresOn: present.birthDate === birthDate ? present.retiresOn : derived.retiresOn}
 }
 
-// The leave of two files that become one: no day counts twice, and no figure is lost.
-
+/** The columns of a half-year leave total that a merger compares and combines. */
 const figures = [
   'leaveHalves',
   'leaveTimes',
@@ -148,7 +156,10 @@ const pairs = <Row>(kept: readonly Row[], others: readonly Row[], match: (one: R
 const isSame = (one: LeaveTable, other: LeaveTable) =>
   one.kind === other.kind && firstHalf(one) === firstHalf(other) && lastHalf(one) === lastHalf(other)
 
-/** Only a person can say which of two files is right, so a difference prevents the merger. */
+/**
+ * Plans the merger of two files' leave, so that no day counts twice and no figure is lost. A discrepancy blocks the
+ * merger, because only a person can decide which file is right.
+ */
 async function planLeave(db: Reader, keptId: string, otherId: string) {
   const people = await peopleOf(db, [keptId, otherId])
   const kept = people.get(keptId)!
@@ -166,7 +177,10 @@ async function planLeave(db: Reader, keptId: string, otherId: string) {
 
 const progress = ({state, cancelFrom}: LeaveTable) => Number(state === 'approved') + Number(cancelFrom !== null)
 
-/** Of a form that both have, the copy that got further counts. The other stays readable as cancelled. */
+/**
+ * Merges two files' leave records and totals. Of a duplicated leave request, the copy that progressed further is kept,
+ * and the other is marked as cancelled.
+ */
 async function mergeLeave(tx: Tx, {forms, halves, unitId}: Awaited<ReturnType<typeof planLeave>>, reason: string) {
   const more = {unitId, reason}
   for (const [one, other] of forms) {
@@ -189,7 +203,10 @@ async function mergeLeave(tx: Tx, {forms, halves, unitId}: Awaited<ReturnType<ty
 
 type Confirmed = {reason: string; version: number}
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Returns the personnel file if the user may merge or void it.
+ * @throws Refusal not-found or forbidden.
+ */
 export function requireClosable(caller: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow | undefined): OfficialRow {
   if (!row) throw notFound()
   requireCorrect(caller, row)
@@ -202,12 +219,16 @@ const lockClosable = async (tx: Tx, id: string) => requireClosable(tx, await loc
 const messagesOf = ({refused}: Obstacles): Message[] =>
   refused.map(({group, why}) => ({key: `duplicate.refused.${why}`, values: {group}}))
 
-/** What a merger would do, and everything that prevents it. Nothing in it depends on what is secret. */
+/**
+ * Calculates the result of merging two personnel files, and lists everything that prevents it. The plan does not depend
+ * on any secret records.
+ */
 export async function planMerger(db: Reader, kept: OfficialRow, other: OfficialRow, times: Pick<Tx, 'today' | 'now'>) {
   const fileOf = async (row: OfficialRow) => ({row, rows: await datedRowsOf(db, row.id)})
   const joined = joinFiles(await fileOf(kept), await fileOf(other), await rowsOrdered(db, [kept.id, other.id]), times)
   const obstacles = await obstaclesToMerger(db, kept.id, other.id)
-  // a merger cannot be undone, so a slip of the hand must not join two strangers
+  // Require the same name or birth date, because a merger cannot be undone and must not combine two different people by
+  // accident.
   const isAlike = kept.sortKey === other.sortKey || kept.birthDate === other.birthDate
   const own = isAlike ? joined.conflicts : ['strangers']
   const problems = [...own.map((why) => ({key: `duplicate.refused.${why}`})), ...messagesOf(obstacles)]
@@ -223,10 +244,13 @@ export async function planVoiding(db: Reader, {id}: OfficialRow) {
   return {dropped: obstacles.dropped, problems: messagesOf(obstacles)}
 }
 
-/** Either file's change makes a preview stale. */
+/** Returns a combined version of two files, so that a change to either makes a merger's preview stale. */
 export const versionOfBoth = (kept: OfficialRow, other: OfficialRow): number => kept.version + other.version
 
-/** @throws Refusal not-found, forbidden; conflict: a file was changed, or the plan has problems */
+/**
+ * Merges the personnel file `otherId` into `keptId`.
+ * @throws Refusal not-found or forbidden; conflict if a file has changed or something prevents the merger.
+ */
 export async function mergeFiles(tx: Tx, keptId: string, otherId: string, {reason, version}: Confirmed): Promise<void> {
   if (keptId === otherId) throw notFound()
   const kept = await lockClosable(tx, keptId)
@@ -255,7 +279,10 @@ export async function mergeFiles(tx: Tx, keptId: string, otherId: string, {reaso
   await close(tx, other, keptId, plan.dropped, reason)
 }
 
-/** @throws Refusal not-found, forbidden; conflict: the file was changed, or other work rests on it */
+/**
+ * Voids a personnel file that was created in error.
+ * @throws Refusal not-found or forbidden; conflict if the file has changed or other records depend on it.
+ */
 export async function voidFile(tx: Tx, id: string, {reason, version}: Confirmed): Promise<void> {
   const row = await lockClosable(tx, id)
   if (version !== row.version) throw conflict('duplicate.refused.changed')
@@ -282,11 +309,11 @@ async function close(tx: Tx, row: OfficialRow, intoId: string | null, dropped: O
   const values = Object.fromEntries(loggedFields.map((field) => [field, loggedValue(field, row)]))
   tx.record({...happened('closed', row), before: {...values, nationalId: row.nationalIdSealed}, reason})
   const former = {officialId: intoId, unitId: row.unitId, name: fullName(row), reason}
-  // no page shows them, but the trail keeps what was deleted
+  // The audit trail keeps a copy of the deleted rows, although no page shows them.
   const rows = dropped.map(({reference: {table}, row}) => ({table, ...row}))
   const more = {reason, ...(rows.length > 0 && {before: {droppedRows: JSON.stringify(rows)}})}
   const {payload} = await formerFiles.insert(tx, former, row.id)
   formerFiles.tell(tx, row, intoId ? 'merged' : 'voided', {...payload, ...more})
-  // seats, bars and duties may now be those of another account
+  // Refresh permissions, because committee seats, exclusions and assignments may now belong to another account.
   await renewAbilities(tx)
 }

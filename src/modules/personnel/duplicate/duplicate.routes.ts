@@ -1,4 +1,4 @@
-// The pages on which two files are merged, or one is voided.
+// The pages that list possible duplicate personnel files, merge two files, void a file, and show a closed file.
 
 import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
@@ -27,7 +27,6 @@ import {
   voidingPath,
 } from './former-file.ts'
 
-// The view models of files that may be of one person, of a merger's preview, and of a file that has ended.
 
 type Reader = {caller: Caller; lang: Lang}
 
@@ -38,7 +37,10 @@ const above = (t: Translate) => [
 
 const mostFormer = 100
 
-/** With `of`, the files that are like this one; else all that share name and birthday, and those that have ended. */
+/**
+ * Builds the page of possible duplicates. With `of`, it lists files similar to that file; otherwise all files that
+ * share a name and birth date, plus merged and voided files.
+ */
 async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of: OfficialRow | null) {
   const t = translator(lang)
   const directory = await unitDirectory(db)
@@ -92,7 +94,7 @@ function noticesOf(
           },
         ]
   const refusals = problems.map(({key, values}) => t(key, values))
-  // the figures of a second total go into the first
+  // A duplicate leave total is not listed as lost, because its figures are merged into the surviving total.
   const lost = dropped.filter(({reference}) => reference.table !== 'officialLeaveTotal')
   const losses = [...Map.groupBy(lost, ({reference}) => reference.group)].map(([group, rows]) =>
     t('duplicate.dropped.count', {group, count: rows.length}),
@@ -103,7 +105,10 @@ function noticesOf(
   }
 }
 
-/** Only what stands in the file itself is counted: a count of anything else could tell of what is secret. */
+/**
+ * Counts a personnel file's own entries, documents and account. Other records are not counted, because a count could
+ * reveal secret records.
+ */
 async function contentsOf({db}: Deps, {id}: OfficialRow) {
   const kinds = entryKinds.map(({name}) => name)
   const entries = (await entriesOf(db, id, kinds)).filter(({supersededAt}) => supersededAt === null)
@@ -166,7 +171,7 @@ async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, othe
     differs: ofKept[at]?.value !== ofOther[at]?.value,
   }))
   const history = datedKinds.flatMap((kind) => {
-    // a row that only gets a day is not set aside
+    // A row that is replaced only to give it a start date is not shown as superseded.
     const aside = plan.superseded[kind].filter(
       (row) => !plan.added[kind].some((it) => it.officialId === row.officialId),
     )
@@ -213,7 +218,10 @@ async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFil
   }
 }
 
-/** Register these before the pages of one official, because `:id` matches any word. */
+/**
+ * Registers the routes for duplicate files. Call it before registering the routes of a single official, whose `:id`
+ * pattern matches any word.
+ */
 export function duplicateRoutes(router: Routes, deps: Deps): void {
   const closable = async ({state: {caller}}: Ctx, id: unknown) =>
     requireClosable(caller, await visibleOfficial(deps.db, caller.ability, String(id)))

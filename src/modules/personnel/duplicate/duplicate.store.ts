@@ -1,4 +1,5 @@
-// Finds files that may be of one person, and reads and writes what a merger touches.
+// Finds possible duplicate personnel files, and reads and writes the rows of all modules that refer to an official, as
+// listed in `references.ts`.
 
 import {sql} from 'kysely'
 import {type Ability, anyTable, cachedRows, type Reader, rowById, type Table, visible, type Writer} from '#core'
@@ -8,11 +9,14 @@ import {dependents, type Reference, references} from './references.ts'
 
 export type Person = Pick<OfficialRow, 'firstName' | 'surname' | 'birthDate'>
 
-/** Equal for the same name and birthday, whatever the title. */
+/** Returns a key that is equal for people with the same name and birth date, ignoring their title. */
 export const personKey = ({firstName, surname, birthDate}: Person): string =>
   `${sortKey(firstName, surname)} ${birthDate}`
 
-/** The files of everybody with the name and birthday of one of these, by `personKey`, whoever may read them. */
+/**
+ * Finds all files with the same name and birth date as any of these people, grouped by `buildNamesakeKey`. It applies
+ * no permission filter.
+ */
 export async function namesakesOf(db: Reader, people: readonly Person[]): Promise<Map<string, OfficialRow[]>> {
   if (people.length === 0) return new Map()
   const rows = await db
@@ -74,7 +78,7 @@ export async function documentIdsOf(db: Reader, officialId: string): Promise<str
 export const accountIdOf = async (db: Reader, officialId: string): Promise<string | undefined> =>
   (await db.selectFrom('account').select('id').where('officialId', '=', officialId).executeTakeFirst())?.id
 
-/** The files that were merged into these, whoever may read them. */
+/** Lists the former files that were merged into these officials' files. It applies no permission filter. */
 export const mergedInto = (db: Reader, officialIds: string[]) =>
   db
     .selectFrom('formerFile')
@@ -85,11 +89,13 @@ export const mergedInto = (db: Reader, officialIds: string[]) =>
 
 export const formerFileById = (db: Reader, id: string) => rowById(db, 'formerFile', id)
 
-// Reads and writes the rows of all modules that name an official, by the list in `references.ts`.
 
 type Row = Record<string, unknown>
 
-/** Rows that prevent a merger or a voiding, and rows that it deletes. No row of a silent reference is among them. */
+/**
+ * The rows that prevent a merger or voiding (`refused`), and those that it deletes (`dropped`). References in the
+ * `cleared` and `uncleared` groups, which may be secret, never appear.
+ */
 export type Obstacles = {
   refused: {group: Reference['group']; why: 'both' | 'appendOnly' | 'used'}[]
   dropped: {reference: Reference; row: Row}[]
@@ -145,7 +151,10 @@ async function deleteDependents(db: Writer, table: Table, {id}: Row): Promise<vo
   }
 }
 
-/** A row is found by its official and period, because not every table has an id. */
+/**
+ * Deletes the rows that a merger or voiding drops, with their dependents. A row is identified by its official and its
+ * `onePer` columns, because not every table has an ID.
+ */
 export async function deleteDropped(db: Writer, dropped: Obstacles['dropped']): Promise<void> {
   for (const {reference, row} of dropped.toReversed()) {
     const {table, column, onePer = ['id']} = reference
@@ -167,13 +176,13 @@ function rename(db: Writer, {table, column, inText}: Reference, from: string, to
     : rows.set(column, to).where(column, '=', from).execute()
 }
 
-/** Gives everything of one official to another, and deletes him. */
+/** Points all references to the official `from` at the official `to`, and deletes `from`. */
 export async function moveReferences(db: Writer, from: string, to: string): Promise<void> {
   for (const reference of references) if (!reference.appendOnly) await rename(db, reference, from, to)
   await deleteNaming(db, 'official', 'id', from)
 }
 
-/** Deletes an official with his file. Its documents must have been removed. */
+/** Deletes an official with the rows of their personnel file. The file's documents must be removed first. */
 export async function deleteWithFile(db: Writer, id: string): Promise<void> {
   for (const reference of references) {
     if (reference.group === 'cleared') await rename(db, reference, id, null)

@@ -1,4 +1,4 @@
-// What the page and the address of an official's file need to know of mergers.
+// The redirects and menu entries that a personnel file's page needs for merged and voided files.
 import type {Ability, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import {officialPath} from '../official/official.ts'
@@ -8,7 +8,7 @@ import {formerFileById} from './duplicate.store.ts'
 import {duplicatesPath, formerFilePath, formerFiles, mayClose, voidingPath} from './former-file.ts'
 import {returnPath} from './namesake.ts'
 
-/** Where the address of a file that has ended leads; null for a reader who may not know. */
+/** Returns the path to which a merged or voided file's URL redirects, or null if the user may not know of the file. */
 export async function pathOfFormer(db: Reader, ability: Ability, id: string): Promise<string | null> {
   const former = await formerFileById(db, id)
   if (!former) return null
@@ -22,7 +22,7 @@ export const formerFilesOf = (db: Reader, ability: Ability, {id}: OfficialRow) =
 
 type File = {row: OfficialRow; former: {id: string; name: string}[]}
 
-/** The last entries of a file's menu. */
+/** Builds the last entries of a personnel file's menu: return to service, former files, merging and voiding. */
 export function closingMenu(ability: Ability, {row, former}: File, today: Day, t: Translate) {
   const back = returnPath(ability, row, today)
   const closing = [

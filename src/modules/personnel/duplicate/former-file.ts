@@ -1,4 +1,5 @@
-// What remains of a file that was merged into another or voided: where its address leads, and who may read its trail.
+// The record left by a personnel file that was merged or voided. It determines where the old URL redirects and who may
+// read the file's audit trail.
 import {type Ability, can, entity, formerValues, type Reader} from '#core'
 import type {Keys} from '#lib'
 import {officialPath, officialsPath} from '../official/official.ts'
@@ -29,7 +30,10 @@ export const formerFilePath = (id: string): string => `${officialsPath}/former/$
 export const mergerPath = (keptId: string, otherId: string): string => `${officialPath(keptId)}/merger/${otherId}`
 export const voidingPath = (id: string): string => `${officialPath(id)}/voiding`
 
-/** Whether this reader may merge or void a file. Nobody may correct his own. */
+/**
+ * Returns true if the user may merge or void a personnel file. This needs permission to correct the file, which no one
+ * has for their own.
+ */
 export const mayClose = (ability: Ability, row: {id: string; unitId: string}): boolean =>
   can(ability, 'erase', 'Official', row) && can(ability, 'correct', 'Official', row)
 

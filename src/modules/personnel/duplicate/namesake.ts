@@ -1,4 +1,5 @@
-// Asks back before a second file is made for one person, and offers somebody who returns his old one.
+// Asks for confirmation before a second personnel file is created for the same person, and links to the old file of
+// someone returning to service.
 import {type Ability, can, canSome, type Deps, type Reader, type Translate, type Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
@@ -12,7 +13,7 @@ import {askBack, isByPerson, isConfirmed, unusualValues} from '../official/unusu
 import {startPath} from '../order/order.ts'
 import {namesakesOf, type Person} from './duplicate.store.ts'
 
-/** The values of a form, in which one that could not be read is undefined. */
+/** The identifying values entered in an official's form. A value that could not be parsed is undefined. */
 type Typed = Partial<Person> & {nationalId?: string | null}
 
 async function namesakes(db: Reader, {firstName, surname, birthDate}: Typed): Promise<OfficialRow[]> {
@@ -20,15 +21,18 @@ async function namesakes(db: Reader, {firstName, surname, birthDate}: Typed): Pr
   return [...(await namesakesOf(db, [{firstName, surname, birthDate}])).values()].flat()
 }
 
-/** Of a file that the writer may not read he learns that it exists, as of a national id that is taken. */
+/**
+ * Builds the warning that a file with the same name and birth date exists. If the user may not read that file, only its
+ * existence is revealed, as with a duplicate national ID.
+ */
 export function namesakeMessage(ability: Ability, rows: readonly OfficialRow[]): Message {
   const seen = rows.find((row) => can(ability, 'read', 'Official', row))
   return {key: `duplicate.namesake.${seen ? (seen.status === leftService ? 'left' : 'seen') : 'unseen'}`}
 }
 
 /**
- * What the form of an official asks back: unusual values, and a namesake once the national id has no problem. `row` is
- * the file that it corrects: a name and birthday that stay are not asked about again.
+ * Lists the confirmation prompts for an official's form: unusual values and, if the national ID is valid, a namesake.
+ * `row` is the file being corrected; an unchanged name and birth date are not questioned again.
  */
 export async function formQuestions(
   tx: Tx,
@@ -38,7 +42,7 @@ export async function formQuestions(
   problems: Problem[],
 ) {
   if (isConfirmed(body)) return []
-  // programs that add officials were never asked, and cannot answer
+  // Skip the namesake prompt for API clients, which have never received it and cannot answer it.
   const isAsked = isByPerson(body) && !problems.some(({field}) => field === 'nationalId')
   const found = isAsked ? await namesakes(tx.db, values) : []
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
@@ -47,7 +51,10 @@ export async function formQuestions(
   return askBack([...unusualValues(before, values, tx.today, isByPerson(body)), ...namesake])
 }
 
-/** A salary from a day on follows the one that held on its eve, which need not be today's. */
+/**
+ * Returns the official with the salary valid on the day before the entered salary change, which is the right basis for
+ * comparison and may differ from today's salary.
+ */
 async function withSalaryOfEve(db: Reader, row: OfficialRow, body: Body): Promise<OfficialRow> {
   const {salaryManner, salarySince} = changeSchema.safeParse({...body}).data ?? {}
   if (salaryManner !== 'change' || !salarySince) return row
@@ -55,7 +62,10 @@ async function withSalaryOfEve(db: Reader, row: OfficialRow, body: Body): Promis
   return typeof eve?.salary === 'number' ? {...row, salary: eve.salary} : row
 }
 
-/** The link to an order บรรจุกลับ or of a move in, for somebody who has left before his retirement. */
+/**
+ * Returns the link that starts a reinstatement (บรรจุกลับ) or transfer-in order for an official who left before
+ * retirement, or null if that is not possible.
+ */
 export const returnPath = (ability: Ability, row: OfficialRow, today: Day): string | null =>
   row.status === leftService &&
   (row.retiresOn === null || row.retiresOn > today) &&
@@ -66,7 +76,7 @@ export const returnPath = (ability: Ability, row: OfficialRow, today: Day): stri
       : startPath('instate', row.id)
     : null
 
-/** The notice over a form for a new official that came back: the files that may be his already. */
+/** Builds the notice above a rejected new-official form, listing existing files that may belong to the same person. */
 export async function knownFilesNotice({db, keys, clock}: Deps, ability: Ability, typed: Typed, t: Translate) {
   const indexes = typed.nationalId ? [nationalIdIndex(keys, typed.nationalId)] : []
   const [own] = (await officialsByIndex(db, indexes)).values()

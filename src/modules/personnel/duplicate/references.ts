@@ -1,23 +1,29 @@
-// Every column that names an official, and what becomes of it when his file is merged into another or voided.
-// `test/modules/personnel/duplicate/references.db.test.ts` fails for such a column that is not here.
+// Lists every column that refers to an official, and what happens to it when the official's file is merged or voided.
+// `test/modules/personnel/duplicate/references.db.test.ts` fails if such a column is missing here.
 import type {Database, Table} from '#core'
 
 type Column<T extends Table> = keyof Database[T] & string
 
 type Named<T extends Table> = {
   table: T
-  /** By default `officialId`. */
+  /** The column that holds the official's ID. The default is `officialId`. */
   column?: Column<T>
-  /** The id stands somewhere in a text, such as JSON. */
+  /** Set if the ID is embedded in a text value, such as JSON. */
   inText?: true
 }
 
 type Clash<T extends Table> = {
-  /** An official has at most one row for these columns, or one in all if there are none. */
+  /** The columns that are unique per official. An empty list means at most one row per official. */
   onePer?: Column<T>[]
-  /** If both files have that row: the merger is refused (the default), or the survivor's is kept and the other deleted. */
+  /**
+   * What happens if both files have a row with the same `onePer` values: `refuse` blocks the merger (the default), and
+   * `keep` keeps the surviving file's row and deletes the other.
+   */
   ifBoth?: 'refuse' | 'keep'
-  /** A row with these values decides nothing yet. It gives way to the other file's, and is deleted with a voided file. */
+  /**
+   * The column values that mark a row as unfinished. Such a row is deleted if it clashes with the other file's row, or
+   * if its file is voided.
+   */
   unfinished?: Partial<Database[T]>
   /** The rows can be neither changed nor deleted, so a file that has one must be the survivor. */
   appendOnly?: true
@@ -26,9 +32,9 @@ type Clash<T extends Table> = {
 type Silent = {[T in Table]: Named<T>}[Table]
 type Open = {[T in Table]: Named<T> & Clash<T>}[Table]
 
-/** By the word in `duplicate.what` under which a preview or a refusal speaks of them. */
+/** The references that previews and error messages may mention, grouped by their label's key in `duplicate.what`. */
 const open = {
-  // Deleted with a voided file. The rows of every other group prevent that it is voided.
+  // The rows of this group are deleted with a voided file. A row in any other group prevents voiding.
   file: [
     {table: 'officialPosting'},
     {table: 'officialSalary'},
@@ -79,8 +85,8 @@ const open = {
 } satisfies Record<string, Open[]>
 
 /**
- * These follow without a word, and never prevent anything: whoever merges or voids may not know of them, or need not.
- * A voided file's id is cleared in them; the name beside it stays.
+ * References that are updated silently and never block a merger or voiding, because the user may not or need not know
+ * of them. Voiding sets the ID to null and keeps the stored name.
  */
 const cleared: Silent[] = [
   {table: 'accused'},
@@ -100,14 +106,17 @@ const cleared: Silent[] = [
   {table: 'formerFile'},
 ]
 
-/** The same for columns that cannot be cleared: a voided file's id stays in them. They have no foreign key. */
+/**
+ * References that are updated silently in a merger but cannot be set to null, so a voided file's ID stays in them. They
+ * have no foreign key.
+ */
 const uncleared: Silent[] = [
   {table: 'docketStep', column: 'details', inText: true},
   {table: 'agendaOffer', column: 'concerned', inText: true},
   {table: 'recusal', column: 'personId'},
   {table: 'leaveStatement', column: 'makerIds', inText: true},
   {table: 'planItem', column: 'auditors', inText: true},
-  // the names that a paper was proposed with, by id
+  // The names frozen in an approval request, keyed by ID.
   {table: 'decision', column: 'names', inText: true},
   {table: 'paperRecord', column: 'subjectId'},
   {table: 'appraisalShare'},
@@ -116,23 +125,23 @@ const uncleared: Silent[] = [
   {table: 'succession', column: 'successorId'},
 ]
 
-/** These keep the old id. */
+/** References that keep the old official's ID after a merger or voiding. */
 export const unchanged: Silent[] = [
-  // what was signed or issued, and the trail, are never rewritten
+  // Signed or issued records and the audit trail are never rewritten.
   {table: 'signOff'},
   {table: 'followUp'},
   {table: 'event', column: 'subjectId'},
   {table: 'alert', column: 'subjectId'},
-  // reversing the import would otherwise remove the survivor
+  // If this ID were updated, undoing the import would remove the surviving file.
   {table: 'importRow'},
-  // worked out anew each night
+  // These rows are recalculated every night.
   {table: 'handoverNotice'},
-  // the rule checks move these themselves, when they hear of the former file
+  // The compliance checks move these rows themselves when they receive the former file's event.
   {table: 'resultFollowUp', column: 'subjectId'},
   {table: 'resultFinding', column: 'subjectId'},
 ]
 
-/** The rows that are deleted with a row of a table, by their column that names it. */
+/** For each table, the child tables whose rows are deleted with its rows, and their foreign key column. */
 export const dependents: {[T in Table]?: Silent[]} = {
   personnelOrderLine: [{table: 'keyedLine', column: 'id'}],
   appraisal: [

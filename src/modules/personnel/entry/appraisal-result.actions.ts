@@ -1,5 +1,4 @@
-// Writes the results of an appraisal round into the files of many officials, with the same few statements for all of
-// them.
+// Writes the results of an appraisal round to many officials' personnel files, using a few batched SQL statements.
 import {type Deps, inBatches, insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
@@ -11,7 +10,10 @@ import type {EntryInput} from './entry-input.ts'
 
 const kind = 'appraisal'
 
-/** `round` is the name of the round in the file. `score` is out of a hundred with two decimals: `87.50`. */
+/**
+ * An appraisal result for a personnel file. `round` is the round's name, and `score` is out of 100 with two decimals,
+ * such as `87.50`.
+ */
 export type AppraisalResult = {
   officialId: string
   unitId: string
@@ -58,7 +60,10 @@ export async function recordAppraisalResults(
   return changed.length
 }
 
-/** Removes a result from the file, where it stays as superseded. The caller must check that the actor may. */
+/**
+ * Removes an appraisal result from a personnel file, where it is kept as superseded. The caller must check the user's
+ * permission.
+ */
 export async function removeAppraisalResult(tx: Tx, result: Omit<AppraisalResult, 'grade' | 'score'>, reason: string) {
   for (const entry of await entriesOfDay(tx.db, [result.officialId], kind, result.endedOn)) {
     if (entry.details.appraisalRound !== result.round) continue
@@ -70,7 +75,10 @@ export async function removeAppraisalResult(tx: Tx, result: Omit<AppraisalResult
 const keyOf = ({officialId, validFrom, details}: Pick<Entry, 'officialId' | 'validFrom' | 'details'>): string =>
   `${officialId} ${validFrom} ${details.appraisalRound}`
 
-/** An entry that a round has written shows the round's result, so a change of the entry must change that result. */
+/**
+ * The handlers that apply a correction or removal of an appraisal entry in a personnel file to the round's result from
+ * which the entry was created.
+ */
 export type FiledResults = {
   /** Corrects the result behind an entry, if there is one. @returns the entry as it is to be stored */
   correct(tx: Tx, entry: Entry, input: EntryInput, reason: string): Promise<EntryInput>
@@ -84,6 +92,6 @@ declare module '#core' {
   }
 }
 
-/** Returns what keeps the results of rounds, or undefined for an entry of another kind. */
+/** Returns the handlers that update an appraisal entry's source result, or undefined for any other type of entry. */
 export const filedResultsFor = async ({modules}: Deps, entry: Entry | undefined): Promise<FiledResults | undefined> =>
   entry?.kind === kind ? modules.find((module) => module.filedResults)?.filedResults?.() : undefined

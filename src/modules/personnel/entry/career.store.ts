@@ -1,4 +1,4 @@
-// What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
+// Loads career histories (level, pay, decorations and penalties) from the personnel files of many officials.
 
 import {type Reader, type SqlCondition, withoutIndex, yieldToEventLoop} from '#core'
 import {idsOf, readJson} from '#lib'
@@ -21,18 +21,18 @@ export type Career = {
   /** Type and level of a civil servant, `วิชาการ ชำนาญการ`; the group of a contract; else null. */
   grade: string | null
   enteredOn: Day
-  /** His times out of service, which no count of years includes. */
+  /** The official's periods out of service, which are excluded from all counts of years. */
   breaks?: Break[]
   stands: 'serves' | 'suspended' | 'left'
-  /** The earliest day for which the file shows him at this level and at no other since. */
+  /** The earliest date from which the file shows the official continuously at the current level. */
   levelSince: Day | null
-  /** In satang, latest first, each from the earliest day for which the file shows it. */
+  /** The salary history in satang, latest first. `since` is the earliest date for which the file shows each salary. */
   pay: {since: Day; salary: number | null}[]
   decorations: {on: Day; name: string}[]
   penalties: {on: Day; name: string}[]
 }
 
-/** So many files are read at once; between them other pages are answered. */
+/** The number of files read per batch. Other requests are served between batches. */
 const atOnce = 200
 
 /** Reads careers in the order of names. With a past day `on`, everything but name and decorations is as of that day. */
@@ -105,7 +105,7 @@ async function careersOf(db: Reader, ids: string[], on?: Day): Promise<Career[]>
   const noted = byOfficial(entries)
   const statusesById = byOfficial(statuses.reverse())
   return officials.map((present) => {
-    // An official who entered the service later has no standing on that day.
+    // An official who entered the service after that date has no data for it, and is treated as out of service.
     const row = standings.get(present.id) ?? {...present, status: leftService}
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])

@@ -1,4 +1,4 @@
-// Records a decoration that an official received earlier, through the checks and the action of the entry's form.
+// Records a decoration that an official received earlier, using the same validation and action as the entry form.
 import type {Tx} from '#core'
 import {invalid, type Keys, orNotFound} from '#lib'
 import type {Day} from '#thai'
@@ -16,7 +16,10 @@ export async function lockDecorations(tx: Tx, keys: Keys, officialId: string) {
   const {birthDate} = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   return {
     entries: (await entriesOfKind(tx.db, [officialId], kind.name)).get(officialId) ?? [],
-    /** @throws Refusal forbidden, invalid */
+    /**
+     * Validates a decoration and adds it to the locked file.
+     * @throws Refusal forbidden or invalid.
+     */
     async addDecoration({validFrom, ...details}: Decoration): Promise<void> {
       const problems = checkEntry(kind, {validFrom}, {birthDate, today: tx.today})
       if (problems.length > 0) throw invalid(problems)

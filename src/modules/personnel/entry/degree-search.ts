@@ -22,7 +22,10 @@ type FieldOfStudy = (typeof fieldsOfStudy)[number]
 const namesField = (text: string, {words, abbreviation}: FieldOfStudy): boolean =>
   abbreviation.test(text) || words.some((word) => text.toLowerCase().includes(word))
 
-/** Returns a test of whether a text of degrees contains the sought text, or names the same field of study in other words. */
+/**
+ * Returns a function that tests whether a description of degrees contains the search text, or names the same field of
+ * study in another way.
+ */
 export function degreeMatcher(sought: string): (degrees: string) => boolean {
   // The subject ends in ศาสตร์, but the name of its degree continues as ศาสตรบัณฑิต.
   const key = sought.toLowerCase().replace(/ศาสตร์$/, 'ศาสตร')

@@ -1,5 +1,5 @@
-// An official's education (วุฒิการศึกษา) is the highest of what was typed for him and the degrees in his file. It is
-// worked out when it is read, so that a corrected or removed degree leaves nothing behind.
+// An official's education (วุฒิการศึกษา) is the highest of the free-text education field and the degree entries in the
+// file. It is derived on reading, so a corrected or removed degree leaves no stale value.
 
 import {type Reader, translator} from '#core'
 import {idsOf} from '#lib'
@@ -29,13 +29,19 @@ const rankOf = ({details}: Degree): number => levels.findIndex(([level]) => leve
 
 const rankOfTyped = (typed: string): number => levels.findIndex(([, labels]) => labels.test(arabicDigits(typed)))
 
-/** The highest level among both; `other` for a typed text that names none, and null if nothing is recorded. */
+/**
+ * Returns the highest education level in the free-text field and the degree entries: `other` if the text names no known
+ * level, and null if nothing is recorded.
+ */
 export function educationLevelOf(typed: string | null, degrees: readonly Degree[]): string | null {
   const ranks = [rankOfTyped(typed ?? ''), ...degrees.map(rankOf)].filter((rank) => rank >= 0)
   return educationLevels[Math.min(...ranks)] ?? (typed === null ? null : 'other')
 }
 
-/** `degrees` are the valid ones, earliest first. A typed text of unknown level may be the higher one, so it stays too. */
+/**
+ * Returns the education to display: the higher of the free-text field and the highest degree. Text of unknown level is
+ * shown beside the degree, since it may be higher. `degrees` are the valid entries, earliest first.
+ */
 export function educationOf(typed: string | null, degrees: readonly Degree[]): string | null {
   const highest = degrees.toSorted((a, b) => rankOf(b) - rankOf(a)).at(-1)
   if (!highest) return typed
@@ -49,7 +55,10 @@ export function educationOf(typed: string | null, degrees: readonly Degree[]): s
 
 export const degreesOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'education')
 
-/** The officials with their education as it is shown. These rows must not be written back. */
+/**
+ * Returns the officials with `education` replaced by its derived display value. These rows must not be written back to
+ * the database.
+ */
 export async function withEducation<Row extends Educated>(db: Reader, rows: readonly Row[]): Promise<Row[]> {
   const degrees = await degreesOf(db, idsOf(rows))
   return rows.map((row) => {
@@ -59,8 +68,8 @@ export async function withEducation<Row extends Educated>(db: Reader, rows: read
 }
 
 /**
- * What to store when a form or a workbook sends an education. What is shown already is no change, and neither is a text
- * that a degree would hide; then `problem` names that degree.
+ * Decides which education text to store when a form or workbook submits one. The stored text is kept if the input
+ * equals the displayed value, or if a higher degree would hide it; in that case `problem` names the degree.
  */
 export function educationToStore(stored: string | null, sent: string | null, degrees: readonly Degree[]) {
   if (sent === stored || sent === educationOf(stored, degrees)) return {education: stored, problem: null}
@@ -70,7 +79,10 @@ export function educationToStore(stored: string | null, sent: string | null, deg
   return {education: stored, problem: {key: 'official.form.higherDegree', values: {degree}}}
 }
 
-/** The same for one official. A field that could not be read is undefined, and counts as unchanged. */
+/**
+ * Loads an official's degrees and decides which submitted education text to store. An unparsed field is undefined, and
+ * counts as unchanged.
+ */
 export async function educationOfForm(db: Reader, {id, education}: Educated, sent: string | null = education) {
   return educationToStore(education, sent, (await degreesOf(db, [id])).get(id) ?? [])
 }

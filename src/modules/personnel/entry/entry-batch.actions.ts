@@ -12,7 +12,10 @@ import {type EntryKind, entryKind} from './entry-kind.ts'
 
 export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryInput}
 
-/** Adds entries that were checked before, for somebody who may keep all of them. @throws Refusal forbidden */
+/**
+ * Adds already validated entries to personnel files.
+ * @throws Refusal forbidden unless the user may correct all the files.
+ */
 export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promise<void> {
   const rows = entries.map(({official, kind, given: {validFrom, validTo, details}}) => {
     tx.require('correct', 'Official', official)
@@ -46,7 +49,10 @@ export const addedRow = (tx: Tx, id: string, {details, ...columns}: Added): Entr
 
 type Granted = {official: {id: string; unitId: string}; decoration: string}
 
-/** Writes what one gazette announced into the files. @throws Refusal forbidden */
+/**
+ * Adds the decorations announced in one gazette to the officials' personnel files.
+ * @throws Refusal forbidden.
+ */
 export const recordDecorations = (tx: Tx, granted: readonly Granted[], on: Day, gazette: string): Promise<void> =>
   recordEntries(
     tx,
@@ -59,7 +65,10 @@ export const recordDecorations = (tx: Tx, granted: readonly Granted[], on: Day, 
 
 type Announced = {officialId: string; decoration: string; gazette: string | null; grantedOn: Day | null}
 
-/** Removes the entry that says just what was recorded of this gazette. @throws Refusal forbidden */
+/**
+ * Removes the personnel file entry that exactly matches this decoration, gazette and date, if there is one.
+ * @throws Refusal forbidden.
+ */
 export async function removeDecoration(
   tx: Tx,
   {officialId, decoration, gazette, grantedOn}: Announced,
@@ -75,7 +84,6 @@ export async function removeDecoration(
   if (entry) await removeEntry(tx, place, entry.entryId, {version: entry.version, reason})
 }
 
-// Keeps the training entries of many files in step with the results of one course.
 
 type Training = {
   title: string
@@ -85,12 +93,13 @@ type Training = {
   startsOn: Day
   endsOn: Day
 }
-/** `id` is the entry's too, so that a result finds what it wrote before. */
+/** A participant's course result. Its `id` is also used as the entry's ID, so that the entry can be found again. */
 type Result = {id: string; officialId: string; unitId: string; passed: boolean; certificate: string | null}
 
 /**
- * Whoever passed gets one entry, unless the same course was typed into his file already; it is corrected or removed, with
- * `reason`, when the result is. The caller must check that the actor may write them.
+ * Synchronises training entries with a course's results. Each participant who passed gets one entry, unless the course
+ * was already entered by hand. If a result changes, its entry is corrected or removed with `reason`. The caller must
+ * check the user's permission.
  */
 export async function recordTraining(tx: Tx, course: Training, results: readonly Result[], reason: string) {
   const kind = 'training'

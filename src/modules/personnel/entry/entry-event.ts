@@ -1,8 +1,8 @@
-// What the trail says of the entries in officials' files.
+// Builds the audit trail events for entries in personnel files.
 import type {Entry} from './entry.ts'
 import {entryKind, subjectOf} from './entry-kind.ts'
 
-/** An entry as its events say it. */
+/** Converts a personnel file entry to the fields stored in its events. */
 export const fieldsOfEntry = ({kind, validFrom, validTo, details}: Omit<EntryFields, 'entryId'>) => ({
   entryKind: kind,
   ...details,
@@ -12,7 +12,7 @@ export const fieldsOfEntry = ({kind, validFrom, validTo, details}: Omit<EntryFie
 
 type EntryFields = Pick<Entry, 'entryId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
 
-/** @param unitId the unit of the official */
+/** Builds the type and subject of an entry's audit trail event. `unitId` is the official's unit. */
 export const entryEvent = (
   verb: string,
   {entryId, kind}: Pick<EntryFields, 'entryId' | 'kind'>,

@@ -8,7 +8,10 @@ import {type EntryKind, subjectOf} from './entry-kind.ts'
 
 export const approvalKinds = ['pdf', 'jpg', 'png'] as const
 
-/** @throws Refusal invalid at `document` when a file is too large or of another kind */
+/**
+ * Encrypts the uploaded documents and attaches them to an entry.
+ * @throws Refusal invalid on `document` if a file is too large or of an unsupported type.
+ */
 export async function attachAll(
   tx: Tx,
   keys: Keys,

@@ -1,4 +1,4 @@
-// Checks the values of an entry against each other, and puts them into the form in which they are stored.
+// Validates the input for a personnel file entry, and normalises it for storage.
 import type {Problem} from '#lib'
 import {addYears, type Day, readPersonName, readTitle} from '#thai'
 import {problemAt} from '#web/fields'
@@ -12,7 +12,7 @@ export type EntryInput = {validFrom: Day | null; validTo: Day | null; details: D
 /** The days that an entry is checked against. */
 type Days = {birthDate: Day; today: Day}
 
-/** How many years ahead a day may be: a contract may end in four years. */
+/** The maximum number of years by which an end date may lie in the future. It allows for a four-year contract. */
 export const yearsAhead = 6
 
 const byName = (details: EntryFormInput['details'] = []) =>

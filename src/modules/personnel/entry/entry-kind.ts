@@ -24,22 +24,28 @@ export type EntryKind = {
   shape: 'point' | 'period' | 'succession'
   /** The field of an official that a reader must be allowed to read to see these entries. */
   reads: string
-  /** Confidential: only a few people may read it, under a subject of its own. */
+  /**
+   * Set if entries of this type are confidential. They have their own permission subject, which only a few people may
+   * read.
+   */
   narrow?: true
   from: 'required' | 'optional' | 'none'
   to: 'required' | 'optional' | 'none'
-  /** One that is removed is shown nowhere but in the trail. */
+  /** Set if a removed entry disappears from the file entirely, and remains only in the audit trail. */
   erased?: true
-  /** The fields that an order does not decide, and that may be corrected in an entry that one wrote. */
+  /**
+   * The fields that can be corrected by hand in an entry written by an order, because the order does not determine
+   * them.
+   */
   besideOrder?: readonly string[]
-  /** May begin on a future day. */
+  /** Set if an entry may start on a future date. */
   ahead?: true
-  /** Only one entry may begin on the same day. */
+  /** Set if the periods of an official's entries of this type must not overlap. */
   exclusive?: true
-  /** Exists only for this kind of staff. */
+  /** The only staff category that can have entries of this type. */
   of?: PersonnelType
   fields: readonly EntryField[]
-  /** The fields that name an entry in a list, and those shown beside it. */
+  /** The fields that form an entry's title in a list (`what`), and those shown as its details (`beside`). */
   says: {what: readonly string[]; beside: readonly string[]}
 }
 
@@ -217,9 +223,9 @@ const kinds = [
 
 export const entryKinds: readonly EntryKind[] = kinds
 
-/** The kind with this name, from an address or a row; undefined for any other name. */
+/** Finds an entry type by name, such as from a URL or a database row. Returns undefined for an unknown name. */
 export const entryKind = (name: string): EntryKind | undefined => kinds.find((kind) => kind.name === name)
 
-/** The subject of these entries in abilities, files and the trail. */
+/** Returns the subject under which entries of this type appear in permissions, attachments and the audit trail. */
 export const subjectOf = ({narrow}: Pick<EntryKind, 'narrow'>): 'OfficialEntry' | 'OfficialFamily' =>
   narrow ? 'OfficialFamily' : 'OfficialEntry'

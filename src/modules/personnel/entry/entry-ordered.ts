@@ -1,4 +1,4 @@
-// What an order wrote into a file only an order changes.
+// Protects the personnel file entries that an order wrote, which in general only another order may change.
 import {type Ability, can, type Reader} from '#core'
 import {conflict, invalid} from '#lib'
 import {orderedEntryIds} from './entry.store.ts'
@@ -8,7 +8,10 @@ import type {EntryKind} from './entry-kind.ts'
 
 export type EntryVerb = 'correction' | 'end' | 'removal'
 
-/** What may still be done by hand: correcting what the order did not say, and the erasure that a law demands. */
+/**
+ * Lists the manual actions still allowed on an entry written by an order: correcting fields that the order did not set,
+ * and an erasure required by law.
+ */
 export const verbsBesideOrder = (ability: Ability, kind: EntryKind, row: object): EntryVerb[] => [
   ...(kind.besideOrder ? (['correction'] as const) : []),
   ...(kind.erased && can(ability, 'erase', 'Official', row) ? (['removal'] as const) : []),
@@ -16,14 +19,21 @@ export const verbsBesideOrder = (ability: Ability, kind: EntryKind, row: object)
 
 type Change = {kind: EntryKind; row: object; entryId: string; verb: EntryVerb}
 
-/** @returns whether an order wrote the entry @throws Refusal conflict: it did, and only an order does this */
+/**
+ * Checks that an action on an entry may be done by hand.
+ * @returns True if an order wrote the entry.
+ * @throws Refusal conflict if only another order may make this change.
+ */
 export async function requireByHand(db: Reader, ability: Ability, {kind, row, entryId, verb}: Change) {
   const isOrdered = (await orderedEntryIds(db, [entryId])).has(entryId)
   if (isOrdered && !verbsBesideOrder(ability, kind, row).includes(verb)) throw conflict('entry.problem.ordered')
   return isOrdered
 }
 
-/** @throws Refusal invalid at each field that differs from what the order wrote */
+/**
+ * Checks that a correction leaves the values set by an order unchanged.
+ * @throws Refusal invalid on each field that differs.
+ */
 export function requireAsOrdered(kind: EntryKind, before: Entry, after: EntryInput): void {
   const days = (['validFrom', 'validTo'] as const).filter((name) => before[name] !== after[name])
   const fields = Object.keys(after.details).filter(

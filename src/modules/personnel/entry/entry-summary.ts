@@ -1,4 +1,4 @@
-// Puts an entry into words: what it is, its further details, and its days.
+// Formats a personnel file entry for display: its title, details and dates.
 import {langs, type Translate, translator} from '#core'
 import {cacheFor, readJson} from '#lib'
 import {formatBaht, formatDay, fullName, type Lang} from '#thai'
@@ -32,8 +32,8 @@ type EntrySummary = {what: string; beside: string | null; days: string | null}
 const cache = cacheFor<Entry['details'], EntrySummary>(langs.length)
 
 /**
- * An entry in words: what it is, its further details and its days, each in one line. A file tells each of its entries
- * in two places.
+ * Formats an entry's title, details and dates, one line each. The result is cached, because a file's page shows each
+ * entry twice.
  */
 export const describeEntry = (kind: EntryKind, entry: Entry, locale: Locale): EntrySummary =>
   cache(entry.details, locale.lang, () => ({
@@ -42,7 +42,7 @@ export const describeEntry = (kind: EntryKind, entry: Entry, locale: Locale): En
     days: daysOf(entry, locale),
   }))
 
-/** What the entry is, in one line. */
+/** Formats an entry's one-line title. */
 export function whatOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: Locale): string {
   const texts = formatFields(kind, kind.says.what, entry, locale)
   if (kind.name === 'name') return `${texts.slice(0, 2).join('')} ${texts.slice(2).join('')}`
@@ -77,7 +77,10 @@ export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'
   return validFrom === null ? null : formatShortDay(validFrom)
 }
 
-/** The state of an entry, only where a reader might otherwise take it for valid today. */
+/**
+ * Builds an entry's status badge: upcoming, ended or current. Returns null for a one-off event that has already
+ * happened.
+ */
 export function stateOf(kind: EntryKind, state: EntryState, {t}: Locale) {
   if (state === 'coming') return {label: t('entry.state.coming'), tone: 'info'}
   if (state === 'ended')

@@ -16,9 +16,12 @@ import type {EntryKind} from './entry-kind.ts'
 import {requireAsOrdered, requireByHand} from './entry-ordered.ts'
 import {formerName, nameOn, namesSought} from './name-borne.ts'
 
-// A family entry shuts both relatives out of each other's cases, so it can be used to get rid of a reader.
 
-/** The alert names no relative, as only HR reads families. @throws Refusal invalid: the typist is that relative */
+/**
+ * Returns an alert if a family entry involves an oversight officer. Relatives are excluded from each other's cases, so
+ * a false entry could remove a reader. The alert names no relative, because only HR reads family data.
+ * @throws Refusal invalid if users enter themselves as an oversight officer's relative.
+ */
 async function guardKin(
   tx: Tx,
   row: OfficialRow,
@@ -36,7 +39,7 @@ async function guardKin(
 /** The file and the kind that an entry belongs to. */
 type Place = {officialId: string; kind: EntryKind}
 
-/** An entry that `checkEntry` has passed, with its documents. */
+/** An entry's input that has passed `validateFileEntry`, with its uploaded documents. */
 type Sent = {input: EntryInput; uploads: readonly Upload[]; keys: Keys}
 
 type Reasoned = {version: number; reason: string}
@@ -51,14 +54,20 @@ export const mayEdit = (ability: Tx['ability'], kind: EntryKind, row: object): b
 export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
   kind.narrow ? can(ability, 'read', 'OfficialFamily', row) : can(ability, 'read', 'Official', row, kind.reads)
 
-/** Locks the official, if the actor may write entries of this kind for him. @throws Refusal not-found, forbidden */
+/**
+ * Locks an official, and checks that the user may write entries of this type in their file.
+ * @throws Refusal not-found or forbidden.
+ */
 async function editableOfficial(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   requireEdit(tx, kind, row)
   return row
 }
 
-/** @throws Refusal forbidden; not-found when the actor may not even see this kind */
+/**
+ * Checks that the user may edit an official's entries of this type.
+ * @throws Refusal forbidden, or not-found if the user may not even read them.
+ */
 export function requireEdit({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
   if (mayEdit(ability, kind, row)) return
   if (!mayRead(ability, kind, row)) throw notFound()
@@ -178,7 +187,10 @@ const entryRow = (tx: Tx, {officialId, kind}: Place, input: EntryInput, revision
   removed: 0,
 })
 
-/** Contracts must not overlap. @throws Refusal invalid at `validFrom` */
+/**
+ * Checks that an entry of an exclusive type, such as a contract, overlaps no other entry of that type.
+ * @throws Refusal invalid on `validFrom`.
+ */
 async function requireNoOverlap(tx: Tx, {officialId, kind}: Place, input: EntryInput, but: string | null) {
   if (!kind.exclusive) return
   const others = await entriesOf(tx.db, officialId, [kind.name])
@@ -193,7 +205,7 @@ async function requireNoOverlap(tx: Tx, {officialId, kind}: Place, input: EntryI
     throw invalidField('validFrom', 'entry.problem.overlaps', {from: other.validFrom ?? '', to: other.validTo ?? ''})
 }
 
-/** Changes the official's name if this change of his entries (from `was` to `is`) gives him another one. */
+/** Updates the official's current name if changing a name entry from `was` to `is` results in a different name. */
 async function followName(tx: Tx, row: OfficialRow, kind: EntryKind, {was, is, reason}: Deed) {
   if (kind.name !== 'name') return
   const entries = await entriesOf(tx.db, row.id, ['name'])
@@ -208,7 +220,7 @@ async function followName(tx: Tx, row: OfficialRow, kind: EntryKind, {was, is, r
 
 type Deed = {was: Entry | null; is: Entry | null; reason: string}
 
-/** Records in the official's trail that somebody looked at his family. */
+/** Records in an official's audit trail that the user viewed their family data. */
 export async function noteFamilyViewed(tx: Tx, row: OfficialRow): Promise<void> {
   tx.require('read', 'OfficialFamily', row)
   tx.record({

@@ -8,7 +8,10 @@ import type {EntryField, EntryKind} from './entry-kind.ts'
 
 const mostHours = 5000
 
-/** Fields that the kind of a record decides, as one list of values by their names. */
+/**
+ * Wraps the fields that depend on a record's type as one form field, which parses to a list of values keyed by field
+ * name.
+ */
 export const detailFields = (fields: Readonly<Record<string, field.Field>>) =>
   field.rows({
     keys: Object.keys(fields),
@@ -16,7 +19,7 @@ export const detailFields = (fields: Readonly<Record<string, field.Field>>) =>
     nameOf: (_, name) => name,
   })
 
-/** What every kind may have. `fieldsOfKind` adapts them. */
+/** The base form fields for every type of entry. `buildEntryKindFields` adapts them to one type. */
 export const entryFields = {
   details: detailFields({}),
   validFrom: field.omissible(field.date()),

@@ -101,8 +101,10 @@ export function storedValues(kind: EntryKind, {details, validFrom, validTo}: Ent
   return {...Object.fromEntries(typed), validFrom: day(validFrom), validTo: day(validTo)}
 }
 
-// The entries on the page of a file: one card for each kind that has any, and links to add more.
-
+/**
+ * The input for the entry cards on a personnel file's page: one card for each type that has entries, and links to add
+ * more.
+ */
 type Cards = {
   row: OfficialRow
   entries: readonly Entry[]

@@ -1,4 +1,4 @@
-// Whoever may read an entry may also read its events.
+// The record types of personnel file entries. A user who may read an entry may also read its events.
 import {type Ability, can, canSome, type RecordKind, translator} from '#core'
 import {documentsField} from '../abilities.ts'
 import {kindsOfEntries, ownerOfEntry, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
@@ -10,8 +10,8 @@ const names: RecordKind['names'] = async (db, ids, lang) => {
 }
 
 /**
- * A contract shows the pay, a diploma or a certificate of names the national id and the day of birth. So most documents
- * are for those who may read the whole file.
+ * Returns true if an entry's attachments must be hidden from the user. Most need access to the whole file, because a
+ * contract shows the pay, and a diploma or name change certificate shows the national ID and birth date.
  */
 export const hidesDocuments = (ability: Ability, kind: string, official: {id: string; unitId: string}): boolean =>
   !['training', 'decoration', 'appraisal'].includes(kind) && !can(ability, 'read', 'Official', official, documentsField)

@@ -33,10 +33,13 @@ import {daysOf, whatOf} from './entry-summary.ts'
 
 const base = '/personnel/officials/:id/entries/:kind'
 
-/** `asks`: the official's own request, if the form answers it. */
+/** The official and entry type of a form. `asks` is the official's correction request, if the form answers one. */
 type Loaded = {row: OfficialRow; kind: EntryKind; asks: Asks | null}
 
-/** A removal that is sent twice finds no entry, and must still lead to where it led the first time. */
+/**
+ * A form's context with its entry. The entry is undefined if a removal is submitted twice, which must still redirect as
+ * it did the first time.
+ */
 type WithEntry = Loaded & {entry: Entry | undefined}
 
 /** The pages for the entries of a file, the same for every kind. */
@@ -58,7 +61,10 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     checkEntry(kind, input, {birthDate: row.birthDate, today: deps.clock.today()})
   const flash = (key: string) => (answers: unknown) => (answers ? 'entry.owner.saidCorrected' : `entry.said.${key}`)
 
-  /** Answers the request that the address names, and copies its evidence to the entry. @returns whether it did */
+  /**
+   * Answers the correction request named in the URL, and copies its evidence to the entry.
+   * @returns True if a request was answered.
+   */
   async function answer(tx: Tx, {row, kind}: Loaded, ctx: Ctx, entryId: string | null): Promise<boolean> {
     const request = answerOf(ctx)
     const answers = await answerByCorrection(tx, row.id, request)
@@ -163,7 +169,7 @@ function found({entry}: WithEntry): Entry {
   return entry
 }
 
-/** The official and the kind in the address, if the reader may see both. */
+/** Loads the official and the entry type identified in the URL, provided that the user may see both. */
 async function placeOf(ctx: Ctx, deps: Deps): Promise<{row: OfficialRow; kind: EntryKind}> {
   const {id = '', kind: named = ''} = ctx.params
   const {ability} = ctx.state.caller
@@ -195,7 +201,7 @@ async function loadKind(ctx: Ctx, deps: Deps) {
   return entriesPage(listed, readerOf(ctx, deps))
 }
 
-/** The form begins with the present name, because most people change only their surname. */
+/** Prefills the name change form with the current name, because most people change only their surname. */
 const nameKnown = ({title, firstName, surname}: OfficialRow): Record<string, string> => ({
   formerTitle: title,
   formerFirstName: firstName,

@@ -9,8 +9,9 @@ import {entryKind, entryKinds} from './entry-kind.ts'
 const read = (row: EntryTable): Entry => ({...row, details: readJson<Details>(row.details)})
 
 /**
- * The entries of an official in these kinds that begin by a day, in order of recording, including corrected ones; also
- * later changes of name, which tell the earlier one. The caller must check which kinds the reader may see.
+ * Lists an official's entries of the given types that start by `until`, in recording order and including superseded
+ * rows. Later name changes are included too, because they reveal the earlier name. The caller must check which types
+ * the user may see.
  */
 export async function entriesOf(
   db: Reader,
@@ -27,7 +28,10 @@ export async function entriesOf(
     .sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
-/** An official has few entries: reading all of them takes less time than looking for their kinds. */
+/**
+ * Loads an official's entries of all types, because an official has so few that this is faster than filtering by type
+ * in SQL.
+ */
 const entriesBegun = cachedQuery((db: Reader, {officialId, until}: {officialId: string; until: Day}) =>
   db
     .selectFrom('officialEntry')
@@ -39,7 +43,7 @@ const entriesBegun = cachedQuery((db: Reader, {officialId, until}: {officialId: 
 /** The valid contracts of each of these officials, in order of their days. */
 export const contractsOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'contract')
 
-/** The same for any kind of entry. */
+/** Loads the valid entries of one type for these officials, grouped by official ID and sorted by start date. */
 export async function entriesOfKind(db: Reader, officialIds: string[], kind: string): Promise<Map<string, Entry[]>> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
@@ -90,7 +94,7 @@ export async function entryHolding(
   return row && read(row)
 }
 
-/** Those of these entries that are still valid. */
+/** Returns those of the given entry IDs that still have a valid row. */
 export async function validEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
   const rows = await readInBatches(entryIds, (batch) =>
     db.selectFrom('officialEntry').select('entryId').where('entryId', 'in', batch).where('supersededAt', 'is', null),
@@ -98,7 +102,7 @@ export async function validEntryIds(db: Reader, entryIds: string[]): Promise<Set
   return new Set(rows.map(({entryId}) => entryId))
 }
 
-/** Those of one official's entries that an order wrote: each has the id of the order's line. */
+/** Returns those of the given entry IDs that an order wrote. Such an entry has the same ID as the order's line. */
 export async function orderedEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
   const lines = db
     .selectFrom('personnelOrderLine')
@@ -113,7 +117,10 @@ export const insertEntry = (db: Writer, {details, ...row}: Entry) =>
     .values({...row, details: JSON.stringify(details)})
     .execute()
 
-/** Writes the entries of an order. One that was taken back to be corrected goes on as its next version. */
+/**
+ * Inserts entries with predetermined IDs, such as those of an order. An entry that was withdrawn for correction
+ * continues with its next version number.
+ */
 export const insertOrdered = (db: Writer, rows: EntryTable[]) =>
   inBatches(rows, async (batch) => {
     const ids = batch.map(({entryId}) => entryId)
@@ -150,7 +157,7 @@ export async function supersedeEntry(
   return numUpdatedRows > 0n
 }
 
-/** The same for many rows that the transaction has read. */
+/** Marks several entry rows, which the transaction has already read, as superseded. */
 export const supersedeEntries = (db: Writer, ids: string[], by: {at: string; name: string}) =>
   db
     .updateTable('officialEntry')
@@ -177,7 +184,7 @@ export function visibleEntryIds(db: Reader, ability: Ability) {
     .where(sql<SqlBool>`(${sql.join(allowed, sql` or `)})`)
 }
 
-/** The same for the confidential kinds. */
+/** Builds the query for the IDs of the confidential family entries that the user may see. */
 export const visibleFamilyIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('officialEntry')
@@ -186,7 +193,7 @@ export const visibleFamilyIds = (db: Reader, ability: Ability) =>
     .where('officialEntry.kind', '=', 'family')
     .where(visible(ability, 'read', 'OfficialFamily', 'official'))
 
-/** The kind of each entry, which names it in the trail. */
+/** Loads the type of each entry, by entry ID. The audit trail uses the type as the entry's name. */
 export async function kindsOfEntries(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>
     db.selectFrom('officialEntry').select(['entryId', 'kind']).where('entryId', 'in', batch).where('version', '=', 1),
@@ -194,7 +201,7 @@ export async function kindsOfEntries(db: Reader, ids: string[]): Promise<Map<str
   return new Map(rows.map(({entryId, kind}) => [entryId, kind]))
 }
 
-/** The valid changes of name of many officials, in no particular order. */
+/** Loads the name change entries of these officials, including superseded rows, grouped by official ID and unsorted. */
 export async function nameEntriesOf(db: Reader, officialIds: string[]): Promise<Map<string, Entry[]>> {
   const rows = await readInBatches(officialIds, (batch) =>
     db.selectFrom('officialEntry').selectAll().where('officialId', 'in', batch).where('kind', '=', 'name'),

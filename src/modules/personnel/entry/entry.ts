@@ -4,7 +4,7 @@ import {officialPath} from '../official/official.ts'
 import type {EntryTable} from '../tables.ts'
 import type {EntryKind} from './entry-kind.ts'
 
-/** The entries of one kind in an official's file. */
+/** Returns the URL path of the entries of one type in an official's file. */
 export const entriesPath = (officialId: string, kind: {name: string}): string =>
   `${officialPath(officialId)}/entries/${kind.name}`
 
@@ -16,7 +16,7 @@ export type Entry = Omit<EntryTable, 'details'> & {details: Details}
 /** The moment as of which a file is read: what was true on `asOf`, as known at the end of `knownOn`. */
 export type Moment = {asOf: Day; knownOn: Day | null}
 
-/** The end of a day in Thailand. What was recorded before it was known on that day. */
+/** Returns the UTC timestamp at which a day ends in Thailand. Anything recorded before it was known on that day. */
 export const endOfDay = (day: Day): string => `${day}T17:00:00.000Z`
 
 type Recorded = {recordedAt: string; supersededAt: string | null}
@@ -52,8 +52,8 @@ export function entriesOn(
 }
 
 /**
- * On the same day, the entry that was added last comes first. Its own id decides, so that a correction does not move
- * it.
+ * Sorts entries by start date, latest first, and then by the most recently added. Ties use `entryId`, so that a
+ * correction does not change the order.
  */
 function latestFirst(a: Entry, b: Entry): number {
   const one = a.validFrom ?? ''

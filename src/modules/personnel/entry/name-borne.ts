@@ -1,4 +1,4 @@
-// Works out which name an official had on a day, from the changes of name in his file.
+// Derives an official's name on a given date from the name changes in their personnel file.
 import type {Day} from '#thai'
 import {type Entry, entriesOn, type Moment} from './entry.ts'
 
@@ -17,8 +17,8 @@ export const formerName = ({details}: Entry): Name => ({
 })
 
 /**
- * The name to show as of a moment. If no change of name lies between that moment and today, it is today's name, which
- * may have been corrected since. Otherwise the changes of name tell.
+ * Returns the name to display as of a moment. If no name change lies between then and today, it is the current name,
+ * which includes any corrections. Otherwise it is derived from the name changes.
  */
 export function nameShown(entries: readonly Entry[], moment: Moment, today: Day, now: Name): Name {
   const holding = (at: Moment) =>
@@ -38,7 +38,7 @@ export function nameOn(entries: readonly Entry[], moment: Moment, otherwise: Nam
   return next ? formerName(next.entry) : otherwise
 }
 
-/** The former first names and surnames of a person for the search, each once. */
+/** Joins an official's distinct former names into one text for searching, or returns null if there are none. */
 export function namesSought(entries: readonly Entry[], today: Day, now: Name): string | null {
   const shown = entriesOn(entries, {shape: 'succession'}, {asOf: today, knownOn: null})
   const all = shown.flatMap(({entry}) => [formerName(entry), newName(entry)])

@@ -1,4 +1,5 @@
-// Nobody gains a permission here: each thing passes by its own module's action, under the ability of whoever agreed.
+// Actions that hand over an official's responsibilities. They grant no extra permission: each responsibility is
+// transferred by its own module's action, with the permissions of the user who agreed.
 import {type Caller, type Deps, type EventExtras, type Tx, transact, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem, Refusal} from '#lib'
 import {isOfOneRecord} from '#services/accounts'
@@ -29,15 +30,21 @@ import {handoverPath, noticeDays, type Succession} from './handover.ts'
 
 const thai = translator('th')
 
-/** The event of a secret stands under an id that nobody's history has. */
+/**
+ * Builds the audit event details of a succession. A secret responsibility gets a random subject id, so that the event
+ * appears in no official's history.
+ */
 export const eventOf = ({kinds, from}: Handover, {kind, secret}: Pick<Succession, 'kind' | 'secret'>): EventExtras =>
   secret ? {subjectId: newId()} : {unitId: from.unitId, after: {work: thai(kinds.get(kind)?.label ?? 'succession.one')}}
 
-/** @throws whatever is no refusal */
+/**
+ * Returns the message that explains why a transfer was refused.
+ * @throws the error itself if it is not a Refusal, or is of kind `busy`
+ */
 export function reasonOf(error: unknown): Message {
   if (!(error instanceof Refusal) || error.kind === 'busy') throw error
   const message = error.problems[0]?.message ?? error.reason
-  // the record's own form offers only those who can take it
+  // The record's own form offers only eligible people, so an unknown choice means that the successor is not eligible.
   return message.key === 'form.choiceUnknown' ? {key: 'succession.problem.unfit'} : message
 }
 
@@ -56,12 +63,15 @@ export async function passRow(
 export const stillHis = async (tx: Tx, deps: Deps, from: Holder, {kind}: Pick<Row, 'kind'>, day: Day) =>
   new Set((await kind.of(tx.db, from, day, thai, deps)).map(({id}) => id))
 
-/** Goes on after a refusal, to find them all. The caller must then roll back. */
+/**
+ * Transfers the chosen responsibilities. Continues after a refusal in order to collect all refusals; the caller must
+ * then roll back.
+ */
 async function passAll(tx: Tx, deps: Deps, from: Holder, choices: readonly Choice[], day: Day) {
   const refused = new Map<Choice, Message>()
   const passed = new Set<Choice>()
   for (const [kind, own] of Map.groupBy(choices, ({row}) => row.kind)) {
-    // an earlier kind may have taken some along
+    // Transferring an earlier type of responsibility may already have transferred some of these items.
     const ids = await stillHis(tx, deps, from, {kind}, day)
     for (const choice of own.filter(({row}) => ids.has(row.item.id)))
       await passRow(tx, deps, from, choice, day).then(
@@ -84,7 +94,10 @@ async function rolledBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promis
   return result
 }
 
-/** For a trial: puts the successors where they will be on `tx.today`. */
+/**
+ * Applies the successors' pending changes and orders in a dry run, so that they hold the positions they will have on
+ * `tx.today`.
+ */
 async function letArrive(tx: Tx, choices: readonly Choice[]): Promise<void> {
   for (const id of new Set(choices.flatMap(({to}) => to?.officialId ?? []))) {
     await takeEffect(tx, id)
@@ -95,7 +108,10 @@ async function letArrive(tx: Tx, choices: readonly Choice[]): Promise<void> {
   }
 }
 
-/** What else of these kinds will have passed by that day. It may stand in their way, as when two would appraise each other. */
+/**
+ * Lists the other transfers of the same types that are already agreed for `day` or earlier. They may conflict with
+ * `choices`, as when two officials would appraise each other.
+ */
 async function agreedBefore(deps: Deps, handover: Handover, choices: readonly Choice[], day: Day) {
   const agreed: {sender: Caller; choice: Choice}[] = []
   for (const row of handover.rows) {
@@ -111,7 +127,10 @@ async function agreedBefore(deps: Deps, handover: Handover, choices: readonly Ch
   return agreed
 }
 
-/** What passes at once, and what would be refused on the day. A dated thing waits too if it can pass only then. */
+/**
+ * Simulates the handover to find which transfers can be made now and which would be refused on `day`. A transfer of a
+ * `dated` type is made now, unless it can only succeed on that date.
+ */
 async function tryOut(deps: Deps, caller: Caller, handover: Handover, changes: Choice[], day: Day) {
   const {from, today} = handover
   const choices = changes.filter(({row, way}) => row.mayPass && (way === 'pass' || way === 'end'))
@@ -125,7 +144,7 @@ async function tryOut(deps: Deps, caller: Caller, handover: Handover, changes: C
     await passAll(tx, deps, from, atOnce, day)
     const then = {...tx, today: day}
     await letArrive(then, [...later, ...agreed.map(({choice}) => choice)])
-    // their senders' permissions were checked when they were confirmed
+    // The senders' permissions were checked when these transfers were confirmed.
     for (const {sender, choice} of agreed)
       await passAll({...then, ...sender, caller: sender, require() {}}, deps, from, [choice], day)
     return passAll(then, deps, from, later, day)
@@ -149,13 +168,14 @@ function frozenLabel({item}: Row, people: readonly Person[]) {
 }
 
 /**
- * Passes or agrees to what the sender may pass, and proposes the rest. `view` must have been read in Thai.
- * @throws Refusal invalid, with the refusals of all rows; conflict when somebody else was first
+ * Saves the handover form. Responsibilities that the caller may transfer are transferred or scheduled, and the rest are
+ * recorded as proposals. `view` must have been loaded in Thai.
+ * @throws Refusal `invalid` with the problems of all rows, or `conflict` if another user has changed the handover
  */
 export async function handOver(deps: Deps, caller: Caller, view: HandoverView, input: HandoverInput, version: number) {
   const {handover} = view
   const {from, today, departure, departures} = handover
-  // what has happened since an earlier day was not the successor's doing
+  // A handover is never backdated, because the successor is not responsible for what has already happened.
   const day = notBefore(today, input.fromDay)
   const {choices: all, problems} = await readChoices(deps.db, view, input, day)
   const choices = all.filter((choice) => !changesNothing(choice, day !== view.day))
@@ -196,13 +216,20 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
   })
 }
 
-/** Some things get a new id whenever they pass, and are known by their label. */
+/**
+ * Whether the original holder has the responsibility again. Some items get a new id at every transfer, so labels are
+ * compared too.
+ */
 const holdsAgain = async (tx: Tx, deps: Deps, from: Holder, kind: ResponsibilityKind, entry: Succession) =>
   (await kind.of(tx.db, from, entry.fromDay, thai, deps)).some(({id, label, continues}) =>
     continues ? continues(entry.label ?? '') : keyOf(entry.kind, id) === entry.itemKey || label === entry.label,
   )
 
-/** Settles what was passed for a departure that has changed since. @throws Refusal invalid, at all rows; conflict */
+/**
+ * Returns responsibilities to their original holder, or upholds their transfer, after the departure was cancelled or
+ * rescheduled.
+ * @throws Refusal `invalid` with the problems of all rows, or `conflict`
+ */
 export async function handBack(tx: Tx, deps: Deps, {handover, undone}: HandoverView, {rows, orderNumber}: ReturnInput) {
   const {from, departure} = handover
   const reason = `คืนงานให้ ${from.name}${orderNumber ? ` ตามคำสั่งที่ ${orderNumber}` : ''}`

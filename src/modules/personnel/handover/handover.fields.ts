@@ -17,7 +17,10 @@ type SeenRow = HandoverView['rows'][number]
 
 export type Choice = {row: SeenRow; way: Way; to: Holder | null; orderNumber: string | null}
 
-/** None for a row that the reader can do nothing with. What was agreed is changed only by somebody who could agree. */
+/**
+ * Lists the options that the user has for one responsibility, which may be none. Only a user who could agree to a
+ * transfer may change an agreed transfer.
+ */
 function waysOf({kind, mayPass, state}: SeenRow, {handover, person}: HandoverView): Way[] {
   const decides = mayPass || (!kind.pass && mayArrange(handover, person))
   if (!decides && (state === 'agreed' || state === 'stays')) return []
@@ -31,7 +34,7 @@ export function rowFields(view?: HandoverView) {
   return field.rows({
     keys: [...offered].flatMap(([key, own]) => (own.length > 0 ? key : [])),
     fieldsOf: (key) => ({
-      // a row that has come since the form was opened is not sent, and stays as it is
+      // Optional, because a row added after the form was opened is not submitted. Such a row stays unchanged.
       way: field.select<Way, {optional: true; blank: null; label: string}>(offered.get(key) ?? ways, 'succession.way', {
         optional: true,
         blank: null,
@@ -70,7 +73,7 @@ const withPost = ({name, positionNumber}: Called) => `${name} (${positionNumber 
 const bearers = (db: Reader, {handover: {units, from}}: HandoverView, names: (string | null | undefined)[]) =>
   officialsCalled(db, units.get(from.unitId)?.provinceId ?? '', [...new Set(names.flatMap((name) => name ?? []))])
 
-/** The form as it was last sent, so that sending it again confirms it. */
+/** Loads the values of the handover form as last submitted, so that submitting the form again confirms them. */
 export async function storedValues(db: Reader, view: HandoverView) {
   const called = await bearers(
     db,
@@ -105,7 +108,10 @@ export async function storedValues(db: Reader, view: HandoverView) {
   }
 }
 
-/** Finds the successors. A row whose successor is not found is left out, and has a problem instead. */
+/**
+ * Turns the submitted rows into choices, looking up each successor by name. A row whose successor is not found yields a
+ * validation problem instead.
+ */
 export async function readChoices(db: Reader, view: HandoverView, input: Partial<HandoverInput>, day: Day) {
   const {from} = view.handover
   const {successor, rows = [], orderNumber = null} = input

@@ -1,4 +1,5 @@
-// Passes what was agreed for today, and works out whose Today tells of which handover.
+// The nightly handover job: makes the agreed transfers that are due, and calculates which users see a handover task on
+// their Today page.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
 import {conflict, type Message, newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
@@ -28,7 +29,9 @@ import {
 } from './handover.store.ts'
 import {noticeDays, type Step, type Succession} from './handover.ts'
 
-/** Does nothing if somebody has changed the entry since it was read. */
+/**
+ * Runs `act` in a transaction with the official locked. Does nothing if the succession has changed since it was read.
+ */
 const withEntry = (deps: Deps, caller: Caller, entry: Succession, act: (tx: Tx) => Promise<void>) =>
   transact(deps, caller, async (tx) => {
     await lockOfficials(tx.db, [entry.officialId])
@@ -45,7 +48,10 @@ const settle = (tx: Tx, handover: Handover, entry: Succession, state: Succession
     eventOf(handover, entry),
   )
 
-/** Closes what has lost its cause or its object. With a departure on another day it waits to be confirmed again. */
+/**
+ * Closes pending successions whose departure was cancelled, or whose responsibility the official no longer has. If the
+ * departure was only rescheduled, the succession waits to be confirmed again.
+ */
 async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Promise<void> {
   for (const entry of handover.pending.filter(({kind}) => handover.kinds.has(kind))) {
     if (handover.hasLostCause(entry) && !handover.departure)
@@ -110,7 +116,10 @@ async function noticeFor(deps: Deps, handover: Handover) {
   }
 }
 
-/** Renews what Today says of one official. @returns his handover as it is now */
+/**
+ * Recalculates the notice from which the Today page shows the tasks for one official's handover.
+ * @returns the official's current handover
+ */
 export async function announce(deps: Deps, caller: Caller, officialId: string): Promise<Handover | null> {
   const handover = await readHandover(deps, caller, officialId)
   const notice = handover && (await noticeFor(deps, handover))
@@ -118,7 +127,10 @@ export async function announce(deps: Deps, caller: Caller, officialId: string): 
   return handover
 }
 
-/** Whoever went long ago and was found to hold nothing is not looked at again. */
+/**
+ * Lists the officials whose handover notice must be recalculated. Skips officials who left long ago and were found to
+ * have no responsibilities.
+ */
 async function officialsToAnnounce({db, clock}: Deps): Promise<string[]> {
   const today = clock.today()
   const notices = new Map((await allNotices(db)).map((notice) => [notice.officialId, notice]))
@@ -134,7 +146,8 @@ async function officialsToAnnounce({db, clock}: Deps): Promise<string[]> {
 }
 
 export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
-  // a label or a problem quotes another record, and the disposal of that record does not reach it
+  // Clear labels and failure messages after a year: they quote another record, and disposing of that record does not
+  // delete them.
   for (const entry of await labelledUntil(deps.db, addMonths(deps.clock.today(), -12)))
     await withEntry(deps, caller, entry, (tx) =>
       successions.change(
@@ -155,13 +168,14 @@ export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
       if (row.state === 'agreed' && row.entry && row.entry.fromDay <= handover.today)
         due.push({handover, row, entry: row.entry, sender: await whoAgreed(deps, handover, row, row.entry)})
   }
-  // Every sender's ability is built before a role passes, and every successor has his role before his work.
+  // Transfer roles first, so that successors have their roles before their work. The senders' permissions were loaded
+  // above, before any role moves.
   due.sort((a, b) => Number(b.entry.kind === 'role') - Number(a.entry.kind === 'role'))
   for (const each of due) await passDue(deps, caller, each)
   for (const id of new Set([...begun, ...(await officialsToAnnounce(deps))])) {
     if (signal.aborted) return null
     await announce(deps, caller, id)
   }
-  // no figures, which would count secrets
+  // The job result has no counts, because they would include secret responsibilities.
   return {}
 }

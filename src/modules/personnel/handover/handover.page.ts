@@ -1,4 +1,5 @@
-// The page and the paper say the same sentence of each thing.
+// View models of the handover page and the printed handover memorandum, which describe each responsibility in the same
+// wording.
 
 import {type Deps, type Translate, translator} from '#core'
 import {type Message, readJson} from '#lib'
@@ -37,7 +38,7 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
   }
   function problemOf(entry: Succession, mayPass: boolean): string {
     if (handover.hasLostCause(entry)) return t('succession.problem.dayChanged')
-    // the reason may tell of the successor's private ties
+    // The reason may reveal the successor's private interests, so only users who may make the transfer see it.
     if (!mayPass) return t('succession.problem.failed')
     if (!entry.problem) return t('succession.problem.failedLongAgo')
     const {key, values} = readJson<Message>(entry.problem)
@@ -63,7 +64,10 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
 
 const isUndone = ({seesWhole, handover}: HandoverView) => seesWhole && handover.undone.some(({entry}) => !entry.secret)
 
-/** The fields of all rows have the same labels, so the summary of errors names the item. */
+/**
+ * Prefixes each error in the form's summary with its responsibility, because the fields of all rows have the same
+ * labels.
+ */
 function withItemsNamed(form: FormModel, rows: readonly {key: string; kind: string; label: string | null}[]) {
   function withItem(error: FormModel['errors'][number]) {
     const row = rows.find(({key}) => error.href?.endsWith(key))
@@ -112,7 +116,10 @@ export function returnPage({undone, person}: HandoverView, form: FormModel, t: T
 
 type Line = ReturnType<typeof linesOf>['over'][number]
 
-/** A table under each successor and day. Things that the reader may not read are counted by their kind. */
+/**
+ * Builds one table of responsibilities for each successor and date. Items that the user may not read are only counted
+ * by type.
+ */
 const tablesOf = (lines: readonly Line[]) =>
   [...Map.groupBy(lines, ({detail}) => detail)].flatMap(([detail, own]): DocumentBlock[] => [
     ...(detail ? [text(own[0]?.successor ? `ผู้รับมอบ ${detail}` : detail)] : []),
@@ -125,7 +132,10 @@ const tablesOf = (lines: readonly Line[]) =>
     },
   ])
 
-/** The order by which he goes, and those that were typed into the form. */
+/**
+ * Formats the orders that the memorandum cites: the order under which the official leaves, and any orders entered in
+ * the form.
+ */
 async function ordersCited({db}: Deps, {handover, rows, done}: HandoverView, leftOn: Day | null | undefined) {
   const order = leftOn ? await orderOn(db, handover.from.officialId, leftOn) : null
   const entries = [...done, ...rows.map(({entry}) => entry)].filter(
@@ -147,14 +157,17 @@ async function readLastPosting(deps: Deps, view: HandoverView) {
   return {leftOn, posting, unitId}
 }
 
-/** Reads where the long-running duties of the unit that the official leaves stand today. */
+/** Reads the current status of the long-running duties of the unit that the official leaves. */
 export async function readLeftUnitStatus(deps: Deps, view: HandoverView, t: Translate) {
   if (!view.seesWhole) return []
   const {unitId} = await readLastPosting(deps, view)
   return readUnitStatus(deps, deps.db, {unitId, day: view.handover.today, t})
 }
 
-/** บันทึกส่งมอบงาน as things stand today, from the office that he leaves. `view` must have been read in Thai. */
+/**
+ * Builds the handover memorandum (บันทึกส่งมอบงาน) as of today, on the letterhead of the office that the official
+ * leaves. `view` must have been loaded in Thai.
+ */
 export async function handoverPaper(deps: Deps, view: HandoverView) {
   const {from, today, units} = view.handover
   const {open, over} = linesOf(view, translator('th'))
@@ -181,7 +194,7 @@ export async function handoverPaper(deps: Deps, view: HandoverView) {
     ...memo({
       title: `บันทึกส่งมอบงานของ ${from.name}`,
       day: today,
-      // heads and auditors write to the governor
+      // Heads of offices and auditors address the memorandum to the governor.
       to: head && !(post && head.startsWith(post)) ? head : postOf('governor', names),
       from: await letterheadOf(deps, deps.db, unitId),
       document: (await rewordedBody(deps.db, wording, from.officialId)) ?? document,

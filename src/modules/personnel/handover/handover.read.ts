@@ -1,4 +1,5 @@
-// What rests with an official in all modules, with what was decided of each thing, and how much of it a reader sees.
+// Loads an official's responsibilities from all modules, with the handover decision on each, and filters them by what a
+// user may see.
 import {crc32} from 'node:zlib'
 import {type Caller, can, type Deps, modulesFor, type Reader, translator} from '#core'
 import {addMs, dayBegan, hashToken, readJson} from '#lib'
@@ -19,11 +20,16 @@ export type Row = {
   kind: ResponsibilityKind
   item: Responsibility
   entry: Succession | undefined
-  /** `new`: he got it after he moved. */
+  /**
+   * The handover status. `open`: nothing is decided yet. `new`: the official received the responsibility after moving.
+   */
   state: Succession['state'] | 'open' | 'new'
 }
 
-/** Passed for a departure that was then withdrawn or moved. It has an `item` if its kind can pass it back. */
+/**
+ * A transfer made for a departure that was later cancelled or rescheduled. `item` is set if this type of responsibility
+ * can be transferred back.
+ */
 type Undone = {entry: Succession; kind: ResponsibilityKind; item: Responsibility | undefined}
 
 export type Handover = NonNullable<Awaited<ReturnType<typeof readHandover>>>
@@ -43,7 +49,10 @@ export async function peopleConcerned(deps: Deps, officialId: string): Promise<P
   return people
 }
 
-/** Roles come first, because the guards of other kinds ask for the successor's role. */
+/**
+ * Loads the responsibility types of the modules. Roles come first, because the checks of other types require the
+ * successor to have a role.
+ */
 async function kindsFor(deps: Deps, caller: Person) {
   const byModule = await Promise.all(modulesFor(deps, caller).map((module) => module.responsibilities?.()))
   const all = byModule.flatMap((kinds) => (kinds ? Object.entries(kinds) : []))
@@ -51,8 +60,9 @@ async function kindsFor(deps: Deps, caller: Person) {
 }
 
 /**
- * The next one if it is near, else the last. A move is forgotten once it is old and has left nothing behind. A time away
- * from which he returns counts as a move: his roles have ended, so somebody must say whether he keeps his work.
+ * Picks the departure that a handover concerns: the next departure if it is near, otherwise the latest. An old move is
+ * ignored once no work from it remains. A temporary absence counts as a move: the official's roles have ended, so
+ * someone must decide who keeps the work.
  */
 export function currentDeparture(all: readonly Departure[], notice: HandoverNotice | undefined, today: Day) {
   const hasLeftWork = (day: Day) => day === notice?.departsOn && notice.itemKeys !== '[]'
@@ -79,7 +89,10 @@ async function withSetback(
   return {...entry, setback: all.find(({id}) => keyOf(entry.kind, id) === entry.itemKey)?.setback}
 }
 
-/** It checks no permission: show only what `seenBy` leaves of it. */
+/**
+ * Loads an official's whole handover without checking permissions. Filter the result with `buildHandoverView` before
+ * showing it.
+ */
 export async function readHandover(deps: Deps, caller: Person, officialId: string, lang: Lang = 'th') {
   const {db} = deps
   const today = deps.clock.today()
@@ -125,7 +138,7 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     ({kind, itemKey, secret, state}) =>
       kinds.has(kind) && !secret && state !== 'stays' && !rows.some(({key}) => key === itemKey),
   )
-  // those of an earlier handover stand only in the history
+  // Successions of an earlier handover are shown only in the audit trail.
   const since = addDays(departure?.day ?? over.at(-1)?.fromDay ?? today, -noticeDays)
   const isCurrent = ({fromDay, departsOn}: Succession) =>
     fromDay >= since || departsOn === (departure?.day ?? over.at(-1)?.departsOn ?? '')
@@ -145,14 +158,18 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
   }
 }
 
-/** Whoever agreed, if he still may. Somebody who goes on that very day acts with the roles of his last day. */
+/**
+ * Builds the caller for the user who agreed to a transfer, or returns null if that user may no longer make it. A user
+ * who leaves on the transfer date acts with the roles of the previous day.
+ */
 export async function whoAgreed(deps: Deps, {from, today}: Handover, {item}: Row, {recordedBy, fromDay}: Succession) {
   const actor = await actorOfAccount(deps.db, recordedBy, today)
   if (!actor) return null
   const id = actor.officialId ?? ''
   const departures = departuresOf(await readTimeline(deps.db, id, 'expected'))
   const goes = id === from.officialId || departures.some(({day}) => day === fromDay)
-  // counted back from now, because `TODAY` moves days but not instants
+  // The start of the transfer date is counted back from now, because the `TODAY` override shifts dates but not
+  // timestamps.
   const began = addMs(dayBegan(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
   for (const each of goes
     ? [actor, {...actor, grants: await grantsOnEve(deps.db, recordedBy, fromDay, began)}]
@@ -173,7 +190,10 @@ export function readsLabel({readers, officialId}: Succession, {actor}: Person): 
   )
 }
 
-/** Without an item, settling only notes what was done elsewhere. */
+/**
+ * Lists the transfers for a cancelled or rescheduled departure that the user may reverse or uphold. For a transfer
+ * without an `item`, the user only records what was done elsewhere.
+ */
 export const toSettle = (handover: Handover, person: Person): Undone[] =>
   handover.undone.filter(({entry, item}) => {
     if (item) return item.mayPass(person.ability)
@@ -182,18 +202,19 @@ export const toSettle = (handover: Handover, person: Person): Undone[] =>
     return !entry.secret && (hasPassedIt || can(person.ability, 'correct', 'Official', {id, unitId}))
   })
 
-/** Changes with whatever is decided of these rows, and with nothing else. */
+/** Calculates the form version for optimistic locking. It changes only when a succession of one of `rows` changes. */
 export function versionOf(rows: readonly Row[], entries: readonly Succession[]): number {
   const own = entries.filter(({itemKey}) => rows.some(({key}) => key === itemKey))
   return 1 + crc32(own.map(({id, version}) => id + version).join())
 }
 
-/** Null for somebody who may not open it. */
+/** Filters a handover down to what a user may see. Returns null if the user may not open the handover. */
 export function seenBy(handover: Handover, person: Person, hasTask = false) {
   const {ability, actor} = person
   const {from, today, departure, departures} = handover
   const all = handover.rows.map((row) => ({...row, mayPass: row.item.mayPass(ability)}))
-  // Whoever is here only for a secret sees nothing else: a proposal in his name would tell that there is one.
+  // A user whose only access is to a secret responsibility sees no other rows: a proposal in that user's name would
+  // reveal that the secret exists.
   const seesWhole =
     mayArrange(handover, person) ||
     all.some(({item, mayPass}) => mayPass && !item.secret) ||

@@ -16,11 +16,15 @@ import {editableHandover} from './handover.wording.ts'
 export const handoverRoutes: DefinePages = (router, deps) => {
   async function load({state: {caller}, params}: Ctx, lang: Lang): Promise<HandoverView> {
     const handover = orNotFound(await readHandover(deps, caller, String(params.id), lang))
-    // Today is renewed at night, so its link may lead here when nothing is left for him
+    // Handover tasks are recalculated at night, so a task on the Today page may link here when the user has nothing
+    // left to do.
     const notice = await noticeOf(deps.db, handover.from.officialId)
     return orNotFound(seenBy(handover, caller, notice?.steps.includes(`"${caller.actor.accountId}"`)))
   }
-  /** Renews Today. @returns where the sender goes next */
+  /**
+   * Recalculates the handover's tasks on the Today page.
+   * @returns the path to redirect to
+   */
   async function announced({state: {caller}}: Ctx, {handover}: HandoverView): Promise<string> {
     const {officialId} = handover.from
     const after = await announce(deps, caller, officialId)
@@ -48,7 +52,7 @@ export const handoverRoutes: DefinePages = (router, deps) => {
         unitStatus: await readLeftUnitStatus(deps, view, translatorFor(ctx)),
       }
     },
-    // with a day, wrong names are told together with the refusals of the other rows
+    // If the date is valid, `handle` reports unknown successor names together with the problems of the other rows.
     check: async (input, view) => (input.fromDay ? [] : (await readChoices(deps.db, view, input, view.day)).problems),
     async handle(view, input, {ctx, version}): Promise<string> {
       const {lang} = ctx.state

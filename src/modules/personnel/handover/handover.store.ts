@@ -9,7 +9,8 @@ export const successions = withEvents('succession', {
   of: 'officialId',
   event: 'personnel.succession',
   known: ['successorName', 'fromDay'],
-  // the thing itself is for the readers of its own record, whose history tells that it passed
+  // These columns stay out of the audit trail: only readers of the transferred record may see its details, and that
+  // record's own history shows the transfer.
   unlogged: [
     'kind',
     'itemKey',
@@ -49,7 +50,7 @@ export const labelledUntil = (db: Reader, day: Day) =>
     .where('fromDay', '<=', day)
     .execute()
 
-/** The officials of those that wait for somebody, or for their day. */
+/** Selects the ids of officials with a succession that is pending, or that takes effect today or later. */
 export const unfinishedSuccessions = (db: Reader, today: Day) =>
   db
     .selectFrom('succession')
@@ -58,7 +59,7 @@ export const unfinishedSuccessions = (db: Reader, today: Day) =>
     .where((where) => where.or([where('state', 'in', pendingStates), where('fromDay', '>=', today)]))
     .execute()
 
-/** With his open account, or else a closed one, with which things may still rest. */
+/** Finds an official with their open account, or else with a closed account, to which work may still be assigned. */
 export const officialWithAccount = (db: Reader, id: string) =>
   db
     .selectFrom('official')
@@ -68,7 +69,10 @@ export const officialWithAccount = (db: Reader, id: string) =>
     .orderBy('account.closedAt')
     .executeTakeFirst()
 
-/** The official's own account, and all that have a role or a mandate. */
+/**
+ * Selects the open accounts that may take part in a handover: the official's own, and every account with a role or a
+ * mandate.
+ */
 export const accountsConcerned = (db: Reader, officialId: string) =>
   db
     .selectFrom('account')
@@ -83,7 +87,10 @@ export const accountsConcerned = (db: Reader, officialId: string) =>
     )
     .execute()
 
-/** The grants of the eve, also those that a job has ended since the day `began`. Never one that a person revoked. */
+/**
+ * Selects the role grants that an account had on the day before `day`. Includes grants that a job has ended since the
+ * timestamp `began`, but never grants that a person revoked.
+ */
 export const grantsOnEve = (db: Reader, accountId: string, day: Day, began: string): Promise<Grant[]> =>
   db
     .selectFrom('roleGrant')
@@ -115,7 +122,7 @@ export const openNotices = cached((db) =>
     .execute(),
 )
 
-/** Whether one of these orders was issued and may move somebody. */
+/** Finds one of these orders that was issued and may move an official, meaning any order that is not about pay. */
 export const anyMovingOrder = (db: Reader, ids: string[]) =>
   db
     .selectFrom('personnelOrder')

@@ -19,13 +19,16 @@ export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}
           values: {name: fullName(name), day: departsOn ?? ''},
         },
         href: handoverPath(officialId),
-        // it may be there only for a secret
+        // The task is unlisted because a secret responsibility may be its only cause.
         unlisted: true,
         ...(step === 'waiting' && {tone: 'info'}),
       }
     })
 
-/** An order changes who goes, and a role who is told of it. */
+/**
+ * Schedules the handover job after relevant events: an order can change who leaves, and a role grant can change who is
+ * notified.
+ */
 export async function planHandovers({db}: Tx, events: readonly Recorded[]): Promise<void> {
   const orders = [...new Set(events.flatMap(({subject, subjectId}) => (subject === 'Order' ? subjectId : [])))]
   const isDue = orders.length > 0 ? await anyMovingOrder(db, orders) : (await openNotices(db)).length > 0

@@ -1,4 +1,5 @@
-// A handover is all that rests with one official. A succession says what becomes of one of these things.
+// Types for the handover of work. A handover covers all responsibilities of one official; a succession records what
+// happens to one responsibility.
 import type {Day} from '#thai'
 import {officialPath} from '../official/official.ts'
 
@@ -13,38 +14,43 @@ export type Succession = {
   id: string
   officialId: string
   kind: string
-  /** A hash of kind and id, which forms can show to those who may not read the thing. */
+  /**
+   * A hash of the responsibility's type and id, which forms can expose to users who may not read the responsibility.
+   */
   itemKey: string
   secret: number
-  /** A module no longer tells of what has passed, so its Thai label is frozen for a year. Null for a secret. */
+  /**
+   * The responsibility's Thai label, stored for a year because its module stops listing it after the transfer. Null for
+   * a secret responsibility.
+   */
   label: string | null
-  /** Who could read that label, as JSON: by account, the ids of the grants that he must still hold. */
+  /** The users who may read `label`, as JSON: for each account, the ids of the role grants that it must still have. */
   readers: string
-  /** Null: it ends, or stays with him. */
+  /** The official who takes over. Null if the responsibility ends or stays with its holder. */
   successorId: string | null
   successorName: string | null
   fromDay: Day
-  /** The day of the departure that it rests on. */
+  /** The date of the departure for which the succession was arranged. */
   departsOn: Day | null
   orderNumber: string | null
-  /** `gone`: it ceased to be his in some other way. */
+  /** The status. `gone` means that the official lost the responsibility outside this handover. */
   state: 'proposed' | 'agreed' | 'failed' | 'passed' | 'stays' | 'gone'
-  /** Why it failed: a message, as JSON. */
+  /** The reason why the transfer failed, as a JSON `Message`. */
   problem: string | null
-  /** Who proposed or agreed. */
+  /** The account that proposed or agreed to the transfer. */
   recordedBy: string
   recordedAt: string
   recordedByName: string
   version: number
 }
 
-/** Derived, so that Today need not ask every module about everybody who goes. */
+/** A cached summary of a handover, so that the Today page need not query every module for every departing official. */
 export type HandoverNotice = {
   officialId: string
   departsOn: Day | null
-  /** What he still holds from before that day, as JSON. */
+  /** The keys of the responsibilities that the official still has from before the departure, as JSON. */
   itemKeys: string
-  /** A `Step` by account, as JSON. */
+  /** The next `HandoverStep` for each account id, as JSON. */
   steps: string
   isOpen: number
 }
@@ -56,5 +62,5 @@ export const pendingStates: readonly Succession['state'][] = ['proposed', 'agree
 export const handoverJob = 'personnel.hand-over'
 export const handoverPath = (officialId: string): string => `${officialPath(officialId)}/handover`
 
-/** How long before a departure it is announced. No law sets this. */
+/** How many days before a departure its handover task appears. No law sets this period. */
 export const noticeDays = 60

@@ -15,7 +15,10 @@ import type {ImportRowTable} from './tables.ts'
 
 const rowsAtOnce = 250
 
-/** If somebody else changed one of the officials meanwhile, nothing is written, and the page names the rows. */
+/**
+ * Applies a previewed import. If another user has changed any of its officials since the preview, nothing is written
+ * and the import page lists those rows.
+ */
 export async function applyImport(deps: Deps, run: JobRun, importId: string): Promise<JobResult> {
   return holdUnlessTouched(deps, run, importId, 'application-held', () =>
     unlessOvertaken(() => transact(deps, run.caller, (tx) => applyRows(deps, run, tx, importId))),
@@ -125,8 +128,8 @@ const mayChange = (
 const tries = 3
 
 /**
- * Handles somebody else adding the same official between the check and the write: the official is now found, and
- * named.
+ * Retries `act` after a duplicate key error, which occurs when another user adds the same official between the check
+ * and the write. The retry finds that official and reports the row.
  */
 export async function unlessOvertaken<T>(act: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt++) {

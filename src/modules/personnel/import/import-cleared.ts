@@ -1,4 +1,4 @@
-// Counts the stored values that empty cells would delete, so that this is said before anything is written.
+// Counts the stored values that empty cells would delete, so that the preview can warn before anything is written.
 import type {Remark} from '#lib/tables'
 import {headingOf} from '../workbook/columns.ts'
 import type {Planned} from './import-match.ts'
@@ -12,7 +12,8 @@ export function clearing(namesOf: UnitNames) {
     add(planned: readonly Planned[]): void {
       for (const row of planned) {
         const cells = row.outcome === 'changed' ? cellsChanged(row.changes, namesOf) : []
-        // whoever changes his office leaves his group, and other kinds of staff have no level
+        // Some values are expected to be cleared: the group when the office changes, and the position type and level
+        // when the staff category changes.
         const follows = (field: string) =>
           cells.some(
             (each) => each.field === (field === 'group' ? 'unit' : /Type|Level/.test(field) && 'personnelType'),

@@ -1,4 +1,5 @@
-// The units for an import: those in which the importer may put people, and the name of every unit in a workbook.
+// Loads the units for an import: the units to which the importing user may add officials, and each unit's name as
+// written in a workbook.
 
 import {type Ability, can, type Reader} from '#core'
 import {allUnits} from '../unit/unit.store.ts'
@@ -9,7 +10,7 @@ import type {UnitNames} from './import-row.ts'
 
 export type ImportDirectory = {
   units: Unit[]
-  /** The open units within the importer's reach. */
+  /** The ids of the open units to which the importing user may add officials. */
   within: ReadonlySet<string>
   officeOf(unitId: string): string | undefined
   namesOf: UnitNames

@@ -1,5 +1,5 @@
-// Asks about the values of a workbook that may be mistyped, and holds back those that may be older than the register's.
-// No workbook tells reliably how old each cell is, so the history of the official decides.
+// Asks the user to confirm workbook values that may be mistyped or older than the register's values, and withholds them
+// until then. A workbook does not show how old a cell is, so the official's change history is used instead.
 import {payloadsOf, type Reader} from '#core'
 import type {Message} from '#lib'
 import {type Answers, chosen, type Question} from '#lib/tables'
@@ -17,13 +17,19 @@ import {valueText} from './import-value.ts'
 type Row = PlannedRow<OfficialRow>
 type History = Awaited<ReturnType<typeof payloadsOf>>
 
-/** Half a promotion or half a name was never true, so these are kept or taken together. */
+/**
+ * Groups of fields that are accepted or rejected together, because applying half of a promotion or name change would
+ * store data that was never true.
+ */
 const together: string[][] = [
   [...fieldsOfKind.posting, 'personnelType'],
   ['title', 'firstName', 'surname'],
 ]
 
-/** When the register got a value that may be newer than the workbook's; undefined if nothing says so. */
+/**
+ * Returns the time at which the register got a value that may be newer than the workbook's, or undefined if the history
+ * suggests no such change.
+ */
 function changedAt({field, after}: FieldChange, history: History, byPerson: boolean): string | undefined {
   const reversed = history.filter(({type}) => type.endsWith('.import-reversed')).map(({after}) => after?.importId)
   const events = history.filter(
@@ -32,7 +38,7 @@ function changedAt({field, after}: FieldChange, history: History, byPerson: bool
   const last = events.at(-1)
   if (!last || (!byPerson && last.type.endsWith('.imported'))) return
   if (last.type.endsWith('.corrected')) return last.at
-  // what nobody typed may be followed by a new value, but not by a former one
+  // If the last change was not a manual correction, the workbook is suspect only when it would restore a former value.
   return events.some(({before}) => before?.[field] === after) ? last.at : undefined
 }
 
@@ -50,12 +56,15 @@ const choices = [
   {value: 'workbook', label: {key: 'import.doubt.workbook'}},
 ]
 
-/** More open questions of a kind are asked once these are answered. */
+/** The maximum number of unanswered questions shown for each type. Further questions appear once these are answered. */
 const maxAsked = 50
-/** From so many on, one answer is offered for all. */
+/** The number of open questions from which the user can answer all of them at once. */
 const many = 4
 
-/** Without `byPerson` nobody sees a preview, and only what was changed otherwise than by import is held back. */
+/**
+ * The input for checking doubtful values. `byPerson` is false for an unattended import, which has no preview and
+ * protects only values that were last changed outside an import.
+ */
 type Context = {answers: Answers; namesOf: UnitNames; today: Day; byPerson: boolean}
 
 export type Doubts = ReturnType<typeof doubting>
@@ -64,7 +73,10 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
   const asked: Record<Kind, Question[]> = {former: [], newer: [], salary: []}
   const answerTo = (id: string) => chosen(choices, answers[id])?.value ?? null
 
-  /** What nobody has answered is not taken. */
+  /**
+   * Records a question and returns whether the user chose the workbook's value. Without an answer, the register's value
+   * stays.
+   */
   function isChosen(kind: Kind, id: string, column: string, asks: Message): boolean {
     const answer = answerTo(id) ?? answerTo(`${kind}:all`)
     asked[kind].push({id, asks, column, choices, rows: 1, answer})
@@ -78,7 +90,7 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
     const column = cells.map(({field}) => headingOf(field)).join(', ')
     const values = {name, column, before: side('before'), after: side('after'), at}
     const asks: Message = {key: kind === 'newer' ? 'import.doubt.newer' : 'import.doubt.salary', values}
-    // an answer does not outlive a further change of the file
+    // The id includes the official's version, so that an answer expires when the personnel file changes again.
     const id = `${kind}:${row.row}:${changes[0]?.field}:${'stored' in row ? row.stored.version : 0}`
     const isTaken = isChosen(kind, id, column, asks)
     if (!isTaken) row.warnings.push({row: row.row, column, problem: {key: 'import.doubt.kept', values}})

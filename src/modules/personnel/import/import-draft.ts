@@ -1,4 +1,4 @@
-// Turns the plan for each row into the row that is stored, and adds up the counts.
+// Converts planned import rows to stored preview rows, and counts their outcomes.
 import {type Keys, newId} from '#lib'
 import type {Remark} from '#lib/tables'
 import {derivedAnew} from '../official/official-row.ts'
@@ -23,7 +23,7 @@ type DraftContext = {
   keys: Pick<Keys, 'file'>
   importId: string
   namesOf: UnitNames
-  /** The warnings of the reading, by row. */
+  /** The warnings from parsing the workbook, by row number. */
   warnings: ReadonlyMap<number, Remark[]>
   /** Whether the row is applied at once, so that the values of a new official need not be stored here. */
   atOnce?: boolean
@@ -31,7 +31,10 @@ type DraftContext = {
 
 export const warningsByRow = ({warnings}: WorkbookReading) => Map.groupBy(warnings, ({row}) => row ?? 0)
 
-/** The row to store. A new official gets his id now, so that exactly what was previewed is applied. */
+/**
+ * Builds the stored preview row for a planned row. A new official gets an id now, so that exactly what was previewed is
+ * applied.
+ */
 export function draftOf(planned: Planned, context: DraftContext): ImportRowTable {
   const {row, nationalId} = planned
   const warnings = [...(context.warnings.get(row) ?? []), ...planned.warnings]
@@ -55,7 +58,9 @@ export function draftOf(planned: Planned, context: DraftContext): ImportRowTable
   return toImportRow(planned, content, context, stored)
 }
 
-/** A row that could not be read. Its cells stay in the file. */
+/**
+ * Builds the stored preview row for a row that could not be parsed. Its cells are not copied from the uploaded file.
+ */
 export const draftOfRefused = ({row, name, nationalId, problems}: RefusedRow, context: DraftContext): ImportRowTable =>
   toImportRow({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
 

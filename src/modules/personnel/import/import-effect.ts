@@ -10,7 +10,10 @@ export type Effect = {
   changed: (OfficialChange & {changes: readonly FieldChange[]})[]
 }
 
-/** Wraps the writing of an import that may add this many officials. */
+/**
+ * Runs `write`, which may insert `rows` officials. For a large import, database indexes are rebuilt afterwards instead
+ * of updated row by row.
+ */
 export const fillingOfficials = (db: Writer, rows: number, write: () => Promise<void>): Promise<void> =>
   indexedAfterwards(
     db,
@@ -48,7 +51,7 @@ const imported = (subjectId: string, unitId: string): NewEvent => ({
 export const fieldsOf = (changes: readonly FieldChange[], side: 'before' | 'after'): Record<string, unknown> =>
   Object.fromEntries(changes.map((change) => [change.field, change[side]]))
 
-/** The values of an official with the old or the new side of some changes. */
+/** Returns an official's values overlaid with either the `before` or the `after` values of `changes`. */
 export const withChanges = (row: OfficialRow, changes: readonly FieldChange[], side: 'before' | 'after') => ({
   ...valuesOf(row),
   ...fieldsOf(changes, side),

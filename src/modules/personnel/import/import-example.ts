@@ -3,7 +3,10 @@ import type {Translate} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
 import {type ColumnField, columns, headingOf} from '../workbook/columns.ts'
 
-/** The ids have a valid check digit, but begin with 9, which is never issued. The offices exist in no register. */
+/**
+ * Two fictitious officials in fictitious offices. Their national IDs have a valid check digit but begin with 9, which
+ * is never issued.
+ */
 const invented: Record<ColumnField, WrittenCell>[] = [
   {
     nationalId: '9-0000-00000-01-2',

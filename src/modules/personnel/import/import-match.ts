@@ -1,4 +1,5 @@
-// Finds the official for each row of a workbook, if the importer may know him, and checks the row against his file.
+// Matches each workbook row to an official whom the importing user may see, and checks the row against that official's
+// personnel file.
 import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
 import type {Keys, Message} from '#lib'
 import {type CellProblem, type Remark, rowsNamed} from '#lib/tables'
@@ -27,10 +28,11 @@ import {postWarnings} from './import-posts.ts'
 import {cellsChanged, moves, type UnitNames} from './import-row.ts'
 import {plain} from './import-value.ts'
 
-// Refuses rows that would undo what an order changed. Only another order may do that, and a workbook is often older
-// than the latest orders.
 
-/** Takes no query if no row changes what orders change, or when somebody retires. */
+/**
+ * Rejects rows that would undo a change made by an order, or end an oversight officer's role. Only another order may
+ * undo an order, and a workbook is often older than the latest orders. Runs no query if no row changes a guarded field.
+ */
 async function refuseOrdered(
   db: Reader,
   planned: PlannedRow<OfficialRow>[],
@@ -48,7 +50,7 @@ async function refuseOrdered(
     const problems = row.changes.filter(isGuarded).flatMap((change) => {
       const order = isOrders(change) && orderBehind(change, lines.get(row.stored.id) ?? [])
       if (order) return problemsAt(row.row, change, orderedProblem(order), namesOf)
-      // the days of birth and entry decide together when age ends a role
+      // The dates of birth and first appointment together determine when retirement ends a role.
       const next = {...row.stored, ...fieldsOf(isAge(change) ? row.changes.filter(isAge) : [change], 'after')}
       const role = atStake(row.stored, {...next, ...derivedAnew(row.stored, next)})
       if (!role) return []
@@ -61,7 +63,10 @@ async function refuseOrdered(
   })
 }
 
-/** The first day of the post is an order's too: with another one, the order's own dated row would be replaced. */
+/**
+ * Whether a change affects a field that orders control. This includes the position's start date, because changing it
+ * would replace the dated row that the order wrote.
+ */
 const isOrders = (change: FieldChange): boolean =>
   moves([change]) || (change.field === 'positionSince' && change.before !== null)
 
@@ -70,7 +75,7 @@ const isGuarded = (change: FieldChange): boolean => isOrders(change) || isAge(ch
 
 function orderedProblem(order: AppliedLine) {
   const day = order.effectiveOn
-  // whoever reads this import may not be allowed to know of a secret order
+  // A user who reads this import may not be allowed to know of a secret order.
   const number = order.secret === 1 ? null : writtenOrder(order)
   const problem: Message =
     number === null
@@ -88,11 +93,13 @@ function problemsAt(row: number, change: FieldChange, why: Pick<CellProblem, 'pr
   }))
 }
 
-// Keeps a workbook from copying or contradicting the degrees in a file.
 
 type Row = PlannedRow<OfficialRow>
 
-/** Takes one query, and none if no row changes an education. */
+/**
+ * Prevents the workbook's education column from duplicating or contradicting the degrees in a personnel file. Runs at
+ * most one query.
+ */
 async function retainDegrees(db: Reader, planned: Row[]): Promise<Row[]> {
   const ids = planned.flatMap((row) =>
     row.outcome === 'changed' && row.values.education !== row.stored.education ? [row.stored.id] : [],
@@ -125,8 +132,8 @@ type Matching = {
 const rowsAtOnce = 250
 
 /**
- * Plans each row, a batch at a time in the order of the file. `lock`: the transaction goes on to write, so the
- * officials found are locked until its end.
+ * Plans the outcome of each workbook row, in batches and in file order. Set `lock` if the transaction will write: the
+ * matched officials then stay locked until it ends.
  */
 export async function* planRows(db: Reader, matching: Matching, lock = false) {
   const {keys, ability, directory, reading, today, doubts, onMissing} = matching
@@ -168,16 +175,18 @@ function planOne(
   const planned = planRow(read, stored, officeOf)
   if (planned.outcome !== 'changed' && planned.outcome !== 'created') return planned
   if (stored && !can(ability, 'correct', 'Official', stored)) return refuseChange(read)
-  // the reading has warned of what the row shows by itself
+  // Skip the warnings that parsing the row has already produced.
   const warned = unusualValues(null, read.official, today, false).map(({field}) => field)
   for (const {field, message} of unusualValues(stored, 'values' in planned ? planned.values : planned.official, today))
     if (!warned.includes(field)) planned.warnings.push({row: read.row, column: headingOf(field), problem: message})
   return planned
 }
 
-// Warns of rows that would make a second file for one person, or bring somebody back without an order.
 
-/** Returns what adds the warnings to the planned rows of one file, a batch at a time and in its order. */
+/**
+ * Creates a function that warns of rows that would create a second personnel file for one person, or return someone to
+ * service without an order. Call it with each batch of a workbook, in order.
+ */
 function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[]) {
   const firstRows = new Map<string, number>()
   return async (planned: readonly Row[]): Promise<void> => {

@@ -10,7 +10,10 @@ import {nameOf} from './import-plan.ts'
 export const missingKey = 'import.missing.title'
 const maxNamed = 100
 
-/** `people`: the index values of its national ids. A workbook with less than half the register speaks only for its offices. */
+/**
+ * Lists the ids of serving officials who are missing from a workbook. `people` contains the blind indexes of the
+ * workbook's national IDs. If the workbook covers less than half of the register, only its own offices are checked.
+ */
 export async function missingFrom(
   db: Reader,
   {within, officeOf}: ImportDirectory,
@@ -23,7 +26,10 @@ export async function missingFrom(
   return missing.filter(({unitId}) => isWhole || offices.has(officeOf(unitId))).map(({id}) => id)
 }
 
-/** Holds ids, because remarks are not encrypted and each reader may know other names. */
+/**
+ * Builds the import remark about missing officials. It stores ids instead of names, because remarks are not encrypted
+ * and users differ in which officials they may see.
+ */
 export const missingRemarks = (ids: readonly string[]): Remark[] =>
   ids.length === 0
     ? []

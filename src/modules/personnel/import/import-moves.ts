@@ -6,10 +6,16 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {movedRows} from './import.store.ts'
 
-/** The import has more rows than the office allows that change what only orders should change. */
+/**
+ * An exceeded import limit: the number of rows that change fields reserved for orders, and the number that the office
+ * allows.
+ */
 export type TooMany = {rows: number; allowed: number}
 
-/** Null if the import moves no more officials than the setting `imports.movedRows` allows. */
+/**
+ * Returns the count and the limit if an import moves more officials than the setting `imports.movedRows` allows, and
+ * otherwise null.
+ */
 export async function tooManyMoved({db, today}: {db: Reader; today: Day}, importId: string): Promise<TooMany | null> {
   const rows = await movedRows(db, importId)
   const allowed = await readSetting(db, 'imports.movedRows', today)

@@ -39,11 +39,13 @@ import {cellsChanged, moves} from './import-row.ts'
 import {plain} from './import-value.ts'
 import type {ImportRowTable} from './tables.ts'
 
-// The report of an import for the command line and for other programs: the output of `import officials --json`.
 
 type Place = ReturnType<typeof rowAt>
 
-/** `before` and `after` are plain text: days as `YYYY-MM-DD`, pay in baht without commas, null for empty. */
+/**
+ * The report of an import, as printed by `import officials --json`. `before` and `after` are plain text: dates as
+ * `YYYY-MM-DD`, pay in baht without commas, and null for an empty value.
+ */
 export type ImportReport = ImportCounts & {
   read: number
   problems: (Place & {column: string; value: string; problem: string; hint: string})[]
@@ -56,7 +58,10 @@ export type ImportReport = ImportCounts & {
 
 type Sight = Pick<Tx, 'ability' | 'today'> & {db: Reader}
 
-/** Collects a report: first from the reading, then from the rows, a batch at a time. */
+/**
+ * Creates a collector for the import report. It starts with the results of parsing the workbook, and planned rows are
+ * then added in batches.
+ */
 function reporting(
   {db, ability, today}: Sight,
   reading: WorkbookReading,
@@ -127,18 +132,21 @@ export type ImportOptions = {
   /** Reports what would happen without writing anything. */
   dryRun?: boolean
   fileName?: string
-  /** Those about words and headings are remembered, unless it is a dry run. */
+  /**
+   * Answers to the import's questions. Answers about cell values and column headings are saved for later imports,
+   * except in a dry run.
+   */
   answers?: Answers
   lang?: Lang
   /** Reads the file in this thread, which saves memory in a program that has no other requests to answer. */
   alone?: boolean
-  /** Called with the number of rows done and of all rows. */
+  /** Called with the number of rows processed so far and the total number of rows. */
   progress?(done: number, of: number): void
 }
 
 /**
- * Imports a personnel workbook completely or not at all. Refused rows do not stop the others.
- * @throws Refusal forbidden; too-large or invalid when the file itself cannot be read
+ * Imports a personnel workbook in one transaction. Rejected rows are skipped and do not stop the other rows.
+ * @throws Refusal `forbidden`, or `too-large` or `invalid` if the file itself cannot be read
  */
 export async function importOfficials(
   deps: Deps,

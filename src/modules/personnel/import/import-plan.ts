@@ -24,8 +24,8 @@ export type PlannedRow<S = Stored> =
 type Refused = Planned & {outcome: 'refused'; name: string; problems: CellProblem[]}
 
 /**
- * Compares a row with the official who has its national id; null if there is none. `officeOf` returns the office of a
- * unit, both by id.
+ * Decides whether a workbook row creates an official, changes one, changes nothing or is rejected. `stored` is the
+ * official with the row's national ID, or null. `officeOf` maps a unit's id to its office's id.
  */
 export function planRow<S extends Stored>(
   read: RowRead,
@@ -51,10 +51,13 @@ export function planRow<S extends Stored>(
 export const nameOf = ({title, firstName, surname}: Pick<OfficialValues, 'title' | 'firstName' | 'surname'>): string =>
   fullName({title, firstName, surname})
 
-/** The national id belongs to somebody whom the importer may not see. He is told only that the id is taken. */
+/**
+ * Rejects a row whose national ID belongs to an official whom the importing user may not see. The message says only
+ * that the ID is in use.
+ */
 export const refuseTaken = (read: RowRead): Refused => refuse(read, 'taken')
 
-/** The importer sees this official but may not change him, because it is himself. */
+/** Rejects a row for an official whom the importing user may see but not change, namely the user's own record. */
 export const refuseChange = (read: RowRead): Refused => refuse(read, 'notYours')
 
 export const refuse = (
@@ -86,7 +89,10 @@ const comparisons: Partial<Record<ValueField, (stored: string, written: string) 
   phone: samePhone,
 }
 
-/** The same value in another writing is no change. A title may have been stored with its level. */
+/**
+ * Whether a field has the same value in the register and the workbook, ignoring formatting. A stored position title may
+ * have the level appended.
+ */
 function isSame(field: ValueField, stored: OfficialValues, official: OfficialRead): boolean {
   const one = stored[field]
   const other = official[field]
@@ -95,7 +101,10 @@ function isSame(field: ValueField, stored: OfficialValues, official: OfficialRea
   return (comparisons[field] ?? sameText)(one, other)
 }
 
-/** `0011` may be another post than `11`. */
+/**
+ * Warns if a position number matches the stored number but is written differently, because `0011` and `11` may be
+ * different positions.
+ */
 function otherNumber(
   {row, official: {positionNumber: number}}: RowRead,
   {positionNumber: stored}: OfficialValues,
@@ -105,7 +114,10 @@ function otherNumber(
   return [{row, column: headingOf('positionNumber'), problem}]
 }
 
-/** The new values of the official. Columns that the file does not have leave what is stored. */
+/**
+ * Merges a workbook row into an official's stored values. Fields without a column in the workbook keep their stored
+ * value.
+ */
 function overStored(
   {official, present, groupOpen}: RowRead,
   stored: OfficialValues,
@@ -120,8 +132,8 @@ function overStored(
 }
 
 /**
- * The empty cells that a civil servant must have: in the columns of the file, or in all columns if he is only now
- * becoming a civil servant.
+ * Reports empty cells that are required for a civil servant. Only the workbook's columns are checked, unless this row
+ * makes the person a civil servant.
  */
 function unfilledCells(read: RowRead, stored: OfficialValues | null, wanted: OfficialValues): CellProblem[] {
   if (read.unfilled.length === 0 || wanted.personnelType !== civilServant) return []
@@ -132,7 +144,10 @@ function unfilledCells(read: RowRead, stored: OfficialValues | null, wanted: Off
   return unfilledProblem({...read, unfilled})
 }
 
-/** The file gives only the type or only the level, and it does not fit the other one in the register. */
+/**
+ * Reports a position level that does not belong to the position type, which can happen when one comes from the workbook
+ * and the other from the register.
+ */
 function mismatchedLevel({row, present}: RowRead, {positionType, positionLevel}: OfficialValues): CellProblem[] {
   if (positionType === null || positionLevel === null || levelBelongsTo(positionLevel, positionType)) return []
   const read = readPositionLevel(positionLevel, positionType)
@@ -143,8 +158,8 @@ function mismatchedLevel({row, present}: RowRead, {positionType, positionLevel}:
 }
 
 /**
- * The cells that are ignored, because the register says that the official is no civil servant and the file does not
- * say what he is.
+ * Warns that the position type and level are ignored, when the register says that the official is not a civil servant
+ * and the workbook gives no staff category.
  */
 function ignoredCells({row, official, present}: RowRead, {personnelType}: OfficialValues): Remark[] {
   if (personnelType === civilServant || present.includes('personnelType')) return []

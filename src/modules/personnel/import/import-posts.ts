@@ -15,13 +15,19 @@ import type {PlannedRow} from './import-plan.ts'
 
 type Row = PlannedRow<OfficialRow>
 
-/** `isNew`: the post is looked up when the row is written; otherwise the link stays as it is. */
+/**
+ * The posting that a workbook row describes. If `isNew`, the position is looked up when the row is written; otherwise
+ * the existing link to a position stays.
+ */
 type Posting = {row: Row; named: Named; isNew: boolean}
 
-/** The index values of the national ids in the file, the units of its rows, and its sheets. */
+/** A summary of the workbook: the blind indexes of its national IDs, the units of its rows, and its sheet names. */
 type InFile = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets: readonly string[]}
 
-/** Returns what adds the warnings to the planned rows of one file, a batch at a time and in its order. */
+/**
+ * Creates a function that adds position number warnings to planned rows. Call it with each batch of a workbook, in
+ * order.
+ */
 export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
   const departments = departmentsOf(await allUnits(db))
   const registered = once(() => holdersBeside(db, file, departments))
@@ -66,7 +72,10 @@ function postingOf(row: Row): Posting[] {
   ]
 }
 
-/** Those who have a number in the departments of the file and are not in it, by seat. */
+/**
+ * Loads the officials who have a position number in the workbook's departments but are not in the workbook, grouped by
+ * the key of their position.
+ */
 async function holdersBeside(db: Reader, {people, unitIds}: InFile, departments: ReadonlyMap<string, string>) {
   const wanted = new Set([...unitIds].map((id) => departments.get(id)))
   const holders = await holdersIn(
@@ -79,7 +88,10 @@ async function holdersBeside(db: Reader, {people, unitIds}: InFile, departments:
   )
 }
 
-/** A post that the importer may not see is as one that does not exist. */
+/**
+ * Explains why a position number could not be linked to a position. Positions that the importing user may not see are
+ * treated as nonexistent.
+ */
 function whyUnlinked({own, others}: Candidates, {positionTitle}: Named, ability: Ability): Message | null {
   const seen = (posts: Candidates['own']) =>
     posts.filter((post) => post.abolishedOn === null && can(ability, 'read', 'Position', post))

@@ -20,7 +20,10 @@ const rowsAtOnce = 1000
 /** The share of the progress bar for reading the file. */
 const read = 0.4
 
-/** If it runs again after a crash, it replaces what it had stored. Returns null when the program is closing. */
+/**
+ * Parses an uploaded workbook and stores its preview, replacing any rows left by a crashed run. Returns null if the
+ * server is shutting down.
+ */
 export async function previewImport(deps: Deps, run: JobRun, importId: string): Promise<JobResult | null> {
   const {caller, progress, signal} = run
   const row = await imports.one(deps.db, caller.ability, importId)
@@ -69,7 +72,10 @@ async function clear(deps: Deps, {caller}: JobRun, importId: string): Promise<vo
   while ((await transact(deps, caller, (tx) => deleteRows(tx.db, importId, rowsAtOnce))) > 0);
 }
 
-/** A file that is no workbook is treated like one with wrong headings: its page shows the reason. */
+/**
+ * Parses the uploaded file. If it is not a workbook, the error is returned as a problem, so that the import page shows
+ * the reason.
+ */
 async function readOrRefuse(
   bytes: Uint8Array,
   options: Parameters<typeof readOfficialsFile>[1],

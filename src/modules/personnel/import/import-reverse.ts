@@ -1,5 +1,5 @@
-// Undoes an import: removes those who were added and restores those who were changed, if nobody has changed them
-// since.
+// Undoes an import: removes the officials it added and restores the officials it changed, provided that no one has
+// changed them since.
 import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, idsOf, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
@@ -52,8 +52,8 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
 }
 
 /**
- * Locks the officials and checks that they are as the import left them. In the order of the rows.
- * @throws Touched if one of them was changed
+ * Locks the officials of these import rows and returns them in row order.
+ * @throws ImportConflictError if an official has changed since the import
  */
 async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
   const locked = await lockOfficials(
@@ -65,7 +65,8 @@ async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise
   for (const {sheetRow, officialId, officialVersion} of rows) {
     const row = locked.get(officialId ?? '')
     const isSame = row !== undefined && row.version === Number(officialVersion) + 1
-    // without the name, or HR could not reverse the first import, which brought its own file
+    // The name is left out of the permission check. Otherwise HR staff could not undo the first import, which created
+    // their own personnel files.
     if (isSame && can(tx.ability, 'correct', 'Official', {id: row.id, unitId: row.unitId})) found.push(row)
     else touched.push({row: sheetRow, officialId: officialId ?? ''})
   }

@@ -12,7 +12,7 @@ export type RowContent = {
   nationalId: string
   official?: OfficialRead
   changes?: FieldChange[]
-  /** The former retirement day, if the change leads to another one. */
+  /** The retirement date before the import, present only if the import changes it. */
   retiresOn?: Day | null
   problems?: CellProblem[]
   warnings?: Remark[]
@@ -35,7 +35,10 @@ const bits = new Map<string, ColumnSet>(
 
 export const warned: ColumnSet = 1 << columns.length
 
-/** Marks a row that replaces a value which otherwise only orders change. Filling in an empty field does not count. */
+/**
+ * The flag bit for a row that replaces a value which normally only orders change. Filling in an empty field does not
+ * count.
+ */
 export const moved: ColumnSet = 1 << (columns.length + 1)
 
 const changedByOrders = new Set<string>([
@@ -52,7 +55,7 @@ const changedByOrders = new Set<string>([
 export const moves = (changes: readonly FieldChange[]): boolean =>
   changes.some(({field, before}) => before !== null && changedByOrders.has(field))
 
-/** The set with one column, by its field or heading; empty for any other name. */
+/** Returns the bit of a workbook column, given its field name or heading, or 0 for an unknown name. */
 export const columnSet = (name: string): ColumnSet => bits.get(name) ?? 0
 
 export const setOf = (names: Iterable<string>): ColumnSet => {
@@ -63,12 +66,12 @@ export const setOf = (names: Iterable<string>): ColumnSet => {
 
 export const columnsIn = (set: ColumnSet) => columns.filter((_column, at) => (set & (1 << at)) !== 0)
 
-/** The names of a unit that `cellsChanged` needs. */
+/** Looks up a unit's office name and group name, as written in a workbook. */
 export type UnitNames = (unitId: string) => {office: string; group: string | null} | undefined
 
 type CellChange = {field: ColumnField; before: Value; after: Value}
 
-/** The changes by column of the workbook, where a unit takes two columns: office and group. */
+/** Converts field changes to changes of workbook cells. A unit spans two columns: office and group. */
 export function cellsChanged(changes: readonly FieldChange[], namesOf: UnitNames): CellChange[] {
   return changes.flatMap(({field, before, after}): CellChange[] => {
     if (field !== 'unitId') return [{field, before, after}]

@@ -1,4 +1,4 @@
-// The rows in the preview of an import: the person, what becomes of him, and why.
+// The rows of an import preview, each with the person, the outcome and the reasons for it.
 import {type Reader, type Translate, translator} from '#core'
 import type {Keys, Message} from '#lib'
 import {rowAt} from '#lib/tables'
@@ -20,13 +20,12 @@ import {
 import {valueText} from './import-value.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
-// Reads the rows of an import: one page of the preview, or all refused rows.
 
 /** The tabs of a preview. `written`: new and changed rows together; `warned`: rows with a remark. */
 const views = ['written', ...importOutcomes, 'warned', 'all'] as const
 type View = (typeof views)[number]
 
-/** `sought`: the row number that was typed. */
+/** The filter for the rows of a preview. `sought` is the row number entered in the search box. */
 type RowFilter = {view: View; column: string; after: number; sought: string}
 
 type RowsRead = {filter: RowFilter; rows: OpenedRow[]; more: boolean}
@@ -37,7 +36,7 @@ type Query = Record<string, unknown>
 
 const pageSize = 50
 
-/** One page of rows in the order of the sheet, for the query of the address. */
+/** Loads one page of an import's rows in sheet order, filtered by the URL's query parameters. */
 export async function readRows({db, keys}: RowDeps, row: ImportTable, query: Query): Promise<RowsRead> {
   const {id} = row
   const filter = readFilter(row, query)
@@ -51,7 +50,10 @@ export async function readRows({db, keys}: RowDeps, row: ImportTable, query: Que
 const columnsOf = ({view, column}: RowFilter): ColumnSet =>
   view === 'changed' || view === 'refused' ? columnSet(column) : 0
 
-/** The index is sorted by outcome, so several outcomes are read one by one and merged in the order of the sheet. */
+/**
+ * Loads the rows of the selected tab. The index is sorted by outcome, so each outcome is queried separately and the
+ * results are merged in sheet order.
+ */
 async function walk(db: Reader, id: string, {view}: RowFilter, question: Omit<RowQuestion, 'outcomes'>) {
   if (view === 'all') return rowsOf(db, id, {...question, outcomes: []})
   if (view !== 'warned' && view !== 'written') return rowsOf(db, id, {...question, outcomes: [view]})
@@ -78,7 +80,7 @@ function readFilter(row: ImportTable, query: Query): RowFilter {
   const number = (input: string) => (/^\d{1,9}$/.test(input) ? Number(input) : 0)
   const sought = number(plainNumber(text('q')))
   return {
-    // a row that is looked for by its number may have any outcome
+    // A search by row number uses the tab of all rows, because the row may have any outcome.
     view: views.find((view) => view === text('view')) ?? (sought > 0 ? 'all' : firstView(row)),
     column: columnSet(text('column')) === 0 ? '' : text('column'),
     sought: sought > 0 ? String(sought) : '',
@@ -111,7 +113,7 @@ export async function refusedRows({db, keys}: RowDeps, {id}: Pick<ImportTable, '
   return rows.map(({sheetRow, content}) => ({row: sheetRow, problems: content.problems ?? []}))
 }
 
-/** The tabs, the search and filters, and the rows. A file that could not be read has none. */
+/** Builds the row list of an import page, with its tabs, search and filters. An unreadable file has no tabs or rows. */
 export function rowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown: {namesOf: UnitNames; lang: Lang}) {
   const t = translator(shown.lang)
   const {view, column, after} = filter
@@ -141,7 +143,7 @@ function countOf(row: ImportTable, view: View): number {
   return view === 'written' ? row.created + row.changed : row[view]
 }
 
-/** The tab for new and changed rows together is needed only if there are both. */
+/** Whether a tab is shown. Empty tabs are hidden, and the combined tab needs both new and changed rows. */
 const isOffered = (row: ImportTable, view: View): boolean =>
   view === 'all' || (view === 'written' ? row.created > 0 && row.changed > 0 : countOf(row, view) > 0)
 
@@ -196,7 +198,10 @@ type Row = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'>
 
 type Shown = {state: ImportState; sheets: readonly string[]; namesOf: UnitNames; lang: Lang}
 
-/** One row. National ids are always masked. A new official has a page only once he is imported. */
+/**
+ * Builds the view model of one preview row. The national ID is always masked, and a new official gets a link only after
+ * the import is applied.
+ */
 function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {state, sheets, namesOf, lang}: Shown) {
   const t = translator(lang)
   const formatMessage = (message: Message | null | undefined) => (message ? t(message.key, message.values) : null)
@@ -228,7 +233,7 @@ function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {st
   }
 }
 
-/** The post and unit of a new official, for one line. */
+/** Lists a new official's position and unit for the row's summary line. */
 function factsOf({official}: RowContent, namesOf: UnitNames): string[] {
   if (!official) return []
   const unit = namesOf(official.unitId)
@@ -237,14 +242,14 @@ function factsOf({official}: RowContent, namesOf: UnitNames): string[] {
   )
 }
 
-/** What is most easily mistyped or misread of a new official. */
+/** Formats a new official's salary and date of first appointment, the values most easily mistyped or misread. */
 const figuresOf = ({official}: RowContent, lang: Lang) =>
   (['salary', 'enteredOn'] as const).flatMap((field) => {
     const value = valueText(field, official?.[field] ?? null, lang)
     return value === null ? [] : {column: headingOf(field), value}
   })
 
-/** Shows only the last three digits of an id, also of an invalid one. That is enough to find the row. */
+/** Masks a national ID, valid or not, except for its last three digits, which are enough to find the row. */
 function masked(text: string): string {
   const digits = text.replace(/[\s-]/g, '')
   if (isNationalId(digits)) return maskNationalId(digits)

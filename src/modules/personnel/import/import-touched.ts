@@ -6,7 +6,10 @@ import type {JobResult, JobRun} from '#services/jobs'
 import {imports} from './import.store.ts'
 import {importPath, type TouchedRow} from './import.ts'
 
-/** Thrown to roll back what was already written for the other rows. */
+/**
+ * Thrown when officials of an import were changed by someone else, to roll back what was already written for the other
+ * rows.
+ */
 export class Touched extends Error {
   readonly rows: TouchedRow[]
 
@@ -16,7 +19,7 @@ export class Touched extends Error {
   }
 }
 
-/** Nobody reads more rows than this one by one. The page also gives the total. */
+/** The maximum number of conflicting rows that are stored for display. The page also shows the total. */
 const mostNamed = 200
 
 export async function holdUnlessTouched(

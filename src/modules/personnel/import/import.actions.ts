@@ -9,7 +9,7 @@ import {orderNeeded, tooManyMoved} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
 const purpose = 'import.file_name'
-/** Of an import whose key is lost, the file has no name until it is deleted. */
+/** Decrypts the file name of an import. Returns a dash if the encryption key is lost. */
 export function openFileName(keys: Pick<Keys, 'field'>, {fileName}: Pick<ImportTable, 'fileName'>): string {
   try {
     return unseal(keys, purpose, fileName)
@@ -57,13 +57,16 @@ export async function newImport(
 }
 
 /**
- * The unit whose people the importer keeps, if it is only one. Others who keep that unit may see the import. The
- * console has no unit, because it keeps them all.
+ * Finds the unit that an import belongs to, whose other registrars may see the import. Returns null unless the
+ * importing user maintains exactly one unit; the command line maintains all units.
  */
 const homeUnit = async ({db, actor}: Pick<Tx, 'actor'> & {db: Reader}): Promise<string | null> =>
   actor.kind === 'account' && editableUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
 
-/** A personnel workbook is read by a job. @throws Refusal forbidden */
+/**
+ * Builds the upload handler for personnel workbooks, which creates an import and schedules a job to parse the file.
+ * @throws Refusal `forbidden`
+ */
 export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller): Promise<Intake> {
   if (!canSome(ability, 'create', 'Official')) throw forbidden()
   const unitId = await homeUnit({db, actor})
@@ -86,7 +89,10 @@ const planFor = (tx: Tx, verb: keyof typeof importJobs, importId: string): Promi
 
 type Seen = {id: string; version: number | null}
 
-/** Locks the import, if it is as the person saw it, its state allows the verb, and no job is running for it. */
+/**
+ * Locks an import for an action. Throws a conflict if a job is running for the import, its version has changed, or its
+ * status does not allow the action.
+ */
 async function lockFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
   const row = await imports.lockForUpdate(tx, id, verb, null)
   const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
@@ -96,14 +102,14 @@ async function lockFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<I
   return row
 }
 
-/** The events for what was requested. What was done is recorded later. */
+/** The audit events that record a user's request for each action. The job later records the result. */
 const eventNames = {
   preview: 'preview-requested',
   apply: 'application-requested',
   reverse: 'reversal-requested',
 } as const
 
-/** Plans the job to read the import again, apply it, or undo it. */
+/** Schedules the job that previews an import again, applies it or undoes it. */
 export async function planImport(tx: Tx, seen: Seen, verb: keyof typeof eventNames): Promise<string> {
   const row = await lockFor(tx, seen, verb)
   if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')

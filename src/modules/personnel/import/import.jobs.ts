@@ -16,7 +16,7 @@ const reverse: JobRunner = (deps, run) => reverseImport(deps, run, String(run.pa
 
 const atOnce = 10
 
-/** Deletes each import separately, so that a failure does not bring back those deleted before. */
+/** Deletes expired imports, each in its own transaction, so that one failure does not roll back earlier deletions. */
 const forget: JobRunner = async (deps, {caller, signal}) => {
   let forgotten = 0
   for (;;) {

@@ -13,7 +13,6 @@ import {missingKey} from './import-missing.ts'
 import type {TooMany} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
-// What the page of an import says of its file as a whole.
 
 const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
 
@@ -72,7 +71,7 @@ export const stateBadge = (state: ImportState, t: Translate) => ({
   tone: tones[state],
 })
 
-/** A row whose official was changed meanwhile, with what the reader may know of it. */
+/** An import row whose official was changed by someone else. Details that the user may not see are null. */
 export type TouchedRowView = {
   row: string
   officialId: string | null

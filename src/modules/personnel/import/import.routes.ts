@@ -34,8 +34,7 @@ import {nameOf} from './import-plan.ts'
 import {readRows, refusedRows, rowsPage} from './import-rows.page.ts'
 import type {ImportTable} from './tables.ts'
 
-// The rows whose officials were changed meanwhile, with who did it and when, if the reader may know.
-
+/** The maximum number of conflicting rows that the import page lists. */
 const mostShown = 20
 
 async function touchedRowViews(
@@ -65,7 +64,6 @@ async function touchedRowViews(
   }
 }
 
-// The list of imports, and the form to send a file with a guide to its headings.
 
 type Listed = {row: ImportTable; fileName: string}
 
@@ -96,7 +94,7 @@ function importsPage({imports, before, more, mayUpload, keptDays: retentionDays,
   }
 }
 
-/** The page has no callout, so a refusal is the form's summary. */
+/** Returns the upload form with any refusal in its error summary, because the page has no callout for refusals. */
 function uploadForm({form, state: {refused}}: ShownForm, t: Translate) {
   if (!refused) return form
   const text = t(refused.key, refused.values)
@@ -129,7 +127,7 @@ const guideOf = (t: Translate) =>
 
 const pageSize = 20
 
-/** The pages to send a workbook, look at its preview, apply it, undo it, and delete it. */
+/** Routes to upload a workbook, and to preview, apply, undo and delete its import. */
 export function importRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'import'})
   form('send', {
@@ -216,7 +214,10 @@ async function sendExample(ctx: Ctx): Promise<void> {
   sendWorkbook(ctx, t('import.guide.exampleName'), await exampleWorkbook(t))
 }
 
-/** The cells of refused rows are read from the file again, because they are stored nowhere else. */
+/**
+ * Sends the rejected rows as a workbook. Their cells are read from the uploaded file again, because they are stored
+ * nowhere else.
+ */
 async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await load(ctx, deps)
   if (row.fileId === null || row.refused === 0) throw notFound()

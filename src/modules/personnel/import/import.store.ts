@@ -12,7 +12,7 @@ export const imports = entity('import', {
   own: ['version'],
   name: null,
   page: {label: 'import.record', href: importPath, confidential: true},
-  // the import is deleted with its file after some days
+  // No values go into the audit trail, because an import is deleted with its file after some days.
   unlogged: 'all',
 })
 
@@ -54,15 +54,12 @@ export type RowQuestion = {
   outcomes: readonly ImportOutcome[]
   /** Only rows concerning one of these columns; 0 for all rows. */
   touched: ColumnSet
-  /** After this row of the sheet. */
+  /** Only rows after this row number of the sheet. */
   after: number
   limit: number
 }
 
-/**
- * Rows of an import in the order of the sheet. For a single outcome, an index holds everything that the conditions
- * need.
- */
+/** Selects rows of an import in sheet order. For a single outcome, one index covers all the conditions. */
 export const rowsOf = (
   db: Reader,
   importId: string,
@@ -79,7 +76,7 @@ export const rowsOf = (
     .limit(sql.lit(limit))
     .execute()
 
-/** The number of rows that change what otherwise only orders change. */
+/** Counts the rows of an import that change a field which normally only orders change. */
 export async function movedRows(db: Reader, importId: string): Promise<number> {
   const {rows} = await db
     .selectFrom('importRow')
@@ -92,8 +89,8 @@ export async function movedRows(db: Reader, importId: string): Promise<number> {
 }
 
 /**
- * Rows whose official has changed since the preview saw him (`grown` 0) or since the import was applied (1), in the
- * order of the sheet. New officials have version 0 in a preview.
+ * Selects the rows whose official has changed since the preview (`grown` is 0) or since the import was applied (`grown`
+ * is 1), in sheet order. New officials have version 0 in a preview.
  */
 export async function touchedSince(
   db: Reader,

@@ -15,11 +15,11 @@ export const importJobs = {
 export const importsPath = '/personnel/imports'
 export const importPath = (id: string): string => `${importsPath}/${id}`
 
-/** What becomes of a row. */
+/** The possible outcomes of importing a workbook row. */
 export const importOutcomes = ['created', 'changed', 'unchanged', 'refused'] as const
 export type ImportOutcome = (typeof importOutcomes)[number]
 
-/** `unreadable`: the headings are wrong, or the file is no workbook. */
+/** The statuses of an import. `unreadable` means that the headings are wrong or the file is not a workbook. */
 const importStates = ['reading', 'unreadable', 'previewed', 'applied', 'reversed'] as const
 export type ImportState = (typeof importStates)[number]
 
@@ -41,10 +41,12 @@ export type ImportCounts = Record<ImportOutcome, number>
 export type ValueField = keyof OfficialValues
 export type Value = string | number | null
 
-/** Salary in satang, days as `YYYY-MM-DD`, a unit by its id. */
+/**
+ * A change to one field of an official. A salary is in satang, a date is `YYYY-MM-DD`, and a unit is given by its id.
+ */
 export type FieldChange = {field: ValueField; before: Value; after: Value}
 
-/** The name of a single sheet is of no use, and is not kept. */
+/** Serialises sheet names as JSON. Returns null for a single sheet, whose name is not needed to locate a row. */
 export const serializeSheets = (names: readonly string[]): string | null =>
   names.length > 1 ? JSON.stringify(names) : null
 
@@ -53,12 +55,12 @@ export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => readJso
 export type TouchedRow = {row: number; officialId: string}
 
 /**
- * Whoever keeps the register sees his own imports, while he keeps their unit. The head of HR also sees and may undo the
- * imports of others in his units.
+ * Registrars may manage their own imports as long as they maintain the import's unit. The head of HR may also see and
+ * undo other users' imports within the role's scope.
  */
 export const importAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.accountId === null || !has(...registrars)) return
-  // an import has no unit if its sender kept several
+  // An import has no unit if the user who uploaded it maintained several units.
   const stillKept = [{unitId: {$in: units(...registrars)}}, {unitId: null}]
   allow(['read', 'preview', 'apply', 'reverse', 'remove'], 'Import', {accountId: actor.accountId, $or: stillKept})
   if (has('hr-head')) allow(['read', 'reverse'], 'Import', {unitId: {$in: units('hr-head')}})

@@ -18,10 +18,16 @@ export async function deleteOfficials(db: Writer, ids: string[]): Promise<void> 
   })
 }
 
-/** `retiresOn` is undefined if the change did not touch it. */
+/**
+ * An official's current row and the values to restore. `retiresOn` is undefined if the import did not change the
+ * retirement date.
+ */
 export type Restored = {row: OfficialRow; values: OfficialValues; retiresOn: Day | null | undefined}
 
-/** Restores officials, whose rows are locked, to what they were before the instant. */
+/**
+ * Restores officials to their state before the changes recorded at the timestamp `since`. The caller must have locked
+ * their rows.
+ */
 export async function restoreOfficials(
   db: Writer,
   restored: Restored[],
@@ -48,7 +54,7 @@ export async function restoreOfficials(
   )
 }
 
-/** Supersedes the rows written then, and makes those they superseded valid again. */
+/** Supersedes the dated rows recorded at `since`, and reinstates the rows that they had superseded. */
 async function restoreDated(db: Writer, table: DatedTable, ids: string[], since: string, now: string): Promise<void> {
   const silenced = await supersededAt(db, table, ids, since)
   await db

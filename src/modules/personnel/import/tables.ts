@@ -10,9 +10,9 @@ declare module '#core' {
 }
 
 /**
- * An import. The file name is encrypted. `unitId` is the unit whose people the importer keeps, null if there are
- * several. `columnsChanged` and `columnsRefused` are sets of columns. `problems` (of the headings), `warnings` (of
- * the file) and `touched` are JSON.
+ * An import. `fileName` is encrypted. `unitId` is the unit that the importing user maintains, or null if there are
+ * several. `columnsChanged` and `columnsRefused` are bit sets of columns. `problems` (with the headings), `warnings`
+ * (about the file) and `touched` (conflicting rows) are JSON.
  */
 export type ImportTable = {
   id: string

@@ -1,4 +1,4 @@
-// Who approves a leave, by the office's table.
+// Determines who approves a leave request, using the office's table of approval limits.
 
 import type {Actor, Office, Reader} from '#core'
 import {officeNames, postOf} from '#services/approvals'
@@ -10,7 +10,7 @@ import {type Approver, isIllness, type LeaveKind} from './leave.ts'
 import type {Person} from './person.ts'
 import {approvingUnit} from './waiting.ts'
 
-/** The kinds that a head approves whatever their length. */
+/** The leave types that the head of an office approves regardless of their length. */
 const ofHeads: readonly LeaveKind[] = ['vacation', 'maternity', 'paternity', 'call-up']
 
 function byTable(person: Person, request: Request, directory: Directory, law: LeaveLaw): Approver {
@@ -22,7 +22,8 @@ function byTable(person: Person, request: Request, directory: Directory, law: Le
   if (!isWithin('governor')) return 'department'
   if (!isWithin('head')) return 'governor'
   const office = directory.get(directory.get(person.unitId)?.officeId ?? '')
-  // the head of ที่ทำการปกครองอำเภอ is the district chief, who ranks with the heads of provincial agencies
+  // The head of the district administration office (ที่ทำการปกครองอำเภอ) is the district chief, who ranks with the
+  // heads of provincial agencies.
   const isLower = office?.kind === 'district-office' && !/^ที่(ทำการปกครอง|ว่าการ)/.test(office.name)
   if (!isLower || isWithin('district')) return 'head'
   return office.reportsToId === office.provinceId ? 'governor' : 'above'
@@ -30,7 +31,10 @@ function byTable(person: Person, request: Request, directory: Directory, law: Le
 
 type Around = {db: Reader; actor: Actor; directory: Directory; law: LeaveLaw}
 
-/** Heads of offices, and auditors, who report to no other head, ask the governor. */
+/**
+ * Determines who approves a leave request. Heads of offices and auditors report to no other head, so they apply to the
+ * governor.
+ */
 export async function approverOf(person: Person, request: Request, around: Around): Promise<Approver> {
   const {db, actor, directory, law} = around
   const approver = byTable(person, request, directory, law)
@@ -41,7 +45,7 @@ export async function approverOf(person: Person, request: Request, around: Aroun
   const byRole = actor.grants.some(({role, scopeId}) => role === office && scopeId === unit.officeId)
   if (byRole && actor.officialId === person.id) return 'governor'
   const heads = await officeHolders(db, {office, unitId: unit.officeId, from: request.askedOn, to: request.askedOn})
-  // those who act for the heads of other units are among them
+  // `heads` also includes people who act for the heads of other units, so the unit is compared too.
   return heads.some(({officialId, unitId}) => officialId === person.id && unitId === unit.officeId)
     ? 'governor'
     : 'head'
@@ -50,7 +54,7 @@ export async function approverOf(person: Person, request: Request, around: Aroun
 export const officeOver = ({kind}: DirectoryUnit): Office =>
   kind === 'province' ? 'governor' : kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
 
-/** His title, as the form addresses him; null beyond the province. */
+/** Returns the approver's title as addressed on the leave form, or null if the approver is outside the province. */
 export async function approverTitle(
   deps: LawDeps,
   db: Reader,

@@ -1,4 +1,5 @@
-// The parts of a leave form that follow from other records. They are frozen when it is decided.
+// The parts of a printed leave form that are derived from other records. They are stored as a snapshot when the leave
+// is decided.
 
 import type {Deps, Reader} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
@@ -46,7 +47,7 @@ function statisticsOf(person: Person, form: Form, law: LeaveLaw) {
   }
 }
 
-/** Whoever decided in the approver's place or, while the form waits, acts for him. */
+/** Finds the person who decided on the approver's behalf or, for a pending request, currently acts for the approver. */
 async function actingSigner(deps: FormDeps, person: Person, {approver, decidedOn, decidedByName}: Form) {
   const directory = await directoryOn(deps.db)
   const unit = directory.get(approvingUnit({approver, unitId: unitAtDecision(person, decidedOn)}, directory) ?? '')
@@ -60,7 +61,7 @@ async function actingSigner(deps: FormDeps, person: Person, {approver, decidedOn
   return {name: signer.name, lines}
 }
 
-/** The post of a decider who did not act for somebody else. */
+/** Loads the position lines for the signature of a person who decided in their own right, not on another's behalf. */
 async function deciderPost(deps: FormDeps, unitId: string, {approver, decidedOn: day, decidedByName}: Form) {
   const directory = await directoryOn(deps.db)
   const unit = directory.get(approvingUnit({approver, unitId}, directory) ?? '')
@@ -76,11 +77,11 @@ async function contentOf(deps: FormDeps, person: Person, form: Form) {
   const unitId = unitAtDecision(person, form.decidedOn)
   const acting = await actingSigner(deps, person, form)
   return {
-    /** Missing in forms that earlier releases froze. */
+    /** The approver's title. Missing in snapshots stored by earlier releases. */
     addressee: await approverTitle(deps, deps.db, {...form, unitId}, await directoryOn(deps.db)),
     statistics: statisticsOf(person, form, law),
     acting,
-    /** Also missing in those forms. */
+    /** The position of the person who decided. Missing in snapshots stored by earlier releases. */
     deciderPost: acting ? [] : await deciderPost(deps, unitId, form),
     span: spanOnPaper(form, law.calendar),
     days: daysCounted(form, law.calendar, fiscalPeriod(fiscalYearOf(form.fromDay))),
@@ -92,7 +93,10 @@ type ReadSignedLeaveForm = (
 ) => AcceptedBy<typeof signedLeaveFormSchema, Awaited<ReturnType<typeof contentOf>>>
 export const readSignedLeaveForm = frozenJsonReader('signed leave form', signedLeaveFormSchema) as ReadSignedLeaveForm
 
-/** The column `asSigned`. A correction of `before` keeps its statistics while they are of the same kind and day. */
+/**
+ * Builds the JSON snapshot for the column `asSigned`. When correcting the leave `before`, keeps its statistics if the
+ * leave type and start date are unchanged.
+ */
 export async function frozenForm(deps: FormDeps, person: Person, form: Form, before?: LeaveTable): Promise<string> {
   const content = await contentOf(deps, person, form)
   const keeps = before?.kind === form.kind && before.fromDay === form.fromDay
@@ -103,7 +107,7 @@ export async function frozenForm(deps: FormDeps, person: Person, form: Form, bef
 
 export async function printedForm(deps: FormDeps, person: Person, row: LeaveTable): ReturnType<typeof contentOf> {
   if (row.asSigned) return readSignedLeaveForm(row.asSigned)
-  // earlier releases froze nothing, but it is known which forms came later
+  // Earlier releases stored no snapshot, so rebuild the form without the leave that was recorded after the decision.
   const wasThere = ({recordedAt}: LeaveTable) =>
     !row.decidedOn || recordedAt <= row.recordedAt || bangkokDay(recordedAt) <= row.decidedOn
   return contentOf(deps, withLeaves(person, wasThere), row)

@@ -1,4 +1,5 @@
-// What somebody has taken and has left in a fiscal year, and what follows for one more leave.
+// Calculates the leave that an official has used and has left in a fiscal year, and the facts on which the rules check
+// a request.
 
 import type {Facts} from '#core/rules'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf} from '#thai'
@@ -30,14 +31,17 @@ import {
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
 
-/** Leave as the rules need it, stored or not. */
+/** The fields of a leave request that the rules need. The request may not have been stored yet. */
 export type Request = Leave & Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
 
-/** The kinds that have a yearly limit. */
+/** The leave types that have a yearly limit. */
 export const limitedKinds = ['vacation', 'sick', 'personal'] as const
 export type LimitedKind = (typeof limitedKinds)[number]
 
-/** Long treatment uses up the paid days of sick leave; an injury on duty does not. */
+/**
+ * Returns the leave type against whose limit `kind` counts. Long-term treatment uses up the paid days of sick leave; an
+ * injury on duty does not.
+ */
 export const limitOf = (kind: LeaveKind): LeaveKind => (kind === 'long-illness' ? 'sick' : kind)
 
 export const isInTotals = (kind: LeaveKind) => kind === 'sick' || kind === 'personal'
@@ -49,7 +53,10 @@ export function taken({leaves}: Person, kind: LeaveKind, year: number, {calendar
   return sumOfDays(alike, calendar, fiscalPeriod(year))
 }
 
-/** Without a form of its own, a kind may have been kept on paper: it is zero only in a year that was stated complete. */
+/**
+ * Whether the days taken of a leave type in a fiscal year are known. If no form was entered, the leave may exist only
+ * on paper, so it counts as zero only in a year that the agency declared complete.
+ */
 export const isRecorded = (person: Person, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
   leavesInYear(person, year).some((leave) => limitOf(leave.kind) === kind) ||
   (kind === 'vacation'
@@ -61,7 +68,10 @@ export const daysUsed = (person: Person, kind: LeaveKind, year: number, law: Lea
 
 type Bounds = {min: number; max: number}
 
-/** The days of vacation that a year brings, and those carried into it: null if the records give only bounds. */
+/**
+ * Calculates a fiscal year's vacation entitlement: the new days (`fresh`) and the days carried over. `carried` is null
+ * if the records give only a range from `min` to `max`.
+ */
 export function vacationOf(
   person: Person,
   year: number,
@@ -86,7 +96,10 @@ export function vacationOf(
   return {fresh, carried: min === max ? min : null, min, max}
 }
 
-/** On 30 September. What the agency sent holds, unless the forms leave less. */
+/**
+ * Calculates the range of vacation days left on 30 September. The figure that the agency reported (`sent`) applies,
+ * unless the recorded forms leave fewer days.
+ */
 export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bounds & {sent: number | null} {
   const sent = daysOf(totalIn(person, halfYearOf(fiscalPeriod(year).to))?.vacationLeftHalves)
   const used = daysUsed(person, 'vacation', year, law)
@@ -101,7 +114,10 @@ export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bound
   return {sent, min: sent === null ? left(before.min) : max, max}
 }
 
-/** The vacation, or the paid days, of a year. `isWhole` is false where days carried over may come on top. */
+/**
+ * Calculates a fiscal year's balance of vacation, or of paid sick or personal leave. `isWhole` is false if an unknown
+ * number of carried-over days may be added.
+ */
 export function balanceOf(person: Person, kind: LimitedKind, year: number, law: LeaveLaw) {
   const used = daysUsed(person, kind, year, law)
   const balance = (days: number, isWhole = true) => ({days, used, left: Math.max(0, days - used), isWhole})
@@ -115,7 +131,10 @@ export function balanceOf(person: Person, kind: LimitedKind, year: number, law: 
   return balance(law.number(kind, isYearOfEntry ? 'entryYearDays' : `${kind}Days`, from))
 }
 
-/** With the leave of its kind that it adjoins, so that a long one cannot be asked for in pieces. */
+/**
+ * Returns `leave` with all adjoining leave of the same type, so that a limit cannot be avoided by splitting a long
+ * leave.
+ */
 function runOf({leaves}: Person, leave: Leave, {calendar}: LeaveLaw): Leave[] {
   const alike = leaves.filter(({kind}) => kind === leave.kind || (isIllness(kind) && isIllness(leave.kind)))
   return runsOf<Leave>([...alike, leave], calendar).find((each) => each.includes(leave)) ?? []
@@ -126,7 +145,9 @@ export function daysInRun(person: Person, leave: Leave, law: LeaveLaw): number {
   return run.length > 1 ? (Math.max(...run.map(lastHalf)) - Math.min(...run.map(firstHalf)) + 1) / 2 : daysInARow(leave)
 }
 
-/** One birth has one limit, in however many forms. */
+/**
+ * Lists the leave that shares a limit with the request, including the request. All forms for one birth share one limit.
+ */
 function underOneLimit(person: Person, request: Request, law: LeaveLaw): Leave[] {
   if (request.kind === 'child-care') return runOf(person, request, law)
   return ['paternity', 'maternity'].includes(request.kind)
@@ -134,7 +155,10 @@ function underOneLimit(person: Person, request: Request, law: LeaveLaw): Leave[]
     : [request]
 }
 
-/** `earlier` has only the leave that this one comes on top of. The yearly limits are those of its first day. */
+/**
+ * Builds the facts on which the rules check a leave request. `earlier` is the person with only the leave that counts
+ * before this request. The yearly limits are those of the request's start date.
+ */
 export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier = person): Facts {
   const request = withGaps(leave, person.leaves)
   const {kind, fromDay, toDay, askedOn, birthOn, ceremonyOn, returnedFrom} = request
@@ -144,7 +168,7 @@ export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier =
   const days = sumOfDays(underOneLimit(earlier, request, law), law.calendar)
   const daysInYear = taken(earlier, kind, year, law) + daysCounted(request, law.calendar, fiscalPeriod(year))
   const limit = limitOf(kind)
-  // the days that are only in a total may have used up what seems to be left
+  // Days reported only in an agency's totals may have used up the apparent balance.
   const spare = isInTotals(limit) || limit === 'vacation' ? balanceOf(person, limit, year, law).days - daysInYear : -1
   const withoutForms = limit === 'vacation' ? vacationWithoutForms : daysWithoutForms
   const isUncertain = spare >= 0 && withoutForms(person, year, law.calendar) > spare
@@ -163,7 +187,10 @@ export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier =
   }
 }
 
-/** Stored leave is judged on top of what lies before it, whenever that was recorded. */
+/**
+ * Builds the rule facts for a stored leave. All leave that starts earlier counts before it, regardless of when it was
+ * recorded.
+ */
 export function storedFactsOf(person: Person, leave: LeaveTable, law: LeaveLaw): Facts {
   const earlier = withLeaves(person, (other) => firstHalf(other) < firstHalf(leave))
   // Leave from before a break in service belongs to the service of that time.
@@ -178,7 +205,10 @@ export function storedFactsOf(person: Person, leave: LeaveTable, law: LeaveLaw):
   }
 }
 
-/** The first day without pay, for the kinds whose pay does not depend on a year's sum. */
+/**
+ * Returns the first unpaid date of a leave, or null. Covers only the leave types whose pay does not depend on a yearly
+ * total.
+ */
 export function unpaidFromOf(person: Person, request: Request, law: LeaveLaw): Day | null {
   const {kind, fromDay, toDay, birthOn} = request
   const within = (day: Day) => (day > toDay ? null : day < fromDay ? fromDay : day)

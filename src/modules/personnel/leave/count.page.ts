@@ -1,4 +1,4 @@
-// The days of a leave while it is typed, and what the rules say of it.
+// The live preview in the leave form: the number of days requested and the results of the rules.
 
 import type {Caller, Deps, Translate} from '#core'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
@@ -21,13 +21,13 @@ export function spanText({fromDay, toDay, startsAtNoon, endsAtNoon}: Span, lang:
   return startsAtNoon ? first : last
 }
 
-/** A vacation that an illness has split is told by its parts. */
+/** Formats the dates of a leave. A vacation interrupted by illness is shown as its remaining periods. */
 export const partsText = (leave: Leave, lang: Lang, t: Translate): string =>
   partsOf(leave)
     .map((part) => spanText(part, lang, t))
     .join(', ') || spanText(leave, lang, t)
 
-/** What would be left, who approves, and whatever speaks against it. */
+/** Builds the preview of a leave request: the remaining balance, the approver and any warnings. */
 export async function previewOf(
   deps: Deps,
   caller: Caller,
@@ -44,7 +44,7 @@ export async function previewOf(
   const year = fiscalYearOf(request.fromDay)
   const balances = limitedKinds.flatMap((kind) => {
     if (kind !== limitOf(request.kind)) return []
-    // its exception counts in the balance only once it is stored
+    // Show no balance: a returning official's exemption from the waiting period counts only once the request is stored.
     if (request.returnedFrom) return []
     const {left, isWhole} = balanceOf(person, kind, year, law)
     const days = Math.max(0, left - daysCounted(withGaps(request, person.leaves), law.calendar, fiscalPeriod(year)))

@@ -1,15 +1,18 @@
-// The two counts of leave: days in a row, and the days that count against a limit.
+// Counts leave in two ways: as consecutive calendar days, and as the days that count against a limit.
 import {type Calendar, type Day, dayNumber, daysBetween, isWorkingDay, numberedDay} from '#thai'
 import {isIllness, type LeaveKind} from './leave.ts'
 
 export type Span = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtNoon: number}
-/** `gaps`: the other leave that splits a vacation. */
+/** A period of leave with its type. `gaps` lists other leave that interrupts a vacation. */
 export type Leave = Span & {kind: LeaveKind; gaps?: readonly Span[]}
 export type Period = {from: Day; to: Day}
 
 const inWorkingDays: readonly LeaveKind[] = ['vacation', 'sick', 'long-illness', 'personal', 'child-care', 'paternity']
 
-// Mornings and afternoons are numbered through, so that a span is a range of whole numbers.
+/**
+ * Returns the index of a span's first half-day. Mornings and afternoons are numbered consecutively, so that a span is a
+ * range of integers.
+ */
 export const firstHalf = (span: Pick<Span, 'fromDay' | 'startsAtNoon'>) =>
   dayNumber(span.fromDay) * 2 + span.startsAtNoon
 export const lastHalf = (span: Span) => dayNumber(span.toDay) * 2 + 1 - span.endsAtNoon
@@ -24,7 +27,10 @@ const interrupts = (one: Leave, other: Leave) =>
 export const clashes = (one: Leave, other: Leave) =>
   overlaps(one, other) && !interrupts(one, other) && !interrupts(other, one)
 
-/** The stored vacation stays as it was signed, so it is whole again if the illness is withdrawn. */
+/**
+ * Adds to a vacation the approved sick or maternity leave that interrupts it. The stored vacation stays as signed, so
+ * it is whole again if the other leave is withdrawn.
+ */
 export const withGaps = <L extends Leave>(leave: L, all: readonly (Leave & {state: string})[]) => ({
   ...leave,
   gaps: all.filter((other) => other.state === 'approved' && interrupts(other, leave)),
@@ -56,7 +62,10 @@ function workingHalves(first: number, last: number, calendar: Calendar): number 
   return count
 }
 
-/** In a year without a table of holidays every weekday counts; `isCountable` tells. */
+/**
+ * Counts the days of a leave that count against its limit. In a year without a holiday table every weekday counts;
+ * `canCountLeaveDays` detects that case.
+ */
 export function daysCounted(leave: Leave, calendar: Calendar, within?: Period): number {
   if (leave.gaps?.length)
     return partsOf(leave).reduce((sum, part) => sum + daysCounted({...part, kind: leave.kind}, calendar, within), 0)
@@ -72,7 +81,7 @@ export const isCountable = ({kind, fromDay, toDay}: Leave, calendar: Calendar): 
 export const sumOfDays = (leaves: readonly Leave[], calendar: Calendar, within?: Period): number =>
   leaves.reduce((sum, leave) => sum + daysCounted(leave, calendar, within), 0)
 
-/** Groups the leave between which there was no time at work. */
+/** Groups leave into unbroken runs, with no working time between the periods of a run. */
 export function runsOf<L extends Span>(leaves: readonly L[], calendar: Calendar): L[][] {
   const runs: L[][] = []
   for (const leave of leaves.toSorted((one, other) => firstHalf(one) - firstHalf(other))) {
@@ -83,7 +92,10 @@ export function runsOf<L extends Span>(leaves: readonly L[], calendar: Calendar)
   return runs
 }
 
-/** Not law: no two births are closer, so twins and a mistyped day of birth stay one. */
+/**
+ * Dates closer than this are treated as one birth, which covers twins and a mistyped birth date. No law sets this
+ * number.
+ */
 const minDaysBetweenBirths = 180
 
 type BirthLeave = Leave & {birthOn: Day | null}

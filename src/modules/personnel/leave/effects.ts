@@ -1,4 +1,4 @@
-// What one leave does to pay, to his other leave and to his agency's totals.
+// Describes how a leave request affects the official's pay, their other leave and their agency's totals.
 import type {Message} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {balanceOf, isInTotals, limitOf, type Request, unpaidFromOf} from './balance.ts'
@@ -35,7 +35,10 @@ export const contradictionsIn = (person: Person, year: number, {calendar}: Leave
     })),
   )
 
-/** If it is approved. `person` does not have it yet. */
+/**
+ * Lists warnings about what approving a request would cause: a split vacation, an overdrawn balance or a contradiction
+ * with the agency's totals. `person` must not include the request yet.
+ */
 export function effectsOf(person: Person, request: Request, law: LeaveLaw): Message[] {
   const added = {...request, state: 'approved', unpaidFrom: unpaidFromOf(person, request, law)} as LeaveTable
   const all = [...person.leaves, added].sort((one, other) => firstHalf(one) - firstHalf(other))

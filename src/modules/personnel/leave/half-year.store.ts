@@ -1,4 +1,5 @@
-// What a half-year holds for the salary increase, from forms, totals and the agency's statement.
+// Calculates a half-year's leave figures for the salary increase, from leave forms, agency totals and the agency's
+// statement of completeness.
 
 import {inBatches, type Reader} from '#core'
 import {idsOf, readJson, sum} from '#lib'
@@ -11,22 +12,33 @@ import {directoryOn} from '../unit/unit-directory.ts'
 import {daysCounted, isCountable, ofSameBirth, type Period, runsOf, sumOfDays} from './days.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
-/** What an official's half-year holds for the salary increase. null: not recorded. */
+/**
+ * An official's leave and attendance figures for a half-year, as used for the salary increase. Null means not recorded.
+ */
 export type HalfYearLeave = {
-  /** Counted against the increase; halves are possible. */
+  /** The days of leave that count against the salary increase. May include half days. */
   leaveDays: number | null
   leaveTimes: number | null
   lateTimes: number | null
   unexcusedDays: number | null
   /** Calendar days of study, training or following a spouse, which are not service at work; 0 if none is recorded. */
   daysAway: number
-  /** Only if there are any. Days and times that are contradicted are null. */
+  /**
+   * Totals that are lower than the recorded forms; absent if there are none. A contradicted `leaveDays` or `leaveTimes`
+   * is null.
+   */
   contradictions?: Contradiction[]
-  /** Only if there are any. `recorded`: what forms have added since the total was saved, which may not include it. */
+  /**
+   * Totals that may be outdated; absent if there are none. `recorded` is the amount that forms have added since the
+   * total was saved.
+   */
   laterForms?: Contradiction[]
 }
 
-/** A total may include forms that nobody typed in, but it cannot be less than those that are recorded. */
+/**
+ * A mismatch between an agency's total (`sent`) and the leave forms (`recorded`). A total may include forms that were
+ * never entered, but cannot be less than the recorded forms.
+ */
 export type Contradiction = {figure: 'leaveDays' | 'leaveTimes' | 'daysAway'; sent: number; recorded: number}
 
 /** Counts a half-year's leave. `leaves` must include earlier maternity leave, because one birth has one allowance. */
@@ -62,7 +74,10 @@ export function figuresOfForms(leaves: readonly LeaveTable[], calendar: Calendar
   return {leaveDays: days, leaveTimes: times, daysAway: away}
 }
 
-/** Totals of earlier releases are taken to include the forms that were entered before them. */
+/**
+ * Returns the figures of the leave forms that existed when a total was saved. Earlier releases did not store them, so
+ * their totals are assumed to include all forms entered before them.
+ */
 export function formsIncluded(
   total: LeaveTotalTable,
   leaves: readonly LeaveTable[],
@@ -76,13 +91,16 @@ export function formsIncluded(
 
 export const makersOf = ({makerIds}: {makerIds: string | null}): string[] => readJson<string[]>(makerIds ?? '[]')
 
-/** `leaves`: the approved ones, by first day. */
+/** The sources of an official's half-year figures. `leaves` contains the approved leave, sorted by start date. */
 type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefined; isComplete: boolean}
 
-/** The one answer for pages, lists and the salary round. */
+/**
+ * Combines forms, totals and the agency's statement into an official's half-year figures. Pages, lists and the salary
+ * round all use this calculation.
+ */
 export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Calendar, half: Period): HalfYearLeave {
   const own = fromRecords(leaves, calendar, half)
-  // a form of vacation says nothing about days of illness
+  // Only forms that count against the increase make the figures known: a vacation form says nothing about sick days.
   const isKnown = (isComplete || own.days > 0) && own.isCountable
   const contradictions: Contradiction[] = []
   const laterForms: Contradiction[] = []
@@ -98,7 +116,8 @@ export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Ca
   }
   const days = daysOf(total?.leaveHalves)
   const times = total?.leaveTimes ?? null
-  // where one of the two shows that forms are missing, the forms cannot give the other
+  // If the reported days or occasions exceed the forms, some forms are missing, so the other figure cannot be derived
+  // from the forms.
   const lacksForms = (days ?? 0) > own.days || (times ?? 0) > own.times
   const figures = {
     leaveDays: days === null && lacksForms ? null : agreed('leaveDays', days, isKnown ? own.days : null),
@@ -110,11 +129,14 @@ export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Ca
   return {...figures, ...(contradictions.length > 0 && {contradictions}), ...(laterForms.length > 0 && {laterForms})}
 }
 
-/** The agencies that have stated that their record of this half-year is complete. */
+/** Selects the statements in which agencies declared their leave records for a half-year complete. */
 export const statementsOf = (db: Reader, halfYearFrom: Day) =>
   db.selectFrom('leaveStatement').selectAll().where('halfYearFrom', '=', halfYearFrom).orderBy('id').execute()
 
-/** No agency here can state that the record of these officials is complete. */
+/**
+ * Finds the officials who served outside the province during a period. No agency of the province can declare their
+ * leave records complete.
+ */
 async function elsewhereDuring(db: Reader, period: Period): Promise<Set<string>> {
   const valid = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
   const rows = await valid
@@ -127,7 +149,10 @@ async function elsewhereDuring(db: Reader, period: Period): Promise<Set<string>>
   return new Set(byOfficial.flatMap(([id, own]) => (overlaps(breaksOf('', own, servesElsewhere), period) ? id : [])))
 }
 
-/** Two queries for 2,000 officials, and four more. Every id asked for is in the map. It checks no permission. */
+/**
+ * Loads the half-year leave figures of officials, with an entry for every requested id. Does not check permissions.
+ * Runs four queries plus two per 2,000 officials.
+ */
 export async function leaveInHalfYear(
   db: Reader,
   officials: readonly {id: string; unitId: string}[],

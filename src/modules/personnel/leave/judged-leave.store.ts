@@ -1,4 +1,4 @@
-// Selects the leave that has stored results: what waits, is not over, or breaches a rule.
+// Selects the leave for which compliance results are stored: leave that is pending, has not ended, or breaches a rule.
 import {setImmediate} from 'node:timers/promises'
 import {type Batch, type Reader, readBatch} from '#core'
 import {idsOf} from '#lib'
@@ -16,7 +16,7 @@ const isActive = ({state}: Pick<LeaveTable, 'state'>) => activeStates.some((each
 
 const isOpen = ({state, toDay}: Pick<LeaveTable, 'state' | 'toDay'>, day: Day) => state === 'waiting' || toDay >= day
 
-/** Reads the facts of some leave, and omits finished leave that breaches no rule. */
+/** Loads the rule facts of the given leave records, omitting finished leave that breaches no rule. */
 async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
   const rows = (await readBatch(db.selectFrom('officialLeave').selectAll(), 'id', {ids})).filter(isActive)
   if (rows.length === 0) return []
@@ -35,7 +35,10 @@ async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
 
 const rowsPerRead = 5000
 
-/** Reads the table in its stored order, which is quicker than reading by official or by state. */
+/**
+ * Loads the dates of all pending and approved leave. Reads in primary key order, which is faster than reading by
+ * official or status.
+ */
 async function readActiveSpans(db: Reader) {
   const all = db
     .selectFrom('officialLeave')
@@ -76,7 +79,7 @@ async function readLatestReturns(db: Reader) {
 
 const officialsPerScan = 500
 
-/** Finds the ids of all leave that needs results, in order of id. */
+/** Finds the sorted ids of all leave that needs stored compliance results. */
 async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
   const spans = await readActiveSpans(db)
   const found = new Set(idsOf(spans.filter((leave) => isOpen(leave, day) || isSignedTooLow(leave))))
@@ -107,10 +110,16 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]>
 
 type Scan = {day: Day; lastEventId: string; ids: string[]}
 
-/** The latest scan of each database. A check reads its batches in transactions, which the common cache does not serve. */
+/**
+ * Caches the latest leave scan of each database. A compliance check reads its batches inside transactions, where the
+ * shared query cache is not used.
+ */
 const scans = new WeakMap<object, Scan>()
 
-/** Scans for the first batch of a check. Later batches reuse the scan until a relevant record or rule changes. */
+/**
+ * Returns the ids after `after` of the leave to check. The first batch scans all leave, and later batches reuse that
+ * scan until a relevant record or rule changes.
+ */
 async function scannedIdsAfter(db: Reader, after: string | null, law: LeaveLaw, day: Day): Promise<string[]> {
   const {adapter} = db.getExecutor()
   let scan = scans.get(adapter)
@@ -127,7 +136,7 @@ async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
   return events.some(({subject}) => [...leaveEventSubjects, 'OfficeParameter', 'RuleChange'].includes(subject))
 }
 
-/** Reads one batch of leave for a check. */
+/** Loads one batch of leave records with their facts for a compliance check. */
 export async function readLeaveToJudge(db: Reader, which: Batch, law: LeaveLaw, day: Day) {
   if ('ids' in which) return readRecords(db, which.ids, law, day)
   const ids = await scannedIdsAfter(db, which.after, law, day)

@@ -1,4 +1,4 @@
-// The rules of leave, with the office's own numbers and holidays.
+// Loads the legal rules on leave, with the office's own parameter values and holidays.
 import {type Deps, type Reader, translator} from '#core'
 import {type Facts, isUnsure} from '#core/rules'
 import {holidayCalendar} from '#services/settings'
@@ -40,7 +40,10 @@ export async function leaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader)
     number,
     isBreached: (facts: Facts, day: Day) =>
       read.values().some(({evaluate}) => evaluate(facts, day).outcome === 'breached'),
-    /** What the rules that apply say, for the partial `law/result`. Only a grave breach refuses; the others warn. */
+    /**
+     * Returns the results of the applicable rules, for the partial `law/result`. Only a high-severity breach rejects a
+     * request; other breaches are warnings.
+     */
     results: (facts: Facts, lang: Lang) =>
       [...read.values()].flatMap(({judge, severity, instrument, certainty}) => {
         const {outcome, sentence} = judge(facts, lang)

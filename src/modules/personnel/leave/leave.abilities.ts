@@ -4,8 +4,8 @@ import {registrars} from '../abilities.ts'
 declare module '#core' {
   interface Permissions {
     /**
-     * Asked of the official's `id` and present `unitId`, so that his leave follows him. For `decide`, the unit is the
-     * one whose head approves.
+     * Permissions on leave, checked against the official's `id` and current `unitId`, so that access follows a
+     * transfer. For `decide`, the unit is the one whose head approves.
      */
     OfficialLeave: 'read' | 'ask' | 'decide' | 'record'
   }
@@ -13,15 +13,21 @@ declare module '#core' {
 
 export const approverRoles = ['unit-head', 'head-of-office', 'deputy-governor', 'governor'] as const
 
-/** An order that lists its matters cannot name leave, so only one for all matters covers it. */
+/**
+ * Whether a mandate includes approving leave. Leave cannot be listed as a document type, so only a mandate for all
+ * types covers it.
+ */
 export const coversLeave = ({matters}: Mandate) => matters === null
 
-/** Nobody decides or records his own leave, or its totals. */
+/**
+ * Defines who may read, request, decide and record leave. No one may decide or record their own leave or leave totals.
+ */
 export const leaveAbilities: DefineAbilities = ({actor, allow, forbid, units, mandates}) => {
   allow(['read', 'record'], 'OfficialLeave', {unitId: {$in: units(...registrars)}})
   allow(['read', 'decide'], 'OfficialLeave', {unitId: {$in: units(...approverRoles)}})
   for (const {mandate, units: reached, provinces} of mandates()) {
-    // an order for a lower office that names the whole province would give the governor's power
+    // Ignore a mandate for a lower office that covers the whole province, because it would confer the governor's
+    // authority.
     const isTooWide = !mandate.office.endsWith('governor') && provinces.some((id) => reached.includes(id))
     if (coversLeave(mandate) && !isTooWide) allow(['read', 'decide'], 'OfficialLeave', {unitId: {$in: reached}})
   }

@@ -1,4 +1,4 @@
-// Leave is asked for, recorded from paper or noted; then decided, cancelled or corrected.
+// Actions that request leave, record it from paper or from the audit schedule, and decide, cancel or correct it.
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
 import {officePower} from '#services/approvals'
@@ -28,15 +28,14 @@ import {lastBreak, type Person, serviceProblems, unitAtDecision, withoutLeave} f
 import type {LeaveTable} from './tables.ts'
 import {approvingUnit, capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
 
-// Who may have signed a leave form.
 
 type Placed = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & {unitId: string}
 
 const levels = ['head', 'above', 'governor', 'department'] as const
 
 /**
- * The signer must have the power that is claimed for him, or a higher one. Whether that was enough is for the rule on
- * delegation to say, which also reports a signer who is recorded as having none.
+ * Describes who may have signed a leave form: anyone with the claimed authority or a higher one. The rule on delegation
+ * separately checks whether that authority was sufficient, and reports a signer recorded as having none.
  */
 export async function leavePower(typing: Typing, {officialId, unitId, approver, signedAs}: Placed): Promise<Power> {
   const directory = await directoryOn(typing.db)
@@ -61,7 +60,11 @@ export async function leavePower(typing: Typing, {officialId, unitId, approver, 
 type Decided = Placed &
   Pick<LeaveTable, 'id' | 'fromDay' | 'toDay' | 'decidedOn' | 'decidedByName'> & {cancelFrom?: string | null}
 
-/** A second person is shown the days, but not the kind, which may be an illness. @throws Refusal invalid at `field` */
+/**
+ * Records the approver's signature on a paper leave form. The second person who verifies it sees the dates but not the
+ * leave type, which could reveal an illness.
+ * @throws Refusal `invalid` at `field`
+ */
 async function noteApprover(tx: Tx, deps: Deps, leave: Decided, outcome = 'approve', field = 'decidedByName') {
   const days = (['fromDay', 'toDay', 'cancelFrom'] as const).flatMap((name) => {
     const day = leave[name]
@@ -70,13 +73,13 @@ async function noteApprover(tx: Tx, deps: Deps, leave: Decided, outcome = 'appro
   const facts = [...days, {label: 'leave.field.outcome', value: {key: `leave.outcome.${outcome}`}}]
   const unitId = unitAtDecision((await peopleOf(tx.db, [leave.officialId])).get(leave.officialId)!, leave.decidedOn)
   const power = {...(await leavePower(typingIn(tx, deps), {...leave, unitId})), facts}
-  // the answer to a cancellation is a signature of its own
+  // The decision on a cancellation is recorded as a separate signature.
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
   const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}
   await noteSignature(tx, deps, 'leave-decided', on, paper, {power, field})
 }
 
-/** `lang` is that of the rules' sentences in a refusal. */
+/** `Deps` with the language in which a refusal quotes a rule. */
 type LeaveDeps = Deps & {lang: Lang}
 
 export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
@@ -84,7 +87,10 @@ export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
   return there ? [problemAt('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
 }
 
-/** What refuses a request, apart from the rules. */
+/**
+ * Validates the dates of a leave request against other leave, the official's service and the calendar. The legal rules
+ * are checked separately.
+ */
 export function problemsOf(person: Person, request: Request, {calendar}: LeaveLaw): Problem[] {
   const {kind, fromDay, toDay, birthOn, ceremonyOn, returnedFrom} = request
   const problems = [...overlapProblems(person, request), ...serviceProblems(person, request, 'to')]
@@ -99,16 +105,17 @@ export function problemsOf(person: Person, request: Request, {calendar}: LeaveLa
   return problems
 }
 
-/** Locks the official, so that two requests for the same days cannot pass each other. */
+/** Locks an official and loads their leave, so that concurrent requests for the same dates cannot both succeed. */
 async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
   if (!(await lockReadablePerson(tx, officialId))) throw notFound()
   return (await peopleOf(tx.db, [officialId])).get(officialId)!
 }
 
 /**
- * Returns the columns of a request, with what follows from the rules. A grave breach refuses a request. Leave that has
- * been approved is recorded as it was signed, and the checks report the breach.
- * @throws Refusal invalid
+ * Validates a leave request and returns its columns, including the approver and first unpaid date. A high-severity
+ * breach rejects the request, unless it is already approved: approved leave is recorded as signed, and the compliance
+ * check reports the breach.
+ * @throws Refusal `invalid`
  */
 async function admitted(
   tx: Tx,
@@ -137,7 +144,10 @@ function assertSigned(tx: Tx, decidedOn: Day | null): void {
   if (decidedOn && decidedOn > tx.today) throw invalidField('decidedOn', 'paperRecord.problem.notYet')
 }
 
-/** @throws Refusal forbidden; conflict: he has left; invalid */
+/**
+ * Submits an official's own leave request and returns its id.
+ * @throws Refusal `forbidden`, `invalid`, or `conflict` if the official has left the service
+ */
 export async function askLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: LeaveInput): Promise<string> {
   const person = await lockPerson(tx, officialId)
   tx.require('ask', 'OfficialLeave', person)
@@ -148,7 +158,7 @@ export async function askLeave(tx: Tx, deps: LeaveDeps, officialId: string, inpu
 
 type Signed = LeaveInput & Input<typeof signedFields>
 
-/** Records a form that was approved on paper. The day of the request is taken to be that of the approval. */
+/** Records leave that was approved on paper. The approval date is also used as the request date. */
 export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: Signed): Promise<string> {
   const person = await lockPerson(tx, officialId)
   tx.require('record', 'OfficialLeave', person)
@@ -172,7 +182,10 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
   return id
 }
 
-/** The leave, and its official with his other leave, both locked. @throws Refusal not-found, conflict */
+/**
+ * Locks a leave record and its official, and loads the official's other leave.
+ * @throws Refusal `not-found` or `conflict`
+ */
 async function locked(tx: Tx, id: string, version: number) {
   const seen = orNotFound(await visibleLeave(tx.db, tx.ability, id))
   const person = withoutLeave(await lockPerson(tx, seen.officialId), id)
@@ -183,7 +196,10 @@ async function locked(tx: Tx, id: string, version: number) {
 
 const noCancellation = {cancelFrom: null, cancelFromNoon: 0}
 
-/** Decides a request for leave or to cancel it: the approver on screen, or a clerk from the signed form. */
+/**
+ * Approves or rejects a leave request or a cancellation request. Either the approver decides on screen, or a clerk
+ * records the decision from the signed form.
+ */
 export async function decideLeave(
   tx: Tx,
   deps: Deps,
@@ -210,7 +226,7 @@ export async function decideLeave(
     const asSigned = await frozenForm({...deps, db: tx.db}, person, {...row, ...decided})
     return leaves.change(tx, row, {...decided, signedAs, remark, state, approvedHalves, asSigned}, state, at)
   }
-  // the leave keeps the day and the signer of its own approval
+  // The cancellation's date and signer go only into the audit event; the leave keeps those of its original approval.
   const more = {...at, after: decided}
   const answered = {...noCancellation, remark: remark ?? row.remark}
   if (outcome === 'refuse') return leaves.change(tx, row, answered, 'cancellation-refused', more)
@@ -222,7 +238,10 @@ export async function decideLeave(
   await leaves.change(tx, row, {...answered, ...end, unpaidFrom, approvedHalves}, 'shortened', more)
 }
 
-/** A request that waits is withdrawn at once. Approved leave holds until its approver agrees. */
+/**
+ * Withdraws a pending leave request immediately, or requests the cancellation of approved leave, which stays valid
+ * until the approver agrees.
+ */
 export async function cancelLeave(tx: Tx, id: string, input: Versioned<typeof cancellationFields>): Promise<void> {
   const {row, placed, at} = await locked(tx, id, input.version)
   if (!may(tx.ability, 'ask', placed) && !may(tx.ability, 'record', placed)) throw forbidden()
@@ -238,7 +257,7 @@ export async function cancelLeave(tx: Tx, id: string, input: Versioned<typeof ca
 type Explained = {why: string; version: number}
 type Correction = LeaveInput & Explained & Pick<Signed, 'signedAs'>
 
-/** Puts right what differs from the paper. */
+/** Corrects a leave record that differs from the paper form. */
 export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: Correction): Promise<void> {
   const {row, person, at} = await locked(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
@@ -253,7 +272,10 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
   await noteApprover(tx, deps, {...row, ...changes, ...at}, 'approve', 'signedAs')
 }
 
-/** Deletes leave that was entered by mistake, or lets it wait again after a wrong decision or withdrawal. */
+/**
+ * Deletes leave that was entered by mistake, or sets it back to pending after a wrongly recorded decision or
+ * withdrawal.
+ */
 export async function withdrawLeaveEntry(
   tx: Tx,
   id: string,
@@ -272,8 +294,6 @@ export async function withdrawLeaveEntry(
   await leaves.change(tx, row, {...undecided, signedAs: null, asSigned: null, state: 'waiting'}, 'reopened', more)
 }
 
-// Auditors' leave from their schedule. It waits for the governor like any other, whose page shows what the rules say.
-// The caller checks the permission, the version, and that the days are free.
 
 type Noted = {officialId: string; kind: 'vacation' | 'sick'; fromDay: Day; toDay: Day; reason: string | null}
 
@@ -283,7 +303,12 @@ async function waiting(tx: Tx, id: string) {
   return row
 }
 
-/** Adds it under this id or, if `isThere`, changes it. @throws Refusal conflict: it is decided */
+/**
+ * Adds an auditor's leave from the audit schedule under `id`, or updates it if `isThere`. The leave awaits the
+ * governor's approval, and its page shows the rule results. The caller must check the permission, the version and that
+ * the dates are free.
+ * @throws Refusal `conflict` if the leave is already decided
+ */
 export async function noteLeave(
   tx: Tx,
   {id, unitId, isThere}: {id: string; unitId: string; isThere: boolean},
@@ -298,6 +323,9 @@ export async function noteLeave(
   await leaves.add(tx, {...whole, ...request, hasCertificate: 0, cancelFromNoon: 0}, 'asked', {unitId}, id)
 }
 
-/** @throws Refusal conflict: it is decided */
+/**
+ * Removes an auditor's pending leave from the audit schedule. The caller must check the permission and the version.
+ * @throws Refusal `conflict` if the leave is already decided
+ */
 export const removeNotedLeave = async (tx: Tx, id: string, unitId: string): Promise<void> =>
   removeLeave(tx, await waiting(tx, id), {unitId})

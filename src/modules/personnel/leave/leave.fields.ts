@@ -6,7 +6,10 @@ import type {Leave} from './days.ts'
 import {capacities, isIllness, type LeaveKind, leaveKinds, returnGrounds} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
-/** No kind lasts longer, and every day is looked at when leave is counted. */
+/**
+ * The maximum length of a leave. No leave type lasts longer, and a limit is needed because counting iterates over every
+ * day.
+ */
 const mostDays = 8 * 366
 
 export const countFields = {
@@ -19,7 +22,7 @@ export const countFields = {
 
 const ifKind = (...kinds: LeaveKind[]) => ({field: 'kind', is: kinds})
 
-/** What the rules ask of some kinds. */
+/** Extra form fields that the rules need for certain leave types. */
 export const kindFields = {
   birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn', shownIf: ifKind('paternity')}),
   ceremonyOn: field.date({optional: true, shownIf: ifKind('ordination')}),
@@ -70,7 +73,10 @@ const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: Counted): Leave => (
   endsAtNoon: Number(endsAtNoon),
 })
 
-/** Fields that the kind does not have are dropped, since the form only hides them. */
+/**
+ * Converts form input to the columns that the leave rules check. Fields that do not apply to the leave type are
+ * cleared, because the form only hides them.
+ */
 export const judgedColumns = (input: Counted & Input<typeof kindFields>) => ({
   ...spanOf(input),
   birthOn: input.kind === 'paternity' ? input.birthOn : null,
@@ -101,7 +107,10 @@ export const checkLeave = (input: Partial<LeaveInput>): Problem[] => [
   ...(input.kind === 'paternity' && input.birthOn === null ? [problemAt('birthOn', 'form.required')] : []),
 ]
 
-/** The person must say why; a clerk need not copy it from the paper. */
+/**
+ * Validates a user's own leave request, which needs a reason for sick or personal leave. A clerk who records a paper
+ * form need not copy the reason.
+ */
 export const checkOwnLeave = (input: Partial<LeaveInput>): Problem[] => [
   ...checkLeave(input),
   ...(input.kind && (isIllness(input.kind) || input.kind === 'personal') && input.reason === null

@@ -42,7 +42,10 @@ export const leaveCrumbs = (row: LeaveRow, t: Translate) => [
   {label: t(`leave.kind.${row.kind}`), href: leavePath(row.id)},
 ]
 
-/** The regulation has one form for vacation and one for sick, maternity and personal leave; the others are not here. */
+/**
+ * Whether Mukda can print a form for this leave type. It has the regulation's form for vacation and its form for sick,
+ * maternity and personal leave.
+ */
 export const hasForm = ({kind}: LeaveRow) =>
   isIllness(kind) || ['vacation', 'personal', 'child-care', 'maternity'].includes(kind)
 
@@ -88,7 +91,10 @@ function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) 
   ]
 }
 
-/** What the approver should know, and what papers that came later have done to it. */
+/**
+ * Builds the warnings on a leave's page: effects that the approver should know, and conflicts with records entered
+ * later.
+ */
 function warningsOf(person: Person, row: LeaveRow, law: LeaveLaw, t: Translate) {
   const others = withoutLeave(person, row.id)
   const messages = [
@@ -141,7 +147,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...optionalFact(t('leave.field.returnedFrom'), row.returnedFrom && t(`leave.returnedFrom.${row.returnedFrom}`)),
       ...optionalFact(t('leave.field.hasCertificate'), row.hasCertificate && seesReason ? t('layout.yes') : null),
       ...optionalFact(t('leave.field.unpaidFrom'), day(row.unpaidFrom)),
-      // it may be a hospital's ward
+      // The contact address during sick leave may be a hospital ward, so it is hidden like the reason.
       ...optionalFact(t('leave.field.contact'), seesReason || !isIllness(row.kind) ? row.contact : null),
       ...optionalFact(t('leave.field.standIn'), row.standIn),
       ...optionalFact(t('leave.field.askedOn'), day(row.askedOn)),
@@ -177,7 +183,10 @@ export async function leaveSignerNotes(deps: Deps, row: LeaveRow, readerLang: La
   return warningsIn('th').map((forSigner, at) => ({text: shown[at] ?? forSigner, href: null, forSigner}))
 }
 
-/** What is not recorded is left blank for the pen. `t` is Thai. */
+/**
+ * Builds the printed leave form. Values that are not recorded stay blank, to be filled in by hand. `t` must be the Thai
+ * translator.
+ */
 export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t: Translate) {
   const {directory, person, approver, unit, office} = await around(deps, caller, row)
   const today = deps.clock.today()

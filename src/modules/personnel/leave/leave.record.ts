@@ -11,7 +11,8 @@ export const leaveRecords: Record<string, RecordKind> = {
     label: 'leave.one',
     messages: 'leave',
     href: leavePath,
-    // each of these may tell of an illness, as may the reason of a correction
+    // These fields, and the reason for a correction, may reveal an illness, so only users who record leave see them in
+    // the audit trail.
     fields:
       (ability, {unitId}) =>
       (field) =>
@@ -34,7 +35,7 @@ export const leaveRecords: Record<string, RecordKind> = {
       return new Map(rows.map((row) => [row.id, fullName(row)]))
     },
   },
-  // its events stand under the id of the official
+  // Events about leave totals use the official's id as their subject id.
   OfficialLeaveTotal: {
     label: 'leaveTotal.one',
     messages: 'leaveTotal',

@@ -64,7 +64,10 @@ import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
 
 const fields = {...countFields, ...kindFields}
 
-/** A program is refused. A person sees the problems beside the fields, and half a date in a form is none. */
+/**
+ * Parses the query of the day counter. Invalid input throws for an API client, is shown beside the fields on a page,
+ * and is ignored in the live preview, where a date may be half typed.
+ */
 function read(ctx: Ctx) {
   const query = queryOf(ctx)
   try {
@@ -75,7 +78,10 @@ function read(ctx: Ctx) {
   }
 }
 
-/** Counts days for anybody. With `official`, and `except` for a leave that is being corrected, it adds his balance. */
+/**
+ * The route that counts leave days, open to all users. The parameter `official` adds that official's balance, and
+ * `except` excludes a leave that is being corrected.
+ */
 function countRoutes(router: Routes, deps: Deps): void {
   router.get(leaveCountPath, async (ctx) => {
     const {caller, lang} = ctx.state
@@ -108,7 +114,10 @@ function countRoutes(router: Routes, deps: Deps): void {
 const one = leavePath(':id')
 const view = 'personnel/leave/form'
 
-/** The form asks for its count as it is typed. The fields that every such form has stand before the count. */
+/**
+ * Builds the leave form's model with the URL of its live day count. The common leave fields appear before the count,
+ * and `rest` holds the other fields.
+ */
 async function withCount({db}: Deps, {page}: ShownForm, official: string, except?: string) {
   const shown = await page()
   const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
@@ -180,7 +189,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
 }
 
 function oneLeaveRoutes(router: Routes, deps: Deps): void {
-  /** With what the reader may do with it. */
+  /** Loads the leave named in the URL, with the user's permissions on it. */
   async function leaveOf(ctx: Ctx) {
     const {ability} = ctx.state.caller
     const row = orNotFound(await visibleLeave(deps.db, ability, String(ctx.params.id)))

@@ -19,7 +19,7 @@ import type {LeaveTable} from './tables.ts'
 export const leaves = withEvents('officialLeave', {
   subject: 'OfficialLeave',
   event: 'personnel.leave',
-  // more people read the history than may know the reason
+  // The reason stays out of the audit trail, which has more readers than may know the reason.
   unlogged: ['reason', 'approvedHalves', 'asSigned'],
   say: {startsAtNoon: Boolean, endsAtNoon: Boolean, cancelFromNoon: Boolean, hasCertificate: Boolean},
 })
@@ -41,7 +41,10 @@ export const totals = withEvents('officialLeaveTotal', {
   say: {leaveHalves: inDays, vacationHalves: inDays, unexcusedHalves: inDays, vacationLeftHalves: inDays},
 })
 
-/** The second event says whose leave it was, which a listener cannot look up any more. */
+/**
+ * Deletes a leave record. A second event identifies the official, whom listeners can no longer look up from the deleted
+ * row.
+ */
 export async function removeLeave(tx: Tx, row: LeaveTable, more: {unitId: string; reason?: string}): Promise<void> {
   await leaves.remove(tx, row, 'removed', more)
   totals.tell(tx, row, 'recounted', {unitId: more.unitId})
@@ -54,7 +57,7 @@ export const statements = withEvents('leaveStatement', {
   unlogged: ['makerIds'],
 })
 
-/** Leave that holds its days: it is approved, or may still be. */
+/** The statuses in which leave occupies its dates: pending or approved. */
 export const activeStates = ['waiting', 'approved'] as const
 
 const readable = (ability: Ability) => visible(ability, 'read', 'OfficialLeave', 'official')
@@ -64,7 +67,10 @@ const withOfficial = (db: Reader) =>
 
 export const readableLeave = (db: Reader, ability: Ability) => withOfficial(db).where(readable(ability))
 
-/** For callers with a selective condition: the database would otherwise begin with every official in reach. */
+/**
+ * Selects leave with the official's name and unit. Callers must add a selective condition: `rows` is kept from using an
+ * index, or the database would start from every visible official.
+ */
 const named = (db: Reader, rows: SqlCondition) =>
   withOfficial(db)
     .where(withoutIndex(rows))
@@ -97,10 +103,10 @@ const undecided = cachedQuery((db, {rows}: {rows: SqlCondition}) =>
   named(db, rows).where((where) => where('state', '=', 'waiting').or('cancelFrom', '>', '')),
 )
 
-/** Requests for leave, and to cancel it. */
+/** Lists the pending leave requests and cancellation requests that the user may see. */
 export const undecidedLeave = (db: Reader, ability: Ability) => undecided(db, {rows: readable(ability)})
 
-/** Ordered by first day. It checks no permission. */
+/** Lists the pending and approved leave of these officials in a period, by start date. Does not check permissions. */
 export async function activeLeaveOf(db: Reader, officialIds: readonly string[], period: Period): Promise<LeaveTable[]> {
   if (officialIds.length === 0) return []
   return (
@@ -108,7 +114,8 @@ export async function activeLeaveOf(db: Reader, officialIds: readonly string[], 
       .selectFrom('officialLeave')
       .selectAll()
       .where('officialId', 'in', officialIds)
-      // Asking for the active states would let the embedded database read all leave by the index of states.
+      // Exclude the inactive statuses, because matching the active ones would make the embedded database scan all leave
+      // through the status index.
       .where('state', 'not in', ['refused', 'cancelled'])
       .where('fromDay', '<=', period.to)
       .where('toDay', '>=', period.from)
@@ -118,7 +125,7 @@ export async function activeLeaveOf(db: Reader, officialIds: readonly string[], 
   )
 }
 
-/** It checks no permission. */
+/** Finds a leave record by id without checking permissions. */
 export const leaveOfId = (db: Reader, id: string) => rowById(db, 'officialLeave', id)
 
 export const totalOf = (db: Reader, officialId: string, halfYearFrom: Day) =>
@@ -136,13 +143,16 @@ export async function decidingAccount(db: Reader, id: string) {
   return rows.findLast(({type}) => ['personnel.leave.approved', 'personnel.leave.refused'].includes(type))?.accountId
 }
 
-/** The subjects of the events that `officialsOfLeaveEvents` reads. */
+/** The audit event subjects that can affect leave figures. */
 export const leaveEventSubjects = ['OfficialLeave', 'OfficialLeaveTotal', 'Official', 'Unit', 'Holiday']
 
 const changesAll = ({subject, type}: Recorded) =>
   subject === 'Holiday' || type === 'personnel.leave.stated' || type === 'personnel.leave.statement-withdrawn'
 
-/** Whose figures of leave these events may have changed; null for anybody's. */
+/**
+ * Lists the ids of the officials whose leave figures these events may have changed. Returns null if any official may be
+ * affected.
+ */
 export async function officialsOfLeaveEvents(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {
   if (events.some(changesAll)) return null
   const idsOf = (name: string) => events.filter(({subject}) => subject === name).map(({subjectId}) => subjectId)
@@ -152,7 +162,10 @@ export async function officialsOfLeaveEvents(db: Reader, events: readonly Record
   return [...new Set([...idsOf('OfficialLeaveTotal'), ...idsOf('Official'), ...rows.map((row) => row.officialId)])]
 }
 
-/** One leave changes the balance of all later ones. 'all' has every leave checked. */
+/**
+ * Lists the ids of the leave to check again after these events: all active leave of the affected officials, because one
+ * leave changes the balance of later leave. The id 'all' requests a check of every leave.
+ */
 export async function leaveTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
   const ids = await officialsOfLeaveEvents(db, events)
   if (ids?.length === 0) return []
@@ -185,7 +198,7 @@ const hasRefusals = whoHas((db, since) =>
     .where('event.at', '>=', since),
 )
 
-/** Recent refusals, of leave or of its cancellation, after which he has not opened it. */
+/** Lists recent rejections of an official's leave or cancellation requests that the official has not viewed yet. */
 export async function unreadRefusals(db: Reader, officialId: string, now: string) {
   const since = addDays(now.slice(0, 10), -newsDays)
   if (!(await hasRefusals(db, {officialId}, since))) return []

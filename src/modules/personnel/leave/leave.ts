@@ -1,18 +1,21 @@
-// Leave (การลา): its kinds, states and addresses.
+// The types, statuses and URL paths of leave (การลา).
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 
 export const leavesPath = '/personnel/leave'
 export const leavePath = (id: string): string => `${leavesPath}/${id}`
 export const leaveCountPath = `${leavesPath}/count`
 export const leaveYearPath = `${leavesPath}/officials`
-/** One person's leave. */
+/** The path of the page that lists one official's leave. */
 export const leaveOfPath = (officialId: string): string => `${leaveYearPath}/${officialId}`
-/** The page where an agency's totals of that half-year are sent or typed. */
+/** The path of the page where an agency's leave totals for a half-year are uploaded or entered. */
 export const leaveTotalsPath = (halfYearFrom: Day): string => `${leavesPath}/totals/${halfYearFrom}`
 export const leaveTotalOfPath = (halfYearFrom: Day, officialId: string): string =>
   `${leaveTotalsPath(halfYearFrom)}/officials/${officialId}`
 
-/** The regulation's eleven kinds, and two of sick leave and one of personal leave that are counted differently. */
+/**
+ * The regulation's eleven leave types, plus two variants of sick leave and one of personal leave that are counted
+ * differently.
+ */
 export const leaveKinds = [
   'vacation',
   'sick',
@@ -35,10 +38,13 @@ export const isIllness = (kind: LeaveKind): boolean => ['sick', 'long-illness', 
 
 export type LeaveState = 'waiting' | 'approved' | 'refused' | 'cancelled'
 
-/** The head of his own office, the head above a district office, the governor, or somebody beyond the province. */
+/**
+ * Who approves a leave: the head of the official's office, the head above a district office, the governor, or an
+ * authority outside the province.
+ */
 export type Approver = 'head' | 'above' | 'governor' | 'department'
 
-/** Whose power a signer used, the lowest first. */
+/** The levels of authority under which a leave form can be signed, lowest first. */
 export const capacities = ['none', 'head', 'above', 'governor', 'department'] as const
 export type Capacity = (typeof capacities)[number]
 
@@ -53,5 +59,5 @@ export function halfYearOf(day: Day): {from: Day; to: Day} {
 
 export const halfYearsOf = (year: number) => [fiscalYearStart(year), fiscalYearEnd(year)].map(halfYearOf)
 
-/** After these, somebody who is back in service need not wait for vacation. */
+/** The reasons for a break in service that exempt a returning official from the waiting period for vacation. */
 export const returnGrounds = ['military', 'assignment', 'politics'] as const

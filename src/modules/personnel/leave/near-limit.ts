@@ -1,10 +1,14 @@
-// A quick test that spares most finished leave the reading of its official's whole record.
+// A fast pre-filter for the compliance check, so that most finished leave can be skipped without loading the official's
+// whole record.
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {daysInARow, firstHalf, type Leave, lastHalf, runsOf, sumOfDays} from './days.ts'
 import type {LeaveLaw} from './law.ts'
 import {isIllness} from './leave.ts'
 
-/** `latestStartOn` is not before the first day of the official's unbroken service. */
+/**
+ * The service details that the filter needs. `latestStartOn` is an upper bound for the start date of the official's
+ * unbroken service.
+ */
 type Service = {personnelType: string; latestStartOn: Day}
 
 /**
@@ -23,7 +27,9 @@ export function selectNearLimit<L extends Leave>(leaves: readonly L[], service: 
   })
 }
 
-/** `alike` is the leave of the same kind up to and including `leave`. */
+/**
+ * Whether a leave may exceed a limit. `alike` is the official's leave of the same type, up to and including `leave`.
+ */
 function isNearLimit(leave: Leave, alike: Leave[], service: Service, {number, calendar}: LeaveLaw): boolean {
   const {kind, fromDay} = leave
   const isEmployee = service.personnelType === 'พนักงานราชการ'

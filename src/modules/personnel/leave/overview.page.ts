@@ -1,4 +1,4 @@
-// The first page of leave, and that of one person's year.
+// View models of the leave overview page and of the page for one official's leave in a fiscal year.
 
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
@@ -30,7 +30,10 @@ import {waitingFor} from './waiting.ts'
 export const seesOthers = (ability: Ability) =>
   canSome(ability, 'record', 'OfficialLeave') || canSome(ability, 'decide', 'OfficialLeave')
 
-/** Totals are sent around the end of a half-year, so the tab leads to the last one for two more months. */
+/**
+ * Builds the tabs of the leave pages. The totals tab opens a half-year until two months after its end, because agencies
+ * submit their totals around that time.
+ */
 export const leaveTabs = (current: 'today' | 'year' | 'totals', today: Day, t: Translate) =>
   Object.entries({
     today: leavesPath,

@@ -12,7 +12,10 @@ import {peopleOf} from './person.store.ts'
 import type {Person} from './person.ts'
 import {leaveYearSource} from './year.source.ts'
 
-/** The official of `:official`, or another. @throws Refusal not-found */
+/**
+ * Loads an official's leave records, by default for the route parameter `:official`.
+ * @throws Refusal `not-found` if the user may not read them
+ */
 export async function personOf(ctx: Ctx, {db}: Deps, id = String(ctx.params.official)): Promise<Person> {
   const person = (await peopleOf(db, [id])).get(id)
   if (!person || !can(ctx.state.caller.ability, 'read', 'OfficialLeave', person)) throw notFound()

@@ -15,7 +15,10 @@ import {fiscalPeriod, leaveOfPath} from './leave.ts'
 import {peopleFound, peopleOf} from './person.store.ts'
 import {daysWithoutForms, isYearComplete, leavesInYear, type Person, withLeaves} from './person.ts'
 
-/** The agencies of which the reader may do this with anybody, as choices. `since`: also those closed after that day. */
+/**
+ * Lists the open agencies for which `allows` is true, as select options. Agencies closed after the date `since` are
+ * included too.
+ */
 export const officeOptions = (directory: Directory, allows: (unit: {unitId: string}) => boolean, since?: string) =>
   [...directory.values()]
     .filter(
@@ -29,7 +32,7 @@ export const filterOf = (ctx: Ctx) => {
   return {q: q.trim().slice(0, 100), unit: unit.slice(0, 26)}
 }
 
-/** Reads one person more than a page holds, to know whether another page follows. */
+/** Loads one page of people for a leave table, plus one extra row to detect whether another page follows. */
 export const peopleShown = (db: Reader, ctx: Ctx) =>
   listPeople(db, ctx.state.caller.ability, filterOf(ctx), {offset: rowsBefore(ctx), limit: pageSize + 1})
 
@@ -62,7 +65,7 @@ export function figureText(figures: Figures, name: string, t: Translate): string
 type Item<F = Figures> = {href: string; name: string; under: string; figures: F}
 type Table = {path: string; keep?: Record<string, string>; messages: string; columns: readonly string[]}
 
-/** A figure that is null says so, and never shows as 0. */
+/** Builds a table of people and their leave figures. A null figure is shown as missing, never as 0. */
 export function peopleTable(
   ctx: Ctx,
   {path, keep = {}, messages, columns}: Table,

@@ -1,4 +1,4 @@
-// The people whose leave is kept, with all that their balances follow from.
+// Loads officials with all the records from which their leave balances are calculated.
 import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
 import {type Day, endOfTime, fullName, searchText} from '#thai'
 import {leftService, servesElsewhere} from '../official/official-status.ts'
@@ -16,21 +16,26 @@ export const readablePeople = (db: Reader, ability: Ability) =>
     .select('official.id')
     .where(visible(ability, 'read', 'OfficialLeave', 'official'))
 
-/** By the right to his leave: whoever acts for a head may not read his file. */
+/**
+ * Locks an official whose leave the user may read. Checks the leave permission, because someone acting for a head may
+ * not read the personnel file.
+ */
 export const lockReadablePerson = ({db, ability}: Tx, id: string) =>
   lockRow(db, readablePeople(db, ability).where('official.id', '=', id)).executeTakeFirst()
 
-/** It checks no permission. */
+/** Locks an official's row without checking permissions. */
 export const lockOfficial = ({db}: Tx, id: string) =>
   lockRow(db, db.selectFrom('official').select(['id', 'unitId']).where('id', '=', id)).executeTakeFirst()
 
 type Sought = {q: string; unitIds: string[] | null; offset: number; limit: number}
 
-/** By name. Those who have left are found only by their name. */
+/**
+ * Searches the officials whose leave the user may read, sorted by name. Former staff appear only in a search by name.
+ */
 export const peopleFound = (db: Reader, ability: Ability, {q, unitIds, offset, limit}: Sought) =>
   db
     .selectFrom('official')
-    // read in the order of names until the page is full, instead of sorting everybody
+    // Makes the database read in name order until the page is full, instead of sorting all officials.
     .where(withoutIndex(visible(ability, 'read', 'OfficialLeave', 'official')))
     .select(['official.id', 'title', 'firstName', 'surname', 'unitId'])
     .$if(q === '', (all) => all.where('status', '<>', leftService))
@@ -117,7 +122,7 @@ async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id
   }))
 }
 
-/** It checks no permission. */
+/** Loads officials with their service history, leave and leave totals, keyed by id. Does not check permissions. */
 export async function peopleOf(db: Reader, ids: readonly string[]): Promise<Map<string, Person>> {
   const statements = await statementRows(db, {})
   const byOffice = Map.groupBy(statements, ({unitId}) => unitId)

@@ -1,4 +1,4 @@
-// All that is recorded about somebody's leave, and how much of a year that covers.
+// An official's recorded leave, and checks of how completely the records cover a year.
 
 import type {Database} from '#core'
 import type {Problem} from '#lib'
@@ -16,21 +16,24 @@ export type Person = {
   name: string
   personnelType: string
   enteredOn: Day
-  /** The first day of his unbroken service. */
+  /** The start date of the official's current unbroken service. */
   servingSince: Day
   hasLeft: boolean
-  /** His times out of service, also those to come. */
+  /** The official's periods out of service, including future periods. */
   breaks: readonly {from: Day | null; backOn: Day | null}[]
-  /** His times at other offices. They are service, but only totals tell of their leave. */
+  /** The periods served outside the province. They count as service, but leave taken then is known only from totals. */
   elsewhere?: readonly Break[]
-  /** By day, each with the first days of the half-years that its agency has stated to be complete. */
+  /**
+   * The postings in date order. `complete` lists the start dates of the half-years whose leave records the posting's
+   * agency has declared complete.
+   */
   postings: readonly (Database['officialPosting'] & {complete: readonly Day[]})[]
-  /** Of all years, by first day: what is approved or waits. */
+  /** The approved and pending leave of all years, sorted by start date. */
   leaves: readonly (LeaveTable & Leave)[]
   totals: readonly LeaveTotalTable[]
 }
 
-/** The break that his present service follows. */
+/** Finds the break in service that came just before the official's current service. */
 export const lastBreak = ({breaks, servingSince}: Person) => breaks.find(({backOn}) => backOn === servingSince)
 
 export const withLeaves = (person: Person, keeps: (leave: LeaveTable) => boolean): Person => ({
@@ -38,7 +41,10 @@ export const withLeaves = (person: Person, keeps: (leave: LeaveTable) => boolean
   leaves: person.leaves.filter(keeps),
 })
 
-/** Without a leave that is being changed, and without the gap that it makes in a vacation. */
+/**
+ * Returns a copy of the person without the leave `id`, which is being edited, and without any interruption that it
+ * causes in a vacation.
+ */
 export function withoutLeave(person: Person, id: string | undefined): Person {
   const others = person.leaves.filter((leave) => leave.id !== id)
   return {...person, leaves: others.map((leave) => withGaps(leave, others))}
@@ -50,7 +56,10 @@ export const leavesInYear = ({leaves}: Person, year: number) =>
 export const postingOn = ({postings}: Person, day: Day) =>
   postings.findLast(({validFrom}) => (validFrom ?? '') <= day) ?? postings[0]
 
-/** A decided form stays with the office in which it was signed; one that waits follows him. */
+/**
+ * Returns the unit that a leave form belongs to: the official's unit on the decision date, or the current unit if the
+ * request is pending.
+ */
 export const unitAtDecision = (person: Person, decidedOn: Day | null): string =>
   (decidedOn && postingOn(person, decidedOn)?.unitId) || person.unitId
 
@@ -69,7 +78,10 @@ export function serviceProblems(person: Person, {fromDay, toDay}: Span, field: s
   ]
 }
 
-/** The agency that counts is his at the start of the last month, when the salary round freezes its payroll. */
+/**
+ * Finds the posting that counts for a half-year: the posting at the start of its last month, when the salary round
+ * freezes its payroll.
+ */
 export const postingIn = (person: Person, {from}: Period) => postingOn(person, addMonths(from, 5))
 
 const isComplete = (person: Person, half: Period) =>
@@ -86,7 +98,10 @@ export function halfYearOfPerson(person: Person, half: Period, calendar: Calenda
   return halfYearLeave({leaves, total: totalIn(person, half), isComplete: isComplete(person, half)}, calendar, half)
 }
 
-/** An agency that sends totals keeps its forms on paper, so its statement says nothing of vacation that they omit. */
+/**
+ * Whether all of an official's vacation in a fiscal year is recorded. An agency that reports totals keeps its forms on
+ * paper, so its statement of completeness does not cover vacation that the totals omit.
+ */
 export const isVacationComplete = (person: Person, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
   halfYearsOf(year).every((half) => {
@@ -104,7 +119,10 @@ export const vacationWithoutForms = (person: Person, year: number, calendar: Cal
     return sum + (sent && Math.max(0, sent - sumOfDays(forms, calendar, half)))
   }, 0)
 
-/** What a year's totals hold beyond its forms. Nothing tells whether that was sick or personal leave. */
+/**
+ * Counts the days in a year's agency totals that no leave form accounts for. It is unknown whether they were sick or
+ * personal leave.
+ */
 export const daysWithoutForms = (person: Person, year: number, calendar: Calendar): number =>
   halfYearsOf(year).reduce((sum, half) => {
     const sent = (totalIn(person, half)?.leaveHalves ?? 0) / 2

@@ -3,7 +3,10 @@ import {visibleLeave} from './leave.store.ts'
 import {leavePath} from './leave.ts'
 import {may} from './waiting.ts'
 
-/** Finds the form that resolves a result about a leave. Short notice of an ordination is waived by the approval. */
+/**
+ * Finds the form on which a compliance result about a leave can be resolved. For a pending ordination leave this is the
+ * decision form, because approval waives short notice.
+ */
 export const findLeaveForm: RuleSubject['mend'] = async (id, _, {deps, caller: {ability}, ruleId}) => {
   const row = await visibleLeave(deps.db, ability, id)
   if (row && !['waiting', 'approved'].includes(row.state)) return null

@@ -1,4 +1,5 @@
-// Leave as the subject of rules. Finished leave has stored results only if it breaches a rule; its page judges any leave.
+// Defines leave as a subject of compliance rules. Finished leave has stored results only if it breaches a rule, but the
+// leave page evaluates the rules for any leave.
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'

@@ -9,7 +9,10 @@ declare module '#core' {
     leaveStatement: Recorded & {
       unitId: string
       halfYearFrom: Day
-      /** JSON: the files of whoever made it alone, which it does not cover. */
+      /**
+       * The ids of the personnel files of the statement's sole author, as JSON. A statement does not cover its author's
+       * own leave.
+       */
       makerIds: string | null
     }
   }
@@ -17,7 +20,10 @@ declare module '#core' {
 
 type Recorded = {id: string; recordedAt: string; recordedByName: string; version: number}
 
-/** Its days are counted whenever they are needed, so that a holiday that is announced later gives its day back. */
+/**
+ * One leave request or record. Its days are recounted whenever needed, so that a holiday announced later is not charged
+ * as leave.
+ */
 export type LeaveTable = Recorded & {
   officialId: string
   kind: LeaveKind
@@ -28,33 +34,36 @@ export type LeaveTable = Recorded & {
   reason: string | null
   contact: string | null
   standIn: string | null
-  /** Of the child, for helping a wife. */
+  /** The child's date of birth, for paternity leave. */
   birthOn: Day | null
-  /** The ordination, or the departure for the hajj. */
+  /** The date of the ordination, or of the departure for the hajj. */
   ceremonyOn: Day | null
   returnedFrom: string | null
   hasCertificate: number
-  /** For the kinds whose pay ends on a day that is known beforehand. */
+  /** The first unpaid date, for leave types whose pay ends on a date known in advance. */
   unpaidFrom: Day | null
   state: LeaveState
   askedOn: Day
   approver: Approver
   decidedOn: Day | null
   decidedByName: string | null
-  /** Null if it is not known. */
+  /** The authority under which the decision was signed, or null if unknown. */
   signedAs: Capacity | null
-  /** What was last said of it: why it was refused, or why it is to be cancelled. */
+  /** The latest comment: the reason for a rejection or for a cancellation request. */
   remark: string | null
-  /** The half days that it counted when it was approved. */
+  /** The length of the leave in half days, as counted at approval. */
   approvedHalves: number | null
-  /** JSON, once it is decided: see `frozenForm`. */
+  /** A JSON snapshot of the printed form, stored when the leave is decided. See `snapshotLeaveForm`. */
   asSigned: string | null
-  /** While a request to cancel it waits: the first day that is given back. */
+  /** The first date to be cancelled, while a cancellation request is pending. */
   cancelFrom: Day | null
   cancelFromNoon: number
 }
 
-/** What an agency says of somebody's half-year. A figure that is null was not sent. */
+/**
+ * The leave and attendance totals that an agency reports for one official and half-year. Null means that the figure was
+ * not reported.
+ */
 export type LeaveTotalTable = Recorded & {
   officialId: string
   halfYearFrom: Day
@@ -63,9 +72,9 @@ export type LeaveTotalTable = Recorded & {
   lateTimes: number | null
   unexcusedHalves: number | null
   daysAway: number | null
-  /** JSON: what the approved forms came to when each figure was last saved. */
+  /** The sums of the approved leave forms at the time when each total was last saved, as JSON. */
   formsIncluded: string | null
   vacationHalves: number | null
-  /** Vacation left on 30 September, so only in the half-year that ends then. */
+  /** The half days of vacation left on 30 September. Set only for the half-year that ends on that date. */
   vacationLeftHalves: number | null
 }

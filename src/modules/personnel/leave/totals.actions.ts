@@ -24,11 +24,10 @@ import {lockOfficial, peopleOf} from './person.store.ts'
 import {postingIn} from './person.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
-// An agency's totals of a half-year, as a form and as a workbook.
 
 const mostInHalfYear = 183
 
-/** Typed in days, whole or with a half; its value is in half days. */
+/** A form field for a number of days in steps of 0.5. The parsed value is in half days. */
 const halves = (help = false) =>
   field.custom(
     {kind: 'number', optional: true, ...(help && {help})},
@@ -62,7 +61,10 @@ export const totalValues = (row: LeaveTotalTable) => ({
   vacationLeft: daysOf(row.vacationLeftHalves),
 })
 
-/** Most offices count sick and personal leave apart. A table may give these two in place of their sum. */
+/**
+ * The separate sick and personal leave columns that a workbook may have instead of their sum, because most offices
+ * count them separately.
+ */
 const partsOfTotals = {
   leaveDays: {sickDays: totalFields.leaveDays, personalDays: totalFields.leaveDays},
   leaveTimes: {sickTimes: totalFields.leaveTimes, personalTimes: totalFields.leaveTimes},
@@ -85,7 +87,10 @@ export const partColumns: Column[] = [
 
 export const mostTotals = 5000
 
-/** A bare วันลา may include vacation, which does not count, so it is asked about. */
+/**
+ * Defines the columns of a leave totals workbook. The user must confirm a plain วันลา (days of leave) heading, because
+ * that column may include vacation, which does not count.
+ */
 export const totalsForm = (halfYearFrom: Day): TableForm => ({
   name: 'leave-totals',
   people: true,
@@ -111,7 +116,10 @@ export const totalsForm = (halfYearFrom: Day): TableForm => ({
 
 type Which = {officialId: string; halfYearFrom: Day}
 
-/** His present agency, and the one whose statement of that half-year would cover him. */
+/**
+ * Whether the user may record an official's totals, through either the official's current agency or the agency
+ * responsible for that half-year.
+ */
 async function mayRecord({db, ability}: Tx, official: {id: string; unitId: string}, halfYearFrom: Day) {
   if (can(ability, 'record', 'OfficialLeave', official)) return true
   const posting = postingIn((await peopleOf(db, [official.id])).get(official.id)!, halfYearOf(halfYearFrom))
@@ -119,9 +127,10 @@ async function mayRecord({db, ability}: Tx, official: {id: string; unitId: strin
 }
 
 /**
- * Replaces the figures that `input` has; null takes one back. Saving one, even unchanged, says that it includes the
- * forms approved so far. `version` is null for a workbook, which shows none. `notes` are for its preview.
- * @throws Refusal not-found, conflict
+ * Saves the half-year totals present in `input`; null clears a figure. Saving a figure, even unchanged, confirms that
+ * it includes the forms approved so far. `version` is null for a workbook import, whose preview shows the returned
+ * `notes`.
+ * @throws Refusal `not-found` or `conflict`
  */
 export async function putTotal(
   tx: Tx,
@@ -184,13 +193,20 @@ function notesOn(
   ]
 }
 
-/** The sender himself counts too, so that he is told why his row is refused. */
+/**
+ * Whether a workbook row may be matched to this official. The uploading user's own record matches too, so that the user
+ * learns why that row is skipped.
+ */
 async function isInReach(tx: Tx, id: string, halfYearFrom: Day): Promise<boolean> {
   const official = await lockOfficial(tx, id)
   return id === tx.actor.officialId || (official !== undefined && mayRecord(tx, official, halfYearFrom))
 }
 
-/** The figures that a row has columns for. `hasGap`: one part of a sum is an empty cell. @throws Refusal invalid */
+/**
+ * Parses the totals in a workbook row, adding up separate sick and personal leave. `hasGap` is true if one of the added
+ * cells is empty.
+ * @throws Refusal `invalid`
+ */
 function figuresIn({values, written}: TableRow) {
   const texts = {...values}
   let hasGap = false
@@ -207,7 +223,7 @@ function figuresIn({values, written}: TableRow) {
       if (lacking ? stated < sum : stated !== sum) throw invalidField(total, 'leaveTotal.problem.otherSum', {sum})
       continue
     }
-    // only the sum is stored, so a kind that the table lacks would count as none
+    // Both columns are required: only the sum is stored, so a missing leave type would count as zero.
     if (lacking) throw invalidField(lacking[0], 'leaveTotal.problem.bothKinds')
     hasGap ||= parts.some(([name]) => cleanCell(written[name]) === '')
     texts[total] = String(sum)
@@ -217,7 +233,11 @@ function figuresIn({values, written}: TableRow) {
   return {figures: Object.fromEntries(figures), hasGap}
 }
 
-/** Nothing is taken while a cell is wrong. A missing column stays as it is. @throws Refusal forbidden */
+/**
+ * Builds the upload handler for a workbook of leave totals. Nothing is imported if any cell is invalid, and figures
+ * without a column stay unchanged.
+ * @throws Refusal `forbidden`
+ */
 export async function totalsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const directory = await unitDirectory(deps.db)
   const units = [...directory.values()].filter(({id}) => can(ability, 'record', 'OfficialLeave', {unitId: id}))
@@ -251,7 +271,7 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
         if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
         const filled = Object.entries(figures).filter(([, figure]) => figure !== null)
-        // programs take a figure back with an empty cell; people leave a cell empty that they have no news of
+        // An API client clears a figure with an empty cell. In a person's upload, an empty cell means no change.
         const input = trial ? Object.fromEntries(filled) : figures
         const {isNews, notes} = await putTotal(tx, {officialId, halfYearFrom}, input, null)
         if (hasGap && isNews) notes.push({key: 'leaveTotal.note.gap'})
@@ -263,10 +283,13 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
   }
 }
 
-/** In place of an agency's id: all whose leave the caller records. */
+/** Used instead of an agency id to mean all agencies whose leave the caller may record. */
 export const everyOffice = 'all'
 
-/** States that an agency's record of a half-year is complete, or takes that back. @throws Refusal invalid */
+/**
+ * Declares an agency's leave records for a half-year complete, or withdraws that statement.
+ * @throws Refusal `invalid`
+ */
 export async function stateComplete(tx: Tx, halfYearFrom: Day, input: {unitId: string; withdraw: boolean}) {
   const directory = await directoryOn(tx.db)
   const offices = [...directory.values()]
@@ -297,7 +320,7 @@ export async function stateComplete(tx: Tx, halfYearFrom: Day, input: {unitId: s
   )
   if (waiting.length > 0) throw invalidField('unitId', 'leaveTotal.problem.waiting', {waiting: waiting.length})
   for (const unitId of open) {
-    // nobody vouches for his own figures: a second person's statement covers the first, and the first the second
+    // No one may vouch for their own figures. When a second person makes the statement too, each covers the other.
     const there = stated.find((row) => row.unitId === unitId)
     const makerIds = JSON.stringify(there ? makersOf(there).filter((id) => own.includes(id)) : own)
     await statements.put(tx, there, {unitId, halfYearFrom, makerIds}, 'stated', {unitId, after: {halfYearFrom}})

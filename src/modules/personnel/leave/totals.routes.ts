@@ -49,7 +49,8 @@ function halfToRecord(ctx: Ctx): Period {
 
 async function officesFor({db}: Deps, ctx: Ctx, action: 'read' | 'record') {
   const {ability} = ctx.state.caller
-  // the leave of a merged agency's last half-year stays its own, though its people are listed under the successor
+  // Include agencies closed since the half-year began: a merged agency remains responsible for its last half-year's
+  // leave, although its staff are listed under its successor.
   const since = action === 'record' ? halfOf(ctx).from : undefined
   return officeOptions(await unitDirectory(db), (unit) => can(ability, action, 'OfficialLeave', unit), since)
 }

@@ -1,4 +1,4 @@
-// Whose leave is whose to decide.
+// Determines who may decide a leave request, who may see its reason, and which requests await a user.
 
 import {type Ability, type Caller, can, canSome, type Reader} from '#core'
 import {isSameName} from '#thai'
@@ -9,7 +9,10 @@ import {type Approver, isIllness} from './leave.ts'
 
 type Placed = {officialId: string; unitId: string; approver: Approver}
 
-/** The unit whose head approves, from where the official works now; null beyond the province. */
+/**
+ * Finds the unit whose head approves a leave, starting from the official's unit. Returns null if the approver is
+ * outside the province.
+ */
 export function approvingUnit({approver, unitId}: Omit<Placed, 'officialId'>, directory: Directory): string | null {
   const office = directory.get(directory.get(unitId)?.officeId ?? '')
   if (!office || approver === 'department') return null
@@ -19,27 +22,30 @@ export function approvingUnit({approver, unitId}: Omit<Placed, 'officialId'>, di
 export const may = (ability: Ability, action: 'ask' | 'record', row: {officialId: string; unitId: string}) =>
   can(ability, action, 'OfficialLeave', {id: row.officialId, unitId: row.unitId})
 
-/** A higher approver may decide in the place of a lower one. */
+/** Whether the user may decide a leave request. A higher approver may decide in place of a lower approver. */
 export const mayDecide = (ability: Ability, row: Placed, directory: Directory) =>
   can(ability, 'decide', 'OfficialLeave', {id: row.officialId, unitId: approvingUnit(row, directory)})
 
-/** The highest power that somebody who decides on screen has over this official. */
+/** Finds the highest approval authority that the user has over the official, for a decision made on screen. */
 export const capacityOf = (ability: Ability, row: Placed, directory: Directory) =>
   (['governor', 'above', 'head'] as const).find((approver) => mayDecide(ability, {...row, approver}, directory)) ?? null
 
 type Asker = Pick<Caller, 'actor' | 'ability'>
 
-/** Whether it comes to him, and not to a lower approver in whose place he could decide. */
+/** Whether the user is the request's designated approver, rather than a higher approver who could also decide it. */
 function comesTo({actor, ability}: Asker, row: Placed, directory: Directory): boolean {
   const own = actor.grants.filter(({role}) => approverRoles.some((it) => it === role)).map(({scopeId}) => scopeId)
-  // the agencies in an order of the governor's powers do not make its holder their head
+  // A mandate for the governor's powers over some agencies does not make its holder the head of those agencies.
   const actedFor = actor.mandates
     .filter((mandate) => coversLeave(mandate) && mandate.office.endsWith('governor') === (row.approver === 'governor'))
     .flatMap(({agencyIds}) => agencyIds)
   return mayDecide(ability, row, directory) && [...own, ...actedFor].includes(approvingUnit(row, directory))
 }
 
-/** Among approvers, a reason of health is only for the one whom the request waits for, and then for the one who decided. */
+/**
+ * Whether the user may see the reason for a leave. Among approvers, a health reason is shown only to the designated
+ * approver while the request is pending, and afterwards to the person who decided it.
+ */
 export async function maySeeReason(db: Reader, caller: Asker, row: LeaveRow, directory: Directory): Promise<boolean> {
   const {actor, ability} = caller
   if (may(ability, 'ask', row) || may(ability, 'record', row)) return true
@@ -47,18 +53,21 @@ export async function maySeeReason(db: Reader, caller: Asker, row: LeaveRow, dir
   if (!isIllness(row.kind) && row.kind !== 'maternity') return true
   if (row.state === 'waiting') return comesTo(caller, row, directory)
   if (row.decidedByName === null) return false
-  // a signer on paper is known only by his name
+  // A person who signed on paper can be matched only by name.
   return isSameName(row.decidedByName, actor.name) || (await decidingAccount(db, row.id)) === actor.accountId
 }
 
-/** Whoever is asked to cancel leave reads why, even if another approved it. */
+/**
+ * Whether a cancellation request awaits the user. That user may read its reason, even if someone else approved the
+ * leave.
+ */
 export const isAskedToCancel = (caller: Asker, row: LeaveRow, directory: Directory) =>
   row.cancelFrom !== null && comesTo(caller, row, directory)
 
 export const isUndecided = ({state, cancelFrom}: Pick<LeaveRow, 'state' | 'cancelFrom'>) =>
   state === 'waiting' || cancelFrom !== null
 
-/** What the caller is to decide himself, or to record when it comes back signed. */
+/** Lists the pending leave requests that the user must decide, or record once they are signed on paper. */
 export async function waitingFor(db: Reader, {actor, ability}: Asker): Promise<LeaveRow[]> {
   if (!canSome(ability, 'decide', 'OfficialLeave') && !canSome(ability, 'record', 'OfficialLeave')) return []
   const rows = await undecidedLeave(db, ability)

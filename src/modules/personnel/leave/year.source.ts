@@ -6,7 +6,9 @@ import {agencyColumn, nameColumn} from '../list-columns.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {filterOf, type ListedPerson, listPeople, yearColumns, type yearFigures, yearItems} from './people.page.ts'
 
-/** `figures` are calculated only when the table is sorted by a figure, or counted. */
+/**
+ * A row of the yearly leave table. `figures` is calculated only when the table is sorted or summed by a leave figure.
+ */
 type Row = ListedPerson & {figures?: ReturnType<typeof yearFigures> | undefined}
 
 const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
@@ -41,7 +43,7 @@ export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promi
       nameColumn<Row>(t),
       agencyColumn<Row>(await unitDirectory(deps.db), (row) => row.unitId, t),
       ...figureColumns,
-      // A sum leaves out the figures that are not recorded, so the counts say for how many people that is the case.
+      // Sums skip figures that are not recorded, so this column counts the people with a missing figure.
       {
         name: 'unrecorded',
         label: t('leave.year.unrecordedPeople'),

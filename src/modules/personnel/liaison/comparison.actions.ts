@@ -18,7 +18,10 @@ import type {Difference} from './tables.ts'
 
 export const sealedPerson = 'difference.person'
 
-/** An export becomes a comparison; no file is changed by it. @throws Refusal forbidden */
+/**
+ * Builds the upload handler that compares a DPIS or SEIS export with the register. It changes no personnel file.
+ * @throws Refusal `forbidden`
+ */
 export async function exportIntake(deps: Deps, {actor, ability}: Caller, about: About): Promise<Intake<TableField>> {
   if (!canSome(ability, 'edit', 'Comparison')) throw forbidden()
   const office = await officeOfSender(deps.db, actor)
@@ -84,7 +87,7 @@ async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken,
   )
 }
 
-/** Those in service whom the file should have, and has not. */
+/** Lists the serving officials whom the export should contain but does not. */
 function onlyHere(
   registered: OfficialRow[],
   read: {ours: OfficialRow | undefined}[],
@@ -100,7 +103,10 @@ function onlyHere(
   return registered.filter((row) => !met.has(row) && row.status !== leftService && isCovered(row))
 }
 
-/** Empties a comparison of which nothing is decided. @throws Refusal not-found; conflict */
+/**
+ * Locks a comparison and deletes its differences.
+ * @throws Refusal `not-found`, or `conflict` if any difference is already decided
+ */
 async function untouched(tx: Tx, id: string) {
   const row = await comparisons.lockForUpdate(tx, id, 'edit', null)
   if (await isBegun(tx.db, id)) throw conflict('comparison.problem.begun')
@@ -108,13 +114,16 @@ async function untouched(tx: Tx, id: string) {
   return row
 }
 
-/** For a file that was sent by mistake. */
+/** Deletes a comparison whose file was uploaded by mistake. None of its differences may be decided yet. */
 export async function removeComparison(tx: Tx, id: string): Promise<void> {
   await comparisons.remove(tx, await untouched(tx, id))
   await dropTable(tx, id)
 }
 
-/** For one that was decided wrongly, so that it can be made anew. Files that it corrected stay as they are. */
+/**
+ * Withdraws a comparison whose differences were decided wrongly, so that it can be repeated. Corrections already made
+ * to personnel files remain.
+ */
 export const comparisonWithdrawal = comparisons.withdrawal({
   action: 'edit',
   version: 'none',

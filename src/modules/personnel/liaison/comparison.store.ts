@@ -12,7 +12,7 @@ import {idsOf} from '#lib'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {Difference} from './tables.ts'
 
-/** All whose files the reader keeps, in the order of their names. */
+/** Selects all officials whose personnel files the user maintains, sorted by name. */
 export const editableOfficials = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
@@ -26,7 +26,9 @@ export type Which = {comparisonId?: string; state: Difference['state']; about?: 
 const seen = (db: Reader, ability: Ability) =>
   db.selectFrom('difference').where(visible(ability, 'read', 'Comparison', 'difference'))
 
-/** Person by person. */
+/**
+ * Builds the query for the differences that the user may see, ordered so that each person's differences are together.
+ */
 export const differencesFor = (db: Reader, ability: Ability, which: Which) =>
   seen(db, ability)
     .selectAll()
@@ -55,7 +57,7 @@ const countByState = cachedQuery((db: Reader, {rows, officialId, ...which}: Coun
     .groupBy(['state', 'about']),
 )
 
-/** `own` tells those about this official from the others. */
+/** Counts differences by status and field. `own` is the number that concern the official `officialId`. */
 export async function countDifferences(
   db: Reader,
   ability: Ability,
@@ -88,7 +90,10 @@ export const isBegun = async (db: Reader, comparisonId: string): Promise<boolean
 export const dropDifferences = (db: Writer, comparisonId: string) =>
   db.deleteFrom('difference').where('comparisonId', '=', comparisonId).execute()
 
-/** @returns how many were still in the state in which they were read */
+/**
+ * Sets the status of differences, skipping any whose status has changed since they were read.
+ * @returns the number of rows updated
+ */
 export async function settle(tx: Tx, rows: Difference[], state: Difference['state']): Promise<number> {
   let count = 0
   await inBatches(rows, async (batch) => {

@@ -1,4 +1,4 @@
-// Holds the rows of an export of DPIS or SEIS against the register.
+// Compares the rows of a DPIS or SEIS export with the personnel register.
 
 import {textOf} from '#lib/sheets'
 import {type CellProblem, isNothing, type TableForm, type TableRow} from '#lib/tables'
@@ -17,7 +17,10 @@ import type {Unit} from '../workbook/unit-lookup.ts'
 
 export const mostCompared = 10_000
 
-/** `positionLevel` stands for type and level together, as `วิชาการ ชำนาญการ`: neither can change alone. */
+/**
+ * The fields that are compared. `positionLevel` combines position type and level, such as `วิชาการ ชำนาญการ`, because
+ * neither can change alone.
+ */
 export const comparedFields = [
   'title',
   'firstName',
@@ -38,10 +41,16 @@ export type Compared = (typeof comparedFields)[number]
 
 export const isCompared = (about: string): about is Compared => comparedFields.some((field) => field === about)
 
-/** DPIS gives a status as a code, whose meaning is asked once. `สถานภาพ` is marriage there. */
+/**
+ * The headings of an export's status column. DPIS exports status codes, whose meaning the user is asked once. `สถานภาพ`
+ * is excluded because in DPIS it means marital status.
+ */
 const coded = {perhaps: /^perstatus$/, also: everydayHeadings.status.filter((heading) => heading !== 'สถานภาพ')}
 
-/** The personnel table, of which only the national id is needed. */
+/**
+ * Defines the columns of a DPIS or SEIS export. They follow the personnel workbook, but only the national ID is
+ * required.
+ */
 export function exportForm(units: readonly Unit[], today: Day): TableForm<TableField> {
   const {columns, ...form} = officialsForm(units, today)
   return {
@@ -56,7 +65,10 @@ export function exportForm(units: readonly Unit[], today: Day): TableForm<TableF
 /** Values as texts: days as `YYYY-MM-DD`, pay in satang, '' for none. */
 export type Values = Partial<Record<Compared, string>>
 
-/** `values` lacks what the file lacks or could not be read. A row that is not `sound` is compared with nobody. */
+/**
+ * A parsed row of a DPIS or SEIS export. `values` omits missing and unreadable cells. A row that is not `sound`, for
+ * example with an invalid national ID, is not compared.
+ */
 export type Theirs = {place: number; nationalId: string | null; sound: boolean; values: Values; problems: CellProblem[]}
 
 export function readTheirs(row: TableRow<TableField>): Theirs {
@@ -107,12 +119,15 @@ export const oursOf = (row: OfficialRow, field: Compared): string =>
       : ''
     : String(fieldOf(row, field) ?? '')
 
-/** A file that names an office says nothing against a group within it, and a bare ต้น nothing against a type. */
+/**
+ * Whether the register's value (`ours`) matches the export's (`theirs`). An office matches any group within it, and a
+ * level without a position type, such as ต้น, matches any type.
+ */
 export function agrees(field: Compared, ours: string, theirs: string, directory: Directory): boolean {
   if (field === 'unitId') return ours === theirs || directory.get(ours)?.officeId === theirs
   if (field === 'positionLevel' && theirs.startsWith(' ')) return ours.endsWith(theirs)
   if (field === 'positionNumber') return plainNumber(ours) === theirs
-  // DPIS may have the level without the name of the degree
+  // DPIS may hold only the level of education, without the name of the degree.
   if (field === 'education' && ours.startsWith(`${theirs} `)) return true
   return ours === theirs || sameText(ours, theirs)
 }

@@ -1,4 +1,5 @@
-// What becomes of a difference: the file is corrected as by its own form, or it is keyed there, as orders are.
+// Resolves differences between the register and DPIS or SEIS: either the personnel file is corrected, or the register's
+// value is marked for manual entry in the other system. Also tracks the manual entry of orders.
 import {insertMany, type Reader, type Tx, translator} from '#core'
 import {
   conflict,
@@ -35,12 +36,15 @@ import type {Difference, KeyedLine} from './tables.ts'
 
 type Decision = {right: 'ours' | 'theirs'; since: Day | null; [confirmation]?: boolean; ticks: Ticks}
 
-/** So many files are corrected at once. More are the work of an import. */
+/** The maximum number of personnel files corrected in one request. Larger corrections should use an import. */
 const mostCorrected = 200
 
 /**
- * All or nothing, and nobody decides of himself. `since`: the day on which post, pay or status changed; without it the
- * file was mistaken. @returns how many @throws Refusal not-found, conflict, invalid
+ * Decides the selected differences in favour of the register or the export, all or none. Users cannot decide
+ * differences about themselves. `input.since` is the date on which position, pay or status changed; without it, the
+ * change is a correction of a mistake.
+ * @returns the number of differences decided
+ * @throws Refusal `not-found`, `conflict` or `invalid`
  */
 export async function decide(tx: Tx, keys: Keys, id: string, about: string | null, input: Decision) {
   const comparison = await comparisons.lockForUpdate(tx, id, 'edit', null)
@@ -53,7 +57,11 @@ export async function decide(tx: Tx, keys: Keys, id: string, about: string | nul
   return rows.length
 }
 
-/** Ticks what was keyed there, or takes the tick back. @returns how many @throws Refusal conflict */
+/**
+ * Marks the selected differences as entered in DPIS or SEIS, or removes that mark if `from` is 'keyed'.
+ * @returns the number of differences changed
+ * @throws Refusal `conflict`
+ */
 export async function keyDifferences(tx: Tx, from: 'toKey' | 'keyed', ticks: Ticks): Promise<number> {
   const rows = tickedAmong(await differencesFor(tx.db, tx.ability, {state: from}).execute(), ticks)
   await move(tx, rows, from === 'toKey' ? 'keyed' : 'toKey')
@@ -96,13 +104,13 @@ async function takeTheirs(tx: Tx, keys: Keys, rows: Difference[], decision: Deci
   if (problems.length > 0) throw invalid(question ? [...problems, question] : problems)
 }
 
-/** What the form of the official would have said, under his name. */
+/** Converts a refusal from the official's form into problems that name the person. */
 function problemsOf({name, about}: Difference, {problems, reason: message}: Refusal): Problem[] {
   const own = problems.filter(({field}) => field !== confirmation)
   const all = (own.length > 0 ? own : [{field: '', message}]).map(({field, message}) => {
     const isNamed = field === 'nationalId' || loggedFields.some((each) => each === field)
     const key = isNamed ? 'comparison.problem.ofField' : 'comparison.problem.ofPerson'
-    // there is no field here that could be filled in
+    // The comparison page has no input for a required value, so report that the export lacks it.
     const isLacking = ['form.required', 'form.choiceRequired'].includes(message.key) && isNamed
     const problem = isLacking ? 'comparison.problem.notInFile' : message.key
     return {field: '', message: {key, values: {...message.values, who: name, what: field, problem}}}
@@ -112,7 +120,7 @@ function problemsOf({name, about}: Difference, {problems, reason: message}: Refu
     : all
 }
 
-/** As the form of an official would send them. */
+/** Converts compared values to the request body that the official's form would submit. */
 function typed({positionLevel, salary, ...values}: Values): Body {
   const [positionType = '', level = ''] = (positionLevel ?? '').split(' ')
   return {
@@ -156,7 +164,10 @@ async function correct(tx: Tx, keys: Keys, some: Difference[], {since, confirmin
   await correctOfficial(tx, keys, row.id, {...body, ...confirming})
 }
 
-/** `line` is null for what was keyed and has to be taken out again. */
+/**
+ * An order entry to be entered in DPIS or SEIS. `line` is null if the entry was already entered there and must now be
+ * removed.
+ */
 type ToKey = {id: string; officialId: string; line: OrderLineTable | null; tick: KeyedLine | null}
 
 export async function keyingOf(db: Reader, order: OrderTable): Promise<Record<'toKey' | 'keyed', ToKey[]>> {
@@ -172,7 +183,11 @@ export async function keyingOf(db: Reader, order: OrderTable): Promise<Record<'t
   return {toKey: all.filter(({tick}) => tick?.stale !== 0), keyed: all.filter(({tick}) => tick?.stale === 0)}
 }
 
-/** Ticks lines of an order, or takes their ticks back. Without `ticks`, all. @returns how many */
+/**
+ * Marks entries of an order as entered in DPIS or SEIS, or removes that mark if `from` is 'keyed'. Without `ticks`,
+ * applies to all entries.
+ * @returns the number of entries changed
+ */
 export async function keyLines(tx: Tx, id: string, from: 'toKey' | 'keyed', ticks?: Ticks): Promise<number> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   const listed = (await keyingOf(tx.db, order))[from]
@@ -193,7 +208,11 @@ export async function keyLines(tx: Tx, id: string, from: 'toKey' | 'keyed', tick
   return rows.length
 }
 
-/** Ticks whole orders. @returns how many lines @throws Refusal conflict */
+/**
+ * Marks all entries of the selected orders as entered in DPIS or SEIS.
+ * @returns the number of entries marked
+ * @throws Refusal `conflict`
+ */
 export async function keyOrders(tx: Tx, ticks: Ticks): Promise<number> {
   let count = 0
   for (const {id} of tickedAmong(await ordersToKey(tx.db, tx.ability), ticks)) count += await keyLines(tx, id, 'toKey')

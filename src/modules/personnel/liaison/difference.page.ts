@@ -1,4 +1,4 @@
-// A difference in words.
+// Formats differences between the register and a DPIS or SEIS export for display.
 import {type Reader, type Translate, translator} from '#core'
 import {readJson} from '#lib'
 import {type AtColumn, problemText} from '#services/imports'
@@ -21,7 +21,10 @@ function valueText(about: string, value: string | null, {directory, lang}: Local
 export const byWhom = (name: string | null, day: string | null, t: Translate): string =>
   name && day ? t('liaison.byWhom', {name, day}) : ''
 
-/** Its cells: what it is about, ours, theirs. Of a row that was not read: its number and why. */
+/**
+ * Builds the table row of a difference: the field, the register's value and the export's value. For an unreadable
+ * export row, shows its row number and problems.
+ */
 export function differenceRow(row: Difference, locale: Locale): TickRow {
   const {id, name, officialId, about, ours, theirs} = row
   const {directory, t} = locale
@@ -41,7 +44,7 @@ export function differenceRow(row: Difference, locale: Locale): TickRow {
   }
 }
 
-/** As labels and values, in Thai. */
+/** Describes a difference as pairs of label and value, in Thai. */
 export async function describeDifference(db: Reader, row: Difference): Promise<string[][]> {
   const t = translator('th')
   const {cells} = differenceRow(row, {directory: await directoryOn(db), lang: 'th', t})

@@ -1,4 +1,5 @@
-// The lists of what must be keyed into DPIS and SEIS: orders, the lines of one, and differences where ours is right.
+// The lists of what must be entered manually in DPIS and SEIS: orders, the entries of one order, and differences where
+// the register is correct.
 import {type Action, can, canSome, type Deps, type Subject, type Translate} from '#core'
 import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
@@ -213,7 +214,7 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   }
   const items = rows.map((row) => {
     const file = people.get(row.officialId ?? '')
-    // what is keyed is what the file says now
+    // Show the personnel file's current value for entry, rather than the value at the time of the comparison.
     const isNow = state === 'toKey' && file !== undefined && can(ability, 'export', 'Official', file)
     const {cells, ...who} = differenceRow(
       isNow && isCompared(row.about) ? {...row, ours: oursOf(file, row.about)} : row,

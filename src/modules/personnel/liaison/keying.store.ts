@@ -1,4 +1,5 @@
-// What orders leave to be keyed follows from the orders themselves; only the ticks are stored.
+// Queries for the orders that must still be entered in DPIS or SEIS. The list is derived from the orders; only the
+// marks for completed entries are stored.
 
 import {sql} from 'kysely'
 import {type Ability, cached, can, inBatches, type Reader, visible, type Writer} from '#core'
@@ -10,13 +11,13 @@ const editable = (ability: Ability) => visible(ability, 'draft', 'Order', 'perso
 const countOf = (table: 'personnelOrderLine' | 'keyedLine') =>
   sql<number>`(select count(*) from ${sql.table(table)} as counted where counted.order_id = personnel_order.id)`
 
-/** The orders that leave something to key, those that took effect first coming first. */
+/** Builds the query for orders that have entries still to be entered or updated in DPIS or SEIS. */
 const waiting = (db: Reader) =>
   db.selectFrom('personnelOrder').where(({or, and, eb, exists, selectFrom}) =>
     or([
       and([
         eb('state', '=', 'applied'),
-        // most orders are keyed completely, which two indexes tell without looking up every line
+        // Most orders are fully entered, and comparing two indexed counts rules them out without reading their entries.
         eb(countOf('personnelOrderLine'), '>', countOf('keyedLine')),
         exists(
           selectFrom('personnelOrderLine as line')
@@ -34,10 +35,13 @@ const waiting = (db: Reader) =>
 export const ordersToKey = (db: Reader, ability: Ability) =>
   waiting(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
 
-/** To find these, the database counts the lines of every order that was ever applied. */
+/**
+ * All orders that await entry in DPIS or SEIS. Cached, because the query counts the entries of every order ever
+ * applied.
+ */
 const allWaiting = cached((db: Reader) => waiting(db).selectAll().execute())
 
-/** The same orders as `ordersToKey`, in no particular order, from a cache that all readers share. */
+/** Lists the orders that the user must still enter in DPIS or SEIS, unsorted, from a cache that all users share. */
 export const cachedOrdersToKey = async (db: Reader, ability: Ability) =>
   (await allWaiting(db)).filter((order) => can(ability, 'draft', 'Order', order))
 
@@ -56,6 +60,9 @@ export const keyedLinesOf = (db: Reader, orderId: string) =>
 export const dropKeyed = (db: Writer, ids: string[]) =>
   inBatches(ids, (batch) => db.deleteFrom('keyedLine').where('id', 'in', batch).execute())
 
-/** Lines that are corrected or taken back come on the list again, if they were keyed. */
+/**
+ * Marks order entries that were already entered in DPIS or SEIS as outdated, so that they are listed again after a
+ * correction or cancellation.
+ */
 export const keyAnew = (db: Writer, lineIds: string[]) =>
   inBatches(lineIds, (batch) => db.updateTable('keyedLine').set({stale: 1}).where('id', 'in', batch).execute())

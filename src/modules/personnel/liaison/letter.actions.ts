@@ -40,7 +40,10 @@ async function provinceOf({db, actor}: Writer, row: Letter | null): Promise<stri
   return row?.unitId ?? provinceOfUnit(db, unitId)
 }
 
-/** `row` is null for a new letter. */
+/**
+ * Validates the dates of a Civil Service Commission letter and checks that it is not a duplicate. `row` is null for a
+ * new letter.
+ */
 export async function checkLetter(writer: Writer, row: Letter | null, input: Partial<Input<typeof letterFields>>) {
   const {number = '', datedOn, dueOn} = input
   const others = await letters
@@ -62,7 +65,11 @@ export const checkAnswer = ({datedOn}: Letter, answeredOn: Day | undefined, toda
   ...wrong(isAfter(datedOn, answeredOn), 'answeredOn', 'beforeLetter'),
 ]
 
-/** Without `id` it is a new one. @returns its id @throws Refusal not-found, forbidden, conflict, invalid */
+/**
+ * Updates a Civil Service Commission letter, or creates one if `id` is null.
+ * @returns the letter's id
+ * @throws Refusal `not-found`, `forbidden`, `conflict` or `invalid`
+ */
 export async function saveCommissionLetter(
   tx: Tx,
   id: string | null,
@@ -70,7 +77,7 @@ export async function saveCommissionLetter(
 ): Promise<string> {
   const row = id === null ? null : await letters.lockForUpdate(tx, id, 'edit', version)
   const unitId = await provinceOf(tx, row)
-  // of two who enter one letter, the second has to find the first
+  // The lock makes the duplicate check reliable when two users enter the same letter at once.
   await lockProvince(tx.db, unitId)
   const problems = await checkLetter(tx, row, input)
   if (problems.length > 0) throw invalid(problems)
@@ -87,7 +94,7 @@ export async function answerLetter(tx: Tx, id: string, {files, version, ...input
   await attachAll(tx, files, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
 }
 
-/** Takes back the answer if there is one; otherwise the letter goes, with its files. */
+/** Withdraws the recorded answer to a letter or, if there is no answer, deletes the letter with its attachments. */
 export const letterWithdrawal = letters.withdrawal({
   action: 'edit',
   async apply(tx, row, {reason}: Reasoned) {

@@ -1,4 +1,5 @@
-// Liaison with the ก.พ. office: its systems are compared with the register by file, and its letters are answered.
+// Liaison with the Office of the Civil Service Commission (ก.พ.): comparing exports of its systems with the register,
+// and answering its letters.
 
 import {type Ability, type Action, canSome, type DefineAbilities, entity, type Subject, type Translate} from '#core'
 import {pageHead} from '#web'
@@ -15,10 +16,16 @@ export const lettersPath = `${liaisonPath}/letters`
 export const letterPath = (id: string): string => `${lettersPath}/${id}`
 
 export const systems = ['DPIS', 'SEIS'] as const
-/** Who should be in a file: the staff of the offices and kinds that it names, or all whom its sender keeps. */
+/**
+ * The staff that an export is expected to contain: those of the offices and staff categories that appear in it, or
+ * everyone whose file the uploading user maintains.
+ */
 export const coverings = ['named', 'all'] as const
 
-/** Whoever keeps files compares them. The letters come to the province's HR. */
+/**
+ * Registrars may compare the personnel files that they maintain. The province's HR staff handle the Commission's
+ * letters.
+ */
 export const liaisonAbilities: DefineAbilities = ({allow, has, units, provinces}) => {
   if (has(...registrars)) allow(['read', 'edit'], 'Comparison', {unitId: {$in: units(...registrars)}})
   if (has('hr-head', 'hr-officer'))
@@ -48,7 +55,10 @@ const sections: {label: string; href: string; subject: Subject; action?: Action}
   {label: 'commissionLetter.many', href: lettersPath, subject: 'CommissionLetter'},
 ]
 
-/** The courses of the ก.พ., with who went, are kept among all others of the year. */
+/**
+ * The tab for the Civil Service Commission's courses, which are recorded with their participants among the year's other
+ * courses.
+ */
 const courses = {label: 'liaison.courses', href: '/duties/development'}
 
 export const sectionsFor = (ability: Ability) =>
@@ -56,7 +66,7 @@ export const sectionsFor = (ability: Ability) =>
 
 export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href: liaisonPath})
 
-/** What the first pages of the sections share. */
+/** Builds the page heading and tabs shared by the main pages of the liaison sections. */
 export const sectionPlace = (ability: Ability, path: string, t: Translate) => ({
   ...pageHead(t('liaison.title')),
   tabsLabel: t('liaison.title'),

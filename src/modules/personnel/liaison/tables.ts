@@ -11,7 +11,10 @@ declare module '#core' {
 
 type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
-/** The register held against one export. `alike`: how many of its `people` show no difference. `compared`: a list. */
+/**
+ * A comparison of the register with one DPIS or SEIS export. `alike` is how many of its `people` show no difference,
+ * and `compared` lists the compared fields.
+ */
 type Comparison = Recorded & {
   system: string
   covers: string
@@ -22,8 +25,10 @@ type Comparison = Recorded & {
 }
 
 /**
- * `about` is a field, `onlyHere`, `onlyThere`, or `unread` with the row's problems in `theirs`. `personSealed` is the row
- * of somebody who is only there. States: `open`, `corrected` (theirs was right), `toKey` (ours is), then `keyed`.
+ * A difference between the register (`ours`) and an export (`theirs`). `about` is a field name, `onlyHere` (only in the
+ * register), `onlyThere` (only in the export, with the row encrypted in `personSealed`) or `unread` (unreadable, with
+ * the problems in `theirs`). An `open` difference becomes `corrected` if the export was right; otherwise it becomes
+ * `toKey`, and `keyed` once entered in the other system.
  */
 export type Difference = {
   id: string
@@ -41,7 +46,10 @@ export type Difference = {
   settledByName: string | null
 }
 
-/** A line of an order, by its id, that was keyed there. `stale`: it was corrected or taken back since. */
+/**
+ * Marks the order entry `id` as entered in DPIS or SEIS. `stale` is 1 if the entry was corrected or cancelled
+ * afterwards.
+ */
 export type KeyedLine = {
   id: string
   orderId: string
@@ -55,7 +63,7 @@ export type Letter = Recorded & {
   number: string
   title: string
   datedOn: Day
-  /** Null for one that asks for no answer. */
+  /** The due date for the answer, or null if the letter needs no answer. */
   dueOn: Day | null
   answeredOn: Day | null
   answerer: string | null

@@ -1,4 +1,4 @@
-// Counts of a whole province, read for nobody in particular.
+// Queries for province-wide staff statistics. They do not check permissions.
 import type {Reader} from '#core'
 import {idsOf} from '#lib'
 import {addDays, type Day, fiscalYearStart} from '#thai'
@@ -31,7 +31,7 @@ async function readService(db: Reader, provinceId: string) {
   })
 }
 
-/** Those in service on a day, as they stood then. */
+/** Lists the staff in service on a date, with their position and unit as of that date. */
 export async function staffOn(db: Reader, provinceId: string, day: Day, today: Day) {
   const staff = (await readService(db, provinceId)).filter(({servesOn}) => servesOn(day))
   return day < today ? standingOn(db, staff, day) : staff
@@ -50,7 +50,7 @@ export async function readPosts(db: Reader, provinceId: string, today: Day) {
   return posts.map(({id, kind}) => ({kind, isHeld: heldIds.has(id)}))
 }
 
-/** Selects the lines of the orders that are not secret, with effect from a day on. */
+/** Selects the entries of non-secret orders that take effect on or after `from`. */
 const selectOrderLines = (db: Reader, provinceId: string, from: Day) =>
   db
     .selectFrom('personnelOrderLine as line')
@@ -59,7 +59,10 @@ const selectOrderLines = (db: Reader, provinceId: string, from: Day) =>
     .where('personnelOrder.secret', '=', 0)
     .where('personnelOrder.effectiveOn', '>=', from)
 
-/** All other causes share one row, because a small number of dismissals or failed probations would identify a person. */
+/**
+ * The causes of joining that the staff balance lists by name. All other causes of joining or leaving are combined,
+ * because a small count of dismissals or failed probations would identify a person.
+ */
 export const namedEntries: OrderAction[] = ['instate', 'move-in']
 export const namedDepartures: OrderAction[] = ['retire', 'resign', 'move-out']
 
@@ -107,7 +110,7 @@ export async function readStaffBalance(db: Reader, provinceId: string, fiscalYea
   return {opening: countStaff(addDays(from, -1)), entries, departures, closing: countStaff(lastDay)}
 }
 
-/** Counts the people of each kind of order that has taken effect in a fiscal year. */
+/** Counts, for each order action, the people whose order took effect in a fiscal year. */
 export async function countOrderedPeople(db: Reader, provinceId: string, fiscalYear: number) {
   const rows = await selectOrderLines(db, provinceId, fiscalYearStart(fiscalYear))
     .select(['line.action', ({fn}) => fn.count<number>('line.officialId').distinct().as('count')])

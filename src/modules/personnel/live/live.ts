@@ -1,4 +1,4 @@
-// The province's structure, and the plan and report of its human resources, as live pages.
+// Pages generated from current records: the province's organisational structure, its HR plan and its HR report.
 import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
 import {personnelTypes} from '../official/official.ts'
@@ -59,7 +59,10 @@ export const structure: LivePage = async (context) => {
   ]
 }
 
-/** The numbers are those in force, the office's own where it set some. */
+/**
+ * Builds the HR plan's sections on probation and appraisal criteria, using the rule parameters in force, including any
+ * that the office has set.
+ */
 async function criteria(context: LivePageRequest): Promise<Block[]> {
   const {deps, db, t} = context
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
@@ -114,7 +117,10 @@ export const hrPlan: LivePage = async (context) => {
   ]
 }
 
-/** What may count against somebody is not among them: a number as small as one would point at him. */
+/**
+ * The order actions counted in the HR report. Adverse actions are left out, because a small count could identify a
+ * person.
+ */
 const reported: OrderAction[] = [
   'instate',
   'probation-passed',

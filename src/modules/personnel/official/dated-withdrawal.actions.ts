@@ -1,4 +1,5 @@
-// Withdraws a posting, pay or status that was typed by mistake. The one before it then counts until the next.
+// Withdraws a posting, salary or status that was entered by mistake. The previous row then applies until the next
+// change.
 
 import type {Tx} from '#core'
 import {conflict, orNotFound, Refusal} from '#lib'
@@ -10,7 +11,11 @@ import {datedKinds, fieldsChanged, pastChanges} from './official-correction.ts'
 import {datedRowsOf, lockVisibleOfficial, supersedeDated, updateOfficial} from './official-file.store.ts'
 import {leftService} from './official-status.ts'
 
-/** @throws Refusal not-found, forbidden; conflict: it is the first or an order's, or the former post is gone */
+/**
+ * Withdraws a mistaken posting, salary or status row from an official's file.
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if the row is the first of its kind or was written by an
+ * order, or if the previous position is no longer available
+ */
 export async function withdrawDated(tx: Tx, officialId: string, rowId: string, reason: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   requireCorrect(tx, row)

@@ -1,13 +1,20 @@
-// When an amount of monthly pay is more likely mistyped than true. None of these numbers is the law's: they only ask.
+// Detects a monthly salary that is probably mistyped. The thresholds are not legal limits; they only trigger a
+// confirmation question.
 import type {Message} from '#lib'
 
-/** Half a year's increase stays below this. */
+/** The percentage that a half-year's salary increase normally stays below. */
 const usualPercent = 10
 
-/** In satang. A digit too few or too many takes any civil servant's salary out of this range. */
+/**
+ * The plausible range of a monthly salary, in satang. A missing or extra digit takes any civil servant's salary out of
+ * this range.
+ */
 const usualPay = {from: 800_000, to: 8_000_000}
 
-/** `before`: what held on the eve of its day, if that is known. */
+/**
+ * Returns a warning if a salary looks mistyped, and otherwise null. `before` is the salary on the day before the
+ * change, if known.
+ */
 export function implausibleSalary(salary: number | null, before?: number | null): Message | null {
   if (typeof salary !== 'number') return null
   if (!before)

@@ -1,4 +1,4 @@
-// Reads, adds and changes many officials with their dated rows. Each statement covers all of them.
+// Bulk reads, inserts and updates of officials and their dated rows.
 
 import {allDone, batchRows, inBatches, insertMany, lockRow, type Reader, readInBatches, type Writer} from '#core'
 import {idsOf, type Keys, newId} from '#lib'
@@ -20,7 +20,7 @@ import {
 import {leftService, servesElsewhere, statusOf, storedStatus} from './official-status.ts'
 import {insertRows, overwriteRows} from './official-write.store.ts'
 
-/** The officials with these national ids, given by their index values. `lock` locks them for the transaction. */
+/** Loads officials by the blind indexes of their national IDs. `lock` locks their rows for the transaction. */
 export async function officialsByIndex(db: Reader, indexes: string[], lock = false): Promise<Map<string, OfficialRow>> {
   const rows = await readInBatches(indexes, (batch) => {
     const query = db.selectFrom('official').selectAll().where('nationalIdIndex', 'in', batch)
@@ -40,8 +40,8 @@ export async function lockOfficials(db: Writer, ids: string[]): Promise<Map<stri
 type Times = {now: string; today: Day}
 
 /**
- * Adds officials with their dated rows, which begin on the day known or else have no first day, and puts them into
- * the posts they name.
+ * Inserts officials with their initial posting, salary and status rows, and links them to their numbered positions. A
+ * row has a start date only if that date is known.
  */
 export async function insertOfficials(db: Writer, officials: OfficialRow[], times: Times): Promise<void> {
   const postNamed = await positionsNamed(db, officials)
@@ -82,7 +82,7 @@ const dated = (officialId: string, validFrom: Day | null, {now}: Times): Dated =
   supersededAt: null,
 })
 
-/** An official's present row and his new values. Without `positionId`, the post is found by its number. */
+/** An official's current row and new values. Without `positionId`, the position is looked up by its number. */
 export type OfficialChange = {row: OfficialRow; values: OfficialValues; positionId?: string | null}
 
 /**
@@ -116,7 +116,10 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
   return changed.map(({next}) => next)
 }
 
-/** That somebody who had left serves elsewhere says why he left, so it holds from that day. */
+/**
+ * Writes changed statuses, effective today. A change from 'left service' to 'serving elsewhere' only explains the
+ * departure, so it keeps the departure's date.
+ */
 async function changeStatuses(db: Writer, changes: OfficialChange[], times: Times): Promise<void> {
   const stated = changes.filter(({row, values}) => statusOf(row) !== statusOf(values))
   const movers = stated.filter(({row, values}) => row.status === leftService && statusOf(values) === servesElsewhere)
@@ -143,7 +146,7 @@ async function changeStatuses(db: Writer, changes: OfficialChange[], times: Time
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
 
-/** Supersedes the dated rows that begin today or later with new ones. */
+/** Marks the officials' dated rows that start today or later as superseded, except pending rows. */
 async function supersedeFrom(db: Writer, table: DatedTable, changes: OfficialChange[], {now, today}: Times) {
   const ids = changes.map(({row}) => row.id)
   await inBatches(ids, (batch) =>
@@ -206,7 +209,7 @@ export async function postingsInForce(db: Reader, ids: string[]) {
   return Map.groupBy(rows, ({officialId}) => officialId)
 }
 
-/** The official with this national id, with his full name; null if there is none. */
+/** Finds the id and full name of the official with this national ID, or returns null. */
 export async function officialOf(
   db: Reader,
   keys: Keys,

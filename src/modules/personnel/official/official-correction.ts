@@ -50,7 +50,7 @@ export function loggedValue(field: (typeof loggedFields)[number], row: OfficialR
   return flags.has(field) && value !== null ? value === 1 : value
 }
 
-/** What an event says of a change to an official: the fields that are others now. */
+/** Returns the old and new values of an official's changed fields, for the audit event. */
 export function fieldsChanged(row: OfficialRow, next: OfficialRow) {
   const changed = loggedFields.filter((field) => fieldOf(row, field) !== fieldOf(next, field))
   const of = (one: OfficialRow): Record<string, unknown> =>
@@ -60,6 +60,9 @@ export function fieldsChanged(row: OfficialRow, next: OfficialRow) {
 
 export const isExit = ({status, supersededAt}: StatusRow): boolean => status === leftService && supersededAt === null
 
-/** The valid rows that have begun, without the earliest: a file is never without one. `rows` are the latest first. */
+/**
+ * Lists the valid dated rows that have taken effect and can be withdrawn. The earliest is excluded, because a file
+ * always needs one row. `rows` must be sorted newest first.
+ */
 export const pastChanges = (rows: readonly Dated[]): Dated[] =>
   rows.filter(({pending, supersededAt}) => pending === 0 && supersededAt === null).slice(0, -1)

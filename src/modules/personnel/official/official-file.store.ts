@@ -1,4 +1,4 @@
-// One official with all his dated rows.
+// Queries for one official and their dated posting, salary and status rows.
 
 import {type Ability, cachedQuery, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
 import {newId} from '#lib'
@@ -15,11 +15,11 @@ const officialRows = cachedQuery((db: Reader, {id}: {id: string}) => oneOfficial
 const ifVisible = (ability: Ability, row: OfficialRow | undefined): OfficialRow | undefined =>
   row && can(ability, 'read', 'Official', row) ? row : undefined
 
-/** One official, if the reader may read him. One who does not exist gives the same answer. */
+/** Loads an official. Returns undefined both if the official does not exist and if the user may not see them. */
 export const visibleOfficial = async (db: Reader, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
   ifVisible(ability, (await officialRows(db, {id}))[0] as OfficialRow | undefined)
 
-/** The same, locked for the rest of the transaction. */
+/** Loads an official whom the user may see, and locks the row for the rest of the transaction. */
 export const lockVisibleOfficial = async (db: Writer, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
   ifVisible(ability, (await lockRow(db, oneOfficial(db, id)).executeTakeFirst()) as OfficialRow | undefined)
 
@@ -37,7 +37,10 @@ const post = `position_id as positionId, position_number as positionNumber, posi
 const nulls = (count: number) => Array(count).fill('null').join(', ')
 const begun = `official_id = ? and coalesce(valid_from, '') <= ?`
 
-/** One statement for all of it, because asking a server takes longer than finding a few rows. */
+/**
+ * The SQL that reads all dated rows of a personnel file in one statement, because round trips to the database cost more
+ * than the lookups.
+ */
 const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, null as status, line_id as lineId,
     null as isElsewhere from official_posting where ${begun}
   union all select 'salary', ${dated}, ${nulls(7)}, salary, null, line_id, null from official_salary where ${begun}
@@ -55,7 +58,10 @@ type FileRow =
   | {kind: 'certificate'}
   | {kind: 'former'}
 
-/** `papers`: the kinds of papers there are about him, and whether a file was merged into his, whoever may read them. */
+/**
+ * An official's dated rows. `papers` says whether any orders, certificates or merged former files exist, regardless of
+ * the user's permissions.
+ */
 type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate' | 'former'>}
 
 /** The dated rows of an official that begin by a day, latest first, including those that were superseded. */
@@ -102,7 +108,10 @@ export async function officialsWithDue(db: Reader, today: Day): Promise<string[]
   return [...found].sort()
 }
 
-/** @returns whether the row still had the version it was read with */
+/**
+ * Updates an official's row with optimistic locking.
+ * @returns false if the row has changed since it was read
+ */
 export async function updateOfficial(db: Writer, row: OfficialRow, changed: OfficialRow): Promise<boolean> {
   const {id, version} = row
   const {id: _, version: __, ...columns} = changed
@@ -116,7 +125,7 @@ export async function updateOfficial(db: Writer, row: OfficialRow, changed: Offi
   return numUpdatedRows > 0n
 }
 
-/** Writes a step of a dated table: supersedes rows that are no longer valid, and inserts the one that replaces them. */
+/** Inserts a posting, salary or status row, and marks the rows in `supersedes` as superseded. */
 export async function insertDated<K extends DatedKind>(
   db: Writer,
   kind: K,
@@ -135,7 +144,10 @@ export const supersedeDated = (db: Writer, kind: DatedKind, ids: string[], now: 
     db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
   )
 
-/** The valid row keeps its id, which may be that of an order's line. A copy tells what was known until now. */
+/**
+ * Changes `isElsewhere` on a status row in place, because its id may be that of an order entry. A superseded copy
+ * preserves the previous value.
+ */
 export async function restateStatus(db: Writer, row: StatusRow, values: {isElsewhere: number | null}, now: string) {
   await insertDated(db, 'status', {...row, id: newId(), supersededAt: now}, [])
   await db

@@ -7,7 +7,10 @@ import {type Day, fullName} from '#thai'
 import type {OfficialTable} from '../tables.ts'
 import {fileSubject} from './official.ts'
 
-/** The ids of the officials of whom this ability may read anything, or one field. */
+/**
+ * Builds the query for the ids of the officials whom the user may see or, with `field`, for whom the user may read that
+ * field.
+ */
 export const visibleOfficialIds = (db: Reader, ability: Ability, field?: string) =>
   db
     .selectFrom('official')
@@ -50,7 +53,7 @@ export const officialsToEdit = (db: Reader, ability: Ability) =>
     .orderBy('official.id')
     .execute()
 
-/** Whether the trail has recorded since an instant that somebody looked at a file. */
+/** Whether the audit trail already records that an account viewed an official's file since a timestamp. */
 export async function isViewNoted(db: Reader, officialId: string, accountId: string, since: string): Promise<boolean> {
   const found = await db
     .selectFrom('event')

@@ -1,4 +1,4 @@
-// Makes the row of an official from his values: what is stored encrypted, and what is calculated from the rest.
+// Builds an official's database row from plain values, including its encrypted and calculated columns.
 
 import {blindIndex, type Keys, seal, unseal} from '#lib'
 import {nationalIdPurpose as purpose, searchText, sortKey, ungrouped} from '#thai'
@@ -34,7 +34,7 @@ export function readableNationalId(
   }
 }
 
-/** The length of text that the index covers. */
+/** The maximum length of the search text, which is what its database index covers. */
 const longestSearched = 255
 
 type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retiresOn'>
@@ -44,7 +44,8 @@ export function derivedOf(official: OfficialValues, formerNames: string | null =
   const {firstName, surname, positionTitle, positionNumber, birthDate} = official
   // the surname on both sides, so that the name is found in either order
   const sought = searchText(surname, firstName, surname, positionTitle ?? '', ungrouped(positionNumber ?? ''))
-  // searched texts have no spaces, so what follows one is found only by those who may know former names
+  // Former names follow a space. Search text has no other spaces, so a query can exclude them for users who may not see
+  // former names.
   const former = formerNames ? ` ${searchText(formerNames)}` : ''
   const key = sortKey(firstName, surname)
   return {
@@ -57,7 +58,10 @@ export function derivedOf(official: OfficialValues, formerNames: string | null =
 
 const derivedFrom = ['firstName', 'surname', 'positionTitle', 'positionNumber', 'birthDate'] as const
 
-/** The same for an official who exists. A corrected retirement day stays until the birth date changes. */
+/**
+ * Recalculates the derived columns of an existing official. A manually corrected retirement date stays until the birth
+ * date changes.
+ */
 export function derivedAnew(row: OfficialRow, values: OfficialValues): Derived {
   if (derivedFrom.every((field) => row[field] === values[field])) {
     const {sortKey, searchText, shelf: bucket, retiresOn} = row
@@ -67,7 +71,7 @@ export function derivedAnew(row: OfficialRow, values: OfficialValues): Derived {
   return row.birthDate === values.birthDate ? {...derived, retiresOn: row.retiresOn} : derived
 }
 
-/** The row of a new official. `index` is that of his national id, if it is known already. */
+/** Builds the row of a new official. `index` is the blind index of the national ID, if already calculated. */
 export function newRow(
   keys: Pick<Keys, 'field' | 'index'>,
   id: string,
@@ -97,7 +101,7 @@ export function newRow(
   }
 }
 
-/** Only the values of a row, always in the same order. */
+/** Picks an official's editable values from a row, always in the same key order. */
 export const valuesOf = (row: OfficialValues): OfficialValues => ({
   title: row.title,
   firstName: row.firstName,
@@ -118,10 +122,12 @@ export const valuesOf = (row: OfficialValues): OfficialValues => ({
   status: statusOf(row),
 })
 
-/** The values as a row stores them. */
+/** Converts an official's values to their stored columns, splitting the status into `status` and `isElsewhere`. */
 export const columnsOf = (values: OfficialValues) => ({...valuesOf(values), ...storedStatus(statusOf(values))})
 
-/** One field of a row, as forms, workbooks and events name it. */
+/**
+ * Reads a field of an official as forms, workbooks and events show it. Only the status differs from its stored value.
+ */
 export const fieldOf = <Row extends OfficialValues, Field extends keyof Row>(row: Row, field: Field) =>
   (field === 'status' ? statusOf(row) : row[field]) as Row[Field]
 

@@ -11,7 +11,7 @@ export const officialStatuses = [
 ] as const
 export type OfficialStatus = (typeof officialStatuses)[number]
 
-/** The status of everybody for whom none is given. */
+/** The status 'at work', which is the default. */
 export const atWork: OfficialStatus = 'ปฏิบัติราชการ'
 
 export const onStudyLeave: OfficialStatus = 'ลาศึกษาต่อ'
@@ -21,15 +21,19 @@ export const inService = 'in-service'
 /** As a filter of lists: everybody, also those who have left. */
 export const anyStatus = 'all'
 
-/** He keeps his post, but does not work. */
+/** The status of a suspended official, who keeps the position but does not work. */
 export const suspended: OfficialStatus = 'พักราชการ'
 
-/** No longer here. The file is kept, but the official is no longer counted and does not prevent a unit from being closed. */
+/**
+ * The status of an official who has left the service. The file is kept, but the official is no longer counted and does
+ * not prevent a unit from being closed.
+ */
 export const leftService: OfficialStatus = 'พ้นจากราชการ'
 
 /**
- * Before a move in or after a move out. Rows store it as `leftService` with `isElsewhere`, so that one comparison tells
- * who is here. Whatever shows a status or counts service reads the row with `statusOf`.
+ * The status of an official who serves outside the province, before moving in or after moving out. It is stored as
+ * `leftService` plus `isElsewhere`, so that one comparison finds current staff. Use `resolveOfficialStatus` to show a
+ * status or count service.
  */
 export const servesElsewhere: OfficialStatus = 'รับราชการที่อื่น'
 
@@ -43,13 +47,16 @@ export const storedStatus = (status: OfficialStatus): {status: OfficialStatus; i
 
 export const exits = [servesElsewhere, leftService] as const
 
-/** For a status as lists, forms and workbooks name it. */
+/** Whether a status means that the official has left the service or serves elsewhere. */
 export const isGone = (status: string | null | undefined): boolean =>
   status === leftService || status === servesElsewhere
 
 export const withoutDuty: readonly string[] = [leftService, servesElsewhere, suspended]
 
-/** Words with a day after them are not among these: that day may be still to come. */
+/**
+ * Informal Thai terms for each status. A departure followed by a date is not matched, because that date may be in the
+ * future.
+ */
 const everyday: readonly [RegExp, OfficialStatus][] = [
   [
     /^(?:(?:ปฏิบัติ(?:งาน|ราชการ|หน้าที่)|รับราชการ|ทำงาน)(?:ปกติ|อยู่)?|ปกติ|ลา(?:คลอด(?:บุตร)?|ป่วย|กิจ|พักผ่อน|อุปสมบท|บวช))$/,
@@ -58,7 +65,7 @@ const everyday: readonly [RegExp, OfficialStatus][] = [
   [/^(?:ไป|มา)?ช่วยราชการ/, 'ช่วยราชการ'],
   [/^(?:ลา(?:ไป)?ศึกษา(?:ต่อ)?|ศึกษาต่อ|ลาเรียน)$/, 'ลาศึกษาต่อ'],
   [/^(?:ลาออก|เกษียณ(?:อายุ(?:ราชการ)?)?|เสียชีวิต|ถึงแก่กรรม|(?:ไล่|ปลด|ให้)ออก|พ้นราชการ)(?:แล้ว)?$/, leftService],
-  // a bare ย้าย or ย้ายไป may be within the province
+  // Plain ย้าย or ย้ายไป ('moved') is not matched, because the move may be within the province.
   [
     /^(?:(?:ให้)?โอน(?:\/?ย้าย)?(?:ออก|ไป[^\d๐-๙]*)?|ย้าย(?:ออก(?:นอกจังหวัด)?|(?:ไป)?(?:ต่างจังหวัด|จังหวัดอื่น)))(?:แล้ว)?$/,
     servesElsewhere,

@@ -1,4 +1,4 @@
-// The only place that writes whole rows of officials, so that the search always finds them.
+// All writes of whole official rows go through this file, which keeps the search index up to date.
 import {changeMany, insertMany, type Writer} from '#core'
 import type {OfficialTable} from '../tables.ts'
 import {noteBucketed} from './search/index.ts'
@@ -8,7 +8,7 @@ export async function insertRows(db: Writer, rows: readonly OfficialTable[]): Pr
   await noteBucketed(db, rows)
 }
 
-/** `row` is the old row, `next` the new one. */
+/** Updates officials and their search index entries. In each change, `row` is the old row and `next` is the new row. */
 export async function overwriteRows(
   db: Writer,
   changes: readonly {row: OfficialTable; next: OfficialTable}[],

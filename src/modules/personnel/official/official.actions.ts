@@ -37,7 +37,10 @@ import {overseersIn} from './overseer.store.ts'
 import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {pickCircumstances} from './rule-subject/rule-subject.ts'
 
-/** A correction that makes or removes an overseer, today or later, cites its order. The problem says what follows. */
+/**
+ * Requires an order number for a correction that appoints or removes an oversight officer, now or later. If the number
+ * is missing, the problem names the affected role.
+ */
 async function citedOrder(
   {db, today}: Tx,
   row: OfficialRow,
@@ -55,14 +58,14 @@ async function citedOrder(
 
 /**
  * Adds an official to the register.
- * @returns his id
- * @throws Refusal forbidden; invalid with all problems of the form
+ * @returns the new official's id
+ * @throws Refusal `forbidden`, or `invalid` with all problems of the form
  */
 export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<string> {
   if (!canSome(tx.ability, 'create', 'Official')) throw forbidden()
   const {values, problems} = readOfficialForm(body, tx.today, true)
   problems.push(...(await unitProblems(tx, values.unitId, null)), ...(await idProblems(tx, keys, values, null)))
-  // the file of somebody who is to move in may name a post that his predecessor still holds
+  // Skip the vacancy check for an official who has yet to move in, because the predecessor may still hold the position.
   if (problems.length === 0 && values.status !== servesElsewhere)
     problems.push(
       ...(await postProblems(tx, {named: values as OfficialRead, officialId: null, since: values.positionSince})),
@@ -106,7 +109,7 @@ export function requireCorrect(tx: Pick<Tx, 'actor' | 'ability'>, row: OfficialR
     : forbidden()
 }
 
-/** What the form changes, or everything that is wrong with it. */
+/** Validates the correction form and returns the planned change with any problems. */
 async function plan(tx: Tx, keys: Keys, row: OfficialRow, body: Body) {
   const {values, problems} = readOfficialForm(body, tx.today, false)
   const params = changeSchema.safeParse({...body})
@@ -173,7 +176,10 @@ async function postOf({db}: Tx, row: OfficialRow, steps: Correction['steps']): P
   return keepsPost(row, posting) ? row.positionId : (await positionsNamed(db, [named]))(named)
 }
 
-/** An official may keep the post he holds; a new one must be free from that day. */
+/**
+ * Checks that a new position is vacant from the posting's start date. An official may always keep their current
+ * position.
+ */
 async function fillingProblems(tx: Tx, row: OfficialRow, steps: Correction['steps']): Promise<Problem[]> {
   const posting = steps.find(({kind}) => kind === 'posting')
   if (!posting || row.status === leftService) return []
@@ -184,8 +190,8 @@ async function fillingProblems(tx: Tx, row: OfficialRow, steps: Correction['step
 }
 
 /**
- * The national id as printed on the card. Each look is recorded.
- * @throws Refusal not-found, forbidden; conflict when the key it was encrypted with is lost
+ * Decrypts and formats an official's national ID, and records the access in the audit trail.
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if the encryption key is lost
  */
 export async function revealNationalId(tx: Tx, keys: Keys, id: string): Promise<string> {
   const row = orNotFound(await visibleOfficial(tx.db, tx.ability, id))
@@ -203,7 +209,10 @@ export const happened = (verb: string, {id, unitId}: Pick<OfficialRow, 'id' | 'u
   unitId,
 })
 
-/** An official can be put only into an open unit within the person's reach. He may stay in his present one. */
+/**
+ * Checks that an official's new unit is open and within the user's scope. The current unit (`stored`) is always
+ * accepted.
+ */
 export async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored || unitId === '') return []
   const unit = await visibleUnit(tx.db, tx.ability, unitId)
@@ -215,7 +224,7 @@ export async function unitProblems(tx: Tx, unitId: string, stored: string | null
   return now?.closedOn === null ? [] : [{field: 'unitId', message: {key: 'official.form.unitClosed'}}]
 }
 
-/** The answer is the same whoever has this id. */
+/** Checks that a national ID is not already in use. The error does not reveal who has the ID. */
 async function idProblems(
   {db}: Tx,
   keys: Keys,
@@ -241,8 +250,8 @@ async function unlessIdTaken<T>(write: Promise<T>): Promise<T> {
 const nameParts = ['title', 'firstName', 'surname'] as const
 
 /**
- * Renames an official whose row is locked, together with the columns for sorting and searching that depend on his name.
- * The search also finds `formerNames`.
+ * Renames an official whose row is locked, and updates the sort and search columns. The search also matches
+ * `formerNames`.
  */
 export async function officialNamed(
   tx: Tx,

@@ -2,12 +2,15 @@
 import {cleanText} from '#thai'
 
 export const officialsPath = '/personnel/officials'
-/** Leads to one's own file. */
+/** The path that redirects users to their own personnel file. */
 export const ownPath = `${officialsPath}/own`
 /** The address of an official's file. */
 export const officialPath = (id: string): string => `${officialsPath}/${id}`
 
-/** The name of a level. ต้น and สูง exist in two types, so they need the type before them. */
+/**
+ * Formats a position level. The levels ต้น (primary) and สูง (higher) exist in two position types, so they are prefixed
+ * with the type.
+ */
 export function levelName(type: string | null, level: string | null): string | null {
   if (level === null) return type
   return level === 'ต้น' || level === 'สูง' ? `${type ?? ''}ระดับ${level}` : level
@@ -15,7 +18,7 @@ export function levelName(type: string | null, level: string | null): string | n
 
 type Post = {positionTitle?: string | null; positionType?: string | null; positionLevel?: string | null}
 
-/** Titles that name an office held, not a line of work. */
+/** Matches titles of heads and directors, which name an office rather than a line of work. */
 const leading = /^(หัวหน้า|ผู้อำนวยการ)/
 
 /** A post as offices write it: a line of work and its level are one word, `เจ้าพนักงานธุรการชำนาญงาน`. */
@@ -28,7 +31,7 @@ export function postName({positionTitle: title, positionType = null, positionLev
 export const personnelTypes = ['ข้าราชการ', 'ลูกจ้างประจำ', 'พนักงานราชการ'] as const
 export type PersonnelType = (typeof personnelTypes)[number]
 
-/** The kind of everybody for whom none is given. Only this kind is subject to the civil-service rules. */
+/** The staff category 'civil servant', which is the default. The civil service rules apply only to this category. */
 export const civilServant: PersonnelType = 'ข้าราชการ'
 
 const aliases = new Map(

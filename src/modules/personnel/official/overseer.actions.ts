@@ -1,4 +1,5 @@
-// Raises an alert when the register makes or removes an overseer. It reads the events, so that no way in is left out.
+// Raises an alert when a change to the register appoints or removes an oversight officer. It listens to audit events,
+// so that every way of changing the register is covered.
 import {historyOf, type Reader, type Recorded, type Role, type Tx} from '#core'
 import {roleNames} from '#services/accounts'
 import {fullName} from '#thai'
@@ -32,7 +33,10 @@ export async function alertOverseerChanges(tx: Tx, events: readonly Recorded[]):
 const payloadOf = async ({db}: Tx, {subject, subjectId, type}: Recorded) =>
   (await historyOf(db, subject, subjectId, 10)).find((event) => event.type === type)?.payload ?? {}
 
-/** The title in the register of posts gives an office as well as that in the holder's file. */
+/**
+ * Raises an alert if renaming a position gives or removes an oversight office. The title in the position register
+ * confers an office just as the title in the holder's file does.
+ */
 async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: Recorded): Promise<void> {
   const holdings = postings.filter(({positionId}) => positionId === event.subjectId)
   for (const post of new Map(holdings.map((each) => [each.officialId, each])).values()) {
@@ -46,11 +50,17 @@ async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: Re
   }
 }
 
-/** A job applies an order, and whoever entered it is no second person. */
+/**
+ * Finds the account that entered an order. A job applies the order, but the user who entered it must not count as the
+ * independent second person.
+ */
 export const orderTypist = async (db: Reader, orderId: string) =>
   (await historyOf(db, 'Order', orderId)).findLast((it) => it.accountId)?.accountId ?? null
 
-/** Says neither the status nor the reason, nor the number of a secret order: they could reveal a case. */
+/**
+ * Records an alert about an official for the oversight officers. It omits the status, the reason and a secret order's
+ * number, which could reveal a disciplinary case.
+ */
 export async function alertOverseers(
   tx: Tx,
   id: string,

@@ -1,4 +1,5 @@
-// Who oversees the province: by a role, a mandate or by a post, since the register decides who may sign on paper.
+// Finds the province's oversight officers by role, mandate or position. Positions count because the register determines
+// who may sign on paper.
 import type {Reader, Role} from '#core'
 import {protectedRoles, roleNames, standingMandates} from '#services/accounts'
 import {rankOf} from '../office-holders.store.ts'
@@ -13,12 +14,18 @@ type Post = Pick<PostingColumns, 'unitId' | 'positionTitle' | 'positionType' | '
 }
 type Standing = Post & {status: string} & Pick<OfficialRow, 'enteredOn' | 'retiresOn'>
 
-/** Age ends no role of somebody who entered after it. */
+/**
+ * Returns the date on which retirement ends an official's roles, or a far future date if the official entered service
+ * after retirement age.
+ */
 const endByAge = ({enteredOn, retiresOn}: Standing) => (retiresOn && enteredOn < retiresOn ? retiresOn : '9999-12-31')
 
 export type Overseers = Awaited<ReturnType<typeof overseersIn>>
 
-/** Takes three queries, however many officials are asked about. */
+/**
+ * Loads the province's oversight officers and returns lookup functions. Runs three queries, however many officials are
+ * looked up.
+ */
 export async function overseersIn(db: Reader, day: string) {
   const units = await db
     .selectFrom('unit')
@@ -61,7 +68,10 @@ export async function overseersIn(db: Reader, day: string) {
     postings,
     officesOf,
     now: (row: OfficialRow) => roleNames(serves(row) ? [...rolesOf(row.id), ...officesOf(row)] : []),
-    /** Past, future and withdrawn postings count too: a paper of any day can be recorded. */
+    /**
+     * Lists an official's oversight roles and every oversight office in their postings. Past, future and withdrawn
+     * postings count, because a document of any date can be recorded.
+     */
     ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
     /** An office or role that the official would gain or lose by these values. */
     atStake(row: Standing & {id: string}, next: Standing): Role | undefined {

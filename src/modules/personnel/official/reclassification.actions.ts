@@ -1,4 +1,5 @@
-// Says that an exit was a move to another office, or that it was none. Its day stays, and so does all that came after it.
+// Reclassifies a recorded departure as a move to another office, or the reverse. Its date and all later changes stay as
+// they are.
 import {can, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
@@ -10,7 +11,10 @@ import {isExit} from './official-correction.ts'
 import {datedRowsOf, lockVisibleOfficial, restateStatus, updateOfficial} from './official-file.store.ts'
 import {type OfficialStatus, servesElsewhere, statusOf, storedStatus} from './official-status.ts'
 
-/** @throws Refusal not-found, forbidden; conflict: nothing changes, or the order behind it says otherwise */
+/**
+ * Changes a departure between 'left service' and 'serving elsewhere', together with the order entries behind it.
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if the status is unchanged or its order cannot be reclassified
+ */
 export async function reclassifyExit(
   tx: Tx,
   officialId: string,
@@ -36,11 +40,18 @@ export async function reclassifyExit(
 
 type Actions = Partial<Record<OrderAction, OrderAction>>
 
-/** Before there were orders for moves, their papers could only be recorded as these kinds. */
+/**
+ * Maps order actions to their equivalents for a move. Earlier releases had no move orders, so moves were recorded as
+ * resignations and appointments.
+ */
 const asMove: Actions = {resign: 'move-out', instate: 'move-in'}
 const asBreak: Actions = {'move-out': 'resign', 'move-in': 'instate'}
 
-/** What was signed in this program, or names the other office, was no mistake in copying. @returns whether it changed */
+/**
+ * Changes the action of an order entry that was copied from paper. Entries signed in Mukda, or that name the other
+ * office, are not copying mistakes and stay unchanged.
+ * @returns whether the entry changed
+ */
 async function reclassifyLine(tx: Tx, lineId: string, actions: Actions, reason: string): Promise<boolean> {
   const line = await lineById(tx.db, lineId)
   const action = line && actions[line.action]

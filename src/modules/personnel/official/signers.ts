@@ -1,4 +1,4 @@
-// Officials as the guards for signatures from paper take them.
+// Supplies officials to the checks on signatures that are recorded from paper.
 import type {Actor, Deps, Reader, Tx} from '#core'
 import {holderOn} from '#services/approvals'
 import {isSamePerson, noteSignature} from '#services/from-paper'
@@ -8,16 +8,22 @@ import {officialNames} from './official-records.store.ts'
 export const namedOfficials = async (db: Reader, ids: string[]) =>
   [...(await officialNames(db, ids))].map(([officialId, name]) => ({officialId, name}))
 
-/** Abilities know only the file to which an account is tied. An account without one is known by its name. */
+/**
+ * Whether a personnel file is the user's own. An account that is not linked to an official is matched by name, because
+ * permissions only know the linked file.
+ */
 export const isOwnFile = async ({db, actor}: {db: Reader; actor: Actor}, officialId: string): Promise<boolean> =>
   actor.officialId === null
     ? (await namedOfficials(db, [officialId])).some((each) => isSamePerson(each, actor))
     : actor.officialId === officialId
 
-/** `superiorId` is null for the governor. */
+/** A form about an official that a superior signs. `superiorId` is null if the superior is the governor. */
 type Form = {id: string; unitId: string; officialId: string; superiorId: string | null}
 
-/** Lists the signature on a form that names its superior itself, so that no signer is typed. */
+/**
+ * Records the superior's signature on a paper form. The form already identifies the superior, so the user does not
+ * enter a signer.
+ */
 export async function noteSuperior(tx: Tx, deps: Deps, act: string, form: Form, doneOn: Day): Promise<void> {
   const {id, unitId, officialId, superiorId} = form
   const [superior] = superiorId ? await namedOfficials(tx.db, [superiorId]) : []

@@ -16,7 +16,10 @@ export const readStudyingOfficials = cached(async (db: Reader, day: Day): Promis
   return new Set(rows.map(({officialId}) => officialId))
 })
 
-/** Returns the row with the status that is shown. The result must not be written back. */
+/**
+ * Returns the row with the status 'on study leave' if the official is at work and in `studying`. The result is for
+ * display and must not be stored.
+ */
 export const withStudyLeave = <Row extends {id: string; status: string | null}>(
   row: Row,
   studying: ReadonlySet<string>,

@@ -1,4 +1,5 @@
-// Values that can be true but are more often mistyped. Workbooks warn of them and forms ask back, all by this code.
+// Detects values that are possible but probably mistyped. Workbook imports show them as warnings, and forms ask for
+// confirmation.
 import type {Message, Problem} from '#lib'
 import type {Day} from '#thai'
 import {type FormModel, type FormState, field} from '#web'
@@ -21,8 +22,8 @@ type Values = {
 type Unusual = {field: 'salary' | 'positionTitle' | 'surname'; message: Message}
 
 /**
- * What is unusual in an official's values from a day on. Values that stay as they were are not looked at again.
- * A program cannot look at the paper again, so only grossly wrong pay stops it.
+ * Lists the probably mistyped values among an official's changed fields. For an API client (`byPerson` is false), which
+ * cannot recheck the source document, a salary is flagged only if grossly wrong.
  */
 export function unusualValues(before: Values | null, after: Values, day: Day, byPerson = true): Unusual[] {
   const changes = (...fields: (keyof Values)[]) => fields.some((field) => before?.[field] !== after[field])
@@ -44,7 +45,10 @@ function aboveCeiling({positionType: type, positionLevel: level, salary}: Values
   return ceiling !== null && salary > ceiling ? message('salary.aboveCeiling', {salary, ceiling, type, level}) : null
 }
 
-/** This is no number of the law. It catches a digit too many or too few, also in pay that has no ceiling. */
+/**
+ * A salary that changes by this factor is suspect. This is not a legal limit: it catches a missing or extra digit, even
+ * in pay that has no ceiling.
+ */
 const suspectFactor = 2
 
 function farFrom(before: Values | null, {salary}: Values): Message | null {
@@ -64,15 +68,17 @@ function formerName(before: Values | null, {firstName, surname}: Values): Messag
   return before?.formerNames?.split(' · ').includes(name) ? message('surname.former', {name}) : null
 }
 
-/** The box with which a form says that its unusual values are meant. */
+/** The name of the checkbox with which a user confirms unusual values. */
 export const confirmation = 'unusualConfirmed'
 
 export const isConfirmed = (body: Record<string, unknown>): boolean => flag().catch(false).parse(body[confirmation])
 
-/** Only the page sends `submission`. */
+/** Whether a request comes from a browser form rather than an API client. Only browser forms send `submission`. */
 export const isByPerson = (body: Record<string, unknown>): boolean => body.submission !== undefined
 
-/** The problems with which a form asks back; none if nothing is unusual. */
+/**
+ * Returns the warnings about unusual values plus a request to confirm them, or an empty list if there are no warnings.
+ */
 export const askBack = (unusual: readonly Problem[]): Problem[] =>
   unusual.length === 0 ? [] : [...unusual, {field: confirmation, message: {key: 'official.form.confirmUnusual'}}]
 
@@ -80,7 +86,7 @@ export const confirmationFields = {
   [confirmation]: field.custom({kind: 'checkbox', label: 'official.form.unusualConfirmed'}, flag().catch(false)),
 }
 
-/** The box appears only after the question, so that nobody ticks it out of habit. */
+/** Hides the confirmation checkbox until the form has asked for confirmation, so that no one ticks it out of habit. */
 export function confirmingIfAsked(form: FormModel, {values, problems}: FormState): FormModel {
   if (isConfirmed(values ?? {}) || problems.some(({field}) => field === confirmation)) return form
   const {[confirmation]: box, ...fields} = form.fields

@@ -7,7 +7,10 @@ import {linesOf, orderById} from './order.store.ts'
 import {crossesProvince, undoes} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
-/** A move to or from another province leaves every agency, and a delegate cannot delegate further. */
+/**
+ * Whether an entry needs province-wide authority: a move to or from another province goes beyond any agency, and a
+ * delegate cannot delegate further.
+ */
 const concernsProvince = ({action}: OrderLineTable): boolean => crossesProvince(action) || action === 'delegate'
 
 async function unitsOfLines(db: Reader, order: OrderTable): Promise<string[]> {
@@ -27,7 +30,7 @@ export async function unitsOfOrder(db: Reader, order: OrderTable): Promise<strin
   return [...new Set([...(await unitsOfLines(db, order)), ...(undone ? await unitsOfLines(db, undone) : [])])]
 }
 
-/** Returns the units of all orders that the request about this order decides. */
+/** Lists the units concerned by all orders that share this order's approval request. */
 export async function unitsOfRequest(db: Reader, id: string): Promise<string[]> {
   const order = await orderById(db, id)
   const folder = order ? await folderOf(db, order) : []

@@ -1,4 +1,5 @@
-// What the people of an order have on the day before it. Once that is on a paper for signing, it stays as printed.
+// The posting and salary of an order's people on the day before it takes effect. These values are frozen once the order
+// is submitted for signing.
 import {changeMany, type Reader, type Writer} from '#core'
 import {readJson} from '#lib'
 import {addDays} from '#thai'
@@ -14,7 +15,10 @@ type Lines = readonly OrderLineTable[]
 
 export type Eve = Awaited<ReturnType<typeof onEveOf>>
 
-/** Postings and salaries as the files have them now, by the official's id. */
+/**
+ * Loads the postings and salaries on the day before an order takes effect from the current personnel files, by official
+ * id.
+ */
 export async function onEveOf(db: Reader, lines: Lines, {effectiveOn}: OrderTable) {
   const ids = lines.map(({officialId}) => officialId)
   const eve = addDays(effectiveOn, -1)
@@ -24,7 +28,10 @@ export async function onEveOf(db: Reader, lines: Lines, {effectiveOn}: OrderTabl
   }
 }
 
-/** A round freezes them when it drafts its orders; other orders when they are submitted. */
+/**
+ * Loads the previous postings and salaries to print on an order, using frozen values where they exist. A salary round
+ * freezes them on drafting, and other orders on submission.
+ */
 export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable): Promise<Eve> {
   const isFrozen = ({eve}: OrderLineTable) => eve && (order.state !== 'draft' || order.salaryRoundId !== null)
   const {postings, salaries} = await onEveOf(
@@ -45,7 +52,10 @@ export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable):
 
 export const storedEve = (values: object): string => JSON.stringify(values, [...postingFields, 'salary'])
 
-/** `termsOf` gives what else is frozen with a line: see `line-terms.ts`. */
+/**
+ * Stores each entry's previous posting and salary, with the additional terms that `termsOf` returns (see
+ * `line-terms.ts`).
+ */
 export async function freezeEve(
   db: Writer,
   lines: Lines,

@@ -1,14 +1,17 @@
-// The orders of a salary round go up together: one request, about one of them, decides them all.
+// The orders of a salary round are submitted together as a folder: one approval request, attached to one of the orders,
+// decides them all.
 import type {Reader} from '#core'
 import {amends} from './increase/increase.ts'
 import {linesOf} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
-/** In the order in which they are numbered: each comes after those that it cites or builds on. */
+/**
+ * Selects the orders of salary rounds in numbering order, in which each order follows those that it cites or builds on.
+ */
 const ofRounds = (db: Reader) =>
   db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', 'is not', null).orderBy('id')
 
-/** The orders that the request about this one decides. */
+/** Lists the orders that this order's approval request decides: its whole folder, or only the order itself. */
 export async function folderOf(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   return order.folderId === order.id ? ofRounds(db).where('folderId', '=', order.id).execute() : [order]
 }
@@ -16,7 +19,10 @@ export async function folderOf(db: Reader, order: OrderTable): Promise<OrderTabl
 export const linesOfFolder = async (db: Reader, order: OrderTable) =>
   (await Promise.all((await folderOf(db, order)).map(({id}) => linesOf(db, id)))).flat()
 
-/** This order and those that can take its next step with it: the drafts of its round, all drafted amendments, or its folder. */
+/**
+ * Lists this order and the orders that are submitted or issued together with it: the drafts of its salary round, all
+ * draft amendments, or its folder.
+ */
 export async function ordersInStep(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   if (!order.terms) return [order]
   const {unitId, state, secret} = order

@@ -1,4 +1,4 @@
-// More people read an order than may see what its people are paid. Its scans and its memorandum show that too.
+// Hides pay in an order, its scans and its memorandum from users who may read the order but not its people's salaries.
 
 import {type Ability, can, type Reader, translator} from '#core'
 import type {ApprovalKind, DocumentBlock} from '#services/approvals'
@@ -9,7 +9,10 @@ import {linesOf, officialsByIds, orderById} from './order.store.ts'
 import {concernedOfficialIds, payAmounts} from './pay-amounts.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
-/** An annex lists everybody's present pay. Another authority's order usually names it, unless it only gives a power. */
+/**
+ * Whether an order's document shows pay. An annex lists everyone's current pay, and another authority's order usually
+ * states pay unless it only grants a mandate.
+ */
 const showsPay = ({origin, salaryRoundId}: OrderTable, lines: readonly OrderLineTable[]): boolean =>
   salaryRoundId !== null ||
   lines.some(({toSalary}) => toSalary !== null) ||
@@ -50,7 +53,10 @@ const amounts = /[\d,.]+ บาท/g
 /** Amounts in the sentences of a memorandum, which its proposer may have typed. The limit of a delegation is not pay. */
 const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,.])(?:[\d๐-๙,.]+ ?บาท|[\d๐-๙]+,[\d๐-๙]{3}[\d๐-๙,.]*)/g
 
-/** It works on the frozen text, because the lines of a returned order may have changed since. */
+/**
+ * Redacts pay from an order's approval memorandum for users who may not see it. Works on the frozen text, because the
+ * entries of a returned order may have changed since.
+ */
 export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
   const order = await orderById(db, id)
   const people = [...Object.keys(names), ...(order ? await concernedOfficialIds(db, order) : [])]

@@ -1,4 +1,5 @@
-// What a line applies beyond its own columns, in words. These words are frozen when the order is proposed.
+// The wording of an order entry's additional terms, such as the limits of a delegation or a new paying office. It is
+// frozen when the order is submitted.
 
 import {type Deps, type Reader, translator} from '#core'
 import {approvalKinds, officeNames, postOf} from '#services/approvals'
@@ -49,7 +50,8 @@ async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: Order
   const office = postOf(power.office, {...names, office: `สำนักงาน${order.issuer}`})
   const {postings} = await onEveOf(db, [line], order)
   const posting = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
-  // The command already names the person's own post and the office.
+  // Omit the signing position if the order's main sentence already names it as the official's own position or as the
+  // office.
   const isNamed = [postName(posting), posting.positionTitle, office].some(
     (post) => post && [post, post.replace(/จังหวัด$/, order.issuer)].includes(power.position),
   )

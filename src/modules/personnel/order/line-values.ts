@@ -3,11 +3,11 @@ import type {OfficialValues} from '../official/official-row.ts'
 import {kindsOfAction, statusAfter} from './order.ts'
 import type {OrderLineTable} from './tables.ts'
 
-/** The values that a line itself gives. What it leaves open is not among them. */
+/** Returns the official's values that an order entry sets explicitly, omitting the fields that it leaves unchanged. */
 export function explicitValues(line: OrderLineTable, on: Day): Partial<OfficialValues> {
   const {action, toUnitId, toSalary} = line
   const isPosting = kindsOfAction[action].includes('posting')
-  // somebody who is seconded keeps his post, but works at another unit
+  // A seconded official works in another unit but keeps their position.
   const keepsPost = !isPosting || action === 'second'
   const input = {
     status: statusAfter[action] ?? null,

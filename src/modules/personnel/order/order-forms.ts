@@ -1,4 +1,4 @@
-// What the forms of orders share: who may open them, and where they stand.
+// The loaders, permission checks and breadcrumbs shared by the forms of orders.
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {signerWidget} from '#services/from-paper'
@@ -14,25 +14,34 @@ export const above = (t: Translate, order?: OrderTable) => [
   ...(order ? [{label: order.subject, href: orderPath(order.id)}] : []),
 ]
 
-/** The order at this address, if this reader may see it. @throws Refusal not-found */
+/**
+ * Loads the order named in the URL.
+ * @throws Refusal `not-found` if the user may not see it
+ */
 export async function orderOf(ctx: Ctx, deps: Deps): Promise<OrderTable> {
   return orNotFound(await orders.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-/** The order at this address, for those who make orders. @throws Refusal not-found, forbidden */
+/**
+ * Loads the order named in the URL, for a user who may draft orders.
+ * @throws Refusal `not-found` or `forbidden`
+ */
 export async function drafted(ctx: Ctx, deps: Deps): Promise<OrderTable> {
   const order = await orderOf(ctx, deps)
   if (!mayDraft(ctx.state.caller.ability, order.unitId)) throw forbidden()
   return order
 }
 
-/** @throws Refusal conflict when it is no longer a draft */
+/**
+ * Returns the order if it is still a draft.
+ * @throws Refusal `conflict` otherwise
+ */
 export function requireDraft(order: OrderTable): OrderTable {
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return order
 }
 
-/** The messages of a form are under `order.<name>`. */
+/** Creates the form group for an order. Each form's messages are under `order.<name>`. */
 export const orderForms = (router: Routes, deps: Deps) =>
   formGroup<OrderTable>(router, deps, {
     messages: 'order',
@@ -41,7 +50,10 @@ export const orderForms = (router: Routes, deps: Deps) =>
     above: (order, t) => above(t, order),
   })
 
-/** Nobody is filled in, because most recorded orders are another authority's. */
+/**
+ * Builds the suggestions for the signer field. No signer is prefilled, because most recorded orders come from another
+ * authority.
+ */
 export async function offeredSigners(deps: Deps, unitId: string, {state}: Ctx) {
   const typing = {...deps, actor: state.caller.actor}
   const {suggestions = []} = await signerWidget(typing, provincePower(typing, unitId), state.body.orderedOn)

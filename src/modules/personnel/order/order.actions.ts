@@ -17,7 +17,10 @@ export async function draftOf(tx: Tx, id: string): Promise<OrderTable> {
   return order
 }
 
-/** @throws Refusal invalid with all problems of the order, each with the place of its line */
+/**
+ * Checks that an order has entries and can be issued.
+ * @throws Refusal `conflict` if it has no entries, or `invalid` with all problems and their entry numbers
+ */
 export async function assertSound(tx: Tx, order: OrderTable): Promise<void> {
   const lines = await linesOf(tx.db, order.id)
   if (lines.length === 0 && order.kind !== 'cancel') throw conflict('order.problem.noLines')
@@ -60,15 +63,15 @@ export async function enforceRecorded(tx: Tx, deps: Deps, id: string, {version}:
 }
 
 /**
- * Nobody changes his own file alone: whoever drafts the undoing of an order about himself must leave it to a
- * colleague to put it in force.
+ * Prevents users from changing their own file alone: a user who drafts the undoing of an order about themselves must
+ * let a colleague put it in force.
  */
 async function assertAnotherHand({db, actor}: Tx, {kind, correctsOrderId, recordedBy}: OrderTable): Promise<void> {
   if (!undoes(kind) || recordedBy !== actor.accountId) return
   if (await anyNames(db, [correctsOrderId ?? ''], actor.officialId ?? '')) throw forbidden('order.problem.ownTakenBack')
 }
 
-/** Whether an order changes the person's own file: he is named in it, or in the order that it undoes. */
+/** Whether an order changes the user's own personnel file, because it or the order that it undoes names the user. */
 export const isAboutOneself = (db: Reader, {officialId}: Tx['actor'], order: OrderTable): Promise<boolean> =>
   officialId === null
     ? Promise.resolve(false)

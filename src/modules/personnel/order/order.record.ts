@@ -9,9 +9,9 @@ import {readableLineIds} from './rule-subject/rule-subject.store.ts'
 const underWay = {state: {$in: ['proposed', 'approved']}}
 
 /**
- * HR of the province makes and records orders. The governor, his deputies and the head of the office read issued
- * orders; of these, only the governor reads secret ones. Nobody but HR reads a draft: whoever decides it reads its
- * paper and the results of the rules for its lines.
+ * The province's HR staff draft and record orders. The governor, deputy governors and Chief of the Provincial Office
+ * read issued orders, but of these only the governor reads secret orders. Only HR reads drafts; approvers see the
+ * approval request and the entries' compliance results.
  */
 export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account') return
@@ -42,7 +42,7 @@ export const orderRecords: Record<string, RecordKind> = {
     hidesFiles: hidesPay,
     concernsPerson: async (...args) => (await import('./signer.actions.ts')).orderConcerns(...args),
   },
-  /** A line of an order, as the results of rules name it. Its events are recorded with the order. */
+  /** An order entry, which compliance results refer to. Its audit events are recorded on the order. */
   OrderLine: {
     label: 'order.oneLine',
     readable: (db, ability) => (canSome(ability, 'read', 'OrderLine') ? readableLineIds(db, ability) : null),

@@ -143,7 +143,10 @@ async function issueQuestions(
   ]
 }
 
-/** Only the province's own orders are printed here. For others the scan is the paper; that of discipline lies in its docket. */
+/**
+ * Shows the printable version of one of the province's own orders. Other authorities' orders exist only as scans, and a
+ * disciplinary order's document is in its docket.
+ */
 async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await orderOf(ctx, deps)
   if (order.origin !== 'own' || isDiscipline(order.kind)) throw notFound()

@@ -18,7 +18,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {disciplineKinds, type OrderAction, orderPath, undoes, writtenOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
-/** Whoever may read an order may also read its events. */
+/** The entity for personnel orders. Anyone who may read an order may also read its audit events. */
 export const orders = entity('personnelOrder', {
   subject: 'Order',
   event: 'personnel.order',
@@ -43,7 +43,8 @@ export const orders = entity('personnelOrder', {
     signedByPost: 'position',
     correctsOrderId: 'orderId',
   },
-  // the event's type, time and actor; the page says why an order is held up, and how it cites a resolution
+  // Not logged, because the event's type, time and actor imply them, or the order's page shows them (why it is blocked,
+  // the cited resolution).
   unlogged: [
     'origin',
     'issued',
@@ -76,7 +77,8 @@ export const orderLines = withEvents('personnelOrderLine', {
     toPayer: 'payer',
     untilOn: 'toDay',
   },
-  // not every reader of an order may see what its people are paid; the power or contract that a line gives has events
+  // Pay is not logged, because not every reader of an order may see it. The mandate or contract in `details` has its
+  // own events.
   unlogged: ['backId', 'place', 'action', 'toPositionId', 'toSalary', 'details', 'eve', 'heldBefore', 'appliedAt'],
 })
 
@@ -99,7 +101,10 @@ export const approvingStep = (db: Reader, decisionId: string) =>
     .orderBy('place', 'desc')
     .executeTakeFirst()
 
-/** The lines under the signature that approved a paper, the name in brackets first. Empty if nobody approved it. */
+/**
+ * Loads the signature block of the person who approved a request, starting with the name in brackets. Empty if no one
+ * has approved it.
+ */
 export const approvingSignature = async (db: Reader, decisionId: string): Promise<string[]> =>
   readSignatureLines((await approvingStep(db, decisionId))?.signature ?? '[]')
 
@@ -167,7 +172,7 @@ export async function latestDays(db: Reader, ids: string[], kinds: readonly Date
   return found
 }
 
-/** Officials by id, whoever asks. The page must check what the reader may see. */
+/** Loads officials by id without checking permissions; the caller must check what the user may see. */
 export async function officialsByIds(db: Reader, ids: string[]): Promise<Map<string, OfficialRow>> {
   const rows = await readInBatches(ids, (batch) => db.selectFrom('official').selectAll().where('id', 'in', batch))
   return new Map(rows.map((row) => [row.id, row as OfficialRow]))
@@ -196,7 +201,7 @@ export async function anyNames(db: Reader, orderIds: string[], officialId: strin
 
 export type LinesQuery = {text: string; after: number; limit: number}
 
-/** The lines after a place whose official matches the text. */
+/** Loads a page of an order's entries after the sequence number `after`, filtered by a search for the official. */
 export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: LinesQuery): Promise<OrderLineTable[]> =>
   db
     .selectFrom('personnelOrderLine')
@@ -215,7 +220,10 @@ export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: Li
 export const markLines = (db: Writer, orderId: string, appliedAt: string | null) =>
   db.updateTable('personnelOrderLine').set({appliedAt}).where('orderId', '=', orderId).execute()
 
-/** What the lines of an order do; null for an order that only cancels another. */
+/**
+ * Returns the action that an order's entries perform, which for a correction is that of the original order. Returns
+ * null for a cancelling order.
+ */
 export async function actionOf(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<OrderAction | null> {
   if (!undoes(kind)) return kind
   const original = kind === 'correct' ? await orderById(db, correctsOrderId ?? '') : undefined

@@ -20,16 +20,18 @@ export const applyOrdersJob = 'personnel.apply-orders'
 
 export const ordersPath = '/personnel/orders'
 export const orderPath = (id: string): string => `${ordersPath}/${id}`
-/** The address of a line, which leads to its order. `/facts` is the form for what the law needs to know. */
+/**
+ * The path of an order entry, which redirects to its order. The form for the facts required by law is under `/facts`.
+ */
 export const linePath = (id: string): string => `${ordersPath}/lines/${id}`
-/** Begins an order from another list, such as that of contracts: its kind is chosen, and its first official is named. */
+/** The path that starts a new order with its type and first official preselected, for links from other pages. */
 export const startPath = (kind: OrderKind, officialId: string, origin: OrderOrigin = 'own'): string =>
   `${ordersPath}${origin === 'own' ? '' : '/recorded'}/new?${new URLSearchParams({kind, official: officialId})}`
 
-/** So many lines the page of an order shows at once. */
+/** The number of entries shown on one page of an order. */
 export const linesShown = 50
 
-/** What a line does with an official. */
+/** The actions that an order entry can perform on an official. */
 export const orderActions = [
   'instate',
   'relocate',
@@ -50,15 +52,18 @@ export const orderActions = [
   'delegate',
 ] as const
 
-/** Orders of discipline, which no form makes: see `discipline/`. */
+/** The types of disciplinary order. They are created through `discipline/`, not through the order forms. */
 export const disciplineKinds = ['punish', 'annul-penalty', 'suspend', 'remove-pending', 'bring-back'] as const
 export type DisciplineKind = (typeof disciplineKinds)[number]
-/** `reinstate`: he comes back to another post. */
+/**
+ * The actions of disciplinary order entries. `put-out` ends the official's service, and `reinstate` returns the
+ * official to a different position.
+ */
 export type DisciplineAction = DisciplineKind | 'put-out' | 'reinstate'
 
 export const isDiscipline = (kind: string): boolean => disciplineKinds.some((each) => each === kind)
 
-/** `special-pay` is made only by a round of salary increases: see `increase/`. */
+/** Any action of an order entry. Only a salary round creates `special-pay` (see `increase/`). */
 export type OrderAction = (typeof orderActions)[number] | DisciplineAction | 'special-pay'
 
 export const orderKinds = [...orderActions, 'correct', 'cancel'] as const
@@ -70,7 +75,7 @@ export const undoes = (kind: OrderKind): kind is 'correct' | 'cancel' => kind ==
 /** Whether this kind lets somebody act for another. */
 export const givesPower = (kind: OrderKind): boolean => kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
 
-/** What the rules of law judge: appointments and resignations. */
+/** The actions that the compliance rules check as appointments. */
 export const appoints: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'promote']
 export const resigns: readonly OrderAction[] = ['resign']
 
@@ -127,14 +132,17 @@ export const kindsWritten = ({action, toSalary}: {action: OrderAction; toSalary:
 /** Whether this action ends an official's service here. */
 export const leaves = (action: OrderAction): boolean => isGone(statusAfter[action])
 
-/** Whether it leads to or from an office outside the register. */
+/** Whether an action moves an official to or from an office outside the province. */
 export const crossesProvince = (action: string | null): boolean => action === 'move-out' || action === 'move-in'
 
-/** Whether the official gives up his present post. Somebody who is seconded keeps it. */
+/** Whether an entry makes the official vacate their current position. A seconded official keeps it. */
 export const emptiesPost = ({action}: {action: OrderAction}): boolean =>
   leaves(action) || (action !== 'second' && kindsOfAction[action].includes('posting'))
 
-/** The day on which the values from before apply again; null if the change has no end. */
+/**
+ * Returns the date on which a seconded official's previous posting and status apply again, or null if the change has no
+ * end.
+ */
 export const backOn = ({action, untilOn}: {action: OrderAction; untilOn: Day | null}): Day | null =>
   action === 'second' && untilOn !== null ? addDays(untilOn, 1) : null
 
@@ -160,19 +168,19 @@ export type OrderState = keyof typeof tones
 export const orderStates = Object.keys(tones) as OrderState[]
 
 /**
- * The states in which an order is judged. Drafts are included, so that problems show before they are proposed. An
- * order that was discarded, rejected or cancelled binds nobody.
+ * The statuses in which the compliance rules check an order. Drafts are included, so that problems appear before
+ * submission. Discarded, rejected and cancelled orders have no legal effect.
  */
 export const binding: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
 export const stateBadge = (state: OrderState, t: Translate) => ({tone: tones[state], label: t(`order.state.${state}`)})
 
-/** Whose power an order uses, whoever signs it. */
+/** The authorities under which an order can be issued, regardless of who signs it. */
 export const orderPowers = ['governor', 'department', 'ministry', 'other'] as const
 
 /** The number and year of an order; null before it has them. */
 export const writtenOrder = (order: {number: string | null; numberYear: number | null}): string | null =>
   order.number === null ? null : writtenNumber({number: order.number, year: order.numberYear ?? 0})
 
-/** What prevents an order, at the line that is concerned. */
+/** The problems of one entry that prevent its order from being issued or applied. */
 export type LineProblem = {lineId: string; place: number; officialId: string; problems: Message[]}

@@ -2,7 +2,7 @@ import type {Reader} from '#core'
 import type {Day} from '#thai'
 import {leaves, statusAfter} from './order.ts'
 
-/** Lists the resignations and other exits up to a day that are ordered, but are not in the files until their day comes. */
+/** Lists the departures, effective up to `until`, that have been ordered but not yet applied to the personnel files. */
 export async function orderedExits(db: Reader, until: Day) {
   const rows = await db
     .selectFrom('personnelOrder')

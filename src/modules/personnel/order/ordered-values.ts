@@ -12,8 +12,9 @@ import {writtenOrder} from './order.ts'
 type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown}
 
 /**
- * The order that gave the present value, if nobody has changed it since. `lines` are the latest first. A secondment
- * that has ended gave back the value from before, so it only forbids a return to what it said.
+ * Finds the order entry that set a field's current value, unless the value has changed since. `lines` must be newest
+ * first. An ended secondment has restored the earlier value, so it matches only a change back to the secondment's
+ * value.
  */
 export function orderBehind({field, before, after}: ValueChange, lines: readonly AppliedLine[]): AppliedLine | null {
   for (const line of lines) {
@@ -26,7 +27,10 @@ export function orderBehind({field, before, after}: ValueChange, lines: readonly
   return null
 }
 
-/** What a correction would replace of the dated rows that orders wrote. A change from a later day replaces nothing. */
+/**
+ * Rejects corrections that would overwrite dated rows written by an order. A change from a later date overwrites
+ * nothing and is allowed.
+ */
 export async function orderedProblems(db: Reader, row: OfficialRow, rows: DatedRows, steps: Correction['steps']) {
   const replacing = steps.filter(({step}) => step.supersedes.length > 0)
   const lines = replacing.length > 0 ? await appliedLinesOf(db, [row.id]) : []
@@ -39,7 +43,7 @@ export async function orderedProblems(db: Reader, row: OfficialRow, rows: DatedR
         if (!order || (!writer && order.effectiveOn !== replaced?.validFrom)) return []
         const isChanged = values[field] !== fieldOf(row, field) || step.isOvertaken
         if (!isChanged && step.validFrom === order.effectiveOn) return []
-        // whoever keeps the file may not be allowed to know of a secret order
+        // The user who maintains the personnel file may not be allowed to know of a secret order.
         const number = order.secret === 1 ? null : writtenOrder(order)
         const key = `official.file.${number === null ? 'orderedSecret' : 'ordered'}`
         return [

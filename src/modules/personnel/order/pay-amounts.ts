@@ -1,4 +1,4 @@
-// The pay that a writer might type into the reason, the wording or the memorandum of an order.
+// Finds the pay amounts that must be redacted if a writer types them into an order's reason, wording or memorandum.
 import type {Reader} from '#core'
 import {withheld} from '#services/documents'
 import {formatBaht} from '#thai'
@@ -6,7 +6,10 @@ import {printedEveOf} from './eve.store.ts'
 import {linesOf, orderById} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
-/** An amendment of a salary round concerns only its own people, and not everybody in the earlier order. */
+/**
+ * Returns the order together with the order that it corrects or cancels. A salary amendment is returned alone, because
+ * it concerns only its own people.
+ */
 async function withUndoneOrder(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   const undone = order.correctsOrderId && !order.salaryRoundId ? await orderById(db, order.correctsOrderId) : undefined
   return undone ? [undone, order] : [order]
@@ -18,7 +21,10 @@ export async function concernedOfficialIds(db: Reader, order: OrderTable): Promi
   return [...new Set(lines.flat().map(({officialId}) => officialId))]
 }
 
-/** Returns the old and new pay of the same people, each as a passage that is withheld under the official's id. */
+/**
+ * Lists the old and new pay of everyone in an order and in the order that it undoes, each as a passage withheld under
+ * the official's id.
+ */
 export async function payAmounts(db: Reader, order: OrderTable): Promise<string[]> {
   const amounts: string[] = []
   for (const each of await withUndoneOrder(db, order)) {

@@ -1,4 +1,5 @@
-// An order on its way to the signer and back until it is issued, alone or in the folder of its salary round.
+// Actions that submit an order for approval, record the decision and issue the order, either alone or with the folder
+// of its salary round.
 
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, type Message, notFound} from '#lib'
@@ -30,7 +31,10 @@ import {orderForm} from './paper/paper.page.ts'
 import {assertNotSelfApproved, noteOrderSigner} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
-/** Submits a draft for decision, if `together` with the others of its round. @throws Refusal conflict, invalid */
+/**
+ * Submits a draft order for approval. With `together`, also submits the other drafts of its salary round.
+ * @throws Refusal `conflict` or `invalid`
+ */
 export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Routing & {together?: boolean}) {
   const order = await draftOf(tx, id)
   if (order.origin !== 'own') throw conflict('order.problem.notOwn')
@@ -38,7 +42,10 @@ export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Routin
   return proposeFolder(tx, deps, [id, ...others.map((each) => each.id)], input)
 }
 
-/** The request is about the first. @returns its id */
+/**
+ * Submits orders in one approval request, which is attached to the first order.
+ * @returns the request's id
+ */
 async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note, proposedOn}: Routing): Promise<string> {
   const [subjectId = ''] = ids
   for (const former of await folderOf(tx.db, await draftOf(tx, subjectId)))
@@ -105,7 +112,10 @@ const isWaiting = ({state}: OrderTable) => state === 'proposed' || state === 'ap
 export const requestOf = async (db: Reader, order: OrderTable) =>
   isWaiting(order) ? (await decisionsOf(db, 'Order', order.folderId ?? order.id))[0] : undefined
 
-/** A typed order is proposed only if nothing stands in its way, so a later obstacle is a difference too. */
+/**
+ * Lists the ways in which a submitted order is out of date. A manually drafted order had no problems at submission, so
+ * every current problem counts.
+ */
 export async function outdatedOrder(deps: Deps, db: Reader, id: string): Promise<Message[]> {
   const order = await orderById(db, id)
   if (!order) return []
@@ -117,7 +127,9 @@ export async function outdatedOrder(deps: Deps, db: Reader, id: string): Promise
   )
 }
 
-/** What would stop the next step of an order, or of those that take it with it. */
+/**
+ * Lists the differences from current records that block the next step of an order, or of the orders processed with it.
+ */
 export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
   if (order.state === 'draft' && order.salaryRoundId !== null)
     return (await salaryRounds(deps)).outdated(deps, db, await ordersInStep(db, order))
@@ -125,14 +137,21 @@ export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable
   return request ? differencesOf(deps, db, request) : []
 }
 
-/** Ink is issued as it is, and then amended. But a power begins with its number, so such an order must still be sound. */
+/**
+ * Whether an order approved on paper is issued as signed and amended later if necessary. Orders that grant a mandate or
+ * undo another order must still pass validation, because mandates change on issue.
+ */
 export const standsAsSigned = async (db: Reader, {state, kind, decisionId}: OrderTable): Promise<boolean> =>
   state === 'approved' &&
   !givesPower(kind) &&
   !undoes(kind) &&
   (await approvingStep(db, decisionId ?? ''))?.onPaper === 1
 
-/** Takes the differences over. @returns the page to go to @throws Refusal not-found, forbidden, conflict */
+/**
+ * Updates an outdated order to match the current records.
+ * @returns the path to redirect to
+ * @throws Refusal `not-found`, `forbidden` or `conflict`
+ */
 export async function updateOrder(tx: Tx, deps: Deps, id: string): Promise<string> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (await standsAsSigned(tx.db, order)) throw conflict('decision.difference.signed.text')
@@ -143,7 +162,10 @@ export async function updateOrder(tx: Tx, deps: Deps, id: string): Promise<strin
   return href ?? orderPath(orderIds.includes(id) ? id : (orderIds.at(-1) ?? id))
 }
 
-/** What cannot go up again as it is stays a draft, on the page where it is put right. */
+/**
+ * Recalls an order and submits it again. If it has problems, it stays a draft and the path of the page for fixing them
+ * is returned.
+ */
 export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Routing): Promise<string> {
   const drafts: OrderTable[] = []
   for (const order of (await lockFolder(tx, id)).filter(isWaiting)) {
@@ -158,7 +180,10 @@ export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Ro
   return href ?? decisionPath(await proposeFolder(tx, deps, orderIds, route))
 }
 
-/** `together`: with the others of its folder, numbered in a row. `asSigned`: it is signed in ink, whatever has changed since. */
+/**
+ * The input for issuing an order. `together` also issues the rest of its folder with consecutive numbers. `asSigned`
+ * issues it as signed on paper, despite later changes to the records.
+ */
 type Input = Issue & OriginalInput & {together?: boolean; asSigned?: boolean}
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
@@ -167,7 +192,7 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   if (order.state !== 'approved' || order.version !== input.version) throw conflict('order.problem.notApproved')
   const {manner, reason, orderedOn} = input
   if (orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
-  // what the files cannot take is held up when it is applied
+  // Salary round orders and orders signed on paper skip validation here; any problems block them when they are applied.
   if (order.salaryRoundId === null && !(await standsAsSigned(tx.db, order))) await assertSound(tx, order)
   const number = Number(input.number)
   if (manner !== 'next' && (input.number === null || !Number.isInteger(number) || number < 1 || number > 999_999))
@@ -207,7 +232,7 @@ async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, 
     {subject: 'Order', subjectId: order.id, label: order.subject, on: orderedOn},
   )
   const signed = {number: String(taken.number), numberYear: taken.year, orderedOn, signedByName, signedByPost}
-  // whoever approved it has passed the guards already
+  // Check the signer only if different from the approver, who has already been checked.
   const [approver = ''] = await approvingSignature(tx.db, order.decisionId ?? '')
   if (!isSameName(approver.slice(1, -1), signedByName)) await noteOrderSigner(tx, deps, {...order, ...signed})
   await putInForce(tx, order, signed)

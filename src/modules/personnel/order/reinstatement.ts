@@ -1,4 +1,5 @@
-// An instatement of somebody who had left is called บรรจุกลับ, though it is stored as the same kind.
+// The appointment of a former official is labelled a reinstatement (บรรจุกลับ), although it is stored as the ordinary
+// type `instate`.
 import type {Reader, Translate} from '#core'
 import {addDays} from '#thai'
 import {holdingOn} from '../official/moment/moment.store.ts'

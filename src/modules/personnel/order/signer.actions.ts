@@ -1,4 +1,4 @@
-// Who may sign an order, and when a second person must compare it.
+// Checks who may sign an order, and when a second person must verify the record against the signed paper.
 
 import type {Deps, Reader, Tx} from '#core'
 import {forbidden, idsOf, invalid} from '#lib'
@@ -27,7 +27,10 @@ import {linesOf, orderById} from './order.store.ts'
 import {givesPower, orderMatter, undoes, writtenOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
-/** The people of an order and of the one that it undoes: those who only act for an office, and the others. */
+/**
+ * Loads the people named in an order and in the order that it undoes, split into those who only receive a mandate
+ * (`acting`) and the rest (`changed`).
+ */
 async function peopleIn(db: Reader, order: OrderTable) {
   const undone = undoes(order.kind) ? await linesOf(db, order.correctsOrderId ?? '') : []
   const lines = [...(await linesOfFolder(db, order)), ...undone]
@@ -39,7 +42,7 @@ async function peopleIn(db: Reader, order: OrderTable) {
   return {acting: await named(true), changed: await named(false)}
 }
 
-/** Whether each of the typist's own lines is an increase of a salary round that follows the table of its pool. */
+/** Whether every entry about the recording user is a salary round increase that matches its pool's table. */
 async function followTables(typing: Typing, order: OrderTable, own: readonly OrderLineTable[]): Promise<boolean> {
   const folder = await folderOf(typing.db, order)
   for (const {orderId, officialId} of own) {
@@ -50,7 +53,10 @@ async function followTables(typing: Typing, order: OrderTable, own: readonly Ord
   return own.length > 0
 }
 
-/** A secret order concerns the people whom it names. That of a salary round names everybody, and so concerns nobody. */
+/**
+ * Whether a secret order personally concerns someone, by naming them. A salary round's order names everyone, so it
+ * counts as concerning no one. Returns null if the order does not exist.
+ */
 export async function orderConcerns({db}: Pick<Deps, 'db'>, person: Person, id: string): Promise<boolean | null> {
   const order = await orderById(db, id)
   if (!order) return null
@@ -58,7 +64,10 @@ export async function orderConcerns({db}: Pick<Deps, 'db'>, person: Person, id: 
   return !order.terms && isOwnMatter(person, {listed: [...acting, ...changed]})
 }
 
-/** A further duty gives the governor no power that he lacks, so he may sign that himself. */
+/**
+ * Determines who has a personal interest in an order, for the signature checks. The governor may sign an order that
+ * gives the governor an additional duty, because it confers no new authority.
+ */
 export async function orderStake(typing: Typing, id: string): Promise<Stake> {
   const {db, clock} = typing
   const order = await orderById(db, id)
@@ -77,7 +86,10 @@ export async function orderStake(typing: Typing, id: string): Promise<Stake> {
   }
 }
 
-/** The second person sees this line, though no other pay: otherwise a genuine order would cover any figure. */
+/**
+ * Builds the details of the recording user's own entry for the second person to verify. They include this entry's pay,
+ * because otherwise any amount could be entered under a genuine order.
+ */
 async function ownLineFacts(db: Reader, line: OrderLineTable) {
   const {toPositionTitle, toPositionLevel, toSalary, toUnitId, otherOffice = null, untilOn} = line
   const unit = toUnitId === null ? otherOffice : ((await directoryOn(db)).get(toUnitId)?.name ?? null)
@@ -91,17 +103,27 @@ async function ownLineFacts(db: Reader, line: OrderLineTable) {
   ]
 }
 
-/** What `orderStake` refuses to a pen is refused on screen too. @throws Refusal forbidden */
+/**
+ * Prevents users from approving on screen an order that changes their own file, as `loadOrderStake` does for signatures
+ * on paper.
+ * @throws Refusal `forbidden`
+ */
 export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, decisionId: string): Promise<void> {
   if ((await stepsOf(db, decisionId)).findLast(({outcome}) => outcome === 'approve')?.onPaper) return
   if (isOwnMatter(actor, {listed: (await peopleIn(db, order)).changed})) throw forbidden('paperRecord.signer.concerned')
 }
 
-/** Until the people of an order are known, the delegate for any agency may be its signer. */
+/**
+ * Describes who may sign a provincial order: the governor or a delegate. Until the order's people are known, a delegate
+ * for any agency is accepted.
+ */
 export const provincePower = (typing: Typing, unitId: string, concernedUnits: string[] | 'any' = 'any'): Power =>
   officePower(typing, {offices: ['governor'], unitId, matter: orderMatter, concernedUnits})
 
-/** The register does not say whom another authority lets sign: it may be the head of its agency here. */
+/**
+ * Describes who may sign this order. The signer of another authority's order need not hold a recorded office, because
+ * the register does not know whom that authority authorises.
+ */
 async function orderPower(typing: Typing, order: OrderTable): Promise<Power> {
   const {id, unitId, issuer, orderedBy, signedByPost} = order
   const province = nameLetters((await directoryOn(typing.db)).get(unitId)?.name ?? '')
@@ -122,7 +144,10 @@ async function signerProblem(tx: Tx, deps: Deps, id: string) {
   return (await identifySigner(typing, await orderPower(typing, order), order.signedByName, order.orderedOn)).problem
 }
 
-/** Checks the stored signer without listing him, as for a draft. @throws Refusal invalid */
+/**
+ * Validates an order's stored signer without recording a signature, for example on a draft.
+ * @throws Refusal `invalid`
+ */
 export async function assertSigner(tx: Tx, deps: Deps, id: string, field = 'signedByName'): Promise<void> {
   const message = await signerProblem(tx, deps, id)
   if (message) throw invalid([{field, message}])
@@ -132,7 +157,10 @@ export async function assertSigner(tx: Tx, deps: Deps, id: string, field = 'sign
 export const hasValidSigner = async (tx: Tx, deps: Deps, id: string): Promise<boolean> =>
   !(await signerProblem(tx, deps, id))
 
-/** Lines change without a new version, so they belong to what the second person confirms. */
+/**
+ * Builds what the second person compares with the paper. It includes the entries, because they can change without
+ * changing the order's version.
+ */
 async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: Stake): Promise<Stake> {
   const drawn = await (await approvalKinds(modules)).get(orderMatter)?.draw(db, order.id)
   const blocks =
@@ -148,7 +176,10 @@ async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: St
   }
 }
 
-/** Lists the signature of an order in force, in place of an earlier one. @throws Refusal invalid at `signedByName` */
+/**
+ * Records the signature of an order that is in force, replacing any earlier signature.
+ * @throws Refusal `invalid` at `signedByName`
+ */
 export async function noteOrderSigner(tx: Tx, deps: Deps, order: OrderTable): Promise<void> {
   const on = {subjectId: order.id, unitId: order.unitId}
   const power = await orderPower(typingIn(tx, deps), order)

@@ -17,7 +17,7 @@ export type OrderTable = {
   /** The province that the people in the order belong to. */
   unitId: string
   issuer: string
-  /** Whose power the order uses, one of `orderPowers`; null if not known. */
+  /** The authority under which the order is issued, one of `orderAuthorities`, or null if unknown. */
   orderedBy: string | null
   number: string | null
   numberYear: number | null
@@ -36,11 +36,11 @@ export type OrderTable = {
   resolutionId: string | null
   resolutionCited: string | null
   correctsOrderId: string | null
-  /** The round of salary increases that worked out its lines. */
+  /** The salary round that calculated this order's entries. */
   salaryRoundId: string | null
-  /** What that round says about it as a whole, as JSON: see `IncreaseTerms`. */
+  /** The salary round's pool and budget details for this order, as JSON. See `IncreaseTerms`. */
   terms?: string | null
-  /** The order whose request decides this one too; for that order, its own id. */
+  /** The id of the lead order, whose approval request also decides this order. The lead order stores its own id. */
   folderId?: string | null
   secret: number
   issued: number
@@ -56,8 +56,8 @@ export type OrderTable = {
 }
 
 /**
- * One official in an order. The dated rows that it writes have the line's own id, and the row that ends them has
- * `backId`, as has the row for a newcomer's time before his move in.
+ * An order entry, which concerns one official. The dated rows that it writes use the entry's `id`. `backId` is the id
+ * of the rows that end a secondment, or of the status row for a newcomer's time before moving in.
  */
 export type OrderLineTable = {
   id: string
@@ -72,16 +72,16 @@ export type OrderLineTable = {
   toPositionTitle: string | null
   toPositionType: string | null
   toPositionLevel: string | null
-  /** Where the official belongs afterwards, if the register of posts does not say it. */
+  /** The official's new department, if the position register does not supply it. */
   toDepartment: string | null
   toRegisterKeeper: string | null
   toPayer: string | null
-  /** Where he goes by a move out, or comes from by a move in. */
+  /** The office outside the province that the official moves to or comes from. */
   otherOffice?: string | null
-  /** In satang a month. */
+  /** The new monthly salary, in satang. */
   toSalary: number | null
   untilOn: Day | null
-  /** Here and below, null means not known. */
+  /** Whether the official's written consent is on file. Null means unknown, here and in the legal facts below. */
   consent: number | null
   /** The administration of the new post, if the register of posts does not say it. */
   administration: string | null
@@ -96,9 +96,15 @@ export type OrderLineTable = {
   politicalOrElection: number | null
   /** Details that only this kind of line has, as JSON; see `acting.ts` and `renewal.ts`. */
   details: string | null
-  /** His post and salary on the day before, as they are printed. JSON: see `eve.store.ts`. */
+  /**
+   * The official's position and salary on the day before the order, frozen for printing as JSON. See
+   * `values-before.store.ts`.
+   */
   eve?: string | null
-  /** Former values that no dated row holds, as JSON. */
+  /**
+   * Previous values that have no dated row, such as the start of probation, as JSON. They are restored if the order is
+   * undone.
+   */
   heldBefore: Json<Partial<OfficialRow>> | null
   appliedAt: string | null
 }

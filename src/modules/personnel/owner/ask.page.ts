@@ -1,4 +1,4 @@
-// The pages on which an official says what in his file is wrong. They have the same fields as HR's own forms.
+// The pages on which officials request a correction of their personnel file. They use the same fields as HR's forms.
 
 import type {Translate} from '#core'
 import {pageHead} from '#web'
@@ -41,7 +41,7 @@ export function askPage(row: OfficialRow, entries: readonly Entry[], today: stri
 
 const ofKind = (entries: readonly Entry[], {name}: EntryKind) => entries.filter(({kind}) => kind === name)
 
-/** The first values of the form: the entry, or the other fields of the file, as they are now. */
+/** Returns the initial values of the request form: the current values of the entry, or of the file's general fields. */
 export function stoodOf(row: OfficialRow, about: string, entry: Entry | null, locale: Locale): Record<string, string> {
   const kind = entryKind(about)
   if (kind) return entry ? storedEntry(kind, entry, locale) : {}
@@ -64,7 +64,7 @@ export const labelOf = (about: string, field: string, t: Translate): string =>
     ? t(`official.field.${field}`)
     : t(/^valid(From|To)$/.test(field) ? `entry.${field}.${about}` : `entry.field.${about}.${field}`)
 
-/** A value for people to read: for a choice, its label. */
+/** Formats a requested value for display, using the label if it is a choice. */
 export function valueText(about: string, field: string, value: string, t: Translate): string {
   const isChoice = entryKind(about)?.fields.some(({name, values}) => name === field && values?.includes(value))
   return isChoice ? t(`entry.value.${field}.${value}`) : value

@@ -1,4 +1,4 @@
-// Finds the request that a form of HR answers, and its files. It is named in the address of the form.
+// Connects an HR form to the correction request that it answers, which the `request` query parameter identifies.
 import type {Deps, Tx} from '#core'
 import {idPattern, type Keys} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
@@ -8,7 +8,10 @@ import {type EntryKind, subjectOf} from '../entry/entry-kind.ts'
 import {wantedOf} from './correction-request.ts'
 import {requestShown} from './owner.store.ts'
 
-/** Null if the form answers no request, or none that is still waiting. */
+/**
+ * Loads the pending correction request that the form answers, with the values to prefill. Returns null if there is
+ * none.
+ */
 export async function asksOf(ctx: Ctx, {db}: Pick<Deps, 'db'>, officialId: string): Promise<Asks | null> {
   const {request: id = ''} = queryOf(ctx)
   const request = idPattern.test(id) ? await requestShown(db, ctx.state.caller.ability, id) : undefined
@@ -30,8 +33,8 @@ export function answerOf(ctx: Ctx): {requestId: string | undefined; answer: stri
 }
 
 /**
- * Gives an entry the evidence of the request that it answers. Evidence for another kind of entry stays behind, because
- * other people may read this one.
+ * Copies the attachments of a correction request to the entry that answers it. They are not copied if the request
+ * concerns another entry type, which may have different readers.
  */
 export async function copyEvidence(tx: Tx, keys: Keys, requestId: string, kind: EntryKind, entryId: string) {
   const request = await requestShown(tx.db, tx.ability, requestId)

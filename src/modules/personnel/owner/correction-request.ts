@@ -1,4 +1,4 @@
-// A request for a correction: which part of his file an official means, and the values he says are right.
+// A correction request: the part of their personnel file that an official wants corrected, and the requested values.
 
 import {readJson} from '#lib'
 import {arabicDigits, cleanLines, samePhone} from '#thai'
@@ -9,14 +9,14 @@ import {entryKinds} from '../entry/entry-kind.ts'
 import {officialPath} from '../official/official.ts'
 
 /**
- * The parts of a file: the kinds of entries, and `file` for the rest. Confidential kinds have no fields here, so they
- * can only be described in words.
+ * The sections that a correction request can concern: the entry types, and `file` for the rest. Confidential entry
+ * types are excluded, so requests about them are free text.
  */
 export const abouts = ['file', ...entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)] as const
 
 /**
- * The fields outside the entries that an official knows best himself. Post, pay and status are changed by orders, so
- * requests about them are written in words.
+ * The general fields for which an official can propose new values. Position, pay and status are changed by orders, so
+ * requests about them are free text.
  */
 export const askableFields = [
   'title',
@@ -69,5 +69,5 @@ export function correctionPlace({id, officialId, about, entryId}: Place, verb = 
   return answering(form, id)
 }
 
-/** For this many days, an answer is shown as news. */
+/** The number of days for which an answer to a correction request is shown as new. */
 export const newsDays = 30

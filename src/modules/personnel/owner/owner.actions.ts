@@ -9,7 +9,7 @@ import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import {askableFields, requestedChangesOf} from './correction-request.ts'
 import {certifications, correctionRequests, lastCertification, type RequestRow, requestShown} from './owner.store.ts'
 
-/** They follow the fields of the part of the file that is meant. */
+/** The explanation and attachment fields of a correction request, shown after the fields of the section concerned. */
 export const requestFields = {
   request: field.textarea(4000, {label: 'entry.owner.request', help: 'entry.owner.requestHelp'}),
   document: documentField,
@@ -23,7 +23,10 @@ export const answerFields = {
 type RequestInput = Input<typeof requestFields>
 type AnswerInput = Versioned<typeof answerFields>
 
-/** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
+/**
+ * Records an official's certification that the data they supplied for their file is correct today.
+ * @throws Refusal `not-found` or `forbidden`
+ */
 export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('certify', 'Official', row)
@@ -31,7 +34,10 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
   await certifications.add(tx, {officialId, ...payload}, 'certified', {unitId: row.unitId})
 }
 
-/** The certification before it then counts. @throws Refusal not-found, forbidden; conflict unless it is the latest */
+/**
+ * Withdraws the latest certification of a personnel file, so that the previous certification applies again.
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if it is not the latest
+ */
 export async function withdrawCertification(tx: Tx, officialId: string, id: string, reason: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('certify', 'Official', row)
@@ -47,13 +53,13 @@ export async function withdrawCertification(tx: Tx, officialId: string, id: stri
 /** The part of the file, and the values that its form had when it was first shown. */
 type CorrectionTarget = {about: string; entryId: string | null; stood: FormValues}
 
-/** `typed`: the values that he says are right, which are stored as he typed them. */
+/** A submitted correction request. `typed` holds the requested values, which are stored exactly as entered. */
 type Sent = RequestInput & {typed: FormValues; keys: Keys}
 
 /**
- * The official asks for a correction and attaches his evidence.
+ * Creates an official's request to correct their personnel file, with any attached evidence.
  * @returns the request's id
- * @throws Refusal not-found, forbidden, invalid
+ * @throws Refusal `not-found`, `forbidden` or `invalid`
  */
 export async function askCorrection(
   tx: Tx,
@@ -128,7 +134,10 @@ export function requireAnswered({state}: Pick<RequestRow, 'state'>): void {
   if (state === 'waiting') throw conflict('entry.owner.notAnswered')
 }
 
-/** The request waits again. What was corrected in the file stays. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Sets an answered correction request back to pending. Corrections already made to the file remain.
+ * @throws Refusal `not-found`, `forbidden` or `conflict`
+ */
 export async function reopenRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const request = orNotFound(await requestShown(tx.db, tx.ability, id))
   const {officialId, unitId} = request

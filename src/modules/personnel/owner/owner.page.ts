@@ -18,9 +18,9 @@ const stateBadge = (state: string, t: Translate) => ({
 
 type Around = {
   files: readonly ShownFile[]
-  /** Whether the reader may answer it. */
+  /** Whether the user may answer the request. */
   answers: boolean
-  /** Whether the entry that it is about no longer exists. */
+  /** Whether the entry that the request concerns has been removed. */
   gone: boolean
 }
 
@@ -46,7 +46,7 @@ export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: 
   ways: answers && row.state === 'waiting' ? actionsOf(row, gone, t) : null,
 })
 
-/** The ways to answer: make the correction in a form that is filled in already, or reply in words. */
+/** Builds the links for answering a request: a prefilled correction form, removal of the entry, or a written reply. */
 function actionsOf(row: RequestRow, gone: boolean, t: Translate) {
   const isEntry = row.entryId !== null
   return {
@@ -66,7 +66,10 @@ type Owner = {
   panels: Panel[]
 }
 
-/** `GET /personnel/officials/:id/owner`: only for the official himself. */
+/**
+ * Builds the page on which officials certify their own file and see its access log and their requests (`GET
+ * /personnel/officials/:id/owner`).
+ */
 export function ownerPage({row, certified, changes, looks, requests, panels}: Owner, t: Translate) {
   const path = officialPath(row.id)
   return {
@@ -101,8 +104,7 @@ export const requestsPage = (items: Items, t: Translate) => ({
   empty: {why: t('entry.owner.noRequests'), todo: null, action: null},
 })
 
-// The part of an official's own file that shows the answers to his requests.
-
+/** The number of correction requests, with their answers, shown in an official's own personnel file. */
 const shown = 3
 
 export async function ownRequests(

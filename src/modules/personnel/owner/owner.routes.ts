@@ -78,7 +78,10 @@ function checkFile(stood: Body, body: Body, today: Day): Problem[] {
   return readOfficialForm({...stood, ...typed}, today, false).problems.filter(({field}) => field in typed)
 }
 
-/** The file at this address, for its owner alone. @throws Refusal not-found */
+/**
+ * Loads the personnel file named in the URL, which must be the user's own.
+ * @throws Refusal `not-found` or `forbidden`
+ */
 async function ownFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   const {ability} = ctx.state.caller
   const row = orNotFound(await visibleOfficial(deps.db, ability, idParam(ctx)))
@@ -112,7 +115,7 @@ const one = '/personnel/officials/:id'
 const ownerPath = (id: string) => `${officialPath(id)}/owner`
 const mostShown = 100
 
-/** The page for the owner of a file, his statements about it, and HR's answers. */
+/** Routes for the owner of a personnel file (overview, certification and correction requests), and for HR's answers. */
 export function ownerRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/owner`, (ctx) => showOwner(ctx, deps))
   const form = formGroup(router, deps, {messages: 'entry.owner', back: () => requestsPath})

@@ -1,4 +1,4 @@
-// What the owner of a file has said about it, and who looked at it.
+// Queries for the certifications, correction requests and access log of a personnel file.
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, visible, withEvents, withoutIndex} from '#core'
 import type {CertificationTable} from './tables.ts'
@@ -8,7 +8,7 @@ export const certifications = withEvents('officialCertification', {
   of: 'officialId',
   event: 'personnel.official',
   own: [],
-  // the event's time and actor
+  // Not logged, because the event itself records the time and the actor.
   unlogged: ['certifiedOn', 'certifiedAt', 'certifiedByName'],
 })
 
@@ -17,7 +17,8 @@ export const correctionRequests = withEvents('correctionRequest', {
   event: 'personnel.correction-request',
   own: ['version'],
   as: {about: 'requestAbout'},
-  // the event's type, time and actor; the values he wants stand in the form that answers him
+  // Not logged, because the event records its own type, time and actor, and the requested values appear in HR's answer
+  // form.
   unlogged: ['entryId', 'asked', 'state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName'],
 })
 
@@ -100,8 +101,8 @@ const latestLooks = cachedQuery(
 )
 
 /**
- * The latest times that others looked at a file: at its confidential parts and documents, or by exporting the units
- * it belongs to.
+ * Lists the latest events in which other users accessed a personnel file: viewing its confidential parts or documents,
+ * or exporting a unit that contains it.
  */
 export const looksAt = (db: Reader, officialId: string, unitIds: readonly string[], own: string | null, most: number) =>
   latestLooks(db, {officialId, unitIds, own: own ?? undefined, most})

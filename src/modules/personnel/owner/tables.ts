@@ -14,8 +14,9 @@ export type CertificationTable = {
 }
 
 /**
- * `about` is the part of the file: a kind of entry, or 'file'. `entryId` is the entry, null if one is missing from
- * the file. `asked` has the wanted values as JSON (`Asked`), null if the request is only in words.
+ * An official's request to correct their file. `about` is an entry type or 'file'. `entryId` is the entry concerned, or
+ * null if the request is to add one. `asked` holds the requested values as JSON (`RequestedChanges`), or null for a
+ * free-text request.
  */
 type CorrectionRequestTable = {
   id: string

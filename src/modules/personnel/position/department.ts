@@ -1,9 +1,10 @@
-// Which units count their posts together. A unit knows only its ministry, so the department (กรม) is told by its name.
+// Groups units by department (กรม), within which position numbers are assigned. A unit records only its ministry, so
+// its department is inferred from its name.
 import {isGroup, type Unit} from '../unit/unit.ts'
 
 /**
- * By unit, a key that is the same within a department. A group goes with its office, and offices of one ministry go
- * together if their names differ only in the place: ที่ทำการปกครองจังหวัด… with every ที่ทำการปกครองอำเภอ….
+ * Maps each unit id to a key shared by all units of one department. A group follows its office, and offices of one
+ * ministry share a key if their names differ only in the place, such as the provincial and district ที่ทำการปกครอง.
  */
 export function departmentsOf(units: readonly Unit[]): Map<string, string> {
   const byId = new Map(units.map((unit) => [unit.id, unit]))
@@ -13,6 +14,6 @@ export function departmentsOf(units: readonly Unit[]): Map<string, string> {
     if (unit.kind === 'province' || unit.kind === 'provincial-office') return 'province'
     return `${unit.ministry} ${unit.name.replace('ที่ว่าการ', 'ที่ทำการปกครอง').replace(/\s*(จังหวัด|อำเภอ).*/, '')}`
   }
-  // short, because an import keeps one with each of its rows
+  // The keys are short numbers, because an import keeps one for each of its rows.
   return new Map([...Map.groupBy(units, keyOf).values()].flatMap((some, at) => some.map(({id}) => [id, String(at)])))
 }

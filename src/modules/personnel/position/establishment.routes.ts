@@ -19,8 +19,7 @@ import {
 import {establishmentRows} from './establishment.store.ts'
 import {establishmentPath} from './establishment.ts'
 
-// The establishment table as a workbook, with the same rows as on the page.
-
+/** The establishment table, whose rows the page and the exported workbook share. */
 type Table = ReturnType<typeof establishmentTable>
 
 function establishmentSheet({items}: Table, unitId: string, {t}: Locale): Sheet {

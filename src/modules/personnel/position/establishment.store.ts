@@ -6,10 +6,16 @@ import {leftService} from '../official/official-status.ts'
 import type {EstablishmentRow} from './establishment.ts'
 import {isHeld} from './position-list.store.ts'
 
-/** `units` limits it to these units, null for all. `kind` is '' for every kind of staff. */
+/**
+ * The filter of the establishment table. A null `units` means all units, and an empty `kind` means all staff
+ * categories.
+ */
 type EstablishmentQuery = {units: string[] | null; kind: string}
 
-/** Occupied posts are counted together. Each vacant post has its own row, with the day on which it became vacant. */
+/**
+ * Loads the rows of the establishment table. Occupied positions are counted in groups, while each vacant position has
+ * its own row with the date it fell vacant.
+ */
 export function establishmentRows(db: Reader, ability: Ability, {units, kind}: EstablishmentQuery, today: Day) {
   const each = db
     .selectFrom('position')
@@ -39,10 +45,7 @@ export function establishmentRows(db: Reader, ability: Ability, {units, kind}: E
   ) as Promise<EstablishmentRow[]>
 }
 
-/**
- * The same as `vacantSince`, in SQL: for each posting to the post, the day on which the official moved or left; the
- * latest of these days.
- */
+/** The SQL equivalent of `vacantSince`: the latest date on which a holder of the position moved or left the service. */
 const leftOn = (today: Day) => {
   const later = sql`said.superseded_at is null and said.valid_from <= ${today}
     and (held.valid_from is null or said.valid_from > held.valid_from)`

@@ -1,10 +1,10 @@
-// What the governor may do about the holder of a post. It is much less than one would expect.
+// The governor's authority over the holder of a position in appointment, promotion, salary and discipline.
 import type {Administration} from './position.ts'
 
 /**
- * `orders`: the governor decides. `delegated`: the department decides, or the governor if it delegated that to him.
- * `opinion`: he is asked for his opinion, or does a part of the appraisal. `agency`: the head of the agency decides,
- * by contract or delegation. `told`: he is informed.
+ * The extent of the governor's authority. `orders`: the governor decides. `delegated`: the department decides, unless
+ * it has delegated this to the governor. `opinion`: the governor gives an opinion or part of the appraisal. `agency`:
+ * the head of the agency decides, by contract or delegation. `told`: the governor is only informed.
  */
 type Power = 'orders' | 'delegated' | 'opinion' | 'agency' | 'told'
 
@@ -20,8 +20,9 @@ type Post = {
 
 const informedOnly: GovernorPower = {appointment: 'told', promotion: 'told', salary: 'told', discipline: 'told'}
 /**
- * วิชาการ up to ชำนาญการพิเศษ and ทั่วไป up to อาวุโส: Civil Service Act 2551, s.53. Discipline is decided with the
- * อ.ก.พ.จังหวัด.
+ * The governor's authority over knowledge worker positions (วิชาการ) up to ชำนาญการพิเศษ and general positions (ทั่วไป)
+ * up to อาวุโส, under the Civil Service Act 2551, s.53. Discipline is decided with the Provincial Civil Service
+ * Sub-Commission (อ.ก.พ.จังหวัด).
  */
 const ordered: GovernorPower = {
   appointment: 'orders',
@@ -38,7 +39,10 @@ const orderedLevels: Readonly<Record<string, readonly string[]>> = {
 }
 const ministryLevels = ['เชี่ยวชาญ', 'ทรงคุณวุฒิ']
 
-/** Null if it cannot be decided, because the administration, type or level is missing or unknown. */
+/**
+ * Determines the governor's authority over a position's holder. Returns null if the administration, position type or
+ * level is missing or unknown.
+ */
 export function governorPower({kind, positionType, level, administration}: Post): GovernorPower | null {
   if (administration === null) return null
   if (administration === 'central') return informedOnly
@@ -50,7 +54,10 @@ export function governorPower({kind, positionType, level, administration}: Post)
   return ministryLevels.includes(level) ? informedOnly : null
 }
 
-/** For a post with a range of levels: the power if it is the same at both ends, otherwise null. */
+/**
+ * Determines the governor's authority for a position with a range of levels. Returns null if it differs between the
+ * lowest and highest level.
+ */
 export function governorPowerOver({
   levelLow,
   levelHigh,
@@ -61,7 +68,7 @@ export function governorPowerOver({
   return JSON.stringify(low) === JSON.stringify(high) ? low : null
 }
 
-/** The reason, as the last part of a message key. Takes the same steps as `governorPower`. */
+/** Returns the message key suffix that explains the result of `governorPower`, whose branches it mirrors. */
 export function governorGround(post: Post): string {
   const {kind, positionType, administration} = post
   if (administration === null) return 'administrationUnknown'

@@ -1,4 +1,4 @@
-// What the head of a unit is called in a letter and under his signature.
+// Derives the title of a unit's head, as used in letters and signature blocks.
 import {directingRank} from '../official/tenure/index.ts'
 
 export type Titled = {title: string; positionType: string | null; positionLevel: string | null}
@@ -11,17 +11,23 @@ const byName: [unit: RegExp, title: string][] = [
 
 const area = /(จังหวัด|อำเภอ)$/
 
-/** Deputies, heads of a part, and lines of work that name no office. */
+/**
+ * Matches titles that cannot belong to a unit's head: deputies, assistants, heads of subdivisions and generic lines of
+ * work.
+ */
 const noHead = /^(รอง|ผู้ช่วย|นักปกครอง|นักบริหาร|(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|งาน))/
 
-/** Registers write the office and the line of work together: `ผู้อำนวยการ (คลังจังหวัด)`. */
+/**
+ * Extracts the office's title from a position title. Registers combine it with the line of work, as in `ผู้อำนวยการ
+ * (คลังจังหวัด)`.
+ */
 export function officeIn(written: string): string {
   const parts = written.split(/[()]/).map((part) => part.trim())
   const title = parts.find((part) => /จังหวัด|อำเภอ/.test(part)) ?? parts[0] ?? ''
   return title.replace(/^ผู้อำนวยการ(เฉพาะด้าน.*|(ระดับ)?(ต้น|สูง))$/, 'ผู้อำนวยการ')
 }
 
-/** Adds the place, which most titles leave to the name of their unit. */
+/** Completes a head's title with the place name, taken from the unit's name. */
 function placed(title: string, unit: string): string {
   if (title === 'ผู้อำนวยการ') return title + unit
   const word = area.exec(title)?.[0]
@@ -32,7 +38,7 @@ function placed(title: string, unit: string): string {
   return title
 }
 
-/** Above 0 for a post that can be that of the unit's head; the higher, the likelier. */
+/** Scores how likely a position is to be that of the unit's head; 0 means that it cannot be. */
 export function headRank(unit: string, post: Titled): number {
   const title = officeIn(post.title)
   const isNamedAfter = area.test(title) && unit.includes(title)

@@ -2,7 +2,10 @@
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 
-/** `from` is null if the first day is not known. `to` is the first day after the posting, null if it continues. */
+/**
+ * A period in which an official held a position. `from` is null if the start date is unknown. `to` is the day after the
+ * period ends, or null if it continues.
+ */
 export type Holding = {officialId: string; positionId: string; from: Day | null; to: Day | null}
 
 type DatedRow = {validFrom: Day | null; id: string}

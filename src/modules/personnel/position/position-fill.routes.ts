@@ -22,7 +22,11 @@ const rowsFor = (departments: Departments) =>
     },
   })
 
-/** @returns the id of the preview @throws Refusal invalid when no department is named */
+/**
+ * Creates an import preview of positions from the personnel files, for the departments that the user has named.
+ * @returns the id of the preview
+ * @throws Refusal `invalid` if no department is named
+ */
 async function preview(tx: Tx, named: {key: string; department: string | null}[]): Promise<string> {
   const rows = (await departmentsWithoutPosts(tx.db, tx.ability)).flatMap(({office, people}) => {
     const department = named.find(({key}) => key === office.id)?.department
@@ -34,7 +38,7 @@ async function preview(tx: Tx, named: {key: string; department: string | null}[]
       positionType: each.positionType ?? '',
       levelLow: each.positionLevel ?? '',
       unitId: each.unitId,
-      // a department that belongs to no ministry stands in its place
+      // If the department belongs to no ministry, its own name is used as the ministry.
       ministry: office.ministry ?? department,
       department,
     }))

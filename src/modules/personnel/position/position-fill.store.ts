@@ -9,7 +9,7 @@ const withoutPost = (db: Reader) =>
     .selectFrom('official')
     .where('positionId', 'is', null)
     .where('positionNumber', 'is not', null)
-    // the post of somebody who is seconded is in the office that he came from
+    // Seconded officials are excluded, because their position belongs to their home office.
     .where('status', 'not in', [leftService, 'ช่วยราชการ'])
 
 /** How many officials have a number that is not in the register of posts, in units whose posts the reader keeps. */
@@ -21,7 +21,10 @@ export async function countWithoutPost(db: Reader, ability: Ability): Promise<nu
   return units.reduce((sum, {unitId, count}) => sum + (can(ability, 'edit', 'Position', {unitId}) ? +count : 0), 0)
 }
 
-/** These officials by department. Each is known by its first office, and by its name if the register has posts of it. */
+/**
+ * Groups the officials whose position number is not registered by department. Each group has its first office, and the
+ * department's name if an existing position supplies it.
+ */
 export async function departmentsWithoutPosts(db: Reader, ability: Ability) {
   const officials = await withoutPost(db)
     .select(['unitId', 'personnelType', 'positionNumber', 'positionTitle', 'positionType', 'positionLevel'])

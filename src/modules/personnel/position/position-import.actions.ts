@@ -32,7 +32,6 @@ import {
 import {readPositionLevel} from './position-level.ts'
 import type {PositionImportTable} from './tables.ts'
 
-// A table of posts as offices keep it: what its columns are called, and what they hold.
 
 type Split = NonNullable<Column<PostField>['split']>
 
@@ -43,14 +42,17 @@ function levelIn(text: string) {
   return read.ok ? read.level : null
 }
 
-/** `ปก./ชก.` */
+/** Splits a range of levels in one cell, such as `ปก./ชก.`, into its lowest and highest level. */
 const splitRange: Split = (text, beside) => {
   const [levelLow = '', ...higher] = text.split(upTo).filter((each) => each.trim())
   if (higher.length === 0 || levelIn(text) || !isNothing(beside('levelHigh') ?? '')) return null
   return {levelLow, levelHigh: higher.at(-1) ?? ''}
 }
 
-/** `นักจัดการงานทั่วไปปฏิบัติการ/ชำนาญการ`. Where the level's own cell says otherwise, the title stays whole. */
+/**
+ * Splits the levels off a title such as `นักจัดการงานทั่วไปปฏิบัติการ/ชำนาญการ`. The title stays whole if the level
+ * columns contradict it.
+ */
 const splitTitle: Split = (text, beside) => {
   const [first = '', ...higher] = text.replace(/\)\s*$/, '').split(upTo)
   const parts = titleAndLevel(first)
@@ -71,7 +73,10 @@ const administrations = vocabularyOf('administration', [
   administered('provincial', 'ภูมิภาค'),
   administered('central', 'กลาง', 'ที่ตั้งอยู่ในจังหวัด', 'ในภูมิภาค'),
 ])
-/** The export writes a word where the administration is not recorded. */
+/**
+ * Recognises the values of the administration column. The 'unknown' label that Mukda's own export writes is read as
+ * empty.
+ */
 const administrationLabels: Vocabulary = {
   ...administrations,
   read: (text, within) =>
@@ -95,7 +100,7 @@ export function positionsForm(units: readonly Unit[], today: Day): TableForm<Pos
     name: 'positions',
     mostRows,
     columns: [
-      // first, so that an unknown line between the rows is taken for an office
+      // The unit column comes first, so that an unrecognised subheading between rows is treated as an office name.
       column('unitId', unit, {also: everyday.unit, between: true}),
       {
         field: 'group',
@@ -136,7 +141,10 @@ const isAsStored = (post: object, stored: Record<string, unknown> | undefined): 
     ([name, value]) => ['number', 'since', 'frozen'].includes(name) || value === null || value === stored[name],
   )
 
-/** A table of posts becomes a preview for its sender. @throws Refusal forbidden */
+/**
+ * Builds the upload handler that turns a workbook of positions into an import preview.
+ * @throws Refusal `forbidden`
+ */
 export async function positionsIntake({db, clock}: Deps, {actor, ability}: Caller): Promise<Intake<PostField>> {
   if (!canSome(ability, 'edit', 'Position')) throw forbidden()
   const units = unitsFor(await allUnits(db), (unitId) => can(ability, 'edit', 'Position', {unitId}))
@@ -239,7 +247,7 @@ export const applyPositions: JobRunner = async (deps, run) => {
   }
 }
 
-/** Adds posts by their first day, because the first state of a post begins on that day. */
+/** Adds positions in groups by start date, because each position's first dated state begins on that date. */
 export async function addPosts(tx: Tx, posts: readonly Pick<ReadPost, 'post'>[]): Promise<void> {
   const byDay = Map.groupBy(posts, ({post}) => post.since)
   for (const [since, some] of byDay) {

@@ -58,7 +58,7 @@ type Seen = {
   t: Translate
 }
 
-/** A preview. Rows with problems come first, because somebody has to correct them. */
+/** Builds the preview page of a position import. Rejected rows come first, because they need correcting. */
 function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
   const content = readJson<CheckedPosts>(row.content)
   const path = positionImportPath(row.id)
@@ -129,8 +129,7 @@ function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
   }
 }
 
-// An example workbook of posts: the right headings, and two invented posts to overwrite.
-
+/** A fictitious position for the example workbook. */
 const post: Record<ImportField, string | null> = {
   kind: 'ข้าราชการ',
   number: '123',

@@ -3,7 +3,7 @@ import {idsOf} from '#lib'
 import {positionImportPath, postKey} from './position-import.ts'
 import {postsNumbered} from './position-link.store.ts'
 
-/** Whoever sent a workbook of posts may read its events. */
+/** The entity for position imports. The user who uploaded the workbook may read its audit events. */
 export const positionImports = entity('positionImport', {
   subject: 'PositionImport',
   event: 'personnel.position-import',
@@ -11,7 +11,7 @@ export const positionImports = entity('positionImport', {
   name: 'fileName',
   page: {label: 'positionImport.record', href: positionImportPath},
   as: {fileName: 'file'},
-  // the event's type, time and actor; each post that is added has an event of its own
+  // Not logged, because the event records its own type, time and actor, and each added position has its own event.
   unlogged: ['accountId', 'accountName', 'state', 'jobId', 'content', 'uploadedAt', 'appliedAt'],
 })
 
@@ -19,7 +19,7 @@ export const positionImports = entity('positionImport', {
 export const usedNumbers = async (db: Reader, numbers: readonly string[]): Promise<Set<string>> =>
   new Set((await postsNumbered(db, numbers)).map(postKey))
 
-/** The same posts with all their columns, by `postKey`. */
+/** Loads the full rows of the positions with these numbers, keyed by `positionIdentityKey`. */
 export async function postsByKey(db: Reader, numbers: readonly string[]) {
   const ids = idsOf(await postsNumbered(db, numbers))
   const posts = await readInBatches(ids, (batch) => db.selectFrom('position').selectAll().where('id', 'in', batch))

@@ -42,21 +42,24 @@ export type NewPost = PositionInput & {since: Day | null}
 export type ReadPost = {row: number; post: NewPost; unit: string}
 export type RefusedPost = {row: number; number: string; title: string; problems: RowProblem[]}
 
-/** What a preview keeps. Each `row` is a place; older previews name no sheets. */
+/**
+ * The stored preview of a position import. Each `row` is a row's position in the workbook; previews from earlier
+ * releases have no `sheets`.
+ */
 export type CheckedPosts = {accepted: ReadPost[]; refused: RefusedPost[]; sheets?: string[]}
 
 /** What is needed besides the file: the names of units, and the numbers in use. */
 export type ImportContext = {
   unitName(id: string): string
   isUsed(post: Pick<PositionInput, 'kind' | 'department' | 'number'>): boolean
-  /** The register has this post just as the row gives it. */
+  /** Whether the register already has this position with the same values. */
   isKnown?(post: PositionInput): boolean
 }
 
 export const postKey = ({kind, department, number}: {kind: string; department: string; number: string}): string =>
   [kind, department, numberKey(number)].join('\n')
 
-/** A row as the form of a post would send it. Where no type is given, its level may tell. */
+/** Converts a workbook row to the input of the position form, inferring a missing position type from the level. */
 function formInputOf({values}: TableRow<PostField>) {
   const input = {...values, unitId: values.group || values.unitId}
   for (const field of ['levelLow', 'levelHigh'] as const) {

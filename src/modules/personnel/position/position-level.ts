@@ -1,10 +1,13 @@
-// Position types and levels of the civil service. They are stored as the Thai words; codes can only be typed.
+// The position types and levels of the civil service. They are stored as Thai terms; codes such as K2 are accepted only
+// as input.
 
 import type {Message} from '#lib'
 import table from '#rules/parameters/salary-ceilings.json' with {type: 'json'}
 import {arabicDigits, cleanText, type Day} from '#thai'
 
-/** Civil Service Act 2551, s.45. */
+/**
+ * The four position types (executive, managerial, knowledge worker and general) of the Civil Service Act 2551, s.45.
+ */
 export const positionTypes = ['บริหาร', 'อำนวยการ', 'วิชาการ', 'ทั่วไป'] as const
 export type PositionType = (typeof positionTypes)[number]
 
@@ -23,7 +26,7 @@ export const positionLevels: readonly PositionLevel[] = [...new Set(positionType
 /** Codes that mean the same in every system (PS-03). */
 const codedTypes: Readonly<Record<string, PositionType>> = {O: 'ทั่วไป', K: 'วิชาการ'}
 
-/** The abbreviations of everyday writing, without their dots. */
+/** Maps the common abbreviations of levels, written without dots, to level codes. */
 const abbreviated = new Map(
   Object.entries({ปง: 'O1', ชง: 'O2', อว: 'O3', ทษ: 'O4', ปก: 'K1', ชก: 'K2', ชพ: 'K3', ชกพ: 'K3', ชช: 'K4', ทว: 'K5'}),
 )
@@ -51,7 +54,7 @@ export function typeOfLevel(level: PositionLevel): PositionType | null {
 
 type Refused = {ok: false; problem: Message; hint: Message}
 type ReadType = {ok: true; type: PositionType} | Refused
-/** `type` is null where the level alone is written out. */
+/** The result of parsing a level. `type` is null if the text names only the level. */
 type ReadLevel = {ok: true; level: PositionLevel; type: PositionType | null} | Refused
 
 /** Reads a position type such as `วิชาการ` or `ประเภทวิชาการ`; the text must not be empty. */

@@ -1,4 +1,4 @@
-// Finds the numbered posts that the position numbers of many officials mean.
+// Resolves the position numbers of many officials to positions in the position register.
 import {sql} from 'kysely'
 import {type Reader, readInBatches} from '#core'
 import {numberKey} from '#thai'
@@ -16,12 +16,12 @@ type NumberedPost = Pick<PositionTable, (typeof columns)[number]>
 /** The posts with one kind and number, abolished ones too: those of the official's department, and the others. */
 export type Candidates = {own: NumberedPost[]; others: NumberedPost[]}
 
-/** The posts with these numbers in any writing, whoever may see them. */
+/** Loads the positions with these numbers, however the numbers are formatted. Does not check permissions. */
 export async function postsNumbered(db: Reader, numbers: readonly string[]): Promise<NumberedPost[]> {
   if (numbers.length === 0 || !(await db.selectFrom('position').select('id').limit(sql.lit(1)).executeTakeFirst()))
     return []
   const keys = new Set(numbers.map(numberKey))
-  // the sort key is the same for other digits and for zeros in front, but not for '.0'
+  // The sort key ignores Thai digits and leading zeros, but not a trailing '.0', so that variant is searched too.
   const written = new Set([...numbers, ...keys, ...[...keys].map((key) => `${key}.0`)])
   const posts: NumberedPost[] = await readInBatches(new Set([...written].map(numberOrder)), (batch) =>
     db.selectFrom('position').select(columns).where('numberKey', 'in', batch),
@@ -30,8 +30,9 @@ export async function postsNumbered(db: Reader, numbers: readonly string[]): Pro
 }
 
 /**
- * A post is of an official's department if its unit is. Failing such a post, one of his ministry counts if the register
- * has posts of its department in his office too, or if he is seconded and has its title.
+ * Loads the candidate positions for several postings and returns a lookup. A position is the official's `own` if its
+ * unit is in the official's department. Failing that, a position of the same ministry counts if its department has
+ * positions in the official's office, or if the official is seconded and has its title.
  */
 export async function candidatesFor(db: Reader, named: readonly Named[]): Promise<(one: Named) => Candidates> {
   const posts = await postsNumbered(
@@ -58,7 +59,10 @@ export async function candidatesFor(db: Reader, named: readonly Named[]): Promis
   }
 }
 
-/** Where the departments of these posts have posts: pairs of a department's name and a key of `departments`. */
+/**
+ * Finds where the departments of these positions have any positions, as pairs of a department name and a unit group key
+ * from `departments`.
+ */
 async function seatsOf(db: Reader, posts: readonly NumberedPost[], departments: ReadonlyMap<string, string>) {
   const rows = await readInBatches(new Set(posts.map(({department}) => department)), (batch) =>
     db
@@ -71,13 +75,15 @@ async function seatsOf(db: Reader, posts: readonly NumberedPost[], departments: 
   return new Set(rows.map(({department, unitId}) => `${department}\n${departments.get(unitId)}`))
 }
 
-/** The one post of his department with this title. Null if none or several could be meant: it never guesses. */
+/**
+ * Picks the only position in the official's department that matches the title. Returns null if none or several match.
+ */
 export function postMeant({own}: Candidates, title: string | null): NumberedPost | null {
   const [post = null, other] = own.filter((each) => each.abolishedOn === null && titlesFit(each.title, title))
   return other ? null : post
 }
 
-/** Finds the id of the post for each of these. */
+/** Loads the positions for several postings, and returns a function that gives each posting's position id or null. */
 export async function positionsNamed(db: Reader, named: readonly Named[]): Promise<(one: Named) => string | null> {
   const candidates = await candidatesFor(db, named)
   return (one) => postMeant(candidates(one), one.positionTitle)?.id ?? null

@@ -1,4 +1,4 @@
-// When two postings name the same numbered post.
+// Decides whether two postings refer to the same numbered position.
 import {grouped, numberKey, plainNumber, searchText, thaiDigits} from '#thai'
 import {positionLevels} from './position-level.ts'
 
@@ -9,24 +9,27 @@ export type Named = {
   positionTitle: string | null
   unitId: string
   status?: string
-  /** The post he holds so far, which is of his department wherever he works. */
+  /** The official's current position, which counts as being in their department wherever they work. */
   positionId?: string | null
 }
 
 type Numbered = Pick<Named, 'personnelType' | 'positionNumber'>
 
-/** Each kind of staff has numbers of its own. */
+/** Builds a key from the staff category and position number, because each category has its own numbering. */
 export const kindAndNumber = ({personnelType, positionNumber}: Numbered): string =>
   `${personnelType} ${numberKey(positionNumber ?? '')}`
 
 const levelAtEnd = new RegExp(`(ระดับ)?(${positionLevels.join('|')})$`)
 const bareTitle = (title: string) => searchText(title).replace(levelAtEnd, '')
 
-/** Offices write a title with or without its level. */
+/** Whether two position titles match, ignoring an appended level. A null title matches anything. */
 export const titlesFit = (one: string | null, other: string | null): boolean =>
   one === other || one === null || other === null || bareTitle(one) === bareTitle(other)
 
-/** A holder keeps his post wherever he is sent to work, as long as number, kind of staff and title stay. */
+/**
+ * Whether an official keeps their position after a change. They do so in any unit, as long as the number, staff
+ * category and title stay the same.
+ */
 export const keepsPost = (current: Named, next: Named): boolean =>
   Boolean(current.positionId) &&
   kindAndNumber(current) === kindAndNumber(next) &&
@@ -40,7 +43,7 @@ export function namesPostAnew(current: Named, next: Named): boolean {
 
 const mostDigits = 8
 
-/** Postings keep a number as it was typed. These are the ways to look for it in their index. */
+/** Lists the spellings of a position number to search for, because postings store the number exactly as typed. */
 export function numberWritings(number: string): string[] {
   const key = numberKey(number)
   const filled = Array.from({length: mostDigits}, (_, at) => key.padStart(at + 1, '0'))

@@ -22,7 +22,7 @@ export const stateBadge = (state: Occupancy, t: Translate) => ({
   label: t(`position.state.${state}`),
 })
 
-/** A type and its range of levels in words. */
+/** Formats a position's type and range of levels. */
 export const rankOf = (row: Pick<PositionColumns, 'positionType' | 'levelLow' | 'levelHigh'>): string =>
   [row.positionType, levelsName(row)].filter(Boolean).join(' ')
 

@@ -40,7 +40,10 @@ const readAllPositions = cached(
   },
 )
 
-/** The rows have their holders only if a column needs them, so whoever shows the rows must read the holders. */
+/**
+ * The sortable and countable source of the position list. Holders are loaded only if a requested column needs them, so
+ * a caller that displays the rows must load them.
+ */
 export const positionsSource = (
   deps: Deps,
   ability: Ability,
@@ -54,7 +57,8 @@ export const positionsSource = (
     {
       name: 'level',
       label: t('position.rank'),
-      // Only the posts of civil servants have a type and level, so nothing is missing from an employee's post.
+      // Only civil service positions have a type and level, so other positions are labelled as having none rather than
+      // as missing data.
       value: ({row}) => rankOf(row) || (row.kind === civilServant ? null : noRank),
       valueLabel: (rank) => (rank === noRank ? t('position.noRank') : rank),
       order: ranks,

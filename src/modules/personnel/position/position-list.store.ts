@@ -39,7 +39,7 @@ function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only},
   return sought === '' ? query : query.where(({ref}) => contains(ref('position.searchText'), sought))
 }
 
-/** In the chosen order, at most `limit` after a place. */
+/** Lists up to `limit` positions that match the filter, in the chosen sort order, after the cursor `from`. */
 export function listPositions(
   db: Reader,
   ability: Ability,

@@ -1,4 +1,4 @@
-// The filter and order of a list of posts, as given in the address.
+// The filter and sort order of the position list, parsed from the URL's query parameters.
 
 import type {Query} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
@@ -7,10 +7,10 @@ import {positionLevels, positionTypes} from './position-level.ts'
 
 export const pageSize = 50
 
-/** By number as people count (2 before 10), or by title. */
+/** The sort orders of the list: numerically by position number (2 before 10), or by title. */
 export const orders = ['number', 'title'] as const
 
-/** Filters with fixed values, by their names in the address. */
+/** The allowed values of each fixed-choice filter, by query parameter name. */
 export const choices = {kind: personnelTypes, type: positionTypes, level: positionLevels, state: occupancies} as const
 export type Choice = keyof typeof choices
 export const choiceNames = Object.keys(choices) as Choice[]
@@ -36,7 +36,7 @@ export function readPositionFilter(query: Query): PositionFilter {
   return {text, unit: (query.unit ?? '').slice(0, 26), ministry: (query.ministry ?? '').slice(0, 255), only, order}
 }
 
-/** The filter as fields of an address, optionally without one of them. */
+/** Converts the filter to query parameters, omitting the parameter named `without`. */
 export function fieldsOf({text, unit, ministry, only, order}: PositionFilter, without = ''): [string, string][] {
   const all = Object.entries({q: text, unit, ministry, ...only, order: order === 'number' ? '' : order})
   return all.filter(([name, value]) => value !== '' && name !== without)
@@ -44,7 +44,7 @@ export function fieldsOf({text, unit, ministry, only, order}: PositionFilter, wi
 
 export const cursorOf = ({key, id}: Place): string => Buffer.from(`${id}${key}`).toString('base64url')
 
-/** Reads a place from an address; null for anything else. */
+/** Decodes a pagination cursor from the URL. Returns null if it is missing or malformed. */
 export function readPlace(cursor: string | undefined): Place | null {
   const text = Buffer.from((cursor ?? '').slice(0, 512), 'base64url').toString('latin1')
   return text.length < 26 ? null : {id: text.slice(0, 26), key: text.slice(26)}

@@ -23,8 +23,8 @@ export async function countPostsIn(db: Reader, unitId: string): Promise<number> 
 type Move = {to: string; since: Day; now: string; by: string}
 
 /**
- * Moves all posts together, however many there are. If the latest state of a post begins on that day or later, it
- * moves from the first day of that state.
+ * Moves positions to the unit `to` from the date `since`, in bulk. A position whose latest state starts on or after
+ * that date moves from the start of that state.
  */
 export async function standElsewhere(db: Writer, posts: {id: string}[], {to, since, now, by}: Move): Promise<void> {
   await inBatches(idsOf(posts), async (batch) => {

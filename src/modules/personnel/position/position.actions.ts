@@ -35,7 +35,10 @@ export async function createPosition(tx: Tx, {since, ...input}: PositionInput & 
   return String(id)
 }
 
-/** The unique index knows a number in one writing only. A post may keep the number it has. */
+/**
+ * Checks that a position number is unused in any spelling, because the unique index catches only exact matches. A
+ * position may keep its current number.
+ */
 async function numberProblem(
   {db}: Tx,
   {kind, department, number}: Pick<PositionTable, 'kind' | 'department' | 'number'>,
@@ -62,7 +65,11 @@ function throwAny(problems: readonly (Problem | null | '')[]): void {
   if (wrong.length > 0) throw invalid(wrong)
 }
 
-/** @throws Refusal not-found, forbidden; conflict when the post is abolished or has another version than `seen` */
+/**
+ * Loads and locks a position for editing.
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if the position is abolished or its version differs from
+ * `seen`
+ */
 async function lockForUpdate(tx: Tx, id: string, seen: number): Promise<PositionTable> {
   const row = await positions.lockForUpdate(tx, id, 'edit', null)
   if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
@@ -106,7 +113,10 @@ async function assertVacant(tx: Tx, id: string, since: Day): Promise<void> {
   if (holdings.some(({to}) => to === null || to > since)) throw conflict('position.problem.occupied')
 }
 
-/** Gives the latest change its true day, or takes it back. Earlier ones are reached one after the other. */
+/**
+ * Corrects the date of a position's latest change, or withdraws that change. Earlier changes are reached by withdrawing
+ * later ones first.
+ */
 export const latestChangeCorrection = positions.correction({
   action: 'edit',
   async apply(tx, row, {manner, since, reason}: LatestChangeInput) {
@@ -123,7 +133,8 @@ export const latestChangeCorrection = positions.correction({
         after: {since},
       })
     }
-    // an abolition has replaced any other change of its day, which has to stay
+    // An abolition replaces any other change of the same date, so restore from the abolished state itself to preserve
+    // that change.
     const source = row.abolishedOn ? last : previous
     if (!source) throw invalidField('manner', 'personnel.mistake.first')
     const changes = {...columnsOf(source), ...derivedOf(source), abolishedOn: null, changedAt: tx.now}
@@ -140,7 +151,7 @@ export const latestChangeCorrection = positions.correction({
 type Changes = Partial<PositionColumns & Pick<PositionTable, 'abolishedOn'>>
 type Change = {since: Day | null; reason: string; verb: string; wrong: (Problem | null)[]}
 
-/** `since` is null to correct the latest state, which keeps its first day. */
+/** Saves a new dated state of a position. A null `since` corrects the latest state and keeps its start date. */
 async function write(tx: Tx, row: PositionTable, changes: Changes, {since, reason, verb, wrong}: Change) {
   const last = await latestState(tx.db, row.id)
   throwAny([...wrong, since === null ? null : dayProblem(since, last.validFrom, tx.today)])
@@ -153,7 +164,10 @@ async function write(tx: Tx, row: PositionTable, changes: Changes, {since, reaso
   await unlessTaken(positions.change(tx, row, all, verb, {reason, ...(since && {after: {since}})}))
 }
 
-/** @throws Refusal invalid at `number` */
+/**
+ * Converts a duplicate key error from a write into a validation problem.
+ * @throws Refusal `invalid` at `number`
+ */
 async function unlessTaken<T>(done: Promise<T>): Promise<T> {
   try {
     return await done

@@ -39,8 +39,8 @@ export const newPositionFields = {
 }
 
 /**
- * `change`: the values are new from a day on. `correction`: the old ones were a mistake. The kind of staff cannot be
- * changed.
+ * The fields for editing a position. `manner` is `change` if the values apply from a date, or `correction` if the old
+ * values were a mistake. The staff category cannot be changed.
  */
 export const changeFields = {
   ...positionFields,
@@ -52,7 +52,7 @@ export const changeFields = {
   reason,
 }
 
-/** To freeze, release or abolish a post. */
+/** The date and reason fields for freezing, unfreezing or abolishing a position. */
 export const dayFields = {since: field.date({label: 'position.since'}), reason}
 
 export type PositionInput = Input<typeof positionFields>
@@ -60,8 +60,8 @@ export type PositionChange = Versioned<typeof changeFields>
 export type PositionFreeze = Versioned<typeof dayFields>
 
 /**
- * Types and levels are those of the Civil Service Act 2551, s.45 and s.46. A range goes from the lower to the higher
- * level.
+ * Validates a position's type and levels against the Civil Service Act 2551, s.45 and s.46. A range must run from the
+ * lower to the higher level.
  */
 export function checkLevels(input: Partial<PositionInput>): Problem[] {
   const {kind, positionType: type, levelLow: low, levelHigh: high} = input

@@ -128,8 +128,8 @@ function payloadOf(
 }
 
 /**
- * Follows the holder's own level if he is known, otherwise the range of the post. The words are null if it cannot be
- * decided.
+ * Describes the governor's authority over the position's holder, using the holder's level if known and otherwise the
+ * position's range of levels.
  */
 function powerOf(row: PositionTable, holders: Holder[], t: Translate) {
   const level = holders[0]?.official?.positionLevel ?? null
@@ -139,9 +139,11 @@ function powerOf(row: PositionTable, holders: Holder[], t: Translate) {
   )
 }
 
-// The part of an official's file about his numbered post: its unit, and what the governor may do about him.
 
-/** Nothing for readers who may not see his service, nor for officials who have left. */
+/**
+ * Builds the personnel file's panel about the official's numbered position and the governor's authority over them. It
+ * is omitted for former staff, and for users who may not see the service history.
+ */
 export async function officialPost(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {ability}: Pick<Caller, 'ability'>,
@@ -176,7 +178,10 @@ export async function officialPost(
   return [{view: 'personnel/position/_of-official', model, tab: 'orders'}]
 }
 
-/** What the official's own file says takes precedence over what the post says. */
+/**
+ * Reads the administration (central or provincial) recorded in the official's own file, which takes precedence over the
+ * position's.
+ */
 async function ownAdministration(db: Deps['db'], officialId: string, today: string): Promise<string | null> {
   const current = (await entriesOf(db, officialId, ['belonging'])).filter(
     ({supersededAt, validFrom, validTo}) =>

@@ -135,7 +135,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   const nameOf = ({number, title}: PositionTable) => `${number} ${title}`
   const form = formGroup<PositionTable>(router, deps, {
     messages: 'position',
-    // the other forms take their words from `texts`
+    // These messages apply only to the correction form; the other forms get their labels from `texts`.
     keyOf: () => 'personnel.mistake',
     flashOf: (name) => `position.said.${name}`,
     async load(ctx) {

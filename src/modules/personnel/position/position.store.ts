@@ -25,7 +25,7 @@ import {positionsNamed} from './position-link.store.ts'
 import {type Named, numberWritings} from './position-link.ts'
 import type {PositionStateTable, PositionTable} from './tables.ts'
 
-/** Whoever may read a post may read its events. */
+/** The entity for numbered positions. Anyone who may read a position may also read its audit events. */
 export const positions = entity('position', {
   subject: 'Position',
   event: 'personnel.position',
@@ -121,7 +121,10 @@ export async function numbersWithCommas(db: Reader): Promise<string[]> {
   return [...posts, ...holders].flatMap(({number}) => number ?? [])
 }
 
-/** His earlier postings are linked as far as they name the same post. */
+/**
+ * Links an official to the position that their number refers to, together with any of their unlinked postings that
+ * refer to the same position.
+ */
 async function link(db: Writer, official: Named & {id: string}, postOf: (one: Named) => string | null): Promise<void> {
   const positionId = postOf(official)
   if (positionId === null) return
@@ -189,7 +192,9 @@ const holderRows = cached((db, ids: string[]) =>
   ),
 )
 
-/** The present holders of these posts. `official` is null if the reader may not see him. */
+/**
+ * Loads the current holders of these positions, by position id. `official` is null if the user may not see that holder.
+ */
 export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
   return Map.groupBy(
     (await holderRows(db, ids)).map(({positionId, unitId, ...official}) => ({
@@ -214,9 +219,11 @@ export async function officialsNamed(db: Reader, ability: Ability, ids: string[]
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-// The holders of numbered posts on a day, for modules whose records belong to a post rather than a person.
 
-/** `heads`: the holder directs the unit, so whoever acts for the head of the unit acts in this post. */
+/**
+ * A position with its holder on a date, for modules whose records belong to a position rather than a person. `heads`
+ * means that the holder heads the unit, so anyone acting for that head also acts in this position.
+ */
 export type PostOnDay = {title: string; unitId: string; heads: boolean; officialId: string | null}
 
 const directing = ['บริหาร', 'อำนวยการ']
@@ -225,7 +232,7 @@ const postRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('position').select(['id', 'title', 'unitId', 'positionType']).where('id', 'in', ids),
 )
 
-/** Each of these posts with its holder on a day; null if it was vacant. */
+/** Loads these positions with their holders on a date. `officialId` is null for a position that was vacant. */
 export async function postsOnDay(db: Reader, ids: readonly string[], day: Day): Promise<Map<string, PostOnDay>> {
   const found = new Map<string, PostOnDay>()
   if (ids.length === 0) return found
@@ -258,11 +265,13 @@ export const postsFound = (db: Reader, ability: Ability, action: Action<'Positio
     .limit(sql.lit(limit))
     .execute()
 
-/** The same for one post, by id. */
+/** Finds a position by id, if it is not abolished and the user may perform `action` on it. */
 export const postAllowed = (db: Reader, ability: Ability, action: Action<'Position'>, id: string) =>
   allowed(db, ability, action).where('position.id', '=', id).executeTakeFirst()
 
-/** By the register of posts; for an office that keeps none, by the files of those who serve in the unit. */
+/**
+ * Finds the title of a unit's head from the position register, or else from the personnel files of the unit's staff.
+ */
 export async function headTitleOf(db: Reader, unitId: string, unitName: string): Promise<string | null> {
   const posts = await db
     .selectFrom('position')

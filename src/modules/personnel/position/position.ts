@@ -17,11 +17,11 @@ export const positionPath = (id: string): string => `${positionsPath}/${id}`
 export const administrations = ['provincial', 'central'] as const
 export type Administration = (typeof administrations)[number]
 
-/** `frozen`: the post is vacant and may not be filled for now. */
+/** The occupancy statuses of a position. `frozen` means that it is vacant and may not be filled for now. */
 export const occupancies = ['occupied', 'vacant', 'frozen'] as const
 export type Occupancy = (typeof occupancies)[number]
 
-/** A change may not begin in the future or before the latest one. */
+/** Checks that a change to a position starts neither in the future nor before its latest change. */
 export function dayProblem(since: Day, latest: Day | null, today: Day): Problem | null {
   if (since > today) return problemAt('since', 'position.problem.dayAhead', {today})
   if (latest !== null && since < latest) return problemAt('since', 'position.problem.dayBeforeLast', {latest})
@@ -46,7 +46,10 @@ export const columnsOf = (row: PositionColumns): PositionColumns => ({
 export const numberOrder = (number: string): string =>
   sortKey(arabicDigits(ungrouped(number)).replace(/\d+/g, (digits) => digits.padStart(12, '0')))
 
-/** The sort keys: numbers as people count (2 before 10), titles in the order of a Thai dictionary. */
+/**
+ * Calculates a position's sort and search columns. Numbers sort numerically (2 before 10), and titles in Thai
+ * dictionary order.
+ */
 export const derivedOf = ({number, title}: Pick<PositionColumns, 'number' | 'title'>) => ({
   numberKey: numberOrder(number),
   sortKey: sortKey(title, number),

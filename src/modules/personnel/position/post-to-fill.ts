@@ -10,8 +10,9 @@ import type {Named} from './position-link.ts'
 type Filling = {named: Named; officialId: string | null; since: Day | null}
 
 /**
- * The problems, at the field `positionNumber`. None if no post of the department has the number, because the register
- * of posts may be incomplete. Another title does not make a held or frozen number free.
+ * Checks that a posting's numbered position can be filled, reporting problems at `positionNumber`. An unregistered
+ * number is accepted, because the position register may be incomplete. A different title does not make an occupied or
+ * frozen number available.
  */
 export async function postProblems(tx: Tx, {named, officialId, since}: Filling): Promise<Problem[]> {
   if (named.positionNumber === null) return []
@@ -35,8 +36,8 @@ const problem = (why: string, values?: Record<string, string>): Problem => ({
 })
 
 /**
- * Whether somebody else's posting is in the way. A posting has no end, so everybody who holds the post on its first
- * day or later is. Without a first day, only the present holder is.
+ * Whether another official's holding conflicts with an open-ended posting that starts on `since`. If the start date is
+ * unknown, only the current holder conflicts.
  */
 const meets = (each: Holding, since: Day | null, today: Day): boolean =>
   since === null ? holds(each, today) : each.to === null || each.to > since

@@ -6,14 +6,20 @@ import {allUnits} from '../unit/unit.store.ts'
 import {departmentsOf} from './department.ts'
 import {kindAndNumber, numberWritings} from './position-link.ts'
 
-/** `unitId` is that of his post if he is linked to one, since he may work elsewhere. */
+/**
+ * An official who has a position number. `unitId` is the linked position's unit if there is one, because the official
+ * may work elsewhere.
+ */
 export type Holder = {personnelType: string; positionNumber: string | null; positionId: string | null; unitId: string}
 
-/** The same for holders of one number, kind of staff and department. */
+/** Builds a key that is equal for officials with the same department, staff category and position number. */
 export const seatOf = (holder: Holder, departments: ReadonlyMap<string, string>): string =>
   `${departments.get(holder.unitId)} ${kindAndNumber(holder)}`
 
-/** Two with one seat share a post, unless the register gives each his own. */
+/**
+ * Whether two officials with the same position number share a position. They do unless they are linked to different
+ * registered positions.
+ */
 export const share = (one: Pick<Holder, 'positionId'>, other: Pick<Holder, 'positionId'>): boolean =>
   one.positionId === null || other.positionId === null || one.positionId === other.positionId
 
@@ -26,7 +32,7 @@ const holders = (db: Reader) =>
     .select(['official.id', 'nationalIdIndex', 'personnelType', 'positionNumber', 'positionId', homeUnit.as('unitId')])
     .where('status', '<>', leftService)
 
-/** Everybody in service who has a number of these units. */
+/** Lists the serving officials who have a position number in these units. */
 export const holdersIn = (db: Reader, unitIds: string[]) =>
   holders(db).where('positionNumber', 'is not', null).where(homeUnit, 'in', unitIds).execute()
 

@@ -10,7 +10,7 @@ import {evaluations, readEvaluations} from './evaluation.store.ts'
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
 
-/** The limit of the counter in the official's form. */
+/** The maximum number of probation evaluations, matching the limit of the counter in the official's form. */
 const maxEvaluations = 20
 
 /** Lists the evaluations that can be given a date: those that are counted, and the next one of each probation. */

@@ -24,7 +24,10 @@ function choiceLabel({number, stored, probation: {since}}: EvaluationChoice, t: 
   return t(stored ? 'probationEvaluation.choice.undated' : 'probationEvaluation.choice.next', {number, since})
 }
 
-/** Suggests the evaluation that a result's stage depends on, or otherwise the next evaluation. */
+/**
+ * Preselects the evaluation required by the probation stage `key` from a compliance result, or otherwise the next
+ * evaluation.
+ */
 function suggestEvaluation(probations: readonly Probation[], law: LawNumbers, key: string | undefined) {
   const [ofStage] = probations.flatMap((probation, index) => {
     const extensions = evaluationStages.findIndex((stage) => stageKey(index, stage) === key)

@@ -17,12 +17,12 @@ export type Probation = {
   since: Day
   extensions: number
   evaluations: ProbationEvaluation[]
-  /** The date of the order on the result. */
+  /** The date of the order that states the probation's result. */
   decidedOn: Day | null
   hasPassed: boolean
   /** The day on which the file ceased to show the probation. */
   closedOn: Day | null
-  /** Whether the counter in the file belongs to this probation. */
+  /** Whether the evaluation count in the personnel file belongs to this probation. */
   ownsCounter: boolean
 }
 
@@ -43,7 +43,7 @@ export function listProbations(
   const states = past.toSorted((one, other) => one.recordedAt.localeCompare(other.recordedAt))
   return starts.map((since) => {
     const isInFile = since === row.onProbationSince
-    // An order on the result empties the first day and leaves the counter.
+    // The order on the result clears the probation's start date but keeps the evaluation count.
     const ownsCounter = isInFile || (!row.onProbationSince && since === starts.at(-1) && row.probationEvaluations > 0)
     const archived = states.findLast(({onProbationSince}) => onProbationSince === since)
     const state = ownsCounter ? row : archived

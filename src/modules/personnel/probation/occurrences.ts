@@ -13,7 +13,10 @@ const stageNames = {
 
 type Stage = keyof typeof stageNames
 
-/** The first stage of the first probation has no key, like the single result that earlier releases stored. */
+/**
+ * Builds the occurrence key of a probation stage. The first stage of the first probation has an empty key, to match the
+ * single result that earlier releases stored.
+ */
 export const stageKey = (index: number, stage: Stage): string =>
   index === 0 && stage === 'initial' ? '' : `${index + 1}-${stage}`
 
@@ -26,7 +29,10 @@ function evaluationFacts(evaluation: ProbationEvaluation | undefined, hasPassed:
   return {probationStepOn: evaluation?.evaluatedOn ?? null}
 }
 
-/** Lists the steps that an official's probations owe. `leftOn` is the day on which the official left the service. */
+/**
+ * Lists the evaluations and result orders that an official's probations require. `leftOn` is the date on which the
+ * official left the service.
+ */
 export const probationOccurrences = (
   probations: readonly Probation[],
   law: LawNumbers,
@@ -47,6 +53,6 @@ export const probationOccurrences = (
     const awaitsOrder = closedOn === null && evaluations.length >= required + extensions
     if (decidedOn || awaitsOrder) steps.push(step('result', {probationStepOn: decidedOn}))
     if (endedOn === null || hasPassed) return steps
-    // A probation that was broken off does not owe the steps that still had time.
+    // If a probation ended early, steps that were not yet due are no longer required.
     return steps.filter(({facts}) => facts.probationStepOn !== null || (law.dueOn(facts) ?? endedOn) < endedOn)
   })

@@ -27,10 +27,10 @@ import {
   standingOf,
 } from './probation.ts'
 
-/** The day for people who only need an order, which sorts them after all evaluations. */
+/** A placeholder due date for people who only await the order on the result, so that they sort last. */
 const nothingDue = '9999-12-31'
 
-/** In order of the next evaluation, then of name. */
+/** Adds due dates and a status to each probation, and sorts by the next due date and then by name. */
 const inOrder = (rows: readonly ProbationRow[], law: ProbationLaw, today: Day): Probation[] =>
   rows
     .map((row) => {
@@ -39,7 +39,7 @@ const inOrder = (rows: readonly ProbationRow[], law: ProbationLaw, today: Day): 
     })
     .sort(before)
 
-/** Compares two places; negative if the first comes first. */
+/** Compares two list positions by date, name and id; negative if `one` comes first. */
 function before(one: DayPlace, other: DayPlace): number {
   const keyOf = ({day, sortKey, id}: DayPlace) => `${day}${sortKey} ${id}`
   const left = keyOf(one)
@@ -162,7 +162,7 @@ function unitsOf(all: readonly Probation[], {filter, directory}: Reading) {
     : units.sort((one, other) => other.overdue - one.overdue || placeOf(one) - placeOf(other))
 }
 
-/** The law behind the days, and how certain it is. */
+/** Describes the legal basis of the due dates and how certain it is. */
 const describeLaw = ({law: {firstMonths, all}, t}: Reading) => ({
   citation: all.instrument,
   certainty: isUnsure(all.certainty) ? t(`rules.certainty.${all.certainty}`) : null,

@@ -4,8 +4,8 @@ import {civilServant} from '../official/official.ts'
 import {leftService} from '../official/official-status.ts'
 
 /**
- * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
- * export.
+ * The query of the probation list. A null `units` means all units. `may` selects the officials whom the user may read,
+ * or only those the user may also export.
  */
 type ProbationQuestion = {units: readonly string[] | null; may: 'read' | 'export'}
 
@@ -30,7 +30,7 @@ const countAlike = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain']),
 )
 
-/** How many began on the same day and have come equally far. */
+/** Counts the officials on probation, grouped by start date, number of evaluations and extensions. */
 export const probationCounts = (db: Reader, ability: Ability) => countAlike(db, {rows: knownTo(ability)})
 
 const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; days: readonly string[]}) =>
@@ -43,7 +43,7 @@ const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; d
 
 export const begunOn = (db: Reader, ability: Ability, days: string[]) => namesSince(db, {rows: knownTo(ability), days})
 
-/** All of them, in no order. There are few, however large the register is. */
+/** Loads all matching officials on probation, unsorted. There are always few, so no paging is needed. */
 export function onProbation(db: Reader, ability: Ability, {units, may}: ProbationQuestion) {
   let query = serving(db, knownTo(ability)).select([
     'id',

@@ -19,7 +19,7 @@ import {
 /** Up to this many overdue evaluations get one notification each. A larger number is notified as one count. */
 const maxNotified = 3
 
-/** The officials in one state of probation. `named` is empty if there are too many for Today to name. */
+/** The officials with one probation status. `named` is empty if there are too many to list on the Today page. */
 type Group = {count: number; dueOn: Day | null; named: {id: string; name: string; next: Day | null}[]}
 
 /** The overdue evaluations, and the officials who have had every evaluation and wait for the order with the result. */

@@ -16,7 +16,10 @@ export const probationRule = 'civil-service/probation-evaluated'
 /** The probation itself and each extension end with an evaluation. */
 export const evaluationStages = ['initial', 'extension', 'second-extension'] as const
 
-/** `all`: everybody on probation. `evaluated`: only the order with the result is missing. */
+/**
+ * The tabs of the probation list. `evaluated` lists people who have had every evaluation and await the order on the
+ * result.
+ */
 export const probationTabs = ['all', 'overdue', 'coming', 'evaluated'] as const
 export type ProbationTab = (typeof probationTabs)[number]
 
@@ -47,7 +50,7 @@ export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
   return {firstMonths, all}
 }
 
-/** How many evaluations the law asked for on the first day of probation, which decides. */
+/** Returns the number of evaluations that the law required on `day`, the start date of the probation. */
 export function evaluationsAsked({periods}: LawNumbers, day: Day): number {
   const period = periods.findLast(({from}) => from <= day) ?? periods[0]
   return Number(period?.parameters.evaluations)
@@ -60,7 +63,10 @@ export type OnProbation = {
   probationExtendedAgain: number
 }
 
-/** `next` is the day by which the next evaluation is due; null if none is missing. */
+/**
+ * The due dates of a probation's first and last evaluation. `next` is the due date of the next evaluation, or null if
+ * all are done.
+ */
 export type Evaluations = {
   first: {dueOn: Day; done: boolean}
   last: {dueOn: Day; done: boolean}

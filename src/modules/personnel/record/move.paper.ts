@@ -1,4 +1,5 @@
-// What the print of a file adds for the office that somebody moves to: the order, his service and his leave.
+// The extra section of a personnel record printout for an official's new office: the move order, length of service and
+// leave.
 import {type Deps, translator} from '#core'
 import {orNotFound} from '#lib'
 import {addDays, type Day, fiscalYearOf, formatDay, formatNumber} from '#thai'
@@ -20,7 +21,10 @@ const fact = (label: string, value: string | null | undefined) => ({
   value: value || t('official.move.notRecorded'),
 })
 
-/** Of the move that is ordered, or else the one from which he has not come back. @throws Refusal not-found without one */
+/**
+ * Builds the section for a pending move order, or else for the move from which the official has not returned.
+ * @throws Refusal `not-found` if there is no such move
+ */
 export async function moveSection(deps: Deps, id: string, orders: readonly OrderKnown[]) {
   const person = orNotFound((await peopleOf(deps.db, [id])).get(id))
   const away = lastingBreak(person.elsewhere ?? [])
@@ -40,7 +44,10 @@ export async function moveSection(deps: Deps, id: string, orders: readonly Order
   }
 }
 
-/** As on his leave page: less the requests that wait, and with what the records leave in doubt. */
+/**
+ * Formats the remaining vacation as the leave page does: net of pending requests, and with a note if the records are
+ * incomplete.
+ */
 function vacationText(person: Person, year: number, law: LeaveLaw): string {
   const {min, max} = vacationLeft(person, year, law)
   if (min === max) return formatNumber(min)
@@ -49,7 +56,10 @@ function vacationText(person: Person, year: number, law: LeaveLaw): string {
   return [formatNumber(left), ...doubts].filter(Boolean).join(' · ')
 }
 
-/** Leave that was booked for days after the move is not taken here. */
+/**
+ * Summarises the fiscal year's leave up to the official's last day in the province. Leave booked for later dates is not
+ * counted.
+ */
 function leaveUntil(all: Person, lastDay: Day, law: LeaveLaw) {
   const leaves = all.leaves
     .filter(({fromDay}) => fromDay <= lastDay)

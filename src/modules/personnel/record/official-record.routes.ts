@@ -22,8 +22,6 @@ import {moveSection} from './move.paper.ts'
 import {keeperOfPost} from './official-record.store.ts'
 import {mayPrintMove, mayPrintRecord} from './official-record.ts'
 
-// A print of what this database holds about an official, under the headings of the ก.พ.7 register. It is not that
-// register, and says so.
 
 /** Official papers are in Thai for every reader. */
 const locale = {t: translator('th'), lang: 'th' as const}
@@ -83,7 +81,7 @@ function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
   }
 }
 
-/** It has no day, so it is printed only as of today. */
+/** Builds the row for education entered as free text. It has no date, so it appears only in a printout as of today. */
 const typedEducation = (education: string | null) =>
   education === null ? [] : [{days: t('official.paper.notKnown'), what: education, beside: ''}]
 
@@ -110,7 +108,8 @@ function serviceRows({file, at, orders}: Serving) {
   const all = [...of(posting), ...of(salary), ...of(status)]
   const days = [...new Set(all.map(({validFrom}) => validFrom))].sort((a, b) => ((a ?? '') < (b ?? '') ? -1 : 1))
   const rows = days.map((on) => {
-    // a newcomer's file names a post here also for the time before he came
+    // Omit a posting from the time before the official moved in, because a newcomer's file shows the local position for
+    // that time too.
     const wasElsewhere = status.find(({validFrom}) => (validFrom ?? '') <= (on ?? ''))?.isElsewhere
     const post = wasElsewhere ? undefined : posting.find(({validFrom}) => validFrom === on)
     const pay = salary.find(({validFrom}) => validFrom === on)
@@ -133,7 +132,10 @@ function serviceRows({file, at, orders}: Serving) {
   return rows.filter(({what, pay}) => what || pay)
 }
 
-/** The print of what the database holds about an official, as of a day. */
+/**
+ * The route that prints an official's record as of a date. The printout uses the headings of the legal register
+ * (ก.พ.7), and states that it is not that register.
+ */
 export function recordRoutes(router: Routes, deps: Deps): void {
   router.get('/personnel/officials/:id/record', (ctx) => printRecord(ctx, deps))
 }
@@ -170,7 +172,10 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'personnel/official/record', {...recordDocument(read), move})
 }
 
-/** Who keeps his register: what his own file says, or else what his post says. */
+/**
+ * Finds who keeps the official's legal register (ก.พ.7) according to the personnel file. The caller falls back to the
+ * position's value.
+ */
 function keeperOf(entries: RecordRead['file']['entries'], at: Parameters<typeof entriesOn>[2]): string | null {
   const kind = entryKinds.find(({name}) => name === 'belonging')
   if (!kind) return null

@@ -6,10 +6,14 @@ const fields = ['birthDate', 'enteredOn', 'retiresOn', 'salary', 'nationalId'] a
 
 const shown = [...fields, ...entryKinds.filter(({narrow}) => !narrow).map(({reads}) => reads)]
 
-/** `may`: whether the reader may see a field of this official. */
+/**
+ * Whether the user may print an official's record, which requires access to every field in it. `may` tests one field.
+ */
 export const mayPrintRecord = (may: (field: string) => boolean): boolean => shown.every(may)
 
-/** The paper for a new office adds his leave, which is closed to tokens. */
+/**
+ * Whether the user may print the record for an official's new office. It includes leave, which API tokens may not read.
+ */
 export const mayPrintMove = ({ability, actor}: Caller, row: {id: string; unitId: string}): boolean =>
   !actor.token && can(ability, 'read', 'OfficialLeave', row)
 

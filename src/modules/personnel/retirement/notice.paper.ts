@@ -36,7 +36,10 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
     },
   })
 
-/** An announcement has no record. The id of its wording is the province's id with the year as its last four characters. */
+/**
+ * Builds the id of a year's wording by replacing the last four characters of the province's id with the year, because
+ * an announcement has no record of its own.
+ */
 const idOfYear = (provinceId: string, year: number): string => `${provinceId.slice(0, -4)}${year}`
 
 /** Returns the id of a year's wording. A wording that was saved under the province's own id serves the year of its saving. */
@@ -58,7 +61,10 @@ async function provinceAndYear(db: Reader, id: string, today: Day) {
   throw notFound()
 }
 
-/** Each year has its own wording. The signed copies belong to the province, so that those of past years stay in reach. */
+/**
+ * The retirement announcement as an editable document. Each year has its own wording, but signed copies are attached to
+ * the province, so that those of past years stay accessible.
+ */
 export const editableNotice: EditableDocument = {
   name: noticeKind,
   isNeverArchived: true,
@@ -77,7 +83,10 @@ export const editableNotice: EditableDocument = {
 
 type Notice = {unitId: string; year: number; rows: readonly Retirement[]; directory: Directory; signature: string[]}
 
-/** Official papers are in Thai for every reader. The law cited applies only to civil servants (RT-01). */
+/**
+ * Builds the retirement announcement for a fiscal year, always in Thai. The law that it cites applies only to civil
+ * servants (RT-01).
+ */
 export async function retirementNotice(db: Reader, {unitId, year, rows, directory, signature}: Notice) {
   const usual = addDays(fiscalYearEnd(year), 1)
   const isUsual = rows.every(({retiresOn}) => retiresOn === usual)

@@ -1,4 +1,4 @@
-// The filter of the list of people leaving service, as given in the address.
+// The filter of the retirement list, parsed from the URL's query parameters.
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import type {Query} from '../official/list/list.ts'
 import {officialsPath, personnelTypes} from '../official/official.ts'
@@ -11,22 +11,22 @@ const yearsAhead = 10
 /** The Buddhist years of the fiscal years that can be chosen, beginning with the present one. */
 export const yearsFrom = (today: Day): number[] => Array.from({length: yearsAhead}, (_, at) => fiscalYearOf(today) + at)
 
-/** From a day on, up to but not including another. */
+/** A range of retirement dates, including `from` and excluding `until`. */
 export type Span = {from: Day; until: Day}
 
 /**
- * The first days out of service for people whose last day is in these fiscal years. Whoever serves until 30 September
- * is out of service on 1 October.
+ * Returns the range of retirement dates of people whose last working day falls in these fiscal years. Someone who
+ * serves until 30 September has the retirement date 1 October.
  */
 export const spanOf = (first: number, last = first): Span => ({
   from: addDays(fiscalYearStart(first), 1),
   until: addDays(fiscalYearEnd(last), 2),
 })
 
-/** The fiscal year of the last day in service, for the first day out of service. */
+/** Returns the fiscal year of an official's last day in service, which is the day before `retiresOn`. */
 export const yearOfLeaving = (retiresOn: Day): number => fiscalYearOf(addDays(retiresOn, -1))
 
-/** Filters with fixed values, by their names in the address. */
+/** The allowed values of each fixed-choice filter, by query parameter name. */
 const choices = {kind: personnelTypes, type: positionTypes, level: positionLevels} as const
 export type Choice = keyof typeof choices
 
@@ -42,7 +42,7 @@ export type RetirementFilter = {
   by: Breakdown
 }
 
-/** A year that is not offered is ignored, so the list shows all years. */
+/** Parses the retirement list's filter from the query. A year outside `years` is ignored. */
 export function readRetirementFilter(query: Query, years: readonly number[]): RetirementFilter {
   const yearIn = (input: string | undefined) => years.find((year) => String(year) === input)
   const from = yearIn(query.from) ?? years[0] ?? 0
@@ -55,7 +55,7 @@ export function readRetirementFilter(query: Query, years: readonly number[]): Re
   return {from, to, unit: (query.unit ?? '').slice(0, 26), only, by: breakdowns.find((by) => by === query.by) ?? 'kind'}
 }
 
-/** The filter as fields of an address, optionally without some of them. */
+/** Converts the filter to query parameters, omitting the names in `without`. */
 export function fieldsOf(
   {from, to, unit, only, by}: RetirementFilter,
   years: readonly number[],

@@ -1,6 +1,6 @@
 import {addDays, addYears, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 
-/** Government Pension Act 2494, s.19. */
+/** The statutory retirement age, under the Government Pension Act 2494, s.19. */
 export const retirementAge = 60
 
 /**

@@ -12,16 +12,18 @@ import {noticePath} from './notice.paper.ts'
 import {breakdowns, fieldsOf, type RetirementFilter, retirementsPath, yearOfLeaving} from './retirement-filter.ts'
 import type {ordersToLeave, Retirement, retirementCounts} from './retirements.store.ts'
 
-// The number of people who leave in each year, in total and by kind, rank or unit.
-
+/**
+ * The number of people who retire in each year, in total and by staff category, level or unit. `thing` is the category,
+ * level or unit of a row.
+ */
 type YearsTable = {
   years: {year: number; count: number}[]
   rows: {thing: string | null; counts: number[]; total: number}[]
 }
 
 /**
- * `counted` has the numbers by day and by what they are broken down by. The columns follow `order`, with unknown ones
- * last.
+ * Sums the retirement counts into a table with one column per fiscal year and one row per breakdown value. Rows follow
+ * `order`, with unknown values last.
  */
 function yearsTable(
   counted: readonly {retiresOn: Day; thing: string | null; count: number}[],
@@ -54,11 +56,11 @@ type RetirementsRead = {
   directory: Directory
   today: Day
   later: boolean
-  /** Whether the reader may export any of it. */
+  /** Whether the user may export any of the listed officials. */
   exports: boolean
   /** Whether the reader may print the notice of a year. */
   announces: boolean
-  /** The reader may know no retirement date but his own, so the figures say nothing about his unit. */
+  /** Whether the user may see only their own retirement date, in which case the figures do not describe their unit. */
   isOwnOnly: boolean
 }
 
@@ -126,7 +128,7 @@ function rowShown(row: Retirement, {directory, today}: {directory: Directory; to
   }
 }
 
-/** The orders of the people shown, and how many of the whole list have one. */
+/** The departure orders of the people on this page, and how many people in the whole list have such an order. */
 type Ordered = {orders: Awaited<ReturnType<typeof ordersToLeave>>; count: number}
 
 function orderShown({id}: Retirement, ordered: Ordered | null, t: Translate) {
@@ -196,7 +198,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
   }
 }
 
-/** The address of the list without some of its filters. */
+/** Returns the filter with the named fields reset. */
 function without(filter: RetirementFilter, years: readonly number[], names: readonly string[]): RetirementFilter {
   const only = Object.fromEntries(Object.entries(filter.only).filter(([name]) => !names.includes(name)))
   const [from, to] = names.includes('from') ? [years[0] ?? 0, years.at(-1) ?? 0] : [filter.from, filter.to]

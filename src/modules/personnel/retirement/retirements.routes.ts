@@ -155,7 +155,7 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
   }
 }
 
-/** Those whose day came in an earlier year, and whose leaving nobody has recorded. */
+/** Lists the officials whose retirement date fell in an earlier year, but whose departure has not been recorded. */
 function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnType<typeof readList>>) {
   const reader = readerOf(ctx, deps)
   const before = {...reading, span: {from: '1900-01-01', until: reading.span.from}}
@@ -168,7 +168,7 @@ function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnT
   )
 }
 
-/** Null for readers who read no orders. */
+/** Loads the departure orders of the listed officials, or returns null if the user may not read orders. */
 async function readOrdered(ctx: Ctx, {db}: Deps, {rows, reading}: Awaited<ReturnType<typeof readList>>) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Order')) return null
@@ -178,10 +178,10 @@ async function readOrdered(ctx: Ctx, {db}: Deps, {rows, reading}: Awaited<Return
   }
 }
 
-/** The notice must name everybody who leaves at the end of the year. */
+/** The row limit of the retirement announcement, high enough to include everyone who retires in a year. */
 const inNotice = 20_000
 
-/** Only for those who keep the register. A year in which nobody leaves has no notice. */
+/** Shows the printable retirement announcement of a fiscal year. Only registrars may open it. */
 async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, years, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'correct', 'Official')) throw notFound()

@@ -7,8 +7,8 @@ import {binding, leaves, orderActions} from '../order/order.ts'
 import type {Breakdown, Choice, Span} from './retirement-filter.ts'
 
 /**
- * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
- * export.
+ * The query of the retirement list. A null `units` means all units. `may` selects the officials whom the user may read,
+ * or only those the user may also export.
  */
 export type RetirementQuestion = {
   span: Span
@@ -52,7 +52,7 @@ const countWithin = cachedQuery((db: Reader, within: Within) =>
   leavingWithin(db, within).select(({fn}) => fn.countAll<number>().as('count')),
 )
 
-/** The same without filters, whose query is built only once. */
+/** Counts all retirements in a date range that the user may see. It has no filters, so its query is built only once. */
 export async function countAllRetirements(db: Reader, ability: Ability, {from, until}: Span): Promise<number> {
   const [row] = await countWithin(db, {rows: knownTo(ability), from, until})
   return Number(row?.count ?? 0)
@@ -62,7 +62,10 @@ const namesWithin = cachedQuery((db: Reader, within: Within) =>
   leavingWithin(db, within).select(['id', 'title', 'firstName', 'surname']),
 )
 
-/** Those whose files the reader keeps, and which still have them in service on or after their day. */
+/**
+ * Lists the officials whose files the user maintains and who are still recorded as serving on or after their retirement
+ * date.
+ */
 export const pastRetirement = (db: Reader, ability: Ability, today: Day) =>
   namesWithin(db, {
     rows: visible(ability, 'correct', 'Official', 'official'),
@@ -76,7 +79,10 @@ const thingOf: Record<Breakdown, RawBuilder<string | null>> = {
   unit: sql`unit_id`,
 }
 
-/** The number of people who leave on each day, broken down. A null `thing` means not known. */
+/**
+ * Counts retirements by date and by the breakdown `by`. `thing` is the staff category, level or unit, or null if
+ * unknown.
+ */
 export async function retirementCounts(
   db: Reader,
   ability: Ability,
@@ -94,7 +100,7 @@ export async function retirementCounts(
 
 export type Retirement = Awaited<ReturnType<typeof retirements>>[number]
 
-/** In order of leaving, then of name; at most `limit` after a place. */
+/** Lists up to `limit` retiring officials after the cursor, sorted by retirement date and then by name. */
 export const retirements = (
   db: Reader,
   ability: Ability,
@@ -143,7 +149,7 @@ const linesToLeave = (db: Reader, ability: Ability) =>
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
     .where('line.action', 'in', orderActions.filter(leaves))
-    // whoever serves after such an order took effect has come back
+    // Applied orders are excluded: an official who still serves after such an order has since returned.
     .where(
       'personnelOrder.state',
       'in',
@@ -162,7 +168,7 @@ export async function ordersToLeave(db: Reader, ability: Ability, officialIds: s
   return new Map(rows.map((row) => [row.officialId, row]))
 }
 
-/** How many of those who leave are in such an order. */
+/** Counts the retiring officials who are already named in a draft or pending departure order. */
 export async function countOrdered(db: Reader, ability: Ability, query: RetirementQuestion): Promise<number> {
   const [row] = await cachedRows(
     db,

@@ -1,4 +1,4 @@
-// What somebody has chosen for a roster, as the fields of its form and as the query of its address.
+// The columns and filters that a user has chosen for a roster, as form fields and as URL query parameters.
 
 import type {Ability, Translate} from '#core'
 import type {Problem} from '#lib'
@@ -16,12 +16,12 @@ import {levelsOf, positionTypes} from '../position/position-level.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {type ColumnName, columnNames, isOffered, labelOf, noLevel} from './columns.ts'
 
-/** As a filter: those of whom it is not recorded. */
+/** The filter value that selects officials for whom a column has no recorded value. */
 export const unrecorded = 'unrecorded'
 
 const levels = positionTypes.flatMap((type) => levelsOf[type].map((level) => levelName(type, level) ?? level))
 
-/** The values of the columns that have few, in the order in which they are shown. */
+/** The possible values of each fixed-choice column, in display order. */
 export const facets = {
   kind: personnelTypes,
   level: [...levels, noLevel, unrecorded],
@@ -34,7 +34,7 @@ const optional = {optional: true} as const
 const all = {...optional, blank: 'list.all'} as const
 const years = field.integer(0, 150, optional)
 
-/** The options of the lists are given by `choiceWidgets`. */
+/** The form fields for a roster's columns and filters. `rosterChoiceWidgets` supplies their options. */
 export const choiceFields = {
   columns: field.checkboxes(columnNames, 'roster.field', {...optional, help: true}),
   agency: field.reference(all),
@@ -56,13 +56,13 @@ export const choiceFields = {
 
 export type Choice = Input<typeof choiceFields>
 
-/** `within` is the search and the filters that came along from the list of officials, as its query. */
+/** Parses `within`, the query string of the search and filters carried over from the staff list. */
 export const listFilterOf = (within: string) => readFilter(Object.fromEntries(new URLSearchParams(within)))
 
 export const matched = ['agency', 'kind', 'level', 'sex', 'educationLevel', 'status'] as const
 export const ranges = ['age', 'service', 'retiresOn'] as const
 
-/** Never the national id or the salary: those are shown only when somebody asks for them. */
+/** The default columns. The national ID and salary are shown only on request. */
 const usualColumns: ColumnName[] = ['positionTitle', 'level', 'agency', 'age', 'service', 'retiresOn']
 
 export const rangeProblems = (choice: Partial<Choice>): Problem[] =>
@@ -72,7 +72,10 @@ export const rangeProblems = (choice: Partial<Choice>): Problem[] =>
     return from !== null && to !== null && to < from ? {field: `${name}To`, message: {key: 'roster.backwards'}} : []
   })
 
-/** @throws Refusal invalid */
+/**
+ * Parses a roster's columns and filters from the URL's query parameters.
+ * @throws Refusal `invalid`
+ */
 export function readChoice(query: Record<string, string>, ability: Ability): Choice {
   const usual = usualColumns.filter((name) => isOffered(ability, name))
   const columns = query.columns ? [...new Set(query.columns.split(','))] : usual
@@ -93,7 +96,9 @@ function retirementRange({retiresOnFrom: from, retiresOnTo: to}: Choice) {
   return {from: from && addDays(from, 1), to: to && addDays(to, 1)}
 }
 
-/** A value that the reader may not see passes no filter, or the filter would tell it. */
+/**
+ * Builds the row filters of a roster. A value hidden from the user matches no filter, because a match would reveal it.
+ */
 export function filtersOf(choice: Choice): Filter[] {
   const equal = matched
     .filter((name) => choice[name] !== null && choice[name] !== anyStatus)
@@ -121,7 +126,10 @@ function agenciesOf(ability: Ability, directory: Directory): string[] {
   return [...directory.keys()].filter((id) => reached.has(id))
 }
 
-/** The fields as this reader gets them; null for those about a column that he may not read. */
+/**
+ * Builds the options of the roster form for this user. Fields about columns that the user may not read are null, which
+ * hides them.
+ */
 export function choiceWidgets(ability: Ability, directory: Directory, t: Translate) {
   const offered = columnNames.filter((name) => isOffered(ability, name))
   const values = {...facets, agency: agenciesOf(ability, directory)}

@@ -16,7 +16,7 @@ export type Details = Record<'nationalId' | 'positionSince' | 'phone' | 'email',
   salary: number | null
 }
 
-/** What is known of some officials on the roster's day besides their rows. */
+/** The additional data needed to calculate roster cells for a batch of officials, as of the roster's date. */
 export type Facts = {
   day: Day
   directory: Directory
@@ -26,7 +26,10 @@ export type Facts = {
   details(row: RosterRow): Details | null
 }
 
-/** `field`: of the official, which the reader must be allowed to read. `needs`: what has to be loaded for it. */
+/**
+ * A roster column. `field` is the official's field that the user must be allowed to read, and `needs` names the extra
+ * data to load.
+ */
 type Column = {
   field: string
   needs?: 'degrees' | 'breaks' | 'details'
@@ -44,11 +47,14 @@ const ofDetails = (field: keyof Details): Column => ({
 
 const yearsBetween = (from: Day, to: Day): number => Math.max(0, Math.floor(monthsBetween(from, to) / 12))
 
-/** The age at the start of the fiscal year follows from the retirement day, so it gives no birthday away. */
+/**
+ * Calculates an official's age. Users who may not see the birth date get the age at the start of the fiscal year, which
+ * the retirement date already reveals.
+ */
 const ageOf = (row: RosterRow, {day, may}: Facts): number =>
   yearsBetween(row.birthDate, may(row, 'birthDate') ? day : fiscalYearStart(fiscalYearOf(day)))
 
-/** Whole years without the time out of service, as on the page of his file. */
+/** Counts whole years of service excluding breaks, as the personnel file's page does. */
 function serviceOf(row: RosterRow, {day, breaks}: Facts): number | null {
   const gone = lastingBreak(breaks(row))
   const end = gone ? gone.from : day
@@ -73,7 +79,7 @@ function degreesOf(row: RosterRow, {degrees}: Facts): string | null {
   return [...new Set([...names, row.education])].filter(Boolean).join(', ') || null
 }
 
-/** Only civil servants have a level; that others have none is no gap in their files. */
+/** The level value for staff other than civil servants, who have no level. It distinguishes them from missing data. */
 export const noLevel = 'none'
 
 function levelOf({personnelType, positionType, positionLevel}: RosterRow): string | null {
@@ -117,13 +123,13 @@ export const columnNames = Object.keys(columns) as ColumnName[]
 export const cellOf = (name: ColumnName, row: RosterRow, facts: Facts): ColumnValue =>
   facts.may(row, columns[name].field) ? columns[name].of(row, facts) : hiddenValue
 
-/** Whether the reader may read a column in some unit. Each row is checked by itself all the same. */
+/** Whether the user may read a roster column in at least one unit. Each row is still checked individually. */
 export const isOffered = (ability: Ability, name: ColumnName): boolean =>
   branches(ability, 'read', 'Official', columns[name].field)?.some(
     ({field, values}) => field === 'unitId' && values.length > 0,
   ) ?? false
 
-/** A value that is no day and no amount, in words. */
+/** Formats a roster value other than a date or an amount. */
 export function labelOf(name: ColumnName, value: ColumnValue, directory: Directory, t: Translate): string {
   if (value === hiddenValue) return t('list.hiddenValue')
   if (value === null) return t('roster.unrecorded')

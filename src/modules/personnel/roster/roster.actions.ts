@@ -1,7 +1,10 @@
 import type {Tx} from '#core'
 import {savedLists} from './roster.ts'
 
-/** Keeps a choice for the actor. It takes the place of an earlier one of that name. @throws Refusal forbidden */
+/**
+ * Saves a roster's columns and filters for the user, replacing any saved list with the same name.
+ * @throws Refusal `forbidden`
+ */
 export async function saveList(tx: Tx, name: string, query: string): Promise<void> {
   const earlier = await savedLists.all(tx.db, tx.ability).where('name', '=', name).executeTakeFirst()
   if (earlier) await savedLists.change(tx, await savedLists.lockForUpdate(tx, earlier.id, 'edit', null), {query})

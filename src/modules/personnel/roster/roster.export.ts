@@ -46,7 +46,7 @@ function written(name: ColumnName, value: ColumnValue, {directory}: Roster, t: T
   return typeof value === 'string' && as === 'day' ? {date: value} : labelOf(name, value, directory, t)
 }
 
-/** The columns that a roster shows or is filtered by: either tells of them. */
+/** Lists the columns that a roster shows or filters by, because both disclose the column's data. */
 export const columnsUsed = ({choice}: Roster): ColumnName[] => [
   ...new Set([...choice.columns, ...filtersOf(choice).map(({name}) => name)]),
 ]
@@ -61,7 +61,10 @@ const rosterEvent = (type: string, roster: Roster, used: ColumnName[], rows: num
 
 const openColumns = new Set(['positionTitle', 'level', 'positionNumber', 'agency', 'unit', 'kind', 'status'])
 
-/** Who holds which post is not confidential. A look at any other column is recorded, as a look into a file is. */
+/**
+ * Records a view of a roster in the audit trail if it uses a confidential column. Columns about who holds which
+ * position are not confidential.
+ */
 export async function recordRosterViewed(deps: Deps, caller: Caller, roster: Roster, used: ColumnName[], rows: number) {
   if (used.some((name) => !openColumns.has(name)))
     await recordSeen(deps, caller, async (tx) => tx.record(rosterEvent(rosterViewed, roster, used, rows)))

@@ -11,7 +11,7 @@ import type {Roster} from './roster.read.ts'
 import type {RosterRow} from './roster.store.ts'
 import {choicePath, rosterPath} from './roster.ts'
 
-/** Only the first page has the total. */
+/** Loads one page of a roster. The total is counted only for the first page. */
 async function pageOf(roster: Roster, after: Place | null) {
   const rows: RosterRow[] = []
   let total = 0
@@ -36,7 +36,9 @@ export const cellsOf = (heads: ReturnType<typeof headsOf>, row: RosterRow, facts
     return {...head, text: textOf(head.name, value, facts, reader), isQuiet: value === null || value === hiddenValue}
   })
 
-/** The roster as programs read it. Browsers are sent to the staff list, which shows the same rows. */
+/**
+ * Builds the roster's JSON page for API clients. Browsers are redirected to the staff list, which shows the same rows.
+ */
 export async function rosterPage(roster: Roster, after: Place | null, reader: PageReader) {
   const {choice, day} = roster
   const {ability, t} = reader
@@ -74,12 +76,12 @@ function textOf(name: ColumnName, value: ColumnValue, {directory}: Facts, {lang,
   const {as} = columns[name]
   if (typeof value === 'number' && as === 'money') return formatBaht(value)
   if (typeof value === 'string' && as === 'day') return formatDay(value, lang, 'short')
-  // a page shows the whole number only when it is revealed in a file
+  // The full national ID is shown only when a user reveals it in the personnel file.
   if (typeof value === 'string' && name === 'nationalId') return maskNationalId(value)
   return labelOf(name, value, directory, t)
 }
 
-/** Each filter in use, with the address without it. */
+/** Builds a chip for each active filter, linking to the roster without that filter. */
 export const chipsOf = (roster: Roster, path: string, reader: PageReader) =>
   filterLabels(roster, reader).map(({name, label}) => ({
     label,
@@ -104,7 +106,7 @@ export function filterLabels({choice, directory}: Roster, {lang, t}: PageReader)
   ]
 }
 
-/** What the figures do not say by themselves. */
+/** Lists the caveats on a roster's figures: approximate ages, and the limits of a past or future date. */
 export const notesOf = ({day, today}: Roster, hasAges: boolean, {ability, t}: PageReader): string[] => [
   ...(hasAges && !isOffered(ability, 'birthDate') ? [t('roster.note.age')] : []),
   ...(day === today ? [] : [t('roster.note.undated')]),

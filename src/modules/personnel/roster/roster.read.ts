@@ -1,4 +1,4 @@
-// Reads the officials of a roster in turns, so that neither memory nor other people's pages suffer from a large one.
+// Reads the officials of a roster in batches, so that a large roster neither exhausts memory nor blocks other requests.
 
 import {type Ability, cached, canOn, type Deps, yieldToEventLoop} from '#core'
 import {idsOf, readJson} from '#lib'
@@ -27,7 +27,10 @@ import {
 
 export type Roster = Awaited<ReturnType<typeof openRoster>>
 
-/** The officials in the units in which the reader may do this. His own file counts only if it is in one of them. */
+/**
+ * Opens a roster of the officials in the units where the user may perform `action`. The user's own file is included
+ * only if it is in one of those units.
+ */
 export async function openRoster(
   deps: Deps,
   ability: Ability,
@@ -51,7 +54,10 @@ export async function openRoster(
     return {...narrowed, ...(await readStrategy(deps.db, scope, filter, narrowed)), within: null}
   }
 
-  /** On a day to come, whoever retires until then is gone, although no order says so yet. */
+  /**
+   * Whether an official is in service on the roster's date. For a future date, anyone who retires by then is excluded,
+   * even without an order.
+   */
   const isInService = ({status, retiresOn}: RosterRow) =>
     !isGone(status) && !(day > today && retiresOn !== null && retiresOn <= day)
 
@@ -72,7 +78,7 @@ export async function openRoster(
     }
   }
 
-  /** Those who pass the filters, in name order, after a place. */
+  /** Yields the officials who match the filters, in batches and in name order, after the cursor. */
   async function* batches(after: Place | null = null): AsyncGenerator<RosterRow[]> {
     const question = await questionOf()
     const studying = await readStudyingOfficials(deps.db, day)
@@ -117,7 +123,10 @@ const readValuedRows = cached(
   },
 )
 
-/** Rules about officials differ only by unit and for the reader himself, so each unit is examined once. */
+/**
+ * Creates a cached check of field permissions. They differ only by unit and for the user's own record, so each unit is
+ * checked once.
+ */
 function fieldsReadable(ability: Ability): Facts['may'] {
   const {own} = scopeOf(ability, 'read')
   const known = new Map<string, Map<string, boolean>>()

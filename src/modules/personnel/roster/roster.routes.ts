@@ -77,7 +77,10 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** @throws Refusal not-found for whoever reads no unit's officials; invalid */
+/**
+ * Parses the roster's columns and filters from the request.
+ * @throws Refusal `not-found` if the user may not see any unit's officials, or `invalid`
+ */
 function choiceAt(ctx: Ctx) {
   const {ability} = ctx.state.caller
   if (!reachesUnits(ability)) throw notFound()

@@ -27,7 +27,7 @@ export const rosterListColumns = (ability: Ability, directory: Directory, t: Tra
     .filter((name) => !notArranged.includes(name) && isOffered(ability, name))
     .map((name) => {
       const {as: kind} = columns[name]
-      // An address can select any text, and only the known levels of education have a message.
+      // The URL can contain any value, but only the known education levels have a translation.
       const hasLabel = (value: string) =>
         name !== 'educationLevel' || facets.educationLevel.some((each) => each === value)
       return {

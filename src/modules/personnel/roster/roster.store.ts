@@ -15,12 +15,15 @@ const more = {
   education: 'official.education',
 } as const
 
-/** `unitToday` decides who may read him, whatever the day of the roster. */
+/**
+ * An official's row in a roster. `unitToday` is the current unit, which determines permissions regardless of the
+ * roster's date.
+ */
 export type RosterRow = OfficialThenRow & Pick<OfficialTable, keyof typeof more> & {unitToday: string}
 
 export type RosterQuestion = Omit<ThenQuestion, 'from' | 'back' | 'limit'>
 
-/** Small enough that other requests get their turn between two batches. */
+/** The number of officials per batch, small enough that other requests are served between batches. */
 export const atOnce = 1000
 
 /** The next officials in name order, as they stand today or, with `asOf`, on that day. */
@@ -31,7 +34,7 @@ export function rosterRows(db: Reader, question: RosterQuestion, asOf: Day | nul
   return listAs<RosterRow>(db, {...question, from, back: false, limit: atOnce}, wider)
 }
 
-/** What no filter needs, and so is read only for the rows that are shown. */
+/** Loads the details that no filter needs, such as salary and contact data, which are read only for displayed rows. */
 export const detailsOf = (db: Reader, ids: string[]) =>
   db
     .selectFrom('official')
@@ -39,9 +42,11 @@ export const detailsOf = (db: Reader, ids: string[]) =>
     .where('id', 'in', ids)
     .execute()
 
-// These two are asked about everybody. Written by hand, they take a fraction of the time.
 
-/** Always as many values as a batch can have, so that each statement is prepared once. */
+/**
+ * Placeholders for a full batch of ids, so that each statement is prepared once. The two queries below run for every
+ * official, and are much faster as handwritten SQL.
+ */
 const marks = Array(atOnce).fill('?').join(', ')
 const padded = (ids: readonly string[]): string[] => [...ids, ...Array(atOnce - ids.length).fill('')]
 

@@ -7,7 +7,7 @@ declare module '#core' {
     SavedList: 'read' | 'edit'
   }
   interface Database {
-    /** A choice that somebody keeps for himself. `query` is that of the roster's address. */
+    /** A user's saved choice of roster columns and filters. `query` is the roster URL's query string. */
     savedList: {id: string; accountId: string; name: string; query: string; recordedAt: string}
   }
 }

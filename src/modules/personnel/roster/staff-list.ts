@@ -1,5 +1,5 @@
-// The staff list reads its usual page from an index. With further columns or filters it reads the page from a roster.
-// This file translates between the address of the staff list and the choice of a roster.
+// Converts between the staff list's URL and a roster choice. The staff list normally reads from an index, but uses a
+// roster when extra columns or filters are chosen.
 import type {Ability} from '#core'
 import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
@@ -24,10 +24,13 @@ const detailFields = [
   'retiresOnTo',
 ] as const satisfies (keyof Choice)[]
 
-/** The staff list has a `level` of its own, which means the level without the position type. */
+/**
+ * Maps a roster field to its query parameter in the staff list. `level` becomes `rank`, because the staff list's own
+ * `level` excludes the position type.
+ */
 export const listParameter = (name: string): string => (name === 'level' ? 'rank' : name)
 
-/** Returns the parameters of the staff list's address that only a roster can answer. */
+/** Picks the staff list's query parameters that need a roster. */
 export const readDetails = (query: Record<string, string>): [string, string][] =>
   detailFields.map(listParameter).flatMap((name): [string, string][] => (query[name] ? [[name, query[name]]] : []))
 

@@ -31,12 +31,14 @@ import {chipsOf, notesOf} from './roster.page.ts'
 import {openRoster, type Roster} from './roster.read.ts'
 import {reachesUnits, rosterPath, statisticsPath} from './roster.ts'
 
-// Counts the officials of a roster by age, sex, education, level, kind and agency.
-
+/** The dimensions by which the staff statistics count a roster's officials. */
 const dimensions = ['sex', 'kind', 'educationLevel', 'age', 'level', 'agency'] as const
 type Dimension = (typeof dimensions)[number]
 
-/** `filter` lists those who are counted; null where the reader may not know the value. */
+/**
+ * One counted group. `filter` is the roster filter that lists its members, or null if the value is hidden from the
+ * user.
+ */
 type Group = {label: string; count: number; filter: Partial<Record<keyof Choice, string | number | null>> | null}
 
 type Counts = ReadonlyMap<ColumnValue, number>
@@ -71,7 +73,7 @@ const ageGroups = (counts: Counts, t: Translate): Group[] =>
     }
   })
 
-/** The groups in which somebody is; agencies with the largest first. */
+/** Lists the non-empty groups of a dimension. Agencies are sorted by size, largest first. */
 function groupsOf(name: Exclude<Dimension, 'age'>, counts: Counts, {directory}: Roster, t: Translate): Group[] {
   const countOf = (value: string) => counts.get(value) ?? 0
   const values: readonly string[] =

@@ -76,7 +76,7 @@ async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: T
 
 type Candidate = Awaited<ReturnType<typeof possibleHeads>>[number]
 
-/** Whoever holds the highest post that directs the unit. Of two who hold such a post neither is named. */
+/** Finds a unit's head: the holder of its highest managerial position. Returns null if two people tie. */
 function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
   const rankOf = ({positionTitle, ...rank}: Candidate) =>
     isGroup(unit)
@@ -102,7 +102,7 @@ type Box = {
   below: Box[]
 }
 
-/** The units by whom they report to. Each counts its own staff and that of the units below it. */
+/** Builds the organisation chart along reporting lines. Each unit's count includes the staff of the units below it. */
 async function chartPage(db: Reader, caller: Caller, t: Translate) {
   const {units} = await unitsFor(db, caller)
   const heads = await unitHeads(db)

@@ -5,10 +5,13 @@ import {bucketsFor, listAs, type OfficialListRow, ofToday} from '../official/sea
 
 const inService = {...ofToday, where: {text: 'official.status <> ?', values: [leftService], leads: false}}
 
-/** For more units than this, one walk along all names is faster than a walk for each. */
+/** Above this many units, one scan of the name index is faster than a scan for each unit. */
 const fewUnits = 12
 
-/** Those in service in these units, by name. `text` is a search key; former names are not searched. */
+/**
+ * Lists the serving officials of these units in name order. `text` is a normalised search key; former names are not
+ * searched.
+ */
 export const colleagues = cached(
   async (db: Reader, units: readonly string[], text: string, after: string | undefined, limit: number) => {
     const {from} = readPlace({after})

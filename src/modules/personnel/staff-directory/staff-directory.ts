@@ -1,4 +1,5 @@
-// The directory is for all staff: who holds which post, and the telephone of his office. It takes nothing else from a file.
+// The staff directory, open to all staff. It shows who holds which position and their office's telephone number, and
+// nothing else from the personnel files.
 import type {Ability, Actor} from '#core'
 import {reachesUnits} from '../roster/roster.ts'
 

@@ -18,14 +18,17 @@ export type Directory = ReadonlyMap<string, DirectoryUnit>
 
 const histories = new WeakMap<Directory, Awaited<ReturnType<typeof changedStates>>>()
 
-/** All units as they are now, with the earlier names that `labelOn` needs. */
+/** Loads all current units (cached), with the former names that `unitLabelOnDate` needs. */
 export const unitDirectory = cached(async (db): Promise<Directory> => {
   const directory = directoryOf(await allUnits(db))
   histories.set(directory, await changedStates(db))
   return directory
 })
 
-/** A unit's label on a day, in a directory from `unitDirectory`. Null is the time before any recorded change. */
+/**
+ * Returns a unit's label on a date. The directory must come from `unitDirectory`. A null `day` means the time before
+ * any recorded change.
+ */
 export function labelOn(directory: Directory, unitId: string, day: Day | null): string | null {
   function stateOf(id: string | null) {
     const states = histories.get(directory)?.filter((state) => state.unitId === id) ?? []
@@ -77,7 +80,7 @@ export function directoryOf(units: readonly Unit[]): Directory {
   return directory
 }
 
-/** The filter of a list by unit, which includes everything that belongs to it. */
+/** Builds a list's filter by unit. Selecting a unit includes its subunits. */
 export const unitFilter = (directory: Directory): Filtered => ({
   name: 'unit',
   label: 'personnel.official.unit',

@@ -35,9 +35,8 @@ import {shippedUnits, subtreeOf, type Unit, unitKinds, unitsPath} from './unit.t
 import {type Directory, directoryOf, inOfficeOrder} from './unit-directory.ts'
 import {unitsForm} from './unit-table-form.ts'
 
-// The page around each form that opens or changes a unit.
 
-/** `follows`: what the change brings about. */
+/** The texts and links of a page that opens or changes a unit. `follows` lists the consequences of the change. */
 type Place = {title: string; submit: string; action: string; back: string; follows: string[]}
 
 const unitChangePage = (
@@ -88,7 +87,10 @@ type Inside = {people: number; posts: number; units: readonly Unit[]}
 
 const postsOf = ({id}: Unit) => withQuery(positionsPath, {unit: id})
 
-/** A unit with people, posts or other units cannot be closed. The page lists them and what can be done. */
+/**
+ * Builds the notice that a unit cannot be closed while it has people, positions or subunits, with links to them and to
+ * a merger. Returns null for an empty unit.
+ */
 function blockedBy(unit: Unit, {people, posts, units}: Inside, t: Translate) {
   if (people === 0 && posts === 0 && units.length === 0) return null
   const list = withQuery(officialsPath, {unit: unit.id})
@@ -112,7 +114,7 @@ type Loaded = {unit: Unit; units: Unit[]; directory: Directory}
 const view = 'personnel/unit/form'
 const pathOf = (id: string) => `${unitsPath}/${id}`
 
-/** The open units of a province in tree order, as places for a unit. `without` and everything below it are left out. */
+/** Lists the province's open units in tree order, as options for a parent unit. Excludes `without` and its subunits. */
 function places(directory: Directory, provinceId: string, without: string | null = null) {
   const units = [...directory.values()]
   const own = without === null ? new Set<string>() : subtreeOf(units, without, 'belongs-to')
@@ -153,7 +155,7 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
     flash: ({name}) => ({key: 'personnel.unit.said.opened', values: {name}}),
     created: true,
   })
-  // the units of a province from a table, the first step of an installation
+  // Importing the province's units from a table is the first step of a new installation.
   router.get(`${unitsPath}/import/example.csv`, sendExample)
   form('import', {
     path: `${unitsPath}/import`,
@@ -272,7 +274,7 @@ function requireImport(ctx: Ctx): void {
   if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
 }
 
-/** Begins with the byte order mark by which Excel recognises UTF-8. */
+/** Sends the example CSV of units, starting with the byte order mark that Excel needs to recognise UTF-8. */
 async function sendExample(ctx: Ctx): Promise<void> {
   requireImport(ctx)
   ctx.attachment('units.csv')

@@ -9,9 +9,8 @@ import type {Dated, PostingColumns} from '../tables.ts'
 type Move = {from: string; to: string; since: Day; left: string}
 
 /**
- * Moves everybody in a unit who is still in service, and all postings there that begin later.
- * @returns the officials, with the first day of each in the new unit: the day of the merger, or the day he arrives if
- * that is later
+ * Moves all serving officials of a unit, and all its future postings, to another unit.
+ * @returns each official with their start date in the new unit: the merger date, or their arrival date if that is later
  */
 export async function movePeople(
   {db, now}: {db: Writer; now: string},
@@ -50,7 +49,10 @@ export async function movePeople(
 
 type Posting = Dated & PostingColumns
 
-/** Somebody who arrives on that day or later belongs to the other unit from the day he arrives. */
+/**
+ * Builds an official's posting in the new unit. A posting that starts on or after the merger date is replaced and keeps
+ * its start date.
+ */
 function moveOf(
   officialId: string,
   posting: Posting | undefined,

@@ -3,7 +3,10 @@ import {type Expression, sql} from 'kysely'
 import {type Reader, readInBatches} from '#core'
 import type {Day} from '#thai'
 
-/** For the unit joined as `alias`. It is the present name if the day is null, or nothing has changed since. */
+/**
+ * An SQL expression for the name that the unit joined as `alias` had on a date. It gives the current name if `day` is
+ * null or the unit has not changed since.
+ */
 export function unitNameOn(alias: string, day: Day | null | Expression<unknown>) {
   const states = sql`unit_state as past where past.unit_id = ${sql.ref(`${alias}.id`)} and past.superseded_at is null`
   return sql<string>`coalesce(case when exists (select 1 from ${states} and past.valid_from > ${day})
@@ -11,7 +14,10 @@ export function unitNameOn(alias: string, day: Day | null | Expression<unknown>)
       order by past.valid_from desc, past.id desc limit 1) end, ${sql.ref(`${alias}.name`)})`
 }
 
-/** The last day of the fiscal year in a column. A year's records follow a renaming only until then. */
+/**
+ * An SQL expression for the last day of the Buddhist fiscal year in `column`. A year's records show the unit names
+ * valid on that date.
+ */
 export const yearEndOf = (column: string) => sql<Day>`concat(${sql.ref(column)} - 543, '-09-30')`
 
 export async function formerUnitNames(db: Reader, ids: string[], on: Day): Promise<Map<string, string>> {

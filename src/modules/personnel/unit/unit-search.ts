@@ -1,4 +1,4 @@
-// What the search finds of units: the open ones, by name, English name or abbreviation.
+// The global search source for open units, matched by Thai name, English name or abbreviation.
 import {can, canSome, termsInEnglish} from '#core'
 import {cacheFor} from '#lib'
 import type {Source} from '#services/search'
@@ -41,7 +41,10 @@ export const unitSource: Source = {
       place: id,
     }))
   },
-  /** An agency's abbreviation without the province's letters stands for its name: สขจ.มห gives สขจ for ขนส่งจังหวัด. */
+  /**
+   * Lists agency abbreviations, without the province suffix, as search synonyms of their names. For example, สขจ.มห
+   * makes สขจ a synonym of ขนส่งจังหวัด.
+   */
   shortForms: async (db) =>
     searchedUnits(await directoryOn(db)).flatMap(({unit: {kind, name, abbreviation}}): [string, string][] => {
       if (kind !== 'agency' || !abbreviation) return []

@@ -22,11 +22,14 @@ import {type UnitField, unitsForm} from './unit-table-form.ts'
 
 type Seeded = {added: number; known: number}
 
-/** A table of units is taken whole or not at all. @throws Refusal forbidden */
+/**
+ * Builds the upload handler for a table of units, which is imported completely or not at all.
+ * @throws Refusal `forbidden`
+ */
 export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<Intake<UnitField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
-    // the first table comes before any province, so the answers are those of the installation
+    // No province exists before the first import, so saved import choices belong to the installation.
     office: {area: 'personnel', unitId: null},
     from: {label: 'personnel.unit.import.title', href: `${unitsPath}/import`},
     form: unitsForm,
@@ -38,7 +41,7 @@ export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<Intak
   }
 }
 
-/** The same for the command line. Nothing is added while a question is open. */
+/** Imports a table of units from the command line. Nothing is added while a question about the table is unanswered. */
 export async function importUnits(
   deps: Deps,
   caller: Caller,

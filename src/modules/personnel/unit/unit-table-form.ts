@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {type TableForm, vocabularyOf} from '#lib/tables'
 import {type UnitKind, unitKinds} from './unit.ts'
 
-/** Each is its English heading too. */
+/** The columns of a table of units. Each name also serves as the English heading. */
 export type UnitField = 'name' | 'abbreviation' | 'parent' | 'reports_to' | 'ministry' | 'kind'
 
 const everyday: Record<UnitKind, string[]> = {

@@ -35,7 +35,10 @@ export function unitImportRows({rows, reading: {sheets}}: Table<UnitField>, know
   return inOrder(items, sheets).map(({row: _, ...line}) => line)
 }
 
-/** A whole province from a CSV file that leaves nothing to ask, such as the shipped one. It holds no days. */
+/**
+ * Parses a province's units from a CSV file that raises no questions, such as the supplied file. The table has no
+ * dates, so `today` is arbitrary.
+ */
 export const readUnits = (bytes: Uint8Array): UnitImportRow[] =>
   unitImportRows(readTable(csvSheets(bytes, limits), unitsForm, {today: '2000-01-01'}), [])
 
@@ -64,10 +67,12 @@ function* wrongCells({place: row, values, written, problems}: TableRow<UnitField
 
 const identity = ({name, parent}: NumberedUnitRow): string => `${bare(name)} < ${bare(parent ?? '')}`
 
-/** A name as it is compared. */
+/** Normalises a unit name for comparison by removing whitespace and converting Thai digits. */
 export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
 
-/** Finds the units of the register that have a name or abbreviation; closed ones only where no open one has. */
+/**
+ * Creates a lookup of registered units by name or abbreviation. Closed units are returned only if no open unit matches.
+ */
 export function registered(known: readonly Unit[]): (name: string) => Unit[] {
   const names = Map.groupBy(known, ({name}) => bare(name))
   const abbreviations = Map.groupBy(known, ({abbreviation}) => bare(abbreviation ?? ''))

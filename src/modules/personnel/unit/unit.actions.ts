@@ -26,8 +26,6 @@ import {
 import {dayProblem, nameTaken, placeProblems, subtreeOf, type Unit, type UnitState} from './unit.ts'
 import {movePeople} from './unit-merger.store.ts'
 
-// What all changes of units share: the permission, the lock on the trees, the dated state, and the abilities that
-// must be renewed.
 
 /**
  * Loads a unit to be changed, with all other units. Locks the trees of the province.
@@ -70,7 +68,10 @@ async function changeUnit(tx: Tx, unit: Unit, changes: Partial<Unit>, {since, ve
   await renewAbilities(tx)
 }
 
-/** @throws Refusal invalid at `abbreviation` */
+/**
+ * Converts a duplicate key error from a write into a validation problem.
+ * @throws Refusal `invalid` at `abbreviation`
+ */
 export async function unlessAbbreviationTaken<T>(write: Promise<T>): Promise<T> {
   try {
     return await write
@@ -187,7 +188,10 @@ export async function mergeUnit(
   await changeUnit(tx, unit, {closedOn: since}, {since, verb: 'merged', mergedIntoId: into.id})
 }
 
-/** A unit cannot be merged into one of its own parts. */
+/**
+ * Finds and validates the target of a merger, which must be another open unit of the province and not one of the unit's
+ * own subunits.
+ */
 function targetOf(units: readonly Unit[], unit: Unit, intoId: string): Unit {
   const into = units.find((each) => each.id === intoId)
   if (!into || into.closedOn !== null || into.provinceId !== unit.provinceId || into.id === unit.id)
@@ -198,8 +202,10 @@ function targetOf(units: readonly Unit[], unit: Unit, intoId: string): Unit {
   return into
 }
 
-// Puts right the latest change of a unit. Earlier ones are reached by taking back one after the other.
-
+/**
+ * Corrects the date of a unit's latest change, or withdraws that change. Earlier changes are reached by withdrawing
+ * later ones first.
+ */
 export const latestChangeCorrection = unitRows.correction({
   async lock(tx, id, version) {
     await lockProvince(tx.db, await provinceOfUnit(tx.db, id))
@@ -219,7 +225,7 @@ export const latestChangeCorrection = unitRows.correction({
 })
 
 async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | undefined, since: Day) {
-  // its people and posts were moved on that day, each in its own record
+  // A merger cannot be redated, because its date is also stored in the record of every person and position that moved.
   if (last.mergedIntoId) throw invalidField('manner', 'personnel.mistake.merged')
   const problem = dayProblem(since, previous?.validFrom ?? null, tx.today)
   if (problem) throw invalid([problem])
@@ -233,7 +239,8 @@ async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | u
 }
 
 async function takeBack(tx: Tx, unit: Unit, last: UnitStateTable, previous: UnitStateTable | undefined) {
-  // a closing has replaced any other change of its day, which has to stay
+  // A closure replaces any other change of the same date, so restore from the closed state itself to preserve that
+  // change.
   const source = last.closed === 1 ? last : previous
   if (!source) throw invalidField('manner', 'personnel.mistake.first')
   const state = stateOf(source)

@@ -7,7 +7,7 @@ const abbreviation = field.text(255, {label: 'personnel.unit.abbreviation', opti
 const ministry = field.text(255, {label: 'personnel.unit.ministry'})
 export const since = field.date({label: 'personnel.unit.since', help: 'personnel.unit.sinceHelp'})
 
-/** Provinces cannot be opened by hand, because they come with their table of units. */
+/** The unit types that a user can create in the form. A province is created only by importing its table of units. */
 const kindsToOpen = unitKinds.filter((kind) => kind !== 'province')
 
 export const placingFields = {
@@ -29,7 +29,10 @@ export const newUnitFields = {
   ...placingFields,
 }
 
-/** `change`: the unit has a new name from a day on. `correction`: the old name was a mistake. */
+/**
+ * The fields for renaming a unit. `manner` is `change` if the new name applies from a date, or `correction` if the old
+ * name was a mistake.
+ */
 export const namingFields = {
   name,
   abbreviation,

@@ -13,7 +13,7 @@ export type UnitRead = {
   states: UnitStateTable[]
   panels: Panel[]
   history: History
-  /** Only people whom the reader may see; null if he sees nobody. */
+  /** The number of staff in each unit whose people the user may see, or null if the user may see none. */
   people: ReadonlyMap<string, number> | null
 }
 
@@ -73,7 +73,7 @@ function crumbsOf(units: readonly Unit[], unit: Unit, t: Translate) {
 
 type Named = (id: string | null) => Unit | null
 
-/** Only a closed unit has a badge. */
+/** Builds the 'closed' or 'merged' badge of a unit. Returns null for an open unit. */
 function stateOf(unit: Unit, last: UnitStateTable | undefined, named: Named, t: Translate) {
   if (unit.closedOn === null) return null
   const into = named(last?.mergedIntoId ?? null)

@@ -16,7 +16,10 @@ import {unitFormRoutes} from './unit-form.routes.ts'
 
 type UnitsParams = {tree: Tree; on: Day | null; text: string}
 
-/** `people` is the number in each unit that the reader may see; null if he sees nobody, or for a past day. */
+/**
+ * The data for the list of units. `people` is the staff count of each unit whose people the user may see; it is null if
+ * there is no such unit or a past date is shown.
+ */
 type UnitsRead = {
   units: readonly Unit[]
   people: ReadonlyMap<string, number> | null
@@ -67,7 +70,7 @@ function unitsPage(read: UnitsRead, can: Can, t: Translate) {
   }
 }
 
-/** The question as fields of an address, without default values. */
+/** Converts the list's parameters to query parameters, omitting defaults and the names in `without`. */
 function fields({tree, on, text}: UnitsParams, without: string[] = []): [string, string][] {
   const all: [string, string][] = [
     ['q', text],
@@ -88,9 +91,9 @@ type UnitNode = {
   parentId: string | null
   reportsToId: string | null
   people: number | null
-  /** Including all units below it. */
+  /** The number of staff including all subunits. */
   peopleInAll: number | null
-  /** The unit's place in the other tree, if it differs. */
+  /** A note naming the unit's parent in the other tree (belongs to or reports to), if that parent differs. */
   elsewhere: string | null
   belowLabel: string
   isOpen: boolean
@@ -182,7 +185,7 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
 
 const single = (value: string | string[] | undefined): string => (Array.isArray(value) ? value[0] : value) ?? ''
 
-/** The number of people in service in each unit whose people the reader may see; null if he sees nobody. */
+/** Counts the serving staff of each unit whose people the user may see. Returns null if there is no such unit. */
 async function peopleSeen({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
   const {units} = scopeOf(ability, 'read')
   if (units?.length === 0) return null

@@ -22,7 +22,7 @@ const unitsById = cachedQuery((db: Reader) => db.selectFrom('unit').selectAll().
 /** All units as of today, including closed ones. */
 export const allUnits = (db: Reader): Promise<Unit[]> => unitsById(db, {})
 
-/** One unit, if the reader may read it. One that does not exist gives the same answer. */
+/** Loads a unit. Returns undefined both if the unit does not exist and if the user may not see it. */
 export const visibleUnit = (db: Reader, ability: Ability, id: string): Promise<Unit | undefined> =>
   db
     .selectFrom('unit')
@@ -97,7 +97,7 @@ export function changedStates(db: Reader) {
     .execute()
 }
 
-/** Since when units have had their present names, for those that had another. */
+/** Loads the date on which each unit took its current name, only for units that were renamed. */
 export async function unitsNamedSince(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {
   const since = new Map<string, Day>()
   for (const id of ids) {
@@ -109,7 +109,7 @@ export async function unitsNamedSince(db: Reader, ids: string[], today: Day): Pr
   return since
 }
 
-/** The present state. */
+/** Loads a unit's current dated state. */
 export const latestState = (db: Reader, unitId: string): Promise<UnitStateTable> =>
   db
     .selectFrom('unitState')
@@ -223,8 +223,8 @@ export const provinceOfUnit = async (db: Reader, unitId: string): Promise<string
   (await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirstOrThrow()).provinceId
 
 /**
- * The name of the agency where the caller works; null for the people of the provincial office. It is found by his own
- * file or, without one, by the units of his roles if they are all in one agency.
+ * Finds the name of the agency where the user works, from their personnel file or else from their roles if these are
+ * all in one agency. Returns null otherwise, and for staff of the Provincial Office.
  */
 export async function agencyOf({db}: Deps, {actor: {officialId, grants}}: Caller): Promise<string | null> {
   const unitIds = grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId ? [scopeId] : []))

@@ -1,4 +1,5 @@
-// A unit is an office, group or district of the province. It has a place in each of two trees.
+// A unit is an office, group or district of the province. Units form two trees: what each belongs to, and what each
+// reports to.
 
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
@@ -16,8 +17,8 @@ export const unitsPath = '/personnel/units'
 export type Unit = UnitTable
 
 /**
- * `belongs-to`: the unit that it is part of. `reports-to`: the unit that it is responsible to, which decides the
- * scope of roles.
+ * The two hierarchies of units. `belongs-to` links a unit to the unit that it is part of. `reports-to` links it to the
+ * unit that it answers to, and determines the scope of roles.
  */
 export const trees = ['belongs-to', 'reports-to'] as const
 export type Tree = (typeof trees)[number]
@@ -84,12 +85,12 @@ export function placeProblems(
   return problems
 }
 
-/** Names must be unique under the same parent. Groups of different offices may share a name. */
+/** Whether another open unit under the same parent has this name. Groups of different offices may share a name. */
 export const nameTaken = (units: readonly Unit[], unit: Pick<Unit, 'id' | 'name' | 'parentId'>): boolean =>
   units.some(
     (each) =>
       each.id !== unit.id && each.closedOn === null && each.name === unit.name && each.parentId === unit.parentId,
   )
 
-/** The units that come with the program: those of the office it was made for, which serve others as an example. */
+/** The CSV of Mukdahan province's units, supplied with Mukda as an example for other provinces. */
 export const shippedUnits = new URL('./units-mukdahan.csv', import.meta.url)

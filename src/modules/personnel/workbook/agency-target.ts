@@ -5,10 +5,13 @@ import {unitDirectory} from '../unit/unit-directory.ts'
 import {type Unit, unitLookup} from './unit-lookup.ts'
 import {unitsFor} from './unit-words.ts'
 
-/** A shorter name might be part of any word. */
+/** The minimum length of an office name to look for, because a shorter name could occur inside any word. */
 const minNameLength = 5
 
-/** The office of a unit as the target of a table. A province has none, because its tables name all of its offices. */
+/**
+ * Describes the office that an uploaded table should concern, with its own names and those of the other offices.
+ * Returns undefined for a province, whose tables cover all offices.
+ */
 export async function agencyTarget(db: Reader, unitId: string): Promise<Target['agency']> {
   const units = unitsFor((await unitDirectory(db)).values(), () => true)
   const lookup = unitLookup(units)

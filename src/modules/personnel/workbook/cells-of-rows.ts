@@ -7,6 +7,9 @@ export type CellsTask = ReadingOptions & {bytes: Uint8Array; rows: readonly numb
 
 const worker = new URL('./cells-of-rows.worker.ts', import.meta.url)
 
-/** @throws Refusal like the first reading */
+/**
+ * Rereads the cells of the given workbook rows in a worker thread.
+ * @throws Refusal `too-large` or `invalid` if the file cannot be read
+ */
 export const cellsOfRows = (task: CellsTask): Promise<PlainTable> =>
   inWorker<CellsTask, never, PlainTable>(worker, task)

@@ -1,4 +1,4 @@
-// The worker thread of `cellsOfRows`.
+// The worker thread of `readWorkbookRowCells`.
 
 import {answer} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'

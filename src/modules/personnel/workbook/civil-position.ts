@@ -15,7 +15,7 @@ import type {FieldCells} from './row-cells.ts'
 const civilFields = ['positionNumber', 'positionTitle', 'positionType', 'positionLevel'] as const
 type CivilField = (typeof civilFields)[number]
 
-/** Undefined means that the cell was refused. */
+/** The parsed position fields of a row. Undefined means that the cell was rejected, and null that it was empty. */
 type PositionRead = {
   personnelType: PersonnelType | undefined
   positionNumber: string | null | undefined
@@ -76,8 +76,8 @@ function whyUnfilled(field: CivilField, type: PositionType | null, level: Positi
 }
 
 /**
- * The problems of a row with `unfilled` fields, if the official turns out to be a civil servant for whom they are not
- * stored either.
+ * Builds the problems for a row's missing position fields. Use it once the official is known to be a civil servant with
+ * no stored values for them.
  */
 export function unfilledProblem({row, official, unfilled}: RowRead): CellProblem[] {
   return civilFields

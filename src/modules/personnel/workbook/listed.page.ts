@@ -1,4 +1,4 @@
-// The two pages for a list in a workbook: the form to send it, and the preview of its rows.
+// The upload form and row preview shared by position imports and order annexes.
 
 import type {Translate} from '#core'
 import {tableUpload} from '#services/imports'
@@ -35,7 +35,10 @@ const shownRows = 50
 
 type ListedParams = {view?: string; after?: string}
 
-/** One page of a tab of the rows, by their places. Without a tab in the address, it is the first one that has rows. */
+/**
+ * Paginates the rows of the selected preview tab by row number. If the URL names no tab, the first tab with rows is
+ * shown.
+ */
 export function rowsShown<V extends string, R extends {row: number}>(
   views: Readonly<Record<V, readonly R[]>>,
   path: string,
@@ -71,6 +74,6 @@ export const describeProblems = (problems: readonly RowProblem[], t: Translate) 
     todo: todo && t(todo.key, todo.values),
   }))
 
-/** What a button that applies a list says of the questions that are still open. */
+/** Returns the warning about unanswered import questions for the apply button's confirmation, if there are any. */
 export const describeUnanswered = (reading: {questions: readonly unknown[]} | null, t: Translate): string[] =>
   reading?.questions.length ? [t('import.apply.unanswered', {count: reading.questions.length})] : []

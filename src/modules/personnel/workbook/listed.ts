@@ -10,7 +10,10 @@ export type RowProblem = {column: string; problem: Message; todo: Message | null
 /** The columns of an example file: the headings by field, in order, and the fields whose heading is required. */
 export type Columns<F extends string> = {headings: Readonly<Record<F, string>>; required: readonly F[]}
 
-/** One problem for each cell, the first: a cell that could not be read is not called empty as well. */
+/**
+ * Merges a row's parsing problems with other problems, keeping only the first for each column, so that an unreadable
+ * cell is not also reported as empty.
+ */
 export const rowProblems = ({problems}: TableRow, others: readonly RowProblem[]): RowProblem[] =>
   [...problems.map(({column, problem, hint}) => ({column, problem, todo: hint})), ...others].filter(
     ({column}, at, all) => all.findIndex((each) => each.column === column) === at,

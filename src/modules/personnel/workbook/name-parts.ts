@@ -1,4 +1,4 @@
-// Takes apart a title, names and a national id that stand in one cell.
+// Splits a cell that combines a title, names and a national ID.
 import {cleanText, englishTitles, splitTitle} from '#thai'
 
 const id = /\(?([\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,12})\)?/
@@ -11,10 +11,16 @@ export function nameAndId(text: string): {name: string; nationalId?: string} {
     : {name: clean}
 }
 
-/** Titles of a profession, which the register does not keep. They are set apart so that the refusal names them. */
+/**
+ * Matches professional titles, which the register does not store. They are split off so that the error message can name
+ * them.
+ */
 const otherTitle = /^(นายแพทย์|นายสัตวแพทย์|แพทย์หญิง|(?:[ก-ฮ]{1,4}\. ?)+) ?(?=[ก-ไ])/
 
-/** `own` is the title in a cell of its own: a name that only begins like another one stays whole. */
+/**
+ * Splits the title off a name. `own` is the title from a separate cell; if there is one, a name that merely starts like
+ * a title stays whole.
+ */
 export function titleAndName(name: string, own: string | undefined): {title?: string; rest: string} {
   const [taken = '', other] = otherTitle.exec(name) ?? []
   const split = other?.startsWith('นาย') ? null : splitTitle(name)
@@ -25,7 +31,10 @@ export function titleAndName(name: string, own: string | undefined): {title?: st
 
 const beginsPost = /^(?:นัก|เจ้าพนักงาน|เจ้าหน้าที่|นายช่าง|พนักงาน|นิติกร|พยาบาล|เภสัชกร|หัวหน้า|ผู้อำนวยการ)/
 
-/** The first word is the first name. A surname may have several, such as `ณ อยุธยา`; it ends at a note or a post. */
+/**
+ * Splits a cell into title, first name, surname and national ID. The surname may have several words, such as `ณ
+ * อยุธยา`, and ends where a note or position title begins.
+ */
 export function nameParts(text: string, title: string | undefined) {
   const {name, ...id} = nameAndId(text)
   const {rest, ...titled} = titleAndName(name, title)

@@ -1,10 +1,10 @@
-// The office whose answers hold for the tables of the register that somebody sends.
+// Determines which office's saved import choices apply to a personnel table that a user uploads.
 import type {Actor, Reader} from '#core'
 import type {Office} from '#services/imports'
 import {registrars} from '../abilities.ts'
 import {allUnits} from '../unit/unit.store.ts'
 
-/** The units whose people the actor keeps. */
+/** Lists the ids of the units over which the user has a registrar role. */
 export const editableUnits = ({grants}: Actor): string[] => [
   ...new Set(
     grants.flatMap(({role, scopeKind, scopeId}) =>
@@ -13,7 +13,10 @@ export const editableUnits = ({grants}: Actor): string[] => [
   ),
 ]
 
-/** The console and the administrator keep nobody, and speak for the province. */
+/**
+ * Finds the office whose saved import choices apply to the user. The command line and the administrator maintain no
+ * unit, so they use the province's.
+ */
 export async function officeOfSender(db: Reader, actor: Actor): Promise<Office> {
   const [firstEditable] = editableUnits(actor).sort()
   return {

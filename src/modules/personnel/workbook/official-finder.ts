@@ -9,13 +9,16 @@ import {nameInRow} from './person-columns.ts'
 
 type Among = {
   provinceId: string
-  /** Anybody else gets the same answer as somebody who is not in the register. */
+  /**
+   * Whether a row may refer to this official. Anyone else is reported in the same way as a person who is not in the
+   * register.
+   */
   includes(officialId: string): boolean | Promise<boolean>
-  /** The message key of that answer. */
+  /** The message key for a person who is not found or not included. */
   unknown: string
 }
 
-/** Finds whom a row of `personColumns` means: by national id, or by a name that only one of them has. */
+/** Creates a function that finds the official whom a table row refers to, by national ID or by an unambiguous name. */
 export async function officialFinder(db: Reader, keys: Keys, rows: readonly TableRow[], among: Among) {
   const called = await officialsCalled(
     db,

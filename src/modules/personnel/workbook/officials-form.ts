@@ -7,12 +7,18 @@ import {kindLabels, levelLabels, levelOffTitle, mayHaveLevel, statusLabels, type
 import type {Unit} from './unit-lookup.ts'
 import {unitVocabularies} from './unit-words.ts'
 
-/** `besideName` is no column: what stood after a name in its cell. */
+/**
+ * The fields read from a personnel workbook. `besideName` is not a column, but any text that follows a name in its
+ * cell.
+ */
 export type TableField = ColumnField | 'wholeName' | 'besideName'
 
 const day = '(?:วัน|วันที่|วดป|วันเดือนปี)?(?:ที่)?'
 
-/** Everyday headings, for all tables about people and posts. Those with an underscore are DPIS's (DX-05). */
+/**
+ * Alternative column headings that offices use in tables of people and positions. Headings with an underscore come from
+ * DPIS (DX-05).
+ */
 export const everydayHeadings = {
   nationalId: [
     /^(?:หมาย)?(?:เลข|รหัส)?(?:ที่)?(?:บัตร)?(?:ประจำตัว)?(?:บัตร)?(?:ประชาชน|ปชช)$/,
@@ -112,7 +118,7 @@ const splitPositionTitle: Split = (text, beside) => {
     : null
 }
 
-/** The ages between which people are likely to stand in an office's table. */
+/** The lower end of the plausible age range of people in a workbook. */
 const youngest = 15
 const oldest = 75
 

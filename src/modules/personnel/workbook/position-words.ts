@@ -1,4 +1,4 @@
-// Kinds of staff, types and levels of posts, and statuses as the words of a table.
+// Vocabularies that recognise staff categories, position types, levels and statuses in workbook cells.
 import {cacheFor} from '#lib'
 import {isNothing, nearestFirst, type Unknown, unbroken, type Vocabulary, wordKey} from '#lib/tables'
 import {cleanText} from '#thai'
@@ -31,7 +31,7 @@ const notKept = /^\d*(?:พนักงานกระทรวงสาธา�
 
 export const kindLabels: Vocabulary = {
   ...kinds,
-  // a list of civil servants often holds the others too
+  // Do not infer the category from a title that mentions civil servants, because such lists often include other staff.
   inTitle: (title) =>
     /ข้าราชการ|ชั่วคราว|จ้างเหมา/.test(title) ? [] : personnelTypes.filter((kind) => title.includes(kind)),
   read: (value, within): string | Unknown =>
@@ -45,7 +45,10 @@ const levels = positionTypes.flatMap((type) =>
   levelsOf[type].map((level) => ({type, value: type + level, label: levelName(type, level) ?? level})),
 )
 
-/** Its values are texts for `readPositionLevel`, which also finds a level that does not belong to the row's type. */
+/**
+ * The vocabulary of position levels. It passes valid text on unchanged to `readPositionLevel`, which checks the level
+ * against the row's position type.
+ */
 export const levelLabels: Vocabulary = {
   name: 'level',
   all: levels.map(({value, label}) => ({value, label})),
@@ -65,7 +68,10 @@ const levelAtEnd = new RegExp(
 
 const cachedTitles = cacheFor<RegExp, {title: string; level: string} | null>(500)
 
-/** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
+/**
+ * Splits a position title that ends in a level, such as `เจ้าพนักงานธุรการชำนาญงาน`, into title and level. Returns null
+ * if it has no level.
+ */
 export const titleAndLevel = (text: string) =>
   cachedTitles(levelAtEnd, text, () => {
     // no title is that long, and the pattern's time grows with the square of the length
@@ -74,7 +80,10 @@ export const titleAndLevel = (text: string) =>
     return title ? {title: title + aside, level: word ?? short ?? ''} : null
   })
 
-/** The same, unless the level's `own` cell says otherwise: then the title stays whole. */
+/**
+ * Splits the level off a position title. Returns null if the title has no level, or if the separate level cell (`own`)
+ * contradicts it.
+ */
 export function levelOffTitle(text: string, own = '') {
   const parts = titleAndLevel(text)
   if (!parts || isNothing(own)) return parts
@@ -83,6 +92,9 @@ export function levelOffTitle(text: string, own = '') {
   return one.ok && other.ok && one.level === other.level ? parts : null
 }
 
-/** Only civil servants have levels. A kind that is not known yet may turn out to be theirs. */
+/**
+ * Whether a staff category may have a level. Only civil servants do, but an unrecognised category may still turn out to
+ * mean them.
+ */
 export const mayHaveLevel = (kind: string | undefined): boolean =>
   (readPersonnelType(kind ?? '') ?? 'ข้าราชการ') === 'ข้าราชการ'

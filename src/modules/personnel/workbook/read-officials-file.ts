@@ -8,7 +8,10 @@ export type ReadingPiece = {rows: RowRead[]} | {refused: RefusedRow[]}
 
 const worker = new URL('./read-officials.worker.ts', import.meta.url)
 
-/** @throws Refusal too-large or invalid when the file itself cannot be read */
+/**
+ * Parses a personnel workbook in a worker thread.
+ * @throws Refusal `too-large` or `invalid` if the file itself cannot be read
+ */
 export async function readOfficialsFile(bytes: Uint8Array, options: ReadingOptions): Promise<WorkbookReading> {
   checkFileSize(bytes)
   const rows: RowRead[] = []

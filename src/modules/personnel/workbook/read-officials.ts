@@ -17,7 +17,7 @@ export type ReadingOptions = {
 /** Receives the rows one by one, in the order of the sheet. */
 type RowTaker = {good(row: RowRead): void; refused(row: RefusedRow): void}
 
-/** A reading without its rows. */
+/** The result of parsing a workbook, without its rows. */
 export type ReadingFrame = Pick<WorkbookReading, 'read' | 'warnings' | 'table'>
 
 export const officialsTable = (sheets: readonly Sheet[], options: ReadingOptions) =>
@@ -31,7 +31,7 @@ export function readOfficials(sheets: readonly Sheet[], options: ReadingOptions)
   return wholeReading(frame, rows, refused)
 }
 
-/** Puts a frame and its rows together. The problems of the headings come before those of the rows. */
+/** Combines a parse summary with its rows. Problems with the headings come before the problems of rows. */
 export const wholeReading = (frame: ReadingFrame, rows: RowRead[], refused: RefusedRow[]): WorkbookReading => ({
   ...frame,
   rows,
@@ -39,7 +39,7 @@ export const wholeReading = (frame: ReadingFrame, rows: RowRead[], refused: Refu
   problems: [...frame.table.problems, ...refused.flatMap(({problems}) => problems)],
 })
 
-/** Like `readOfficials`, but passes on each row as soon as it is read. */
+/** Parses a personnel workbook like `parseOfficialSheets`, but passes each row to `taker` as soon as it is parsed. */
 export function readEachOfficial(sheets: readonly Sheet[], options: ReadingOptions, taker: RowTaker): ReadingFrame {
   const {reading, rows} = officialsTable(sheets, options)
   const frame: ReadingFrame = {read: rows.length, warnings: [], table: reading}

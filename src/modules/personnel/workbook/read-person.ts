@@ -8,7 +8,10 @@ export function readIdCell(text: string): ReadCell<string> {
   return id.ok ? good(id.id) : bad(id.problem, message('id.compareCard'))
 }
 
-/** The title. If it is written together with the first name, the hint says so. */
+/**
+ * Parses a personal title. If the cell is empty and the title is joined to the first name, the error hints at splitting
+ * them.
+ */
 export function readTitleCell(text: string, firstName: string): ReadCell<string> {
   if (text !== '') {
     const read = readTitle(text)

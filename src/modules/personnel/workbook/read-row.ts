@@ -14,7 +14,6 @@ import type {OfficialField, OfficialRead, RowRead} from './reading.ts'
 import {type FieldCells, rowCells} from './row-cells.ts'
 import type {Unit} from './unit-lookup.ts'
 
-// Reads the cells with dates.
 
 const oldestYears = 100
 const youngestYears = 15
@@ -38,7 +37,9 @@ function checkBirth(birth: Day, today: Day): ReadCell<Day> {
   return good(birth)
 }
 
-/** Service begins after childhood, and at most a year from today. `birth` is null if not known. */
+/**
+ * Checks that the first appointment is at age 15 or later, and at most a year from today. `birth` is null if unknown.
+ */
 function checkEntry(entered: Day, birth: Day | null, today: Day): ReadCell<Day> {
   if (birth !== null && entered < addYears(birth, youngestYears))
     return bad(message('day.entryTooYoung', {day: entered, birth, years: youngestYears}), message('day.checkBoth'))
@@ -47,7 +48,6 @@ function checkEntry(entered: Day, birth: Day | null, today: Day): ReadCell<Day> 
   return good(entered)
 }
 
-// Reads the cells with an official's contact details.
 
 /** An e-mail address without what was pasted around it. It must have a name, an @ and a domain. */
 function readEmailCell(cell: string): ReadCell<string | null> {
@@ -58,12 +58,12 @@ function readEmailCell(cell: string): ReadCell<string | null> {
   return bad(message('email.unreadable', {value: text.value}), message('email.write'))
 }
 
-/** `read` is null if a cell was refused. */
+/** The result of parsing a row. `read` is null if any cell was rejected. */
 type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: Remark[]}
 
 const placeOfColumn = ({column}: CellProblem) => columns.findIndex(({heading}) => heading === column)
 
-/** Gives a reader that finds all bad cells of a row. */
+/** Creates a parser for workbook rows, which reports all invalid cells of a row. */
 export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) {
   const groups = new Set(units.filter(isGroup).map(({id}) => id))
   const presentIn = presentFields()
@@ -77,7 +77,7 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
     const {birthDate, enteredOn} = readDays(cells, today)
     const {personnelType, positionNumber, positionTitle, positionType, positionLevel} = position.fields
     const {salary, positionSince, education, phone, email, status} = readRest(cells)
-    // written out, because 100,000 objects that are spread together take more time and memory
+    // The fields are listed explicitly, because spreading objects for 100,000 rows takes more time and memory.
     const official = {
       nationalId: take('nationalId', cell('nationalId') ? good(cell('nationalId')) : readIdCell('')),
       title,
@@ -108,7 +108,10 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
   }
 }
 
-/** The fields that a row gives. Thousands of rows share one list. */
+/**
+ * Creates a function that lists the fields present in a row. The lists are cached, so that thousands of rows share one
+ * array.
+ */
 function presentFields(): (has: (field: ColumnField) => boolean) => OfficialField[] {
   const lists = new Map<number, OfficialField[]>()
   return (has) => {
@@ -121,7 +124,10 @@ function presentFields(): (has: (field: ColumnField) => boolean) => OfficialFiel
   }
 }
 
-/** Every bad cell has added a problem, so without problems all fields are there. */
+/**
+ * A type guard for a fully parsed official. Every invalid cell adds a problem, so all fields are set if there are no
+ * problems.
+ */
 const isWhole = (
   official: {[Field in OfficialField]: OfficialRead[Field] | undefined},
   problems: readonly CellProblem[],

@@ -6,8 +6,8 @@ import type {OfficialStatus} from '../official/official-status.ts'
 import type {PositionLevel, PositionType} from '../position/position-level.ts'
 
 /**
- * An official as a row describes him; null means empty. Salary in satang a month. `unitId` is the group if the row
- * names one.
+ * An official as parsed from a workbook row; null means an empty cell. `salary` is monthly, in satang. `unitId` is the
+ * group if the row names one.
  */
 export type OfficialRead = {
   nationalId: string
@@ -33,21 +33,24 @@ export type OfficialRead = {
 export type OfficialField = keyof OfficialRead
 
 export type RowRead = {
-  /** Its place: see `rowAt`. */
+  /** The row's position in the workbook, which `rowAt` converts to a sheet and row number. */
   row: number
   official: OfficialRead
   /** The fields for which the file has columns. The others keep what is stored. */
   present: readonly OfficialField[]
-  /** Whether the file lacks the column กลุ่มงาน. Then an official stays in his group if the office is the same. */
+  /**
+   * Whether the workbook has no group column (กลุ่มงาน), in which case an official keeps their group if the office is
+   * unchanged.
+   */
   groupOpen: boolean
   /**
-   * Fields that a civil servant must have and this row lacks. They are refused only if the official is a civil
-   * servant (`unfilledProblem`).
+   * The fields required for a civil servant that this row lacks. They are errors only if the official is a civil
+   * servant (see `missingPositionFieldProblems`).
    */
   unfilled: readonly OfficialField[]
 }
 
-/** Name and id are as the file has them. */
+/** A rejected workbook row with its problems. The name and national ID are exactly as written in the file. */
 export type RefusedRow = {row: number; name: string; nationalId: string; problems: readonly CellProblem[]}
 
 export type WorkbookReading = {
@@ -57,7 +60,7 @@ export type WorkbookReading = {
   refused: RefusedRow[]
   /** The problems of all refused rows, and of the headings if they make the file unreadable. */
   problems: CellProblem[]
-  /** Those of single rows. */
+  /** The warnings about individual rows. */
   warnings: Remark[]
   table: Reading
 }

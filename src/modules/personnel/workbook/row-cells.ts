@@ -9,7 +9,7 @@ import type {ReadCell} from './read-cell.ts'
 export type FieldCells = {
   /** Whether the source has such a field at all. */
   has(field: ColumnField): boolean
-  /** Its clean text; '' if it is empty or missing. */
+  /** Returns the field's cleaned text, or '' if it is empty or missing. */
   cell(field: ColumnField): string
   /** The value of a cell; undefined if it is bad, in which case the problem is added. */
   take<Value>(field: ColumnField, read: ReadCell<Value>): Value | undefined

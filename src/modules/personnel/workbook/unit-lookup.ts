@@ -1,9 +1,12 @@
-// Finds the units that a text names. It knows how offices are called every day, but guesses nothing.
+// Finds units by name. It recognises common informal names and abbreviations, but does no fuzzy matching.
 import {wordKey} from '#lib/tables'
 import {cleanText} from '#thai'
 import {isGroup} from '../unit/unit.ts'
 
-/** `parentId` is the unit that it belongs to. `barred`: why the sender of a table may not use it. */
+/**
+ * A unit as imports see it. `parentId` is the unit that it belongs to, and `barred` is the reason why the uploading
+ * user may not use it.
+ */
 export type Unit = {
   id: string
   name: string
@@ -13,7 +16,7 @@ export type Unit = {
   barred?: 'closed' | 'outOfReach'
 }
 
-/** Everyday forms of the words with which names begin. */
+/** Common abbreviations and informal terms in unit names, with their full forms. */
 const everyday: readonly [RegExp, string][] = [
   [/สนง\.?/g, 'สำนักงาน'],
   [/(?<=^|[ .]|สำนักงาน\S*|ปกครอง)จ\./g, 'จังหวัด'],
@@ -54,11 +57,11 @@ export function unitLookup(units: readonly Unit[]) {
     officeOf,
     /** The keys of the names by which an office is called. */
     namesOf: (office: Unit): string[] => officeKeys(office, provinceOf(office)),
-    /** All units that are called so. Its department or ministry may follow a name. */
+    /** Finds all units with this name, ignoring a department or ministry written after it. */
     named: (text: string): readonly Unit[] => find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
-    /** The offices whose abbreviation is this one with the province's after it. */
+    /** Finds the offices whose abbreviation, without its province suffix, equals the text. */
     abbreviated: (text: string): readonly Unit[] => stems.get(wordKey(text)) ?? [],
-    /** The offices whose whole names stand in a sentence. */
+    /** Finds the offices whose full names occur in a sentence. */
     mentioned(text: string): Unit[] {
       const sentence = spelledOut(text)
       const keys = [...offices.keys()].filter((key) => sentence.includes(key))
@@ -70,7 +73,10 @@ export function unitLookup(units: readonly Unit[]) {
 
 const stemOf = ({abbreviation}: Unit): string => wordKey(abbreviation?.replace(/\.[^.]+\.?$/, '') ?? '')
 
-/** Without its province, without the word for office, or both. */
+/**
+ * Lists the lookup keys of an office: its name with and without the province, and with and without the word for
+ * 'office'.
+ */
 function officeKeys(unit: Unit, province: string): string[] {
   const name = spelledOut(unit.name)
   const whole = province !== '' && name.endsWith(`จังหวัด${province}`) ? [name, name.slice(0, -province.length)] : [name]
@@ -78,7 +84,9 @@ function officeKeys(unit: Unit, province: string): string[] {
   return [...whole, ...short, `${name}จังหวัด${province}`, stemOf(unit) && stemOf(unit) + province]
 }
 
-/** Beside its office, or with another word for group. */
+/**
+ * Lists the lookup keys of a group: its name combined with its office's name, and with either Thai word for 'group'.
+ */
 function groupKeys({name}: Unit, office: Unit): string[] {
   const own = spelledOut(name)
   const its = spelledOut(office.name)

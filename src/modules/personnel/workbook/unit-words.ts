@@ -1,10 +1,10 @@
-// Offices and their groups as the words of a table. Their values are the ids of units.
+// Vocabularies that resolve the names of offices and groups in workbook cells to unit ids.
 import {nearestNames, type Unknown, type Vocabulary} from '#lib/tables'
 import {isGroup} from '../unit/unit.ts'
 import {message} from './read-cell.ts'
 import {spelledOut, type Unit, unitLookup} from './unit-lookup.ts'
 
-/** All units, marked where the sender of a table may not use them. */
+/** Converts units for an import, marking those that are closed or that the uploading user may not use. */
 export const unitsFor = (
   units: Iterable<Omit<Unit, 'barred'> & {closedOn: string | null}>,
   mayUse: (unitId: string) => boolean,
@@ -14,17 +14,23 @@ export const unitsFor = (
     ...(closedOn !== null ? {barred: 'closed' as const} : !mayUse(id) && {barred: 'outOfReach' as const}),
   }))
 
-/** A column with more unknown names than this holds something else, and comparing them would take minutes. */
+/**
+ * The maximum number of unknown names for which suggestions are calculated. A column with more does not contain units,
+ * and comparing them all would take minutes.
+ */
 const mostCompared = 1000
 
-/** Without its number and the count of its people: `1. สังกัด: สำนักงานคลังจังหวัด (4 คน)`. */
+/** Strips the numbering, label and headcount from a subheading such as `1. สังกัด: สำนักงานคลังจังหวัด (4 คน)`. */
 const bareLine = (text: string) =>
   text
     .replace(/^[\d๐-๙.)( ]+/, '')
     .replace(/^(?:สังกัด ?:?|(?:หน่วยงาน|ส่วนราชการ)(?: ?:| )) ?/, '')
     .replace(/ ?\(?(?:จำนวน|รวม)? ?[\d๐-๙,]+ ?(?:คน|ราย|อัตรา)?\)?$| ?\(ต่อ\)$/, '')
 
-/** `unit` takes an office, or a group that only one office has; `group` one within the row's unit. */
+/**
+ * Builds the vocabularies of the two unit columns. `unit` accepts an office, or a group whose name is unique; `group`
+ * accepts a group within the row's unit.
+ */
 export function unitVocabularies(units: readonly Unit[]): {unit: Vocabulary; group: Vocabulary} {
   const lookup = unitLookup(units)
   const usable = units.filter(({barred}) => !barred)
@@ -64,7 +70,7 @@ export function unitVocabularies(units: readonly Unit[]): {unit: Vocabulary; gro
   function readGroup(value: string, unitId: string | null): string | Unknown {
     const named = lookup.named(value).filter(isGroup)
     const within = lookup.byId.get(unitId ?? '')
-    // where the office is not known, its group is not judged
+    // Skip validating the group if its office is unknown.
     if (!within) return ''
     if (value === 'ไม่มี' || lookup.named(value).includes(within)) return within.id
     const isWithin = (unit: Unit) => isGroup(unit) && lookup.above(unit).includes(within)
@@ -81,7 +87,7 @@ export function unitVocabularies(units: readonly Unit[]): {unit: Vocabulary; gro
   }
 
   function officesIn(line: string): string[] {
-    // who made a table, or who gets it, is not whose it is
+    // Ignore an office named as the table's author or recipient, because the table is not about that office.
     const text = bareLine(
       line.replace(/(?:โดย|เรียน|เสนอ(?:ต่อ)?|(?<!ขน)ส่ง(?:ให้|ถึง|ที่)?)[ :]*(?=สำนัก|สน[งจ]|ที่ทำการ|กลุ่ม).*/, ''),
     )
@@ -89,7 +95,7 @@ export function unitVocabularies(units: readonly Unit[]): {unit: Vocabulary; gro
     const byWord = () => text.split(' ').flatMap((word) => lookup.named(word))
     const lookups = [lookup.named(text), lookup.abbreviated(text), lookup.mentioned(text), byWord()]
     const found = lookups.map((some) => some.filter(isOffice)).find((some) => some.length > 0) ?? []
-    // every province has an office of that short name
+    // Every province has an office with the same short name, so prefer the user's own province.
     const isOurs = (unit: Unit) => usable.some((each) => lookup.above(each).at(-1) === lookup.above(unit).at(-1))
     return [...new Set((found.some(isOurs) ? found.filter(isOurs) : found).map(({name}) => name))]
   }

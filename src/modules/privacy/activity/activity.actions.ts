@@ -21,7 +21,11 @@ export const activityFields = {
   ended: field.omissible(field.checkbox({optional: true})),
 }
 
-/** Completes one of Mukda's own, or writes one outside it; `key` is null for a new one. @returns its key */
+/**
+ * Saves a processing activity: either the office's details for a built-in activity, or an activity outside Mukda. `key`
+ * is null for a new activity.
+ * @returns the activity's key
+ */
 export async function saveProcessingActivity(
   tx: Tx,
   key: string | null,

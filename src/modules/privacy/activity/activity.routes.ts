@@ -15,7 +15,7 @@ import {type Activity, activitiesOf, factsOf, recordBlocks} from './activity.ts'
 
 const canEdit = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', activitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesPath}]
-/** Before the units are imported, there are only the activities that Mukda itself has. */
+/** Lists all processing activities. Before the units are imported, only the built-in activities exist. */
 async function allOf({db}: Deps, t: Translate) {
   const unitId = await provinceUnit(db)
   return activitiesOf(unitId === null ? [] : await activityRows(db, unitId), t)

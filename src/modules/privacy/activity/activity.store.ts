@@ -11,7 +11,10 @@ export const activitySubject = 'ProcessingActivity'
 export const activitiesPath = `${privacyPath}/activities`
 export const activityPath = (key: string): string => `${activitiesPath}/${key}`
 
-/** The record itself is for all whose data it is about; its history is for those who answer for it. */
+/**
+ * The entity for processing activities. All data subjects may see the record, but only the officers responsible for it
+ * may read its history.
+ */
 export const activities = entity('processingActivity', {
   subject: activitySubject,
   event: 'privacy.processing',

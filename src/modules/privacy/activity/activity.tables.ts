@@ -1,6 +1,9 @@
-// What Mukda itself keeps of people: its tables, by the beginning of their names, each in one activity.
+// Assigns each of Mukda's tables with personal data, by name prefix, to one processing activity.
 
-/** Why something stands in nobody's copy. Every copy names them all, in the words of `held.leftOut`. */
+/**
+ * The reasons for excluding a table from every copy of personal data. Each copy lists them all, using the messages
+ * under `held.leftOut`.
+ */
 export const leftOut = [
   'others',
   'credentials',
@@ -16,18 +19,25 @@ export const leftOut = [
 ] as const
 
 /**
- * A row stands in the copy as far as he, and whoever takes the copy for him, may read the record of one of these
- * `subjects` that the column `by` names, or the row itself where it has no such one. `isHis`: he himself gets it always.
+ * The permission check for including a row in a copy of personal data. The data subject, and anyone who makes the copy
+ * for them, must be allowed to read the record of one of the `subjects` whose id is in the column `by`, or else the row
+ * itself. With `isHis`, the data subject always receives the row.
  */
 export type Gate = {subjects: string[]; by: string; isHis?: true}
 
-/** Whether a person's rows of a table stand in the copy of his data. `himself`: only in the copy that he takes himself. */
+/**
+ * Whether a table's rows appear in a person's copy of their data: excluded for a reason, subject to a permission check,
+ * or (`himself`) only in a copy that the person makes themselves.
+ */
 export type Copied = (typeof leftOut)[number] | 'himself' | Gate
 
 const himself = 'himself'
 const inFile = {subjects: ['OfficialDocument'], by: 'officialId'}
 
-/** In the order of a copy. The longest beginning that fits decides. Each activity has its words in `processing.own`. */
+/**
+ * The table prefixes of each built-in activity, in the order used in a copy of personal data. The longest matching
+ * prefix wins. Each activity's messages are under `processing.own`.
+ */
 const ownActivities = {
   personnel: {
     official: inFile,
@@ -116,7 +126,7 @@ const beginnings = ownCodes
   .map((place, rank) => ({...place, rank}))
   .sort((one, other) => other.prefix.length - one.prefix.length)
 
-/** Undefined for a table that belongs to no activity. */
+/** Finds the processing activity and copy rule of a table, or returns undefined if it belongs to no activity. */
 export const placeOfTable = (table: string) => beginnings.find(({prefix}) => table.startsWith(prefix))
 
 export const pointsToPerson = (columns: readonly string[]): boolean =>

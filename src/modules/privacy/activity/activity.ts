@@ -1,4 +1,5 @@
-// The record of processing (section 39 of the Act): Mukda's own activities as people completed them, and those outside it.
+// The record of processing activities (Personal Data Protection Act, s.39): Mukda's built-in activities as completed by
+// the office, and activities outside Mukda.
 import type {Translate} from '#core'
 import type {Block} from '#services/live-pages'
 import type {Recorded} from '../privacy.ts'
@@ -7,7 +8,10 @@ import {ownCodes} from './activity.tables.ts'
 export const bases = ['public-task', 'legal-duty', 'contract', 'consent', 'other'] as const
 
 export type ActivityTable = Recorded & {
-  /** Of one of Mukda's own, which says itself whose data it holds, and which. */
+  /**
+   * The code of a built-in activity, whose data subjects and data Mukda describes itself. Null for an activity outside
+   * Mukda.
+   */
   code: string | null
   name: string
   whom: string | null
@@ -27,7 +31,10 @@ declare module '#core' {
   }
 }
 
-/** `key`: the code of one of Mukda's own, else the id. `row` is undefined until somebody has completed it. */
+/**
+ * A processing activity. `key` is the code of a built-in activity, or otherwise the row's id. `row` is undefined until
+ * the office has completed a built-in activity.
+ */
 export type Activity = {
   key: string
   isOwn: boolean

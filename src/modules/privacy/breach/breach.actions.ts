@@ -21,9 +21,11 @@ import {
   steps,
 } from './breach.ts'
 
-// The trail of a period as evidence. Others will read it, so it says who did what and when, and nothing of the records.
 
-/** Ways in, ways out and the officials' files. Of dockets, audits and meetings even the bare events are secret. */
+/**
+ * The subjects included in an audit trail extract: access to the system, imports and exports, and personnel files.
+ * Dockets, audits and meetings are excluded, because even their events are secret.
+ */
 const subjects = new Set([
   ...['Account', 'SignIn', 'RoleGrant', 'Setting', 'Backup', 'Import', 'Unit'],
   ...['Official', 'OfficialFile', 'OfficialDocument', 'OfficialEntry'],
@@ -31,7 +33,11 @@ const subjects = new Set([
 
 const most = 20_000
 
-/** As far as the caller may read. @throws Refusal invalid: no event, or too many */
+/**
+ * Builds a workbook of the audit events in a period that the caller may read, as evidence for a breach. Others will
+ * read it, so it shows who did what and when, but no record content.
+ * @throws Refusal `invalid` if there are no events or too many
+ */
 async function extractOf(deps: Deps, {actor, ability}: Pick<Caller, 'actor' | 'ability'>, from: Day, to: Day) {
   const t = translator('th')
   const reached = (await reachOf(deps, ability)).filter(({subject}) => subjects.has(subject))
@@ -55,7 +61,10 @@ async function extractOf(deps: Deps, {actor, ability}: Pick<Caller, 'actor' | 'a
   return writeWorkbook({sheet: t('trail.title'), headings, widths: [14, 10, 30, 40, 24, 18, 30, 30], rows})
 }
 
-/** @throws Refusal not-found, forbidden, conflict */
+/**
+ * Locks a data breach and checks that the step is currently available.
+ * @throws Refusal `not-found`, `forbidden` or `conflict`
+ */
 async function lockFor(tx: Tx, step: StepName, id: string, version: number | null): Promise<BreachTable> {
   const row = await breaches.lockForUpdate(tx, id, steps[step].action, null)
   if (row.destroyedOn || !steps[step].offered(row)) throw conflict('dataBreach.problem.notNow')
@@ -69,7 +78,10 @@ async function columnsOf(tx: Tx, deps: Deps, {knownOn, knownTime, kinds, ...fact
   return {...facts, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
 }
 
-/** @throws Refusal forbidden */
+/**
+ * Records a new personal data breach and returns its id.
+ * @throws Refusal `forbidden`
+ */
 export async function recordBreach(tx: Tx, deps: Deps, input: Facts): Promise<string> {
   const unitId = await ownProvince(tx.db)
   return breaches.add(tx, 'edit', {unitId, ...(await columnsOf(tx, deps, input, tx.now))})
@@ -91,7 +103,10 @@ export async function changeFacts(
   await breaches.change(tx, row, {...columns, completedOn: completedOn ?? row.completedOn})
 }
 
-/** A notice in time matters more than a whole one: what it lacks is sent after it. */
+/**
+ * Records and archives a breach notice or supplement. An incomplete notice is accepted, because meeting the deadline
+ * matters more and missing parts can follow in a supplement.
+ */
 async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partial<BreachTable> & OriginalInput) {
   const {scan, signerChanges, ...changes} = input
   const missing = partsUnwritten(row)
@@ -145,7 +160,10 @@ const unsent = {
   telling: {toldOn: null, toldHow: null, remedy: null},
 }
 
-/** The notice goes with its supplements. Their papers stay as earlier editions. */
+/**
+ * Withdraws a wrongly recorded notification of the regulator, including its supplements, or of the data subjects. The
+ * archived letters remain as earlier versions.
+ */
 export async function takeBackSending(
   tx: Tx,
   _: Deps,

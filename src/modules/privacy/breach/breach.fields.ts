@@ -74,7 +74,10 @@ export const checkFacts = (
   ...(risk === 'none' && row?.notifiedAt ? [problemAt('risk', 'dataBreach.problem.notified')] : []),
 ]
 
-/** A notice becomes complete between its first letter and its latest supplement. */
+/**
+ * Checks that the date on which a breach notice became complete lies between the first notice and the latest
+ * supplement.
+ */
 export function checkCompletion(completedOn: Day | null | undefined, {notifiedAt, lastSentOn}: BreachTable) {
   if (!completedOn || !notifiedAt || !lastSentOn) return []
   const from = bangkokDay(notifiedAt)

@@ -86,7 +86,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
   const kinds = readJson(row.kinds)
     .map((kind) => t(`dataBreach.kinds.${kind}`))
     .join(', ')
-  // a supplement says nothing new until what was lacking is written
+  // Suggest completing the missing details first, because a supplement without them would add nothing.
   const next: string[] = owed(row).map((it) => (it === 'supplement' && partsUnwritten(row).length > 0 ? 'facts' : it))
   const documentLink = (name: string, label: string) => ({
     label: t(`dataBreach.paper.${label}`),

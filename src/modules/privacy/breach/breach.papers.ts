@@ -62,7 +62,10 @@ async function firstNoticeReference(db: Reader, id: string): Promise<string | nu
   return number ? `ที่ ${number} ลงวันที่ ${formatDay(original?.signedOn ?? notice.issuedOn, 'th', 'long')}` : null
 }
 
-/** With `supplements`, the letter refers to the first notice, which was sent at that instant. */
+/**
+ * Renders the breach notice to the regulator. If `supplements` is the time at which the first notice was sent, renders
+ * a supplement that refers to it.
+ */
 async function drawNotice(deps: Deps, db: Reader, row: BreachTable, supplements: string | null) {
   const {id, unitId, contact, effects, measures, lateReason} = row
   const name = supplements ? 'breach-supplement' : 'breach-notice'

@@ -80,7 +80,10 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     },
     ...saving,
   })
-  /** A program need not send a version: then the one counts that its input was checked against. */
+  /**
+   * Adds optimistic locking to a form. An API client may omit the version, in which case the version that its input was
+   * validated against is used.
+   */
   const versioned = <T>(action: (tx: Tx, deps: Deps, id: string, input: T, version: number) => Promise<void>) => ({
     version: (row: BreachTable) => row.version,
     run: (tx: Tx, row: BreachTable, input: T, {version}: Submission) =>
@@ -114,7 +117,8 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
       const choice = scanChoice(await filesFor(deps, breachSubject, id, t))
       return {wrongScans: choice, reason: choice && {}}
     },
-    // once the notice has gone, the moment from which its hours ran stays as it is
+    // Once the notice is sent, the time at which the office learned of the breach cannot be changed, because the
+    // deadline counts from that time.
     adapt: (row) => ({
       ...(row.notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
       ...(noticeCompletedOn(row) === null && {completedOn: null}),

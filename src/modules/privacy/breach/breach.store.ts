@@ -7,7 +7,10 @@ declare module '#core' {
   }
 }
 
-/** The officer reads little of the trail himself, so those who do may know of a breach and attach their part of it. */
+/**
+ * The data breach entity. The data protection officer can read little of the audit trail, so roles with wider access
+ * may see a breach and attach their own extract of the trail.
+ */
 export const breaches = entity('dataBreach', {
   subject: breachSubject,
   event: 'privacy.dataBreach',
@@ -24,7 +27,7 @@ export const breaches = entity('dataBreach', {
       allow(['know', 'read', 'edit'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})
       allow(['know', 'read'], breachSubject, {unitId: {$in: provinces('governor')}})
       allow('know', breachSubject, {unitId: {$in: provinces('hr-head')}})
-      // an extract of the trail has to show them who looked at the officials that they may read
+      // These roles need an audit trail extract to show who viewed the officials whose records they may read.
       if (has('privacy-officer', 'head-of-office'))
         allow('read', 'Reading', {subject: {$in: [breachSubject, 'Unit', 'Official', 'OfficialEntry']}})
       if (has('administrator')) allow('know', breachSubject)

@@ -1,4 +1,5 @@
-// A breach of personal data: its hours from the moment the office knew, the notice, and telling those concerned.
+// A personal data breach: the deadline counted from when the office learned of it, the notice to the regulator, and the
+// notification of the people affected.
 
 import {addMs, hourMs, type Json, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
@@ -12,7 +13,7 @@ export type BreachTable = Recorded & {
   title: string
   knownAt: string
   dueAt: string
-  /** JSON. */
+  /** A JSON array of `breachKinds`. */
   kinds: Json<string[]>
   risk: (typeof risks)[number]
   riskReason: string | null
@@ -21,14 +22,17 @@ export type BreachTable = Recorded & {
   contact: string | null
   effects: string | null
   measures: string | null
-  /** Of the first notice, which decides whether it was in time. */
+  /** When the first notice was sent. This time decides whether the deadline was met. */
   notifiedAt: string | null
   lastSentOn: Day | null
-  /** The date of the first letter after which no part was missing. Older rows lack it: see `noticeCompletedOn`. */
+  /**
+   * The date of the letter that completed all required parts of the notice. Older rows lack this date: see
+   * `noticeCompletedOn`.
+   */
   completedOn: Day | null
   letter: string | null
   lateReason: string | null
-  /** JSON: what the latest notice lacked. */
+  /** A JSON array of the `noticeParts` that were missing from the latest notice. */
   partsMissing: Json<string[]> | null
   toldOn: Day | null
   toldHow: string | null
@@ -48,25 +52,31 @@ export const breachPath = (id: string): string => `${breachesPath}/${id}`
 
 export const hoursLater = (instant: string, hours: number): string => addMs(instant, hours * hourMs)
 
-/** The parts that a notice sent now would lack. The first one says how many are concerned, too. */
+/** Lists the parts that a notice sent now would lack. The `nature` part also requires the number of people affected. */
 export const partsUnwritten = (row: BreachTable): string[] =>
   noticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
 
 export const partsMissing = (row: BreachTable): string[] =>
   row.partsMissing === null ? partsUnwritten(row) : readJson(row.partsMissing)
 
-/** Whether a letter of this date went out by the last day of the notice, or together with the notice. */
+/** Whether a letter of this date was sent by the notice's due date, or no later than the first notice. */
 export const isSentInTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolean =>
   day <= bangkokDay(dueAt) || day <= bangkokDay(notifiedAt ?? dueAt)
 
-/** Returns null while a part is missing, and undefined if an older row does not prove that all parts were in time. */
+/**
+ * Returns the date on which the notice became complete. Returns null while a part is missing, and undefined if an older
+ * row does not prove that all parts were sent in time.
+ */
 export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
   if (row.notifiedAt === null || partsMissing(row).length > 0) return null
   const lastSentOn = row.lastSentOn ?? bangkokDay(row.notifiedAt)
   return row.completedOn ?? (isSentInTime(row, lastSentOn) ? lastSentOn : undefined)
 }
 
-/** What the office still owes. */
+/**
+ * Lists the notifications that the office still has to send for a breach. `telling` is the notification of the people
+ * affected.
+ */
 export function owed(row: BreachTable): ('notice' | 'supplement' | 'telling')[] {
   if (row.risk === 'none') return []
   const notice =
@@ -74,7 +84,10 @@ export function owed(row: BreachTable): ('notice' | 'supplement' | 'telling')[] 
   return [...notice, ...(row.risk === 'high' && row.toldOn === null ? (['telling'] as const) : [])]
 }
 
-/** What is done about a breach, by whom and when. Evidence is added by all who know of it, and changes nothing in it. */
+/**
+ * The steps of handling a breach, each with its required permission and the condition under which it is offered. Anyone
+ * who may see a breach may attach evidence, because that does not change the record.
+ */
 export const steps = {
   notice: {action: 'edit', offered: ({risk, notifiedAt}: BreachTable) => risk !== 'none' && notifiedAt === null},
   supplement: {action: 'edit', offered: ({notifiedAt}: BreachTable) => notifiedAt !== null},
@@ -87,6 +100,9 @@ export const steps = {
 
 export type StepName = keyof typeof steps
 
-/** The day decides first, since a clock may be set to another day than its instants. */
+/**
+ * Whether an instant has passed. Dates are compared before times, because the clock's `today` may be set to a different
+ * date than its `now`.
+ */
 export const hasPassed = (instant: string, {now, today}: {now: string; today: Day}): boolean =>
   bangkokDay(instant) < today || (bangkokDay(instant) === today && (bangkokDay(now) !== today || instant <= now))

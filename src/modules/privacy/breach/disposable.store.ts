@@ -1,4 +1,5 @@
-// Of a breach that is destroyed, its kinds, risk, number of persons and days stay, so that the figures of its year do.
+// Disposal of data breach records. A destroyed breach keeps its types, risk level, number of people and dates, so that
+// the annual statistics do not change.
 
 import {type Ability, type Reader, translator} from '#core'
 import {codeOf} from '#lib'
@@ -25,7 +26,10 @@ const written = ['title', ...(Object.keys(emptied) as (keyof typeof emptied)[])]
 
 const there = (db: Reader, ability: Ability) => breaches.all(db, ability).where('destroyedOn', 'is', null)
 
-/** Nobody closes a breach: it ended on the last day on which something was sent, written or attached. */
+/**
+ * Returns the last date on which anything was sent, recorded or attached for a breach. This date counts as the end,
+ * because a breach is never explicitly closed.
+ */
 async function lastDayOf(db: Reader, {id, knownAt, lastSentOn, toldOn}: BreachTable) {
   const last = async (table: 'event' | 'file', column: 'at' | 'storedAt') => {
     const row = await db

@@ -1,4 +1,4 @@
-// Finds the rows that are about one person, by the columns of the tables as they are in the database.
+// Finds the rows about one person by inspecting the columns of the database's tables.
 
 import {type Expression, sql} from 'kysely'
 import {type Ability, anyTable, type Deps, type Reader, recordKinds, tablesOf} from '#core'
@@ -7,12 +7,18 @@ import {type Gate, placeOfTable} from '../activity/activity.tables.ts'
 
 export type Row = Record<string, unknown>
 
-/** `his`: what he may read without any role. `bearer`: of whoever takes the copy for him; null for himself. */
+/**
+ * The official whose data is copied. `his` holds the official's permissions without any role. `bearer` holds the
+ * permissions of the user who collects the copy on the official's behalf, or null if the official collects it.
+ */
 export type Person = {officialId: string; accountIds: string[]; his: Ability; bearer: Ability | null}
 
 const camel = (name: string) => name.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase())
 
-/** The tables whose rows may stand in a copy; a table comes before those named after it. */
+/**
+ * Lists the tables whose rows may appear in a copy of personal data. A table comes before the tables whose names start
+ * with its name.
+ */
 export async function copiedTables(db: Reader) {
   return (await tablesOf(db)).flatMap((line) => {
     const [name = '', ...columns] = line.split(' ')
@@ -27,7 +33,10 @@ export type CopiedTable = Awaited<ReturnType<typeof copiedTables>>[number]
 export const accountsOf = async (db: Reader, officialId: string): Promise<string[]> =>
   (await db.selectFrom('account').select('id').where('officialId', '=', officialId).execute()).map(({id}) => id)
 
-/** Nobody reads orders without a role. His own line of an open order that has taken effect is his to know. */
+/**
+ * Selects the entries of non-confidential orders that have taken effect. Reading an order normally requires a role, but
+ * officials are entitled to their own entries in such orders.
+ */
 const openLines = (db: Reader) =>
   db
     .selectFrom('personnelOrderLine')
@@ -37,7 +46,10 @@ const openLines = (db: Reader) =>
     .where('personnelOrder.issued', '=', 1)
     .where('personnelOrderLine.appliedAt', 'is not', null)
 
-/** That the column names a record which he may read, and the bearer too. */
+/**
+ * Builds the SQL condition that `column` refers to a record which both the official and the user collecting the copy
+ * may read.
+ */
 function passes(deps: Deps, column: string, {subjects, isHis}: Omit<Gate, 'by'>, {his, bearer}: Person) {
   const all = subjects.map((subject) => {
     const readable = (ability: Ability) => readableOf(deps.db, ability, recordKinds(deps).get(subject))
@@ -51,7 +63,10 @@ function passes(deps: Deps, column: string, {subjects, isHis}: Omit<Gate, 'by'>,
   return sql<boolean>`(${sql.join(all, sql` or `)})`
 }
 
-/** The column that says whose a row is, with his values for it. */
+/**
+ * Returns the column that identifies a row's owner, with the person's IDs for that column. Returns null if the table
+ * has no such column.
+ */
 function ownerOf({table, columns}: CopiedTable, {officialId, accountIds}: Person): [string, string[]] | null {
   if (table === 'official') return ['id', [officialId]]
   if (columns.includes('officialId')) return ['officialId', [officialId]]
@@ -67,16 +82,19 @@ async function rowsIn(deps: Deps, it: CopiedTable, among: [string, string[]][], 
     .where(gate ?? sql<boolean>`1 = 1`)
     .$if(it.columns.includes('id'), (all) => all.orderBy('id'))
     .execute()
-  // what was put right may have been another's, and what is not in force yet he has not been told
+  // A corrected row may have held another person's data, and the official has not yet been notified of a pending row.
   return rows.filter((row) => !row.supersededAt && !row.removed && !row.pending)
 }
 
 const byId = (row: Row) => [String(row.id), row] as const
 
-/** The parts of several forms or plans stand in one table, so each says of which round or year it is. */
+/**
+ * Picks a parent row's appraisal round or fiscal year. Child rows of several forms or plans share one table, so each
+ * needs its period as a label.
+ */
 const periodOf = ({roundId, fiscalYear}: Row = {}): Row => (roundId ? {roundId} : fiscalYear ? {fiscalYear} : {})
 
-/** His own rows, and the rows that name nobody and belong to one of those. */
+/** Loads the person's own rows, and their child rows from tables that have no owner column. */
 export async function rowsAbout(deps: Deps, person: Person): Promise<(CopiedTable & {rows: Row[]})[]> {
   const tables = await copiedTables(deps.db)
   const found = new Map<CopiedTable, Row[]>()
@@ -100,7 +118,7 @@ export async function rowsAbout(deps: Deps, person: Person): Promise<(CopiedTabl
   return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
 }
 
-/** The files of those rows that he, and the bearer, may open. */
+/** Lists the attachments of `rows` that both the official and the user collecting the copy may open. */
 export async function filesAbout(deps: Deps, person: Person, rows: readonly Row[]) {
   const ids = [...new Set(rows.map(({id, entryId}) => String(entryId ?? id)).concat(rows.map(({id}) => String(id))))]
   const ofRows = deps.db.selectFrom('file').where('subjectId', 'in', ['', ...ids])

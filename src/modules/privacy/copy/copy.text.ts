@@ -1,4 +1,4 @@
-// Puts a person's rows into words, without what only the program needs, what opens his account, and who else is named.
+// Formats a person's rows as readable text. Technical columns, credentials and the names of other people are left out.
 
 import {type Deps, readAreas, recordKinds, translator} from '#core'
 import {once, readJson} from '#lib'
@@ -8,7 +8,7 @@ import {describeValue, fieldLabel, type RecordNames, subjectOfField} from '#serv
 import type {Lang} from '#thai'
 import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
 
-/** What a row is about, beside him. */
+/** The foreign key columns that are shown as the name of the referenced record, each with the record's type. */
 const named: Record<string, string> = {
   unitId: 'Unit',
   toUnitId: 'Unit',
@@ -24,7 +24,10 @@ const ofProgram =
   /^(id|version|shelf|pending|isElsewhere|removed|supersededAt|said|asked|details|heldBefore|eve|toAmend|asSigned|formsIncluded|makerIds|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes|recorded|answers|reasons|edition|payroll|ownPercent)$/
 const keysAndOthers =
   /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
-/** The day of a case would tell of a docket, and so might HR's reasons about a decoration. */
+/**
+ * Columns that could reveal a confidential complaint case: the date on which a case was opened, and HR's reasons
+ * concerning a decoration.
+ */
 const ofDockets = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
 
 const isDisclosed = (column: string): boolean =>
@@ -40,7 +43,9 @@ const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 
 const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
 
-/** The words that the pages of a table's records have, where it has such. */
+/**
+ * Returns the message prefix that the pages for a table's records use, or the table's name if there are no such pages.
+ */
 const kindOf = (deps: Deps, it: CopiedTable) => ({
   messages: recordKinds(deps).get(wordedAs[it.table] ?? subjectOf(it))?.messages ?? it.table,
 })
@@ -61,7 +66,7 @@ function columnName(deps: Deps, it: CopiedTable, column: string, lang: Lang): st
   return isShared && has('field', column) ? t(`held.field.${column}`) : (ofPages ?? column)
 }
 
-/** For the record of processing: what the tables of an activity hold of a person. */
+/** Lists the personal data columns in the tables of one activity, for the record of processing activities. */
 export async function copiedColumns(deps: Deps, code: string, lang: Lang) {
   const tables = (await copiedTables(deps.db)).filter((it) => it.code === code && has('table', it.table))
   return tables.map((it) => ({
@@ -81,7 +86,7 @@ export async function namesFor(deps: Deps, rows: readonly Row[]): Promise<Record
   return (_subject, id) => names.get(id) ?? null
 }
 
-/** Where the words for a column's codes are, if the trail knows it under another name. */
+/** The message key prefixes for the coded values of columns that the audit trail labels under a different name. */
 const codes: Record<string, string> = {
   'appraisal.state': 'appraisal.state',
   'appraisalItem.kind': 'appraisal.part',
@@ -137,7 +142,10 @@ function listIn(value: unknown): unknown {
   }
 }
 
-/** The columns that only their own module can put into words, and those words. */
+/**
+ * Formats the columns that only their own module can describe. Returns the names of these columns, and the label and
+ * value pairs.
+ */
 async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
   if (table === 'mandate' && row.matters) {
     const t = translator('th')

@@ -1,4 +1,5 @@
-// The copy of all that Mukda holds on an official: a paper that he can read, and his files.
+// Builds the copy of all personal data that Mukda holds on an official: a readable document and the official's
+// attachments.
 
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
@@ -15,7 +16,10 @@ type Of = {officialId: string; applicant: string; unitId: string; back: string}
 
 const byDay = (one: Row, other: Row) => String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
 
-/** His roles are left aside: what they let him read is the office's, not his own. */
+/**
+ * Loads the official's accounts and permissions for the copy. Roles are ignored, because the data that a role gives
+ * access to belongs to the office, not to the official.
+ */
 async function personOf(deps: Deps, {actor, ability}: Caller, officialId: string): Promise<Person> {
   const his = await deps.abilityOf({...nobody, kind: 'account', accountId: officialId, officialId})
   const bearer = actor.officialId === officialId ? null : ability
@@ -54,7 +58,9 @@ export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant,
   return {model, files}
 }
 
-/** The paper as a Word file, and the files, of which one piece at a time is in memory. */
+/**
+ * Streams a ZIP archive of the Word document and the attachments. Attachments are read into memory one chunk at a time.
+ */
 export async function zipOf(deps: Deps, {model, files}: Awaited<ReturnType<typeof copyOf>>): Promise<Readable> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable

@@ -1,4 +1,4 @@
-// Of a request that is destroyed, its kind, days and outcome stay.
+// Disposal of data subject requests. A destroyed request keeps its type, dates and outcome.
 
 import {type Ability, type Reader, translator} from '#core'
 import {codeOf} from '#lib'

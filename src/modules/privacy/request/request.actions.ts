@@ -13,7 +13,6 @@ import {answerTemplate} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
 import {hasCopy, type RequestTable, requestKinds, requestSubject} from './request.ts'
 
-// The fields with which a request is recorded and answered.
 
 export const notAhead = (name: string, day: Day | undefined, today: Day) =>
   day && day > today ? [problemAt(name, 'privacy.ahead')] : []
@@ -40,7 +39,10 @@ export const answerFields = {
 }
 type Answer = Input<typeof answerFields>
 
-/** Only a copy that Mukda makes needs no words. */
+/**
+ * Validates the answer to a request. The answer text is optional only when an official is granted a copy that Mukda
+ * generates.
+ */
 export const checkAnswer = ({state, answer, answeredOn}: Partial<Answer>, row: RequestTable, today: Day) => [
   ...(state && answer === null && (state === 'refused' || row.kind !== 'see' || !row.officialId)
     ? [problemAt('answer', `dataRequest.problem.${state}`)]
@@ -57,7 +59,10 @@ const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day, kind: string) =>
 const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
   requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn, input.kind), state: 'waiting'})
 
-/** An official asks about his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
+/**
+ * Submits an official's request about their own data.
+ * @throws Refusal forbidden; conflict: the official already has an unanswered request of this type
+ */
 export async function askAboutOwnData(
   tx: Tx,
   deps: Deps,
@@ -73,7 +78,10 @@ export async function askAboutOwnData(
   return receive(tx, deps, {...params, unitId: await ownProvince(tx.db)})
 }
 
-/** The official who wrote a letter; none if it comes from the public, or if one of the fields is wrong in itself. */
+/**
+ * Finds the official who sent a request by letter. The ID is null if the sender is a member of the public, or if a
+ * field has already failed validation.
+ */
 export async function officialMeant(db: Reader, unitId: string, {from, applicant, postNumber}: Partial<Letter>) {
   if (from !== 'official' || applicant === undefined || postNumber === undefined)
     return {officialId: null, problems: []}
@@ -102,7 +110,10 @@ export async function recordRequest(tx: Tx, deps: Deps, letter: Letter) {
 
 type WrongScans = {wrongScans: string[]; reason: string}
 
-/** Puts right the day and the files of a letter. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Corrects the receipt date of a request made by letter, and removes wrongly attached scans.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 export const receiptCorrection = requests.correction({
   action: 'redate',
   version: 'none',
@@ -117,7 +128,10 @@ export const receiptCorrection = requests.correction({
   },
 })
 
-/** @throws Refusal not-found, forbidden, conflict */
+/**
+ * Records the answer to a request and archives the answer letter.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 export async function answerRequest(tx: Tx, deps: Deps, id: string, {files, ...input}: Answer) {
   const row = await requests.lockForUpdate(tx, id, 'answer', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
@@ -126,7 +140,11 @@ export async function answerRequest(tx: Tx, deps: Deps, id: string, {files, ...i
   await archiveIssued(tx, deps, answerTemplate, id, {on: input.answeredOn})
 }
 
-/** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Records in the audit trail that a copy of personal data was downloaded. A user who downloads it on the official's
+ * behalf is also recorded as having viewed the personnel file.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 export async function noteCopy(tx: Tx, id: string) {
   const row = await requests.lockForUpdate(tx, id, 'copy', null)
   if (row.officialId === null || !hasCopy(row, tx.today)) throw conflict('dataRequest.problem.noCopy')
@@ -139,18 +157,21 @@ export async function noteCopy(tx: Tx, id: string) {
   return {...row, officialId: row.officialId}
 }
 
-/** An answer is taken back by those who answer, a letter by those who record, and an own request only by its applicant. */
+/**
+ * Whether the user may withdraw a request or its answer. An answer requires the permission to answer, a request by
+ * letter requires the permission to correct its receipt, and an online request can be withdrawn only by its applicant.
+ */
 export function mayWithdraw(ability: Ability, row: RequestTable): boolean {
   if (row.destroyedOn || row.state === 'withdrawn') return false
   return can(ability, row.answeredOn ? 'answer' : row.channel === 'letter' ? 'redate' : 'ask', requestSubject, row)
 }
 
-/** Takes back the answer if there is one, otherwise the request. A copy that was taken stays noted. */
+/** Withdraws the answer if there is one, otherwise the request. The record that a copy was downloaded is kept. */
 export const requestWithdrawal = requests.withdrawal({
   action: 'know',
   async apply(tx, row, {wrongScans, reason}: WrongScans) {
     if (!mayWithdraw(tx.ability, row)) throw forbidden()
-    // the files are the office's, so an applicant who withdraws leaves them
+    // The attachments belong to the office, so an applicant who withdraws a request cannot remove them.
     if (wrongScans.length > 0) tx.require('answer', requestSubject, row)
     await removeScans(tx, requestSubject, row.id, {wrongScans, reason})
     if (!row.answeredOn) return requests.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})

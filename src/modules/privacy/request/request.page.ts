@@ -29,7 +29,10 @@ const itemOf = (row: RequestTable, today: Day, lang: Lang, t = translator(lang))
   badge: requestBadge(row, today, t),
 })
 
-/** What officials asked of HR in their files has the same days. Only HR reads what it is. */
+/**
+ * Lists officials' pending requests to correct their personnel files, which have the same deadline as data subject
+ * requests. The content is omitted, because only HR may read it.
+ */
 async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   if (!canSome(ability, 'record', requestSubject)) return []
   const {db} = deps
@@ -66,7 +69,7 @@ export const requestCard: CardFor = async (deps, caller, lang) => {
   }
 }
 
-/** All that wait, then the answered ones, newest first. */
+/** Builds the list page: all unanswered requests, then the answered requests, newest first. */
 export async function requestsPage(deps: Deps, caller: Caller, before: string | null, lang: Lang) {
   const {ability, actor} = caller
   const t = translator(lang)

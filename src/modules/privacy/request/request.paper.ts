@@ -57,7 +57,7 @@ export const answerTemplate: DocumentTemplate = {
       stage: 'unsigned',
     }
   },
-  // The day of the answer stays, because the signed letter names a deadline that counts from that day.
+  // `answeredOn` is not changed, because the signed letter states a deadline that counts from that date.
   async recordNumber(tx, deps, id, {letter, signedOn}) {
     const row = await requests.lockForUpdate(tx, id, 'answer', null)
     if (signedOn < row.receivedOn) throw invalidField('signedOn', 'privacy.notBefore', {day: row.receivedOn})

@@ -111,7 +111,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       if (state !== 'waiting') throw conflict('dataRequest.problem.answered')
     },
     fields: answerFields,
-    // shown as required, but `checkAnswer` says what is missing
+    // The field is shown as required but parsed as optional, so that `checkAnswer` can report a more specific error.
     adapt: (row) => ({
       answer: field.parsedBy(
         field.textarea(8000, {optional: answering(row) === 'copy', help: true}),

@@ -21,15 +21,18 @@ declare module '#core' {
 }
 
 /**
- * The officer answers; the Chief of the Provincial Office can too, for nobody answers himself. Neither reads the copy:
- * the official takes it, or the head of HR for one who wrote a letter. She also puts right what such a letter asks for.
+ * The data subject request entity. The data protection officer answers requests. The Chief of the Provincial Office can
+ * too, because no one may answer their own request. Neither may read the copy of the data: the official downloads it,
+ * or the head of HR does for an official who applied by letter. The head of HR also answers such letters when they
+ * request a correction.
  */
 export const requests = entity('dataRequest', {
   subject: requestSubject,
   event: 'privacy.dataRequest',
   seenBy: 'know',
   name: namesFrom('dataRequest', ({kind, applicant}) => `${translator('th')(`dataRequest.kind.${kind}`)} ${applicant}`),
-  // the trail is kept for ever, and what a person wrote is not
+  // These fields stay out of the audit trail, because the trail is permanent and the applicant's data is eventually
+  // destroyed.
   unlogged: ['officialId', 'applicant', 'contact', 'words', 'identifiedBy', 'answer'],
   page: {
     label: 'dataRequest.one',
@@ -64,7 +67,7 @@ const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   allUnderWay(db).selectAll().where(rows).orderBy('dueOn'),
 )
 
-/** Those that wait for an answer, or whose copy was not taken. */
+/** Lists the requests that are unanswered, or whose granted copy has not been downloaded. */
 export const requestsUnderWay = async (db: Reader, ability: Ability) =>
   (await hasUnderWay(db, ability.rulesFor('know', requestSubject)))
     ? underWay(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
@@ -78,7 +81,10 @@ export const lockOfficial = (db: Reader, id: string) =>
     db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'unitId']).where('id', '=', id),
   ).executeTakeFirstOrThrow()
 
-/** Corrections that officials asked of HR in their own files: who and when, never what. */
+/**
+ * Selects officials' requests to correct their personnel files. Only the applicant, times and status are read, never
+ * the content.
+ */
 const corrections = (db: Reader, unitId: string) =>
   db
     .selectFrom('correctionRequest')

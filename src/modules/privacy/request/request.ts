@@ -1,11 +1,14 @@
-// A person's request to see, correct or erase the data that the office keeps of him, or his objection to its use.
+// A data subject request: a person asks to see, correct or erase their personal data, or objects to its use.
 
 import type {Translate} from '#core'
 import {officialPath} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import {privacyPath, type Recorded} from '../privacy.ts'
 
-/** The Act's days for access do not hold for these, so they have a rule of their own. */
+/**
+ * The request types that ask the office to stop processing data. The Act's deadline for access requests does not apply
+ * to them, so they have their own rule.
+ */
 export const stoppingKinds = ['erase', 'object'] as const
 export const requestKinds = ['see', 'correct', ...stoppingKinds] as const
 
@@ -19,16 +22,16 @@ export type RequestTable = Recorded & {
   applicant: string
   contact: string | null
   words: string | null
-  /** How the office made sure that a letter is from him. */
+  /** How the office verified the identity of an applicant who wrote a letter. */
   identifiedBy: string | null
   receivedOn: Day
   dueOn: Day
-  /** `withdrawn`: it was recorded by mistake, and counts nowhere. */
+  /** The status. A `withdrawn` request was recorded in error and is excluded from all counts. */
   state: 'waiting' | 'granted' | 'refused' | 'withdrawn'
   answer: string | null
   answeredOn: Day | null
   letter: string | null
-  /** When the copy was first taken. */
+  /** The date on which the copy of the data was first downloaded. */
   copiedOn: Day | null
   destroyedOn: Day | null
 }
@@ -43,7 +46,7 @@ export const requestSubject = 'DataRequest'
 export const requestsPath = `${privacyPath}/requests`
 export const requestPath = (id: string): string => `${requestsPath}/${id}`
 
-/** What an official can ask of his own data. */
+/** Returns the links with which an official can make requests about their own data. */
 export const ownDataLinks = (officialId: string) => ({
   see: `${requestsPath}/own`,
   correct: `${officialPath(officialId)}/correction-requests/new`,
@@ -51,10 +54,13 @@ export const ownDataLinks = (officialId: string) => ({
   all: requestsPath,
 })
 
-/** A copy is drawn when it is taken, so a request must not open it for ever. */
+/**
+ * How many days a granted copy can be downloaded. The copy is generated from current data on each download, so one
+ * request must not give permanent access.
+ */
 const copyDays = 30
 
-/** The last day on which the copy can be taken; null where there is none. */
+/** Returns the last date on which the copy can be downloaded, or null if the request grants no copy. */
 export const copyUntil = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
   kind === 'see' && state === 'granted' && officialId && answeredOn ? addDays(answeredOn, copyDays) : null
 

@@ -1,4 +1,5 @@
-// A list is made, approved by somebody else, and then carried out record by record.
+// Actions on a disposal list, which one person creates and another approves, before its records are destroyed one by
+// one.
 import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
 import {conflict, idsOf, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
@@ -31,7 +32,10 @@ async function heldAsKind(deps: Deps, db: Reader, kind: string, ids: string[]): 
   return new Set(contents.filter((content) => isHeld(content, holds)).map(({id}) => id))
 }
 
-/** Those of the records that a hold keeps now, or one on what would go with them. */
+/**
+ * Returns the IDs of the records that are under a legal hold, either directly or through a dependent record that would
+ * be destroyed with them.
+ */
 export async function heldAmong(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
   const held = await heldAsKind(deps, db, kind, ids)
   const {takes} = await disposableOf(deps, kind)
@@ -43,7 +47,10 @@ export async function heldAmong(deps: Deps, db: Reader, kind: string, ids: strin
 
 type Asking = {db: Reader; ability: Ability; today: Day}
 
-/** Those whose period has run out, and that of what would go with them, counted from the same day; or only one. */
+/**
+ * Lists the records whose retention period has expired. The period of their dependent records, counted from the same
+ * date, must have expired too. `id` limits the search to one record.
+ */
 async function pastPeriod({db, ability, today}: Asking, kind: string, disposable: Disposable, id?: string) {
   const ended = await disposable.ended(db, ability, runOutBy(today, await yearsOf(db, kind)), id, today)
   if (!disposable.takes) return ended
@@ -53,7 +60,10 @@ async function pastPeriod({db, ability, today}: Asking, kind: string, disposable
   return ended.filter((each) => !taken.get(each.id)?.length)
 }
 
-/** What has run out, is on no list and is not held: as many as one list takes. */
+/**
+ * Lists the expired records that are neither on a disposal list nor under a legal hold, up to the maximum size of one
+ * list.
+ */
 export async function runOut(deps: Deps, at: Asking, kind: string) {
   const disposable = await disposableOf(deps, kind)
   const years = await yearsOf(at.db, kind)
@@ -69,15 +79,21 @@ export async function runOut(deps: Deps, at: Asking, kind: string) {
   return {years, records: free.slice(0, mostLines)}
 }
 
-/** Holds, periods and lists wait for each other here. Call it before anything is read. */
+/**
+ * Takes the lock that serialises changes to legal holds, retention periods and disposal lists. Call this before the
+ * transaction reads anything.
+ */
 export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<string> {
-  // outside the transaction, whose view of the server would otherwise begin before the lock
+  // Read outside the transaction, because the transaction's snapshot would otherwise start before the lock is taken.
   const unitId = (await provinceUnit(db)) ?? ''
   await lockProvince(tx.db, unitId)
   return unitId
 }
 
-/** Makes a list and proposes it, unless it is a draft. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
+/**
+ * Creates a disposal list and submits it for approval, unless it is a draft.
+ * @throws Refusal forbidden; invalid when one of the records cannot be listed now
+ */
 export async function listForDisposal(
   tx: Tx,
   deps: Deps,
@@ -113,7 +129,10 @@ const requestApproval = (
     proposedOn,
   })
 
-/** Proposes a draft or a returned list. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Submits a draft or returned disposal list for approval.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 export async function proposeList(tx: Tx, deps: Deps, id: string, input: Omit<Routing, 'route'> & {version: number}) {
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
@@ -122,7 +141,7 @@ export async function proposeList(tx: Tx, deps: Deps, id: string, input: Omit<Ro
   await requestApproval(tx, deps, list, input)
 }
 
-/** What was not destroyed yet stays, and can be listed again. */
+/** Cancels a disposal list. Records that are not yet destroyed are kept and can be listed again. */
 export async function giveUp(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
@@ -131,7 +150,10 @@ export async function giveUp(tx: Tx, deps: Deps, id: string, input: {reason: str
   await disposals.change(tx, list, {state: 'given-up'}, 'given-up', {reason: input.reason})
 }
 
-/** May be ordered again, should the job have failed. @returns the job's id */
+/**
+ * Schedules the job that destroys the records on an approved list. May be called again if the job has failed.
+ * @returns the job's id
+ */
 export async function orderDestruction(tx: Tx, id: string, {archives, version}: {archives: string; version: number}) {
   const list = await disposals.lockForUpdate(tx, id, 'edit', version)
   if (list.state !== 'approved') throw conflict('disposal.problem.notApproved')
@@ -150,7 +172,10 @@ async function fateOf(tx: Tx, deps: Deps, {kind}: DisposalTable, disposable: Dis
   return (await heldAmong(deps, tx.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
 }
 
-/** Each record goes whole or not at all, and is looked at again just before. */
+/**
+ * The job that destroys the records on a disposal list. Each record is checked again and destroyed in its own
+ * transaction.
+ */
 export const destroyListed: JobRunner = async (deps, {payload, caller, progress, signal}) => {
   const id = String(payload.id)
   const onList = (act: (tx: Tx, list: DisposalTable) => Promise<void>) =>

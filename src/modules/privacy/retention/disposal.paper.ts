@@ -1,4 +1,5 @@
-// บัญชีหนังสือขอทำลาย. It names records by their numbers alone, because it outlasts them.
+// The disposal list document (บัญชีหนังสือขอทำลาย). It identifies records only by number, because it is kept after they
+// are destroyed.
 
 import {translator} from '#core'
 import {conflict} from '#lib'
@@ -22,7 +23,10 @@ const short = (day: Day) => formatDay(day, 'th', 'short')
 
 export const listTitle = (list: DisposalTable): string => thai('disposal.title', {number: listNumber(list)})
 
-/** With `fateOf`, what became of each record stands in a last column. */
+/**
+ * Builds the table of records on a disposal list. If `fateOf` is passed, a last column shows the outcome for each
+ * record.
+ */
 export const listTable = (
   list: DisposalTable,
   rows: LineTable[],
@@ -91,7 +95,7 @@ export const proposedList: ApprovalKind = {
   },
   async reopen(tx, id) {
     const list = await disposals.locked(tx, id, null)
-    // the records of a list that was not approved may stand on another by now
+    // Only an approved list can be reopened, because the records of an unapproved list may be on another list by now.
     if (list.state !== 'approved' || list.archives !== null) throw conflict('decision.problem.tookEffect')
     await disposals.change(tx, list, {state: 'proposed', approvedOn: null}, 'proposed')
   },

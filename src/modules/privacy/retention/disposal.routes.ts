@@ -41,8 +41,7 @@ import {
   retentionPath,
 } from './retention.ts'
 
-// The form in which what has run out is put on a list.
-
+/** Registers the form that puts expired records on a new disposal list. */
 const listingTitle = (kind: string, t: Translate) => t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
 
 const note = field.textarea(2000, {label: 'disposal.new.note', help: 'disposal.new.noteHelp', optional: true, rows: 3})
@@ -86,7 +85,10 @@ function listingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The kind in the address. `expired` reads what has run out, only when it is shown. */
+/**
+ * Reads the record type from the URL and checks the permission. The returned `expired` loads the expired records
+ * lazily.
+ */
 async function kindToList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const kind = String(ctx.params.kind)
@@ -184,7 +186,10 @@ const disposalList = (deps: Deps) =>
     }),
   })
 
-/** Its lines, and in words what became of each or what keeps it now. */
+/**
+ * Loads the lines of a disposal list, with each line's current outcome and its label, and counts the records to be
+ * destroyed and those under a legal hold.
+ */
 async function standing(deps: Deps, list: DisposalTable, t: Translate) {
   const lines = await linesOf(deps.db, list.id)
   const waiting = isLive(list) ? lines.filter(({fate}) => fate === 'listed').map(({recordId}) => recordId) : []

@@ -8,7 +8,10 @@ import {disposableOf, holdSubject, offeredKinds, passing} from './retention.ts'
 export const scopes = ['record', 'person', 'kind'] as const
 export type Scope = (typeof scopes)[number]
 
-/** The kinds that somebody may hold whole, or of which he may hold one record that he can read. */
+/**
+ * Lists the record types on which the user may place a legal hold of this scope. A hold on a single record also
+ * requires permission to read that type.
+ */
 export async function kindsToHold(deps: Deps, ability: Ability, unitId: string | null, scope: Scope) {
   const may = (kind: string) => can(ability, 'place', holdSubject, {unitId, kind})
   if (scope !== 'record') return [...offeredKinds(deps), ...Object.keys(passing)].filter(may)
@@ -23,7 +26,7 @@ export const mayHoldPeople = (ability: Ability, unitId: string | null): boolean 
 
 const plainReference = (typed: string) => arabicDigits(typed).replaceAll(' ', '')
 
-/** The id of the record that bears this number, if the reader can see one. */
+/** Returns the ID of the record with this reference number, if the user may see the record. */
 export const recordNumbered = async (
   deps: Deps,
   {db, ability, today}: {db: Reader; ability: Ability; today: Day},
@@ -31,10 +34,17 @@ export const recordNumbered = async (
   reference: string,
 ) => (await disposableOf(deps, kind)).numbered(db, ability, plainReference(reference), today)
 
-/** A hold names a person, a kind, or a kind and the number of one record. */
+/**
+ * The input for a legal hold, which covers a person, a record type, or one record identified by its type and reference
+ * number.
+ */
 export type NewHold = {reason: string; person?: string; kind?: string; reference?: string}
 
-/** @returns its id @throws Refusal forbidden; invalid */
+/**
+ * Places a legal hold.
+ * @returns the hold's id
+ * @throws Refusal forbidden; invalid
+ */
 export async function placeHold(tx: Tx, deps: Deps, scope: Scope, input: NewHold): Promise<string> {
   const unitId = await lockRetention(tx, deps)
   const add = (record?: {reference: string; recordId: string}) =>

@@ -23,7 +23,10 @@ import {crumbsTo, holdName, holdPath, holdSubject, holdsPath, placeOf, untitled}
 
 const newPath = (scope: Scope) => `${holdsPath}/new/${scope}`
 
-/** The kinds to choose from; null where the reader may place no such hold. */
+/**
+ * Lists the record types that the form for a new hold offers. Returns null if the user may not place a hold of this
+ * scope.
+ */
 async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Promise<string[] | null> {
   const unitId = await provinceUnit(deps.db)
   if (scope === 'person') return mayHoldPeople(caller.ability, unitId) ? [] : null

@@ -1,4 +1,4 @@
-// How long records are kept, and their destruction by approved lists.
+// The retention module: how long records are kept, and how they are destroyed through approved disposal lists.
 import {can, canSome, type Module} from '#core'
 import {type ReadTasks, whoCan} from '#services/tasks'
 import {destroyListed} from './disposal.actions.ts'

@@ -20,7 +20,10 @@ import {
   retentionPath,
 } from './retention.ts'
 
-/** @throws Refusal not-found for whoever has nothing to do with keeping records */
+/**
+ * Returns the caller's permissions.
+ * @throws Refusal not-found if the caller may not read retention periods
+ */
 export function mustKnow({state: {caller}}: Ctx): Ability {
   if (!canSome(caller.ability, 'read', periodSubject)) throw notFound()
   return caller.ability

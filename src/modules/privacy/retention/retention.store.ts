@@ -36,12 +36,16 @@ declare module '#core' {
 
 const approvers = ['governor', 'deputy-governor', 'head-of-office'] as const
 
-/** A role over one agency reads only that agency's, while lists and holds are of the whole province. */
+/**
+ * Record types whose disposal requires a role over the whole province. A role over one agency reads only that agency's
+ * records, while disposal lists and holds cover all agencies.
+ */
 const readByUnit = ['appraisal', 'development-plan']
 
 /**
- * The privacy officer sets periods and holds. He sees the lists of his own kinds alone, and nobody else sees his holds on
- * people: together they would tell whose a matter is.
+ * Defines the retention permissions. The data protection officer sets periods and holds, but sees only the disposal
+ * lists of that role's own record types. No one else sees the officer's holds on people, because a list and such a hold
+ * together would reveal whom a case concerns.
  */
 function abilities({allow, provinces, units, actor}: Abilities): void {
   const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
@@ -113,7 +117,10 @@ export const holds = entity('legalHold', {
 
 export const ownPeriods = (db: Reader) => db.selectFrom('retentionPeriod').selectAll().execute()
 
-/** The office's period for a kind that is not kept for ever, or else the shipped one. */
+/**
+ * Returns a record type's retention period in years: the office's own period, or else the default. Throws for a type
+ * that is kept permanently.
+ */
 export async function yearsOf(db: Reader, kind: string): Promise<number> {
   const years = [...(await ownPeriods(db)), ...kinds].find((each) => each.kind === kind)?.years
   if (!years) throw new Error(`${kind} has no period`)
@@ -131,7 +138,7 @@ export const linesOf = (db: Reader, id: string) =>
     .orderBy('recordId')
     .execute()
 
-/** Records that wait on a list. */
+/** Returns the IDs of the records that await destruction on an active disposal list. */
 export async function listedIds(db: Reader): Promise<Set<string>> {
   const rows = await db
     .selectFrom('disposal')
@@ -143,7 +150,7 @@ export async function listedIds(db: Reader): Promise<Set<string>> {
   return new Set(rows.map(({recordId}) => recordId))
 }
 
-/** Ask it while the province is locked. */
+/** Returns the next disposal list number of a year. Call this while holding the province's lock. */
 export async function nextNumber(db: Reader, year: number): Promise<number> {
   const {last} = await db
     .selectFrom('disposal')

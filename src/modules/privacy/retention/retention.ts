@@ -1,4 +1,4 @@
-// How long each kind of record is kept, the lists of what is destroyed then, and holds that keep it from that.
+// Retention periods of each record type, disposal lists of expired records, and legal holds that prevent destruction.
 
 import type {Deps, Role, Translate} from '#core'
 import {notFound} from '#lib'
@@ -19,19 +19,22 @@ declare module '#core' {
 
 export type DisposalTable = Recorded & {
   kind: string
-  /** Of the calendar, Buddhist. */
+  /** The calendar year in the Buddhist era. */
   year: number
   number: number
-  /** The period when the list was made. */
+  /** The retention period that applied when the list was created. */
   years: number
   state: 'draft' | 'proposed' | 'returned' | 'approved' | 'destroyed' | 'rejected' | 'given-up'
   approvedOn: Day | null
-  /** What the national archives said. */
+  /** The response of the National Archives to the proposed destruction. */
   archives: string | null
   destroyedOn: Day | null
 }
 
-/** `changed`: the record was opened again, or its period grew. */
+/**
+ * One record on a disposal list. The `fate` is `changed` if the record was spared because it was reopened or its
+ * retention period was extended.
+ */
 export type LineTable = {
   id: string
   disposalId: string
@@ -65,7 +68,10 @@ export const mostLines = 500
 
 export const law = shipped.papers
 
-/** The least period with its source, and how certain that is. Said wherever somebody relies on a period. */
+/**
+ * Formats the legal minimum retention period with its source and certainty. Shown wherever a user relies on a retention
+ * period.
+ */
 export const minimumPeriodText = (t: Translate): string =>
   t('retention.law', {
     years: law.leastYears,
@@ -73,18 +79,28 @@ export const minimumPeriodText = (t: Translate): string =>
     certainty: t(`rules.certainty.${law.certainty}`),
   })
 
-/** `years` null: for ever. `lister`: who makes its lists. `direct`: they go to the governor past all whom he has audited. */
+/**
+ * The record types with their default retention periods. `years` is null for permanent records. `lister` is the role
+ * that creates the type's disposal lists. `direct` lists go straight to the governor, bypassing approvers who have been
+ * audited.
+ */
 export const kinds = shipped.kinds as {kind: string; years: number | null; lister?: Role; direct?: true}[]
 
 export const directKinds = kinds.flatMap(({kind, direct}) => (direct ? kind : []))
 
-/** These are no papers of the office. They go by night after the days of their setting, unless their kind is held. */
+/**
+ * Maps each type of temporary data to the setting that holds its retention in days. This data is not an official
+ * record, so a nightly job deletes it unless its type is under a legal hold.
+ */
 export const passing = {'working-copy': 'imports.keptDays', 'traffic-log': 'traffic.keptDays'} as const
 
 export const offeredKinds = ({modules}: Pick<Deps, 'modules'>): string[] =>
   kinds.map(({kind}) => kind).filter((kind) => modules.some(({disposables: disposes}) => disposes?.[kind]))
 
-/** @throws Refusal not-found */
+/**
+ * Loads the disposal operations that a module provides for a record type.
+ * @throws Refusal not-found
+ */
 export function disposableOf({modules}: Pick<Deps, 'modules'>, kind: string): Promise<Disposable> {
   const read =
     offeredKinds({modules}).includes(kind) && modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
@@ -95,20 +111,23 @@ export function disposableOf({modules}: Pick<Deps, 'modules'>, kind: string): Pr
 /** The last day on which a record is kept. */
 export const retainedUntil = (endedOn: Day, years: number): Day => addYears(endedOn, years)
 
-/** What ended on this day or before has run out today. */
+/** Returns the cut-off date: the retention period has expired for records that ended on or before that date. */
 export function runOutBy(today: Day, years: number): Day {
-  // years that end on 28 February began on the 28th or the 29th
+  // A period that ends on 28 February may have begun on 28 or 29 February.
   const day = addYears(today, -years)
   return retainedUntil(day, years) < today ? day : addDays(day, -1)
 }
 
-/** Also without a title that stands apart, or any that is abbreviated: a record may have another or none. */
+/**
+ * Removes titles from a person's name, including separate and abbreviated titles, because a record may use a different
+ * title or none.
+ */
 export const untitled = (person: string): string =>
   bareName(splitTitle(person)?.rest ?? person).replace(/^.*\. ?(หญิง )?(?=\S+ \S)/, '')
 
 /**
- * Whether a person may be named in a text. Any title can stand before a first name without a space, so only the end of
- * that name is looked for, with the surname: a hold may keep a namesake's record, but must not miss.
+ * Whether a text may mention a person. A Thai title can precede the first name without a space, so only the end of the
+ * first name and the surname are matched. A hold may wrongly cover a namesake's record, but must never miss a record.
  */
 export function names(text: string, person: string): boolean {
   const [first = '', last = ''] = untitled(person).split(' ').slice(-2)
@@ -145,7 +164,7 @@ export const crumbsTo = (page: keyof typeof pages, t: Translate) => [
   {label: t(`${page}.many`), href: pages[page]},
 ]
 
-/** The head of one of the three pages. */
+/** Builds the title, breadcrumbs and tabs of the page for retention periods, disposal lists or legal holds. */
 export const placeOf = (page: keyof typeof pages, t: Translate) => ({
   ...pageHead(t(`${page}.many`), privacyCrumb(t)),
   lead: t(`${page}.lead`),

@@ -21,7 +21,8 @@ const logRuleSubject: RuleSubject = {
   },
   record: logSubject,
   keeper: 'privacy-officer',
-  // No form brings lost lines back. The administrator can examine what is left.
+  // No form can restore lost log entries, so the link leads to the page where the administrator exports the remaining
+  // entries.
   mend: (_id, _fact, {caller}) => ({
     href: trafficPath,
     isAllowed: canSome(caller.ability, 'take', logSubject),
@@ -30,7 +31,7 @@ const logRuleSubject: RuleSubject = {
   async facts({db, clock}, which, on = null) {
     const log = await theLog(db)
     const today = dayNow(clock)
-    // what the log held on another day is not known
+    // Facts exist only for today, because the log's contents on another date are unknown.
     if (
       !log ||
       (on !== null && on !== clock.today()) ||

@@ -1,4 +1,5 @@
-// Requests are noted in memory and written together a moment later, so that no page waits for the log.
+// Buffers HTTP requests in memory and writes them to the traffic log in batches, so that logging never delays a
+// response.
 
 import type {Deps} from '#core'
 import {Refusal, statusOf} from '#lib'
@@ -9,7 +10,7 @@ import {isLogged, pageOf, type TrafficEntry} from './traffic.ts'
 const everyMs = 2000
 const atOnce = 250
 
-/** While the database is away; beyond it, requests are not noted. */
+/** The maximum number of entries buffered while the database is unavailable. Further requests are not logged. */
 const mostWaiting = 100_000
 
 type Waiting = {lines: TrafficEntry[]; writing: Promise<void>}
@@ -36,14 +37,17 @@ export function noteRequests(deps: Deps): Middleware {
       const {id: accountId = null, name: actor = null} = state.account ?? {}
       const address = state.address.slice(0, 60).trim()
       const page = pageOf(path, ctx.routerPath)
-      // a stranger who only looks may be on his way to complain
+      // Anonymous page views are not logged, because the visitor may be about to file a complaint.
       const onlyLooks = accountId === null && method !== 'POST' && !state.byProgram
       if (!onlyLooks && lines.length < mostWaiting) lines.push({at, accountId, actor, address, method, page, status})
     }
   }
 }
 
-/** Writes what waits. Lines that could not be written wait for the next time. */
+/**
+ * Writes the buffered entries to the database. Entries that could not be written stay in the buffer for the next
+ * attempt.
+ */
 export function writeTraffic(deps: Deps): Promise<void> {
   const its = waitingIn(deps)
   its.writing = its.writing.then(async () => {

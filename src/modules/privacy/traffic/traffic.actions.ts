@@ -10,7 +10,10 @@ import {writeTraffic} from './recorder.ts'
 import {deleteEntries, firstDayFrom, logs, theLog, trafficBetween, wholeSince} from './traffic.store.ts'
 import {dayNow, type LogTable} from './traffic.ts'
 
-/** The record in whose history the log stands, begun if need be. @throws Refusal conflict before there are units */
+/**
+ * Returns the record to which the traffic log's audit trail events belong, and creates the record if necessary.
+ * @throws Refusal conflict before there are units
+ */
 export async function openLog(deps: Deps, caller: Caller): Promise<LogTable> {
   await writeTraffic(deps)
   return transact(deps, caller, async (tx) => {
@@ -24,7 +27,7 @@ export async function openLog(deps: Deps, caller: Caller): Promise<LogTable> {
   })
 }
 
-/** Deletes the lines of days that have run out, unless they are held. */
+/** Deletes the traffic log entries whose retention period has expired, unless they are under a legal hold. */
 export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
   if ((await provinceUnit(deps.db)) === null) return {forgotten: 0}
   const {id} = await openLog(deps, caller)

@@ -9,7 +9,10 @@ declare module '#core' {
   }
 }
 
-/** The administrator takes lines out; others read that he did, and why. */
+/**
+ * The traffic log entity. The administrator exports entries, and the supervising roles can see each export and its
+ * reason.
+ */
 export const logs = entity('trafficLog', {
   subject: logSubject,
   event: 'privacy.traffic',
@@ -20,7 +23,7 @@ export const logs = entity('trafficLog', {
     messages: 'traffic',
     abilities({allow, provinces, actor}) {
       if (hasRole(actor, 'administrator')) allow('take', logSubject)
-      // the log is read only by those who watch over who takes it
+      // Export events need no further restriction, because only the supervising roles may read the log's record.
       allow('read', 'Reading', {subject: logSubject})
       allow('read', logSubject, {unitId: {$in: provinces('privacy-officer', 'governor', 'head-of-office')}})
     },
@@ -31,7 +34,7 @@ export const theLog = (db: Reader) => db.selectFrom('trafficLog').selectAll().or
 
 export function insertEntries(db: Reader, entries: readonly TrafficEntry[]) {
   const rows = entries.map((entry) => ({id: newId(), ...entry}))
-  // a node that failed may have stored them
+  // A retry overwrites the rows, because a database node may have stored them before it failed.
   return tryAgain(() => overwriteMany(db as Writer, 'trafficLine', rows))
 }
 
@@ -48,7 +51,7 @@ export async function firstDayFrom(db: Reader, day: Day | null): Promise<Day | n
 
 const atOnce = 500
 
-/** In order of time, piece by piece. */
+/** Yields the traffic log entries of a period in batches, oldest first. */
 export async function* trafficBetween(db: Reader, from: string, before: string) {
   for (let last = {at: from, id: ''}; ; ) {
     const {at, id} = last
@@ -82,7 +85,10 @@ export async function countEntries(db: Reader, from: string, before: string): Pr
 export const deleteEntries = (db: Writer, ids: string[]) =>
   db.deleteFrom('trafficLine').where('id', 'in', ids).execute()
 
-/** Since when nothing is missing. Where lines went that the nightly job had left, that is later than the job says. */
+/**
+ * Returns the date since which the log has no gaps. This is later than `log.wholeFrom` if entries that the nightly job
+ * retained have since disappeared.
+ */
 export async function wholeSince(db: Reader, log: {wholeFrom: Day; oldestOn: Day | null}, today: Day): Promise<Day> {
   const first = (await firstDayFrom(db, log.wholeFrom)) ?? today
   return log.oldestOn !== null && first > log.oldestOn ? first : log.wholeFrom

@@ -9,7 +9,10 @@ declare module '#core' {
   }
 }
 
-/** `page` is the pattern of an address, such as `/files/:id`: nothing that was typed, no id and no token. */
+/**
+ * One logged request. `page` is the route pattern, such as `/files/:id`, so it never contains user input, an ID or a
+ * token.
+ */
 export type TrafficEntry = {
   at: string
   accountId: string | null
@@ -20,27 +23,45 @@ export type TrafficEntry = {
   status: number
 }
 
-/** No line is missing from `wholeFrom` on. `oldestOn`: the day of the first line from then on, when last looked. */
+/**
+ * The state of the traffic log. The log has no gaps from `wholeFrom` on. `oldestOn` is the date of the first entry
+ * since then, as of the last check.
+ */
 export type LogTable = {id: string; unitId: string; beganOn: Day; wholeFrom: Day; oldestOn: Day | null}
 
 export const logSubject = 'TrafficLog'
 export const trafficPath = '/traffic'
 
-/** Lines bear real instants, also where the legal day stands still. */
+/**
+ * Returns the date of `clock.now()`. Log entries carry real timestamps, even when `clock.today()` is fixed to another
+ * date.
+ */
 export const dayNow = (clock: Clock): Day => bangkokDay(clock.now())
 
-/** Even that somebody opened such a page would tell the administrator of a docket. */
+/**
+ * URL areas that are never logged, because even a page view would reveal a confidential complaint case to the
+ * administrator.
+ */
 const unlogged = ['integrity']
 
-/** A single page here would tell that a matter became a docket. */
+/**
+ * URL areas for which only the first path segment is logged, because the exact page could reveal that a petition became
+ * a complaint case.
+ */
 const onlyByArea = ['damrongtham']
 
 const areaOf = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
 
-/** @param doors the first words of the public pages for complaints */
+/**
+ * Whether requests to a path are logged.
+ * @param portals the first path segments of the public complaint pages
+ */
 export const isLogged = (path: string, portals: string[]): boolean => ![...unlogged, ...portals].includes(areaOf(path))
 
-/** @param route the pattern that answered, if any did */
+/**
+ * Returns the value to log as a request's page.
+ * @param route the route pattern that matched, if any
+ */
 export function pageOf(path: string, route: unknown): string {
   if (onlyByArea.includes(areaOf(path))) return `/${areaOf(path)}`
   return typeof route === 'string' ? route : '-'

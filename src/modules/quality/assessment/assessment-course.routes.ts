@@ -1,4 +1,4 @@
-// The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
+// Routes for an assessment's workflow: start, send the draft, answer, conclude, report and send the results.
 
 import {type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
@@ -189,7 +189,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     ...named,
     page: (row, t) => (isSelf(row) || row.onPaper ? {} : {verb: t('assessment.conclusionForm.sign')}),
     view: 'quality/assessment/conclusion',
-    // Begins with what the scores amount to, or with what still prevents the conclusion.
+    // The page first shows the total of the scores, or what still prevents the conclusion.
     async model(row, {page, form}, ctx) {
       const t = translatorFor(ctx)
       const by = edition(row.edition)
@@ -206,7 +206,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       }
     },
     check(input, row, ctx) {
-      // A program that does not know the field may omit it. The report then has no verdict.
+      // An older API client may omit the `verdict` field. The report then has no verdict.
       const lacksVerdict = !isSelf(row) && ctx.state.body.verdict !== undefined && !input.verdict && !input.overall
       return [
         ...(lacksVerdict ? [problemAt('verdict', 'form.required')] : []),
@@ -219,7 +219,10 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** It has no `load`: sent twice, it must lead to the list again, although the assessment is gone by then. */
+/**
+ * Registers the form that deletes an assessment. The form has no `load`, because a repeated submission must still
+ * redirect to the list after the assessment is gone.
+ */
 function givingUpRoutes(router: Routes, deps: Deps): void {
   const editable = loadAssessment(deps, 'edit')
   formGroup(router, deps, {messages: 'assessment', keyOf: () => 'assessment.giveUp'})('giveUp', {
@@ -239,7 +242,10 @@ function givingUpRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Shows the memorandum to the governor, or the letter that sends the results to the Department afterwards. */
+/**
+ * Shows the memorandum to the governor, or the later letter that sends the results to the Comptroller General's
+ * Department.
+ */
 async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
   const row = await assessmentOf(ctx, deps)
   const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)

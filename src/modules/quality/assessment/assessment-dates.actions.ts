@@ -12,7 +12,10 @@ export const validateNotAfter = (
   day: string | null,
 ): Problem[] => (value && day && value > day ? [{field, message: {key: lateDateMessages[field], values: {day}}}] : [])
 
-/** Corrects the dates by which a completed assessment is judged. @throws Refusal conflict; invalid at the dates */
+/**
+ * Corrects the dates of a completed assessment that the compliance rules check.
+ * @throws Refusal conflict; invalid at the dates
+ */
 export const datesCorrection = assessments.correction({
   action: 'edit',
   guard(_db, row) {

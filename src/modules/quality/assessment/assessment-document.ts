@@ -1,4 +1,5 @@
-// The report of an assessment, for the governor and the Department. It is in Thai, as all official papers are.
+// Builds the report of an assessment for the governor and the Comptroller General's Department. Like all official
+// documents, the report is in Thai.
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
@@ -19,7 +20,7 @@ export type Reported = {
   actions: readonly ImprovementActionTable[]
   /** Improvements of earlier assessments that were open when this one was completed. */
   earlier: readonly EarlierAction[]
-  /** Those from outside who stayed to the end. */
+  /** The external assessors who were still on the team when the assessment was completed. */
   team: readonly Assessor[]
 }
 
@@ -44,7 +45,10 @@ const planColumns = ['สิ่งที่จะทำ', 'ผู้รับผ
 const oldSignerLabel = 'ผู้ลงนามสรุปผลในระบบ'
 const oldScoreLabel = 'คะแนน'
 
-/** Whether a report was frozen by a version that printed neither the highest score nor the sources of recommendations. */
+/**
+ * Whether a report was frozen by an older Mukda version, which printed neither the highest score nor the sources of
+ * recommendations.
+ */
 const hasOldLayout = ({blocks}: DocumentBody): boolean =>
   blocks.some((block, index) => {
     if (block.kind === 'facts') return block.rows.some(({label}) => label === oldSignerLabel)
@@ -60,7 +64,10 @@ export const countUnplannedRows = ({blocks}: DocumentBody): number =>
     .flatMap((block) => (block.kind === 'table' && block.head.at(-1)?.text === planColumns.at(-1) ? block.rows : []))
     .filter((row) => row.slice(-2).some(({text}) => text === '-')).length
 
-/** Earlier versions printed a calculated verdict before the percentage. This leaves only the percentage. */
+/**
+ * Removes the calculated verdict that older Mukda versions printed before the percentage, unless a person stated a
+ * verdict.
+ */
 export function removeUnstatedVerdict(
   blocks: readonly DocumentBlock[],
   {verdict}: QualityAssessmentTable,
@@ -74,7 +81,10 @@ export function removeUnstatedVerdict(
   })
 }
 
-/** What a report found, to compare two. Its plan moves on, and whoever types a score back counts among the unit's assessors. */
+/**
+ * Extracts the results from a report, so that two reports can be compared. The improvement plan is left out because it
+ * keeps changing. So are a self-assessment's assessors, because anyone who restores a score is added to them.
+ */
 export function findingsIn({blocks}: DocumentBody, row: QualityAssessmentTable): DocumentBlock[] {
   const plan = blocks.findIndex(
     (block) => block.kind === 'heading' && [planHeading, earlierHeading].includes(block.text),
@@ -129,8 +139,8 @@ const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[], isOldLay
 ]
 
 /**
- * States the period of an assessment, or only its completion date if nobody stated the first day. The first day of an
- * assessment that was entered afterwards is that of the typing, or its due date.
+ * Describes the period of an assessment, or only its completion date if no start date was stated. For an assessment
+ * entered afterwards, `startsOn` is merely the date of entry or the due date.
  */
 function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
   const {startsOn, completedOn, dueOn, onPaper} = row
@@ -143,7 +153,10 @@ function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
   return {label: hasPeriod ? periodLabel : completionLabel, value: day(completedOn)}
 }
 
-/** The unit's own assessors are those who scored. Where nobody from outside was registered, their body is named. */
+/**
+ * Lists the assessors for the report. In a self-assessment they are the users who entered scores. If no external
+ * assessor was registered, the assessing organisation is named.
+ */
 function assessorsOf({row, scores, team}: Reported) {
   const label = 'ผู้ประเมิน'
   if (isSelf(row)) return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]

@@ -1,4 +1,4 @@
-// What the forms of one assessment share.
+// The loaders and breadcrumbs shared by an assessment's forms.
 import {type Action, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
@@ -8,7 +8,7 @@ import {assessments} from './assessment.store.ts'
 import {aboveAssessment} from './practice-score.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-/** With the reader's language, in which the kind of an assessment is named. */
+/** An assessment with the user's language, which is needed to name the assessment's type. */
 export type LoadedAssessment = QualityAssessmentTable & {lang: Lang}
 
 export const loadAssessment =
@@ -20,7 +20,10 @@ export const loadAssessment =
 
 export const assessmentCrumbs = (row: LoadedAssessment, t: Translate) => aboveAssessment(row, row.lang, t)
 
-/** Readers of assessments are told that they may not do this; for everybody else the page does not exist. */
+/**
+ * Returns a loader for the caller's audit unit. Without permission for `action`, users who can read assessments get
+ * 'forbidden' and everyone else gets 'not found'.
+ */
 export const loadAuditUnit = (deps: Deps, action: 'prepare' | 'edit') => (ctx: Ctx) => {
   const {ability} = ctx.state.caller
   if (!canSome(ability, action, 'QualityAssessment'))

@@ -1,4 +1,4 @@
-// The content of an assessment's report, and the letter that sends it to the Department.
+// The content of an assessment's report, and the letter that sends the report to the Comptroller General's Department.
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
@@ -17,7 +17,10 @@ import {letterKind, readReference} from './previous-letter.ts'
 import {reportedOf} from './read-report.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-/** กรมบัญชีกลาง, which issues the form of external assessments and keeps their results. */
+/**
+ * The addressee: the head of the Comptroller General's Department (กรมบัญชีกลาง), which issues the form for external
+ * assessments and keeps their results.
+ */
 const department = 'อธิบดีกรมบัญชีกลาง'
 
 const shipped = `
@@ -35,7 +38,8 @@ export const assessmentLetter: DocumentTemplate = {
     if (!row || !content) return null
     const names = await officeNames(deps, db, row.unitId)
     const unitName = await letterheadOf(deps, db, row.unitId)
-    // A reworded report may go on after its closing sentence, which addresses the governor and not the Department.
+    // Removes the closing sentence, which addresses the governor and not the Department. In a reworded report, that
+    // sentence need not be the last block.
     const results = content.document.blocks.filter((block) => block.kind !== 'text' || !block.text.startsWith('จึงเรียน'))
     const wasSentByEarlierVersion = row.sentOn !== null && row.conclusion !== null
     const {document, wording} = shippedBody({
@@ -67,7 +71,10 @@ export const assessmentLetter: DocumentTemplate = {
   unkept: unarchivedIn(letterKind, 'qualityAssessment', 'sentOn'),
 }
 
-/** The report as it was proposed, or else as it would be proposed today; null until it is completed. */
+/**
+ * Returns the report as it was submitted, or else as it would be submitted today. Returns null until the assessment is
+ * completed.
+ */
 export async function contentNow(db: Reader, row: QualityAssessmentTable | undefined) {
   if (!row || !isCompleted(row)) return null
   const proposed = row.document ? readDocumentBody(row.document) : null
@@ -75,7 +82,10 @@ export async function contentNow(db: Reader, row: QualityAssessmentTable | undef
   return {unitId: row.unitId, title: assessmentTitle(row), ...body}
 }
 
-/** Warns a signer of gaps in the plan as it is printed. Planning after the proposal does not change the printed plan. */
+/**
+ * Returns a warning for the signer if the printed improvement plan has rows without an owner or a due date. Changes
+ * made after submission do not affect the printed plan.
+ */
 export async function readPlanWarnings(db: Reader, id: string): Promise<Message[]> {
   const content = await contentNow(db, await assessmentById(db, id))
   const count = content ? countUnplannedRows(content.document) : 0

@@ -13,7 +13,10 @@ import {scoresOfAssessments} from './practice-score.store.ts'
 import {reportedOf} from './read-report.ts'
 import {statedVerdict} from './verdict.ts'
 
-/** Sends the report to the governor as it stands. @throws Refusal conflict when the assessment is not concluded */
+/**
+ * Freezes the report and submits it to the governor.
+ * @throws Refusal conflict when the assessment is not concluded
+ */
 export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
@@ -24,17 +27,23 @@ export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: R
   return decisionId
 }
 
-/** Sent back or recalled, the assessment is concluded again and may be reopened. */
+/**
+ * Applies the outcome of the report's approval request. A noted report makes the assessment `reported`. A returned or
+ * recalled report makes it `concluded` again, so that it can be reopened.
+ */
 export async function assessmentEnded(tx: Tx, id: string, {state, on, decisionId}: Ended): Promise<void> {
   const row = await assessments.locked(tx, id, null)
-  // an amended report needs a letter of its own
+  // An amended report needs a new cover letter, so the earlier letter's number and date are cleared.
   const noted = isBeingAmended(row) ? {sentOn: null, sentLetter: null} : {reportedOn: on}
   const changes =
     state === 'noted' ? {state: 'reported' as const, ...noted} : {state: 'concluded' as const, document: null}
   await assessments.change(tx, row, {...changes, decisionId}, state, {after: {day: on}})
 }
 
-/** Undoes `assessmentEnded` for a report that was noted. @throws Refusal conflict: it has been sent on */
+/**
+ * Undoes `applyAssessmentDecision` for a report that the governor noted.
+ * @throws Refusal conflict: the report has already been sent to the Department
+ */
 export async function reopenReport(tx: Tx, id: string): Promise<void> {
   const row = await assessments.locked(tx, id, null)
   if (row.state !== 'reported' || row.document === null || row.sentOn !== null)
@@ -66,7 +75,10 @@ export async function sendAssessment(
   await attachOriginal(tx, deps, {kind: assessmentLetter.name, subjectId: id, record}, original)
 }
 
-/** The report that the governor noted holds again. @throws Refusal conflict: the assessment no longer says the same */
+/**
+ * Withdraws an amendment and restores the report that the governor noted.
+ * @throws Refusal conflict: the assessment's results now differ from that report
+ */
 export const amendmentWithdrawal = assessments.withdrawal({
   action: 'propose',
   async apply(tx, row, {reason}: Reasoned) {

@@ -1,4 +1,4 @@
-// How all pages name assessments and scores.
+// The labels and badges for assessments and scores, shared by all pages.
 
 import type {Translate} from '#core'
 import type {Lang} from '#thai'
@@ -33,13 +33,13 @@ export const assessmentBadge = ({state}: Pick<QualityAssessmentTable, 'state'>, 
   label: t(`assessment.state.${state}`),
 })
 
-/** A score for long lists: its number without words. */
+/** Builds a score badge for long lists, showing only the number. */
 export const shortBadge = (score: string | null, scale: Scale, lang: Lang, t: Translate) => {
   const badge = scoreBadge(score, scale, lang, t)
   return score === null || score === notApplicable ? badge : {...badge, label: score}
 }
 
-/** A score with its words. */
+/** Builds a score badge with the number and the name of its level. */
 export function scoreBadge(score: string | null, scale: Scale, lang: Lang, t: Translate) {
   if (score === null) return {tone: 'neutral', label: t('assessment.score.open')}
   if (score === notApplicable) return {tone: 'neutral', label: t('assessment.score.na')}

@@ -46,7 +46,10 @@ import {concluded, lackOf, practicesOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {findNamedVerdict} from './verdict.ts'
 
-/** @throws Refusal forbidden; invalid at `year` when there is one of this kind already */
+/**
+ * Inserts an assessment.
+ * @throws Refusal forbidden; invalid at `year` when that year already has an assessment of this type
+ */
 export const addAssessment = (
   tx: Tx,
   action: Action<'QualityAssessment'>,
@@ -64,8 +67,8 @@ async function readStartingEdition(tx: Tx, unitId: string, startsOn: string): Pr
 }
 
 /**
- * Begins the unit's assessment of itself, by the standards in force. @throws Refusal invalid at `year` when there is
- * one already, or the year has not begun
+ * Begins the audit unit's self-assessment under the standards in force.
+ * @throws Refusal invalid at `year` when the year already has a self-assessment, or has not begun
  */
 export async function beginSelfAssessment(tx: Tx, unitId: string, year: number, startsOn = tx.today): Promise<string> {
   tx.require('prepare', 'QualityAssessment', {unitId})
@@ -86,9 +89,9 @@ export async function beginSelfAssessment(tx: Tx, unitId: string, year: number, 
 }
 
 /**
- * Begins to prepare an external assessment, with the steps of its kind counted back from the day it is due. If its year
- * is over, the assessment has been made already, and what its assessors wrote can be entered at once. @throws Refusal
- * invalid at `year` or `dueOn`
+ * Creates an external assessment and schedules its preparation steps backwards from the due date. An assessment of a
+ * past year has already taken place, so it skips preparation and its results can be entered at once.
+ * @throws Refusal invalid at `year` or `dueOn`
  */
 export async function prepareExternalAssessment(
   tx: Tx,
@@ -118,7 +121,10 @@ export async function prepareExternalAssessment(
   return id
 }
 
-/** `known`: what has been written about practices before, by their codes. */
+/**
+ * Inserts an unscored row for each practice of the edition. `known` holds earlier rows by practice code, whose texts
+ * are copied.
+ */
 async function addPractices(
   tx: Tx,
   {id, unitId, edition: by}: Pick<QualityAssessmentTable, 'id' | 'unitId' | 'edition'>,
@@ -133,9 +139,9 @@ async function addPractices(
 }
 
 /**
- * Records that the assessors begin, by the standards in force on that day. If they validate a self-assessment, they
- * start with what the unit wrote about itself, and give scores of their own. @throws Refusal conflict when they have
- * begun already, or there is no self-assessment to validate
+ * Starts an external assessment under the standards in force on `startsOn`. Assessors who validate a self-assessment
+ * start with the unit's texts, and enter their own scores.
+ * @throws Refusal conflict when the assessment has already started, or there is no self-assessment to validate
  */
 export async function startAssessment(tx: Tx, id: string, startsOn = tx.today): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', null)
@@ -154,8 +160,9 @@ async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
 }
 
 /**
- * Changes to the edition that has come into force meanwhile. What was written about practices that it also has is kept;
- * the rest is deleted. @throws Refusal conflict when nothing is being scored, or there is no other edition
+ * Switches an open assessment to the edition of the standards that is now in force. The texts of practices that exist
+ * in both editions are kept; everything else is deleted.
+ * @throws Refusal conflict when the assessment is not being scored, or there is no other edition
  */
 export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
@@ -188,8 +195,9 @@ export async function giveUpAssessment(tx: Tx, id: string, {reason, version}: Gi
 export const assessmentCompleted: PaperAct = {label: 'assessment.completedAct', subject: assessmentSubject}
 
 /**
- * Concludes with the stated verdict, and turns the gaps into the improvement plan. @throws Refusal conflict when a
- * practice lacks something, the unit was not heard, or no score counts
+ * Concludes an assessment with the stated verdict, and turns its gaps into the improvement plan.
+ * @throws Refusal conflict when a practice is incomplete, the audit unit has not answered the draft, or no practice has
+ * a numeric score
  */
 export async function concludeAssessment(
   tx: Tx,
@@ -276,8 +284,9 @@ export async function reopenAssessment(tx: Tx, id: string): Promise<void> {
 }
 
 /**
- * Begins the amendment of a report that the governor has noted; his paper stays. What assessors from outside scored in
- * the program is reopened only by them. @throws Refusal conflict
+ * Begins the amendment of a report that the governor has noted; the noted document is kept. Scores that external
+ * assessors entered in Mukda can be reopened only by those assessors.
+ * @throws Refusal conflict
  */
 export async function amendAssessment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', version)

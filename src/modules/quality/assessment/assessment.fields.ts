@@ -1,4 +1,4 @@
-// The fields of an assessment's forms, and of those of one practice.
+// The form fields for an assessment and for scoring a single practice.
 import type {Translate} from '#core'
 import {wrongScans} from '#services/from-paper'
 import {correctionReason, field, type Input, type Option, type Versioned} from '#web'
@@ -26,8 +26,9 @@ const dayOnPaper = (name: string) =>
   field.date({label: `assessment.onPaperDay.${name}`, help: `assessment.onPaperDay.${name}Help`, optional: true})
 
 /**
- * `completedOn`: the day on the assessors' paper, or else today. `improvementPlanOn` and `reportedOn`: for a plan that
- * was made, and a report that the governor saw, on paper. `overall`: a verdict by its name, as programs send it.
+ * The fields of the conclusion form. `completedOn` is the date on the assessors' report, or else today.
+ * `improvementPlanOn` and `reportedOn` apply when the plan was made, or the governor saw the report, on paper.
+ * `overall` is the code of a verdict, as API clients send it.
  */
 export const conclusionFields = {
   overall: field.hidden(optionalText(60)),
@@ -86,7 +87,7 @@ export const validateConclusionDates = (dates: Partial<ConclusionDates>, today: 
   ...checkConclusion(dates),
 ]
 
-/** A date that is left empty stays as it is. */
+/** The fields for correcting an assessment's dates. A date that is left empty is not changed. */
 export const datesFields = {
   completedOn: field.actDay({label: 'assessment.fact.completedOn'}),
   improvementPlanOn: field.actDay({label: 'assessment.fact.improvementPlanOn', optional: true}),
@@ -104,12 +105,15 @@ export type Sending = Versioned<typeof sendingFields>
 export const givingUpFields = {reason: field.textarea(2000, {label: 'audit.discard.reason'})}
 export type GivenUp = Versioned<typeof givingUpFields>
 
-/** A score of the scale, or none. */
+/** Returns the schema for an optional score on `scale`. */
 export const scoreOn = (scale: Scale) => optionalChoice(scoresOf(scale))
 
 const keepReason = field.checkbox({label: 'assessment.keepReason'})
 
-/** The help says which of them the conclusion needs, although the form accepts them empty. */
+/**
+ * The fields for scoring one practice. All may be saved empty, and their help texts say which are required before the
+ * assessment can be concluded.
+ */
 export const practiceFields = {
   score: field.custom(
     {kind: 'radios', label: 'assessment.score.title', help: 'assessment.scoreHelp', optional: true},
@@ -123,7 +127,7 @@ export const practiceFields = {
 }
 export type PracticeText = Omit<Versioned<typeof practiceFields>, 'keepReason'>
 
-/** A gap always comes with a remedy, and a low score with both. */
+/** Validates that a gap and its remedy are entered together, and that a low score has both. */
 export const checkGap = ({score = null, gap, remedy}: Partial<PracticeText>, scale: Scale) => [
   ...(gap === null && (remedy || isLow(score, scale)) ? [problemAt('gap', 'assessment.problem.gap')] : []),
   ...(remedy === null && (gap || isLow(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),

@@ -40,7 +40,9 @@ import type {PreviousLetter} from './previous-letter.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
 
-/** Where an external assessor begins. The unit's own people have the preparation steps instead. */
+/**
+ * Builds the getting-started links for an external assessor. The audit unit's staff see the preparation steps instead.
+ */
 function guideOf({row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null}, {t}: PageReader) {
   if (steps !== null || isSelf(row) || !isAssessorsTurn(row.state)) return []
   const link = (key: string, href: string) => ({
@@ -62,16 +64,16 @@ export type AssessmentRead = {
   row: QualityAssessmentTable
   by: Edition
   scores: readonly PracticeScoreTable[]
-  /** The office has compared the result levels with the assessors' form. */
+  /** Whether the office has checked the scale's result levels against the assessors' official form. */
   isScaleChecked: boolean
-  /** Null for readers who see nothing but the assessment itself. */
+  /** The preparation steps. Null for users who may see only the assessment itself. */
   steps: readonly CycleStepTable[] | null
   /** All assessments of the unit, because a step may lead to another one; empty when no steps are shown. */
   ofUnit: readonly QualityAssessmentTable[]
   actions: readonly ImprovementActionTable[] | null
-  /** Null for readers who can open the page of each improvement. */
+  /** The follow-ups to show inline. Null for users who can open each improvement action's own page. */
   followUps: readonly ImprovementFollowUpTable[] | null
-  /** The edition by which the unit is assessed today. */
+  /** The edition of the standards that applies to the unit today. */
   inUse: Edition
   previousLetter: PreviousLetter | null
   files: ShownFile[]
@@ -82,7 +84,7 @@ export type AssessmentRead = {
   history: History
 }
 
-/** `/audit/quality/assessments/:id` */
+/** Builds the page `/audit/quality/assessments/:id`. */
 export function assessmentPage(read: AssessmentRead, reader: PageReader) {
   const {row, by, scores, steps, ofUnit, actions, earlier, papers, panels, history} = read
   const {ability, lang, t} = reader
@@ -120,7 +122,10 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
   }
 }
 
-/** The reader's own next step if he has one, otherwise how the assessment stands. */
+/**
+ * Chooses the message key of the page's introduction: the user's next step if there is one, otherwise the assessment's
+ * status.
+ */
 function leadOf(read: AssessmentRead, {ability, t}: PageReader) {
   const {row, steps, actions} = read
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
@@ -136,7 +141,10 @@ function leadOf(read: AssessmentRead, {ability, t}: PageReader) {
   return isHeard(row) ? 'toConclude' : 'toHear'
 }
 
-/** What this reader may do next, the main thing first: an address or a button for each, null for what he may not do. */
+/**
+ * Builds a link or button for each of the page's actions, the main action first. An action that the user may not take
+ * is null.
+ */
 function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   const {row, scores} = read
   const pagePath = assessmentPath(row.id)
@@ -199,7 +207,8 @@ function recordingLinks(row: QualityAssessmentTable) {
 }
 
 /**
- * Offers the edition that has come into force while the assessment uses an older one. It may also keep the older one.
+ * Builds the notice that a newer edition of the standards has come into force, with a button to adopt it. Adopting the
+ * edition is optional.
  */
 function replaced({row, by, inUse: next}: AssessmentRead, {ability, lang, t}: PageReader) {
   if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) return null

@@ -1,4 +1,4 @@
-// The report of an assessment on its way to the governor.
+// The memorandum and approval request that submit an assessment's report to the governor.
 
 import {type Reader, translator} from '#core'
 import {auditUnitNames, inOfficeWording, memorandum, throughDeputy, toGovernor} from '#modules/audit'

@@ -49,11 +49,14 @@ import {statedVerdict} from './verdict.ts'
 type AssessmentsPageData = {
   rows: readonly QualityAssessmentTable[]
   scores: readonly PracticeScoreTable[]
-  /** Null for readers who see an assessment but not the unit's programme. */
+  /**
+   * The unit's external assessment cycle. Null for users who may see an assessment but not the unit's quality
+   * programme.
+   */
   cycle: Cycle | null
 }
 
-/** `/audit/quality/assessments` */
+/** Builds the list page `/audit/quality/assessments`. */
 function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageReader) {
   const byAssessment = Map.groupBy(scores, ({assessmentId}) => assessmentId)
   const percentOf = (row: QualityAssessmentTable) =>
@@ -97,7 +100,10 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
   router.get(`${assessmentsPath}/:id`, (ctx) => showAssessment(ctx, deps))
 }
 
-/** The assessment at this address, if the reader may see it. @throws Refusal not-found */
+/**
+ * Loads the assessment named in the URL, if the user may see it.
+ * @throws Refusal not-found
+ */
 export async function assessmentOf(ctx: Ctx, deps: Deps): Promise<QualityAssessmentTable> {
   return orNotFound(await assessments.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
@@ -112,7 +118,10 @@ async function loadAssessments(ctx: Ctx, deps: Deps) {
   return assessmentsPage({rows, scores, cycle}, readerOf(ctx, deps))
 }
 
-/** Enough for the previous cycle, whose assessment can still be entered, and for the next one. */
+/**
+ * How many years before and after the current year the form offers. This covers the previous cycle, whose assessment
+ * can still be entered, and the next cycle.
+ */
 const yearsAround = 6
 
 const yearChoice = (years: readonly number[], t: Translate) => ({
@@ -126,7 +135,7 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
     above: (_, t) => aboveAssessments(t),
   })
   const thisYear = () => fiscalYearOf(deps.clock.today())
-  /** The year that a result's link names, or else the running year. */
+  /** Returns the year that a compliance result's link passes in the query string, or else the current fiscal year. */
   const linkedYear = (ctx: Ctx) =>
     Math.min(yearField.schema.safeParse(queryOf(ctx).year).data ?? thisYear(), thisYear())
   form('newSelf', {

@@ -12,12 +12,12 @@ import {
 import {assessmentPath, assessmentSubject, selfKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-/** What the trail tells of an assessment, and of the rows that belong to it. */
+/** The audit trail subject and event prefix for an assessment and its child rows. */
 export const eventOptions = {subject: assessmentSubject, event: 'quality.assessment'} as const
 
 export const assessments = entity('qualityAssessment', {
   ...eventOptions,
-  // external assessors find only their own notes in the trail
+  // The history requires `inspect`, so that external assessors see only their own notes in the audit trail.
   historyReadBy: 'inspect',
   name: 'fiscalYear',
   page: {
@@ -32,11 +32,12 @@ export const assessments = entity('qualityAssessment', {
         .selectFrom('qualityAssessment')
         .select('qualityAssessment.id')
         .where(visible(ability, 'read', assessmentSubject, 'qualityAssessment')),
-    // these events are too many for the assessment's own page
+    // These events are too frequent to show on the assessment's own page.
     routine: ['quality.assessment.scored', 'quality.assessment.step-changed'],
   },
   as: {sentLetter: 'letter'},
-  // the type of an event says the state; `document` is the report as it went up; `conclusion` is only cleared
+  // The event type already implies `state`, `document` is the whole submitted report, and `conclusion` is only ever
+  // cleared.
   unlogged: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
 })
 
@@ -44,11 +45,11 @@ const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db.selectFrom('qualityAssessment').selectAll().where(rows).orderBy('fiscalYear', 'desc').orderBy('id', 'desc'),
 )
 
-/** The latest year comes first. */
+/** Lists the assessments that the user may read, latest year first. */
 export const visibleAssessments = (db: Reader, ability: Ability): Promise<QualityAssessmentTable[]> =>
   latestFirst(db, {rows: visible(ability, 'read', assessmentSubject, 'qualityAssessment')})
 
-/** For drawing its report, whoever asks. */
+/** Loads an assessment without a permission check, for building its report. */
 export const assessmentById = (db: Reader, id: string): Promise<QualityAssessmentTable | undefined> =>
   rowById(db, 'qualityAssessment', id)
 
@@ -61,7 +62,7 @@ const assessmentsOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =
     .orderBy('id', 'desc'),
 )
 
-/** All assessments of an audit unit, whoever asks. The latest year comes first. */
+/** Lists all assessments of an audit unit without a permission check, latest year first. */
 export const assessmentsOf = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
   assessmentsOfUnit(db, {unitId})
 
@@ -108,7 +109,8 @@ const forHead = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}
 })
 
 /**
- * What the heads of these units have to do next: conclude a self-assessment that is fully scored, or report a result.
+ * Lists the assessments that await the heads of these units: fully scored self-assessments to conclude, and concluded
+ * assessments to report.
  */
 export const awaitingHead = async (
   db: Reader,
@@ -141,8 +143,7 @@ export const readPreviousAssessments = async (db: Reader, ids: readonly string[]
         .whereRef('earlier.fiscalYear', '<', 'later.fiscalYear')
         .execute()
 
-// External assessments as the rules of law look at them: many in each query.
-
+/** Loads a batch of external assessments for the compliance rules. */
 export async function externalAssessments(db: Reader, which: Batch): Promise<QualityAssessmentTable[]> {
   if ('ids' in which && which.ids.length === 0) return []
   return readBatch(db.selectFrom('qualityAssessment').selectAll().where('kind', '<>', selfKind), 'id', which)

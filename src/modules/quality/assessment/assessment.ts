@@ -22,28 +22,40 @@ export const isOpen = ({state}: Pick<Row, 'state'>): boolean => state === 'scori
 export const isAssessorsTurn = (state: AssessmentState): boolean =>
   state === 'preparing' || state === 'scoring' || state === 'finalising'
 
-/** Assessors who work in the program hear the audit unit before they conclude; the others have heard it on paper. */
+/**
+ * Whether the audit unit has had its chance to answer the draft, which the conclusion requires. Always true for a
+ * self-assessment, and for an assessment on paper, where the unit answers outside Mukda.
+ */
 export const isHeard = (row: Row): boolean => isSelf(row) || row.onPaper === 1 || row.state === 'finalising'
 
-/** Whether nothing of it has left the unit yet, so that it may still be given up or reopened. */
+/**
+ * Whether the report has not yet been submitted to the governor, so that the assessment may still be discarded or
+ * reopened.
+ */
 export const isBeforeReport = ({state}: Pick<Row, 'state'>): boolean => state !== 'proposed' && state !== 'reported'
 
-/** Whether it was made on paper in a year that is over: then the governor may have seen its report on paper too. */
+/**
+ * Whether the assessment was made on paper in a past fiscal year. The governor may then have seen its report on paper
+ * too.
+ */
 export const isOfPast = ({onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>, today: Day) =>
   onPaper === 1 && fiscalYear < fiscalYearOf(today)
 
-/** Of an earlier assessment often only the result is at hand. Once a practice is scored, the scores decide. */
+/**
+ * Whether an overall verdict may be entered without scores. For a past assessment, often only the result is available.
+ * Once any practice is scored, all scores are required.
+ */
 export const takesOverall = (row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], today: Day): boolean =>
   isOfPast(row, today) && scores.every(({score}) => score === null)
 
 /**
- * Once the governor has seen the report in the program, it is amended. What was entered from paper may be
- * corrected.
+ * Whether a concluded assessment, or an assessment reported on paper, can be reopened for correction. A report that the
+ * governor has seen in Mukda must be amended instead.
  */
 export const mayReopen = (row: QualityAssessmentTable): boolean =>
   !isFromReport(row) && (row.state === 'concluded' || isReportedOnPaper(row))
 
-/** Whether a report that the governor has seen is on its way to him again. The first one's days go on counting. */
+/** Whether a report that the governor has already seen is being amended. The dates of the first report remain valid. */
 export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable, 'state' | 'reportedOn'>): boolean =>
   reportedOn !== null && state !== 'reported'
 
@@ -51,17 +63,26 @@ export const mayAmend = (row: QualityAssessmentTable): boolean => row.state === 
 
 export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean => completedOn !== null
 
-/** Steps remain until the assessment is completed; on paper even longer, because the certificate comes later. */
+/**
+ * Whether preparation steps can still be pending. They end when the assessment is completed, except for an assessment
+ * on paper, whose certificate arrives later.
+ */
 export const awaitsSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
   !isCompleted(row) || row.onPaper === 1
 
 export const forms = ['full', 'validated-self-assessment'] as const
 
-/** Whether the date of the report was typed with the conclusion. Otherwise it is the date of the governor's signature. */
+/**
+ * Whether the governor saw the report on paper, so that `reportedOn` was entered with the conclusion and does not come
+ * from an approval request.
+ */
 export const isReportedOnPaper = (row: Pick<QualityAssessmentTable, 'state' | 'decisionId'>): boolean =>
   row.state === 'reported' && row.decisionId === null
 
-/** A report counts for its assessment's year, unless the assessment was made and reported before that year began. */
+/**
+ * Returns the date of a report and the fiscal year for which it counts. That is the assessment's year, unless the
+ * report is dated in an earlier year.
+ */
 export const reportAct = ({
   id,
   fiscalYear,
@@ -78,7 +99,10 @@ export const receivedReportPath = (id: string): string => `${assessmentPath(id)}
 export const isFromReport = ({assessorNames}: Pick<QualityAssessmentTable, 'assessorNames'>): boolean =>
   assessorNames !== null
 
-/** A received report never replaces a verdict that assessors signed in Mukda, or one that is with the governor. */
+/**
+ * Whether a report received from the assessors can be recorded. Such a report never replaces a verdict that assessors
+ * signed in Mukda, or a verdict submitted to the governor.
+ */
 export const takesReport = (row: QualityAssessmentTable): boolean =>
   !isSelf(row) &&
   (isBeforeReport(row) || isReportedOnPaper(row)) &&

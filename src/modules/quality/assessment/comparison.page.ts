@@ -1,4 +1,4 @@
-// Assessments side by side: what each standard reached in the latest ones.
+// The page that compares each standard's average score across the latest assessments.
 
 import {isDeepStrictEqual} from 'node:util'
 import {sum} from '#lib'
@@ -25,8 +25,9 @@ export const compared = (rows: readonly QualityAssessmentTable[], which: Compari
     .slice(-mostCompared)
 
 /**
- * What a standard of edition `by` reached in an assessment by edition `theirs`: the average of the standards that the
- * crosswalk gives for it, or null when nothing was scored.
+ * Returns the average score for standard `code` of edition `by` in an assessment that used edition `theirs`. Between
+ * different editions, the corresponding standards from the crosswalk are averaged. Returns null when nothing was
+ * scored.
  */
 function standingIn(standings: Map<string, Standing>, code: string, by: Edition, theirs: Edition): number | null {
   if (theirs.edition === by.edition) return standings.get(code)?.average ?? null
@@ -46,7 +47,7 @@ type ComparisonPageData = {
   which: Comparison
 }
 
-/** `/audit/quality/assessments/comparison` */
+/** Builds the page `/audit/quality/assessments/comparison`. */
 export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang, t}: PageReader) {
   const latest = rows.at(-1)
   const by = latest ? edition(latest.edition) : null

@@ -11,7 +11,10 @@ import {assessmentSubject, isFromReport} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-/** A number that the office may set and a rule looks at by itself; 0 means that nothing is demanded. */
+/**
+ * A rule term that returns an office-defined parameter unchanged, so that a rule can test the parameter itself. 0 means
+ * that there is no requirement.
+ */
 const requiredNumberTerm: Term = {
   gives: 'int',
   params: {number: {from: 'parameter', type: 'int'}},
@@ -45,7 +48,7 @@ const externalAssessment: Subject = {
   terms: {asked: requiredNumberTerm},
 }
 
-/** External assessments of every kind. */
+/** Supplies the facts about external assessments of every type to the compliance rules. */
 export const externalAssessmentRuleSubject: RuleSubject = {
   subject: externalAssessment,
   record: assessmentSubject,
@@ -90,13 +93,16 @@ export const externalAssessmentRuleSubject: RuleSubject = {
   },
   mend: externalAssessmentForm,
   touchedBy: {
-    // changes to these may change whether an assessor is independent and qualified
+    // A change to these records can affect whether an assessor is independent and qualified.
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],
     ids: async (db) => (await externalAssessments(db, {after: null, limit: maxCached})).map(({id}) => id),
   },
 }
 
-/** Without scores in Mukda, a fact that nobody has stated is unknown and is no breach. */
+/**
+ * Returns the facts about the rated standards and the improvement plan. If Mukda holds no scores, a fact that no one
+ * has stated is left unknown, so that it does not count as a breach.
+ */
 function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Facts {
   const {improvementPlanOn} = row
   if (isFromReport(row))
@@ -108,7 +114,10 @@ function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Fa
   return {standardsRated: rated ?? 0, improvementPlanOn}
 }
 
-/** Far more than an office will ever have, with one every five years. */
+/**
+ * The maximum number of external assessments that are rechecked after a change. With one assessment every five years,
+ * an office never reaches this limit.
+ */
 const maxCached = 200
 
 const th = translator('th')

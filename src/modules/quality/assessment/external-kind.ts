@@ -1,12 +1,11 @@
-// The kinds of external assessors, with the steps that prepare their assessment. They are data: a new kind needs no
-// code.
+// The types of external assessment, each with its preparation steps. The types are data, so a new type needs no code.
 import table from '#rules/parameters/external-assessment-kinds.json' with {type: 'json'}
 import type {Lang} from '#thai'
 
 /**
- * `monthsBefore`: how many months before the assessment is due the step has to be done. `documents`: what has to be
- * ready. `work`: the page on which the step is worked at, 'self-assessment' or 'readiness'. `leadsTo`: the state of
- * the assessment in which this step and all before it lie behind.
+ * A preparation step. `monthsBefore`: how many months before the assessment's due date the step is due. `documents`:
+ * what has to be ready. `work`: the page on which the step is carried out, 'self-assessment' or 'readiness'. `leadsTo`:
+ * the assessment status in which this step and all earlier steps count as done.
  */
 type KindStep = {
   monthsBefore: number
@@ -17,8 +16,8 @@ type KindStep = {
 }
 
 /**
- * `onPaper`: its assessors work on forms of their own. `assessors`: the qualifications that each of them needs, and
- * whether at least one must hold the CIA.
+ * A type of external assessment. `onPaper`: the assessors use their own forms, outside Mukda. `assessors`: the
+ * qualifications that each assessor needs, and whether at least one must be a Certified Internal Auditor (CIA).
  */
 export type ExternalKind = {
   kind: string

@@ -45,10 +45,13 @@ export function practiceGroups({row, by, scores}: PracticeRowsPageData, {lang, t
   })
 }
 
-/** How many are listed at most. */
+/** The maximum number of incomplete practices that the callout lists. */
 const most = 10
 
-/** What still prevents the draft from going out, or else the conclusion, with a link to each practice. */
+/**
+ * Builds a callout with links to the incomplete practices that prevent sending the draft or concluding the assessment.
+ * Returns null if there are none.
+ */
 export function lacksOf({row, by, scores}: PracticeRowsPageData, t: Translate) {
   if (!isOpen(row)) return null
   const lacking = (of: (score: PracticeScoreTable) => Lack | null) =>
@@ -73,15 +76,15 @@ export function lacksOf({row, by, scores}: PracticeRowsPageData, t: Translate) {
 }
 
 /**
- * While the audit unit has the draft: the gaps found by the assessors, which it may want to answer. After that: its
- * answers.
+ * Builds a callout of the assessors' gaps while the audit unit is answering the draft, and of the unit's answers
+ * afterwards.
  */
 export function remarksOf({row, by, scores}: PracticeRowsPageData, mayAnswer: boolean, t: Translate) {
   if (row.state !== 'answering' && row.state !== 'finalising') return null
   const message = row.state === 'answering' ? 'gap' : 'answer'
   const items = practicesOf(by).flatMap(({practice: {code}}) => {
     const score = scores.find(({practice}) => practice === code)
-    // drafts of earlier versions went out with low scores alone
+    // Older Mukda versions allowed a draft to be sent with a low score but no description of the gap.
     const low = score && message === 'gap' && isLow(score.score, by.scale)
     const text = score?.[message] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
     if (!score || !text) return []

@@ -19,7 +19,10 @@ async function scoring(tx: Tx, id: string): Promise<QualityAssessmentTable> {
 
 const by = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
 
-/** What was found about a practice, locked with its assessment. @throws Refusal not-found; conflict */
+/**
+ * Loads the score row of a practice and checks its version. The assessment must already be locked.
+ * @throws Refusal not-found; conflict
+ */
 async function found(tx: Tx, id: string, practice: string, version: number): Promise<PracticeScoreTable> {
   const row = (await scoresOfAssessments(tx.db, [id])).find((each) => each.practice === practice)
   if (!row) throw notFound()
@@ -34,7 +37,10 @@ export async function writePractice(tx: Tx, id: string, practice: string, text: 
   await scores.change(tx, row, {...input, ...by(tx)}, 'scored')
 }
 
-/** A line of the score table as it was typed; `seen` identifies what it showed before (see `seenOf`). */
+/**
+ * A submitted row of the score table. `seen` is the fingerprint of the values that the form showed (see
+ * `scoreFingerprint`).
+ */
 type ScoreEntry = {practice: string; score: string | null; reason: string | null; seen: string}
 
 const formatScoreEntry = ({practice, score, reason}: Omit<ScoreEntry, 'seen'>) =>
@@ -69,7 +75,7 @@ export async function writeScores(tx: Tx, id: string, items: readonly ScoreEntry
 
 /**
  * Sends the draft to the audit unit for its answers.
- * @throws Refusal conflict when a score is missing, or the gap of a low one
+ * @throws Refusal conflict when a score is missing, or a low score has no gap or remedy
  */
 export async function sendDraft(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
@@ -107,7 +113,10 @@ export async function returnAnswers(tx: Tx, id: string): Promise<void> {
   await assessments.change(tx, row, {state: 'finalising'}, 'answers-returned')
 }
 
-/** The practice at this address, in the words of the assessment's edition. @throws Refusal not-found */
+/**
+ * Finds a practice by its code in the assessment's edition of the standards.
+ * @throws Refusal not-found
+ */
 export function practiceOf({edition: id}: QualityAssessmentTable, code: string) {
   return orNotFound(practicesOf(edition(id)).find(({practice}) => practice.code === code))
 }

@@ -23,7 +23,7 @@ export type PracticeRead = {
   /** The same practice in earlier assessments, latest first. */
   before: readonly {row: QualityAssessmentTable; score: PracticeScoreTable}[]
   earlier: readonly ImprovementActionTable[]
-  /** What the records showed of its standard on the day it was scored, and what they show today. */
+  /** The evidence in Mukda's records for the practice's standard, as of the scoring date and as of today. */
   shown: ShownRead
   panels: readonly Panel[]
 }
@@ -44,7 +44,7 @@ function neighbours(row: QualityAssessmentTable, by: Edition, code: string) {
   return {previous: link(at > 0 ? codes[at - 1] : undefined), next: link(codes[at + 1])}
 }
 
-/** `/audit/quality/assessments/:id/practices/:practice` */
+/** Builds the page `/audit/quality/assessments/:id/practices/:practice`. */
 export function practicePage({row, by, of, score, before, earlier, shown, panels}: PracticeRead, reader: PageReader) {
   const {ability, lang, t} = reader
   const {standard, practice} = of
@@ -77,13 +77,12 @@ export function practicePage({row, by, of, score, before, earlier, shown, panels
   }
 }
 
-// All practices of an assessment on one page, with scores and reasons, for those who go through them in one sitting.
-
+/** The data for the score table, where all practices of an assessment are scored on one page. */
 type ScoreTablePageData = {
   row: QualityAssessmentTable
   by: Edition
   scores: readonly PracticeScoreTable[]
-  /** What the records show today. */
+  /** Today's readiness for each standard, calculated from Mukda's records. */
   shown: Readiness
   /** The scores of the assessment before this one. */
   before: readonly PracticeScoreTable[]
@@ -125,7 +124,8 @@ export function scoreTablePage(
           : [t('assessment.scoreTable.before', {score: shortBadge(last, by.scale, lang, t).label})]),
       ].join(' · '),
       href: `${practicePath(row.id, practice.code)}/edit`,
-      // after a conflict the form shows what somebody else saved, so sending it again overwrites that knowingly
+      // After a conflict, the error shows what the other user saved. `seen` is refreshed, so that submitting again
+      // deliberately overwrites that score.
       seen: {name: rowField('seen', practice.code), value: stored ? seenOf(stored) : ''},
       score: form.fields[rowField('score', practice.code)],
       keepReason: form.fields[rowField('keepReason', practice.code)] ?? null,

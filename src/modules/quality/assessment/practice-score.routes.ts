@@ -42,7 +42,7 @@ type Offer = {year: number; reason: string} | undefined
 
 const offerWidget = (offer: Offer) => (offer ? {values: {...offer, year: String(offer.year)}} : null)
 
-/** What was typed goes before what was ticked. */
+/** Returns the reason that the user typed, or else the previous year's reason if the user chose to keep it. */
 const reasonOf = ({reason, keepReason}: {reason: string | null; keepReason: boolean}, offer: Offer) =>
   reason ?? (keepReason && offer ? offer.reason : null)
 
@@ -175,7 +175,10 @@ function practiceFormRoutes(router: Routes, deps: Deps): void {
 const isOfUnit = (ctx: Ctx, {unitId}: QualityAssessmentTable): boolean =>
   can(ctx.state.caller.ability, 'read', 'ImprovementAction', {unitId})
 
-/** Earlier assessments, latest first. An external assessor gets none, so that he judges for himself. */
+/**
+ * Lists the unit's earlier assessments, latest first. The list is empty for external assessors, so that they judge
+ * independently.
+ */
 const assessmentsBefore = async (ctx: Ctx, deps: Deps, row: QualityAssessmentTable) =>
   isOfUnit(ctx, row) ? (await assessmentsOf(deps.db, row.unitId)).filter((each) => isBefore(each, row)) : []
 
@@ -209,7 +212,10 @@ async function readShown(deps: Deps, row: QualityAssessmentTable, standard: Stan
 
 const mostBefore = 5
 
-/** The day it was scored and today, so that evidence withdrawn in between is still shown. */
+/**
+ * Returns the dates for which evidence is loaded: the completion date and today, so that evidence withdrawn in between
+ * is still shown.
+ */
 const daysOf = ({completedOn}: QualityAssessmentTable, today: Day): Day[] => [...new Set([completedOn ?? today, today])]
 
 const isBefore = (each: QualityAssessmentTable, row: QualityAssessmentTable): boolean =>
@@ -219,7 +225,10 @@ async function showPractice(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'quality/assessment/practice', practicePage(await readPractice(ctx, deps), readerOf(ctx, deps)))
 }
 
-/** The next practice without a score or the gap of a low one, in the edition's order; else the assessment's page. */
+/**
+ * Returns the path of the next incomplete practice (no score, or a low score without a gap) in the edition's order, or
+ * else the assessment's path.
+ */
 function nextOpen(row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], code: string): string {
   const codes = practicesOf(edition(row.edition)).map(({practice}) => practice.code)
   const at = codes.indexOf(code)

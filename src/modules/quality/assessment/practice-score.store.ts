@@ -22,8 +22,8 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
         .execute()
 
 /**
- * The reasons of the previous self-assessment, for the practices that have none yet. They are not copied, so nothing
- * can print or count one that nobody has confirmed.
+ * Suggests the previous self-assessment's reasons for the practices that have no reason yet. The reasons are not
+ * copied, so that an unconfirmed reason is never printed or counted.
  */
 export async function offeredReasons(db: Reader, row: QualityAssessmentTable, own: readonly PracticeScoreTable[]) {
   const offers = new Map<string, {year: number; reason: string}>()
@@ -37,7 +37,7 @@ export async function offeredReasons(db: Reader, row: QualityAssessmentTable, ow
   return offers
 }
 
-/** Keeps the scores that the unit is asked to answer. */
+/** Copies each score to `draftScore`, as a record of the draft that the audit unit is asked to answer. */
 export const saveDraftScores = (db: Writer, assessmentId: string) =>
   db
     .updateTable('practiceScore')

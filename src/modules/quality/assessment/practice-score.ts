@@ -29,7 +29,10 @@ export function lackOf(row: PracticeScoreTable, scale: Scale, reasons: boolean):
   return isLow(row.score, scale) && (row.gap === null || row.remedy === null) ? 'remedy' : null
 }
 
-/** What a practice lacks before the unit can answer it: a score, and with a low one what was found. */
+/**
+ * Returns what a practice lacks before the draft can go to the audit unit: a score, or the gap and remedy of a low
+ * score.
+ */
 export const lackForDraft = (row: PracticeScoreTable, scale: Scale): Lack | null => lackOf(row, scale, false)
 
 export type Practised = {standard: Standard; practice: Practice}
@@ -61,8 +64,8 @@ export function standingsOf(rows: readonly PracticeScoreTable[]): Map<string, St
 }
 
 /**
- * Identifies what a line of the score table showed. A line that comes back with the same text was not changed by its
- * sender.
+ * Returns a fingerprint of the values shown in a row of the score table. If the submitted values have the same
+ * fingerprint, the user did not change the row.
  */
 export const seenOf = ({score, reason, version}: Pick<PracticeScoreTable, 'score' | 'reason' | 'version'>): string =>
   `${version}.${createHash('sha256')

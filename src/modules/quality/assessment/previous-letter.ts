@@ -26,7 +26,10 @@ export async function findPreviousLetter(db: Reader, row: QualityAssessmentTable
   }
 }
 
-/** Returns the text after อ้างถึง. A letter that has been sent keeps its reference, or its lack of a reference. */
+/**
+ * Returns the letter's reference line (อ้างถึง), which cites the previous letter. Once a letter has been sent, its
+ * reference line no longer changes, even if it is empty.
+ */
 export async function readReference(db: Reader, row: QualityAssessmentTable, office: string): Promise<string | null> {
   const previous = await findPreviousLetter(db, row)
   if (!previous) return null

@@ -85,7 +85,10 @@ export async function saveReceivedReport(
   await attachAll(tx, input.files, {subject: assessmentSubject, subjectId: id, unitId: row.unitId})
 }
 
-/** An assessment with a score sheet keeps its edition, because the sheet returns if the report is withdrawn. */
+/**
+ * Chooses the edition of the standards for a received report. An assessment with a score sheet keeps its edition,
+ * because the sheet applies again if the report is withdrawn.
+ */
 async function chooseEdition(tx: Tx, row: QualityAssessmentTable, {edition, completedOn}: ReceivedReport) {
   if (!(await hasScoreSheet(tx.db, row.id)))
     return edition ?? (await readEditionInUse(tx.db, row.unitId, completedOn)).edition

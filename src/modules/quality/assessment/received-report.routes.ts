@@ -85,7 +85,8 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
     async values(row) {
       const actions = await actionsOfAssessment(deps.db, row.id)
       const authors = (await readAuthors(deps.db, row)).map(({name, office}) => `${name} ${office}`)
-      // Values that only followed from the report's date stay empty, so that they follow a corrected date too.
+      // Values that were derived from the report's date are left empty, so that they are derived again if that date is
+      // corrected.
       const hasOwnPlanDate = actions.length > 0 || row.improvementPlanOn !== row.completedOn
       return {
         ...row,

@@ -1,4 +1,4 @@
-// The result levels of a standard may not have been checked against the assessors' form. Signers are told so.
+// Warns signers if the result levels of the scoring scale have not been checked against the assessors' official form.
 import type {Reader, Translate} from '#core'
 import {isSourceConfirmed} from '#services/settings'
 import {edition} from '../standard/standard.ts'

@@ -2,7 +2,10 @@
 import {edition} from '../standard/standard.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-/** The results that earlier versions offered as choices. Stored assessments and the form field `overall` name them. */
+/**
+ * The verdicts that older Mukda versions offered as choices, by code. Stored assessments and the form field `overall`
+ * still use these codes.
+ */
 const formerChoices = new Map(
   Object.entries({
     excellent: 'ดีเยี่ยม',
@@ -22,7 +25,10 @@ export const findNamedVerdict = (editionId: string, name: string | null): string
   formerChoices.get(name ?? '') ??
   null
 
-/** Returns the stated verdict. An earlier version's `conclusion` was chosen by a person only if nothing was scored. */
+/**
+ * Returns the verdict that a person stated. The legacy `conclusion` column counts only if nothing was scored, because
+ * otherwise its value was calculated.
+ */
 export function statedVerdict(row: QualityAssessmentTable, scores: readonly PracticeScoreTable[]): string | null {
   if (row.completedOn === null) return null
   const isScored = scores.some(({assessmentId, score}) => assessmentId === row.id && score !== null)

@@ -1,4 +1,4 @@
-// How an assessor's independence is put into words, on all pages that show him.
+// The labels and badges for an assessor's independence, shared by all pages that show assessors.
 
 import {can, type Translate} from '#core'
 import type {PageReader} from '#web'
@@ -25,7 +25,7 @@ export const selectionBadge = (state: SelectionState, t: Translate) => ({
 export const qualificationLabels = (row: Pick<AssessorTable, 'qualifications'>, t: Translate): string[] =>
   qualificationsOf(row).map((word) => t(`assessor.qualifications.${word}`))
 
-/** Each tie, with what this reader can do about it. */
+/** Lists an assessor's conflicts of interest, each with a link to resolve it if the user may edit the assessor. */
 export const tieItems = (row: AssessorTable, ties: readonly Tie[], {ability, t}: PageReader) =>
   ties.map(({kind, officialId, message}) => ({
     text: t(message.key, message.values),

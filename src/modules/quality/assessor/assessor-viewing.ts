@@ -1,4 +1,5 @@
-// Records in the trail every page that an external assessor opens. Once his time is over, he is told so.
+// Records in the audit trail every page that an external assessor opens, and explains the refusal once the assessor's
+// access period has ended.
 import {type Actor, type Caller, canSome, type Deps, type Module, type RecordKind, transact} from '#core'
 import {dayBegan, forbidden} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
@@ -30,11 +31,13 @@ export const assessorsSeen: Passes = (deps) =>
       return next()
     }
     await next()
-    // recorded before any of the page is sent
+    // The view is recorded before the response is sent.
     if (ctx.method === 'GET' && ctx.status === 200) await noteView(deps, caller, assessmentId, ctx.path)
   }
 
-/** The assessment through which an account sees the page; null for everybody but external assessors. */
+/**
+ * Returns the ID of the assessment that gives an external assessor access to a page. Returns null for all other users.
+ */
 function assessmentOf({grants}: Actor, path: string): string | null {
   const assessmentIds = grants.flatMap(({role, scopeKind, scopeId}) =>
     role === 'external-assessor' && scopeKind === 'quality-assessment' ? (scopeId ?? []) : [],
@@ -42,7 +45,7 @@ function assessmentOf({grants}: Actor, path: string): string | null {
   return assessmentIds.find((id) => path.includes(id)) ?? assessmentIds[0] ?? null
 }
 
-/** Pages that are in the trail already, by account, page and day. */
+/** A cache of the page views already recorded in the audit trail, keyed by account, page and date. */
 const noted = new WeakMap<object, Set<string>>()
 const maxCached = 20_000
 
@@ -70,7 +73,7 @@ const places = {
   findingId: /^\/audit\/findings\/(\w{26})/,
 }
 
-/** The ids of the records that an address names, with the trail's names for them. */
+/** Extracts the record IDs from a URL path, keyed by their field names in the audit trail. */
 const recordsIn = (path: string): Record<string, string> =>
   Object.fromEntries(
     Object.entries(places).flatMap(([field, place]) => {
@@ -79,7 +82,10 @@ const recordsIn = (path: string): Record<string, string> =>
     }),
   )
 
-/** Tells former assessors since when their time is over, and future ones when it begins. @throws Refusal forbidden */
+/**
+ * Rejects an assessor whose access period has ended or has not begun, with a message that states the date.
+ * @throws Refusal forbidden
+ */
 async function refuseOutsideTerm(deps: Deps, {actor, ability}: Caller): Promise<void> {
   if (actor.accountId === null || actor.officialId !== null) return
   if (canSome(ability, 'read', 'AnnualAuditPlan') || canSome(ability, 'read', 'Engagement')) return

@@ -4,10 +4,11 @@ import {reachOf} from './reach.ts'
 const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan', 'annual-audit-report']
 
 /**
- * The audit unit and the governor see who may assess the unit; its head keeps the register and chooses. An external
- * assessor may read the engagements sampled for his assessment, with their papers, ledgers and findings, and the
- * evidence for the standards: charter, plans, risk assessment, annual reports and earlier assessments among it. He may draw
- * the sample himself, and keeps notes that nobody else reads. He sees nothing else of the audit unit or the office.
+ * Defines the permissions concerning external assessors. The audit unit and the governor see the register of assessors;
+ * the unit's head maintains it and selects assessors. An external assessor may read the sampled engagements with their
+ * working papers, ledgers and findings, and the evidence for the standards, including the charter, plans, risk
+ * assessment, annual reports and earlier assessments. The assessor may also draw the sample and keep private notes, but
+ * sees nothing else of the audit unit or the office.
  */
 export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return

@@ -1,4 +1,5 @@
-// The register of external assessors, with the fields of an assessor and of his part in an assessment.
+// Actions on the register of external assessors, and the form fields for an assessor and for selecting one for an
+// assessment.
 import type {Reasoned, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
@@ -25,7 +26,7 @@ export const selectionFields = {
   assessorId: field.reference({kind: 'radios'}),
   role: field.radios(assessorRoles, 'assessor.role'),
   reason: field.textarea(4000, {label: 'assessor.field.selectionReason'}),
-  // The action requires it unless the assessment is made on paper.
+  // Parsed as optional: the action requires an account name unless the assessment is made on paper.
   accountName: field.parsedBy(field.text(40, {help: 'assessor.help.account', autocomplete: 'off'}), optionalText(40)),
   fromDay: field.date(),
   toDay: field.date({help: true}),
@@ -33,14 +34,20 @@ export const selectionFields = {
 }
 export type Selection = Input<typeof selectionFields>
 
-/** What was typed, as it is stored. @throws Refusal invalid at each field with a day in the future */
+/**
+ * Converts the form input to the columns of an assessor.
+ * @throws Refusal invalid at a field with a future date
+ */
 function written(tx: Tx, {version: _, qualifications, ...input}: AssessorInput) {
   for (const field of ['declaredOn', 'workedUntil', 'assessedByUsOn'] as const)
     if ((input[field] ?? '') > tx.today) throw invalidField(field, 'assessor.problem.notYet')
   return {...input, qualifications: JSON.stringify(qualifications)}
 }
 
-/** @returns the assessor's id */
+/**
+ * Adds an assessor to the register.
+ * @returns the assessor's id
+ */
 export async function registerAssessor(tx: Tx, input: AssessorInput): Promise<string> {
   const {id: unitId} = await ownAuditUnit(tx.db, tx.ability, 'edit', assessorSubject)
   return assessors.add(tx, 'edit', {...written(tx, input), unitId, namesakes: '[]'}, 'registered')
@@ -52,8 +59,8 @@ export async function changeAssessor(tx: Tx, id: string, input: AssessorInput): 
 }
 
 /**
- * Records whether the official of the same name is the assessor. If he is, his time in office counts when his
- * independence is checked.
+ * Records whether an official with the same name is the assessor. If so, the official's period of service counts in the
+ * independence check.
  */
 export async function settleNamesake(
   tx: Tx,
@@ -73,7 +80,10 @@ export async function settleNamesake(
   await assessors.change(tx, row, changes, 'namesake-settled', {after: {isHe}, reason})
 }
 
-/** For somebody who was registered by mistake. @throws Refusal conflict: he has a part in an assessment */
+/**
+ * Removes an assessor who was registered by mistake.
+ * @throws Refusal conflict: the assessor has been selected for an assessment
+ */
 export const assessorWithdrawal = assessors.withdrawal({
   action: 'edit',
   async apply(tx, row, {reason}: Reasoned) {

@@ -39,7 +39,7 @@ import type {Tie} from './tie.ts'
 
 type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly Tie[]}
 
-/** `/audit/quality/assessors` */
+/** Builds the list page `/audit/quality/assessors`. */
 function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
   const canEdit = canSome(ability, 'edit', assessorSubject)
   const add = canEdit ? `${assessorsPath}/new` : null
@@ -75,7 +75,7 @@ type AssessorPageData = {
   history: History
 }
 
-/** `/audit/quality/assessors/:id` */
+/** Builds the page `/audit/quality/assessors/:id`. */
 function assessorPage({row, ties, parts, assessments, history}: AssessorPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const day = (value: Day | null) => value && formatDay(value, lang, 'long')
@@ -131,7 +131,8 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'assessor', above: (_, t) => aboveAssessors(t)})('new', {
     path: `${assessorsPath}/new`,
     postTo: assessorsPath,
-    // Readers of the register are told that they may not do this; for everybody else the page does not exist.
+    // Without the permission to edit, users who can read the register get 'forbidden' and everyone else gets 'not
+    // found'.
     load(ctx: Ctx) {
       const {ability} = ctx.state.caller
       if (!canSome(ability, 'edit', assessorSubject))
@@ -210,7 +211,7 @@ async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'quality/assessor/show', assessorPage(details, reader))
 }
 
-/** Officials who have the assessor's name. */
+/** Loads the official named in the URL, who must have the same name as the assessor. */
 async function namesakeOf(ctx: Ctx, deps: Deps, {unitId, name}: AssessorTable) {
   const called = await officialsCalled(deps.db, await provinceOfUnit(deps.db, unitId), [name])
   return orNotFound(called.get(name)?.find(({id}) => id === ctx.params.official))

@@ -13,20 +13,21 @@ export const assessors = entity('assessor', {
   name: 'name',
   page: {label: 'assessor.record.assessor', messages: 'assessor', href: assessorPath},
   lists: ['qualifications'],
-  // his relatives, and people who only have his name, are nobody's business in the trail
+  // The assessor's relatives and namesakes are third parties, so they are kept out of the audit trail.
   unlogged: ['kin', 'namesakes'],
 })
 
-/** By name. An office knows a few dozen. */
+/**
+ * Lists the assessors that the user may read, by name. The list is not paged, because an office has only a few dozen.
+ */
 export const visibleAssessors = (db: Reader, ability: Ability): Promise<AssessorTable[]> =>
   assessors.all(db, ability).orderBy('name').orderBy('id').execute()
 
 export const assessorsById = async (db: Reader, ids: readonly string[]): Promise<AssessorTable[]> =>
   ids.length === 0 ? [] : db.selectFrom('assessor').selectAll().where('id', 'in', ids).orderBy('id').execute()
 
-// Reads the records that show how independent assessors are, in a constant number of queries.
 
-/** The ties of a unit's assessors to the office on a day, by the assessor's id. */
+/** Finds the conflicts of interest of a unit's assessors on a date, keyed by assessor ID. */
 export async function tiesOn(
   db: Reader,
   unitId: string,
@@ -38,7 +39,10 @@ export async function tiesOn(
   return new Map(assessors.map((assessor) => [assessor.id, tiesOf(assessor, records, day)]))
 }
 
-/** All records about a unit's assessors. `tiesOf` decides which of them count on a day. */
+/**
+ * Loads the records needed to check assessors' independence, in a constant number of queries. `findAssessorConflicts`
+ * decides which records count on a given date.
+ */
 export async function tieRecords(
   db: Reader,
   unitId: string,

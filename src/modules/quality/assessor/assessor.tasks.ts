@@ -7,8 +7,8 @@ import {seesFieldwork} from './reach.ts'
 import {readTeam} from './read-team.ts'
 
 /**
- * Tells the head of the audit unit about assessors who turned out to have ties, and an assessor where his assessment
- * is.
+ * Lists the tasks concerning assessors. The head of the audit unit is warned of assessors with a conflict of interest,
+ * and an external assessor gets a link to the assigned assessment.
  */
 export const assessorTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()

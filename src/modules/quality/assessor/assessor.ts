@@ -1,4 +1,4 @@
-// External assessors, and their part in an assessment.
+// External assessors, and their selection for an assessment.
 
 import {readJson} from '#lib'
 import type {Day} from '#thai'
@@ -11,7 +11,10 @@ export const assessorPath = (id: string): string => `${assessorsPath}/${id}`
 /** The page of an assessment that shows its assessors. */
 export const teamPath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/assessors`
 
-/** Messages: `assessor.qualifications.<word>`. Each kind of assessment says which of them it needs. */
+/**
+ * The qualifications that an assessor can have. Each type of assessment lists those it requires. Their labels are the
+ * messages `assessor.qualifications.<name>`.
+ */
 export const qualifications = ['internal-audit', 'assessment-training', 'cgia', 'cia'] as const
 export type Qualification = (typeof qualifications)[number]
 
@@ -33,7 +36,10 @@ export const linesOf = (text: string | null): string[] =>
 
 export type SelectionState = 'to-come' | 'on' | 'over' | 'ended'
 
-/** `over`: the last day has passed; `ended`: his part was ended before that. */
+/**
+ * Returns the status of an assessor's selection on a date. `over`: the access period has expired; `ended`: the
+ * selection was ended early.
+ */
 export function stateOf(
   {fromDay, toDay, endedOn}: Pick<AssessmentAssessorTable, 'fromDay' | 'toDay' | 'endedOn'>,
   day: Day,

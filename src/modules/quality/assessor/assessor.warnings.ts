@@ -6,7 +6,10 @@ import {assessorSubject} from './assessor.ts'
 import {readTeam} from './read-team.ts'
 import {listAuthors} from './selection.ts'
 
-/** Warns the signer of a report that an assessor is not independent. The warning names neither the assessor nor the tie. */
+/**
+ * Warns the signer of a report that an assessor is not independent. The warning names neither the assessor nor the
+ * conflict of interest.
+ */
 export const assessorWarnings: NonNullable<Module['recordWarnings']> = async (
   {db, clock},
   {ability},

@@ -8,8 +8,9 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {seesFieldwork} from './reach.ts'
 
 /**
- * The external assessment at this address. A self-assessment has neither assessors nor a sample. @throws Refusal
- * not-found; forbidden
+ * Loads the external assessment named in the URL. A self-assessment counts as not found, because it has neither
+ * assessors nor a sample.
+ * @throws Refusal not-found; forbidden
  */
 export async function externalAssessmentOf(
   ctx: Ctx,

@@ -1,11 +1,14 @@
-// What a role limited to one assessment opens: the assessment, the engagements sampled for it, and the unit's evidence.
+// The scope of a role that is limited to one assessment: the assessment, its sampled engagements, and the unit's
+// evidence.
 import {type Ability, can, type ResolveScope} from '#core'
 import {readPreviousAssessments, unitsAssessed} from '../assessment/assessment.store.ts'
 import {sampledFor} from '../sample/engagement-sample.store.ts'
 
-/** Marks the id of an engagement that the assessor may look into. */
+/** Prefixes the ID of an engagement that the assessor may read, to distinguish it from the other IDs in the scope. */
 const sampled = (engagementId: string): string => `sampled ${engagementId}`
-/** Marks the id of the unit whose evidence he may see. */
+/**
+ * Prefixes the ID of the unit whose evidence the assessor may read, to distinguish it from the other IDs in the scope.
+ */
 const assessed = (unitId: string): string => `assessed ${unitId}`
 
 export const assessmentScope: ResolveScope = async (db, grants) => {
@@ -28,7 +31,10 @@ export const assessmentScope: ResolveScope = async (db, grants) => {
   )
 }
 
-/** Separates such a list into assessments, engagements, units and previous external assessments. */
+/**
+ * Splits the prefixed IDs from `assessmentScope` into assessments, engagements, units and previous external
+ * assessments.
+ */
 export function reachOf(ids: readonly string[]): {
   assessments: string[]
   engagements: string[]
@@ -44,6 +50,9 @@ export function reachOf(ids: readonly string[]): {
   }
 }
 
-/** Whether the reader is of the office or of this assessment's team. A later assessor reads only the result. */
+/**
+ * Whether the user may see an assessment's fieldwork, as the office and the assessment's own team may. Assessors of a
+ * later assessment see only the result.
+ */
 export const seesFieldwork = (ability: Ability, assessment: {id: string; unitId: string}): boolean =>
   can(ability, 'inspect', 'QualityAssessment', assessment) || can(ability, 'sample', 'QualityAssessment', assessment)

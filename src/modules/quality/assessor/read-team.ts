@@ -6,7 +6,10 @@ import {selectionsOf} from './selection.store.ts'
 import type {Chosen} from './selection.ts'
 import {tiesOf} from './tie.ts'
 
-/** Everybody who has or had a part in an assessment, with his ties to the office today or at the completion. */
+/**
+ * Lists an assessment's current and former assessors, with their conflicts of interest as of the completion date, or
+ * else today.
+ */
 export async function readTeam(
   db: Reader,
   {id, unitId, completedOn}: QualityAssessmentTable,

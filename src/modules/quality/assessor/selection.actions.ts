@@ -1,5 +1,4 @@
-// Chooses the assessors of an assessment, with reasons, and opens their accounts for a limited time and this assessment
-// only.
+// Selects the assessors of an assessment, and grants their accounts access to that assessment for a limited period.
 
 import type {Reasoned, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
@@ -32,9 +31,10 @@ async function assessmentToStaff(tx: Tx, id: string): Promise<QualityAssessmentT
 }
 
 /**
- * Chooses an assessor from the register. If he has an account, it shows him this assessment and the engagements of its
- * sample between two days. @throws Refusal invalid at the fields concerned: he has ties to the office, lacks a
- * qualification or is chosen already, or there is no such account
+ * Selects an assessor from the register. An assessor with an account gets access to the assessment and its sampled
+ * engagements for the stated period.
+ * @throws Refusal invalid at the fields concerned: the assessor has a conflict of interest, lacks a qualification or is
+ * already selected, or the account does not exist
  */
 export async function selectAssessor(
   tx: Tx,
@@ -88,7 +88,10 @@ async function problemsWith(
   return problems
 }
 
-/** The account that the administrator made for the assessor; never one that belongs to an official. */
+/**
+ * Finds and validates the account that the administrator created for the assessor. An account that belongs to an
+ * official is rejected.
+ */
 async function accountFor(
   tx: Tx,
   assessment: QualityAssessmentTable,
@@ -109,7 +112,8 @@ async function accountFor(
 }
 
 /**
- * Ends an assessor's part. From now on his account shows him nothing; what he wrote is kept. @throws Refusal conflict
+ * Ends an assessor's participation and revokes their access. Everything that the assessor wrote is kept.
+ * @throws Refusal conflict
  */
 export async function endSelection(
   tx: Tx,
@@ -128,7 +132,10 @@ export async function endSelection(
   await selections.change(tx, part, {endedOn, staysAuthor, endReason: reason}, 'assessor-ended', {after, reason})
 }
 
-/** A declaration counts for one assessment, and only if it was made in the year before the assessor's first day or later. */
+/**
+ * Validates the date of a declaration of independence. A declaration counts for only one assessment, and may be at most
+ * one year older than the assessor's start date.
+ */
 async function validateDeclaration(
   tx: Tx,
   {
@@ -160,7 +167,10 @@ export const declarationCorrection = selections.correction({
   },
 })
 
-/** Opens an author's access again or extends it, for example for an amendment. @throws Refusal conflict; invalid */
+/**
+ * Restores or extends the access of an assessor who is an author of the report, for example for an amendment.
+ * @throws Refusal conflict; invalid
+ */
 export const accessRenewal = selections.correction({
   parent: assessmentToStaff,
   async apply(tx, part, {toDay, reason}: Reasoned & {toDay: string}, {parent: assessment}) {
@@ -180,7 +190,10 @@ export const accessRenewal = selections.correction({
   },
 })
 
-/** Removes a choice that was entered by mistake. @throws Refusal conflict: a report that has gone up names him */
+/**
+ * Removes a selection that was entered by mistake.
+ * @throws Refusal conflict: a submitted report names the assessor
+ */
 export const selectionWithdrawal = selections.withdrawal({
   parent: assessmentToStaff,
   async apply(tx, part, {reason}: Reasoned, {parent: assessment}) {
@@ -188,14 +201,15 @@ export const selectionWithdrawal = selections.withdrawal({
     const isOmitted = assessor && isOmittedFromReport(assessment, assessor)
     if (!isBeforeReport(assessment) && !isOmitted && isAuthor(part, assessment.completedOn))
       throw conflict('assessor.problem.inReport')
-    // once this part is over, the account may be open for a later one
+    // Access is revoked only for a current or future selection. After a past selection, the account's access may belong
+    // to a later one.
     if (['on', 'to-come'].includes(stateOf(part, tx.today))) await closeAccount(tx, part, reason)
     const before = {assessor: assessor?.name, office: assessor?.office}
     await selections.remove(tx, part, 'assessor-withdrawn', {before, reason})
   },
 })
 
-/** Removes the assessors and the sample of an assessment that is given up. */
+/** Removes the assessors and the sample of a discarded assessment. */
 export async function forgetAssessors(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {
   for (const part of await selectionsOf(tx.db, [id])) if (part.endedOn === null) await closeAccount(tx, part, reason)
   await deleteSelections(tx.db, id)

@@ -36,7 +36,7 @@ import {type Chosen, isAuthor, isOmittedFromReport, listAuthors, obstaclesOf} fr
 
 type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly Chosen[]}
 
-/** `/audit/quality/assessments/:id/assessors` */
+/** Builds the page `/audit/quality/assessments/:id/assessors`. */
 function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const path = teamPath(assessment.id)
@@ -77,7 +77,7 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
   }
 }
 
-/** What was found about assessors who turned out to have ties after they were chosen, and what to do about it. */
+/** Builds a warning, with links to resolve it, for each assessor whose conflict of interest emerged after selection. */
 function tiedInMidCourse({assessment, chosen}: SelectionPageData, canEdit: boolean, {today, t}: PageReader) {
   return listAuthors(assessment, chosen)
     .filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
@@ -96,7 +96,7 @@ function tiedInMidCourse({assessment, chosen}: SelectionPageData, canEdit: boole
 
 const team = `${assessmentsPath}/:id/assessors`
 
-/** The pages on which the head of the audit unit chooses assessors and ends their part. */
+/** Registers the pages on which the head of the audit unit selects assessors and ends their participation. */
 export function selectionRoutes(router: Routes, deps: Deps): void {
   router.get(team, (ctx) => showTeam(ctx, deps))
   const {db, clock} = deps
@@ -131,7 +131,8 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       return {assessorId: {options}, accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {}}
     },
     values: () => ({role: 'member', fromDay: clock.today()}),
-    // A program that does not know the field cannot state a second declaration.
+    // An older API client omits `declaredOn` and so cannot state a new declaration. It may reuse the existing
+    // declaration.
     run: (tx, {id}, input, {ctx}) =>
       selectAssessor(tx, id, input, {mayReuseDeclaration: ctx.state.body.declaredOn === undefined}),
     flash: 'assessor.said.selected',
@@ -181,7 +182,7 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The assessment, for those who may know its assessors. The assessors themselves may not read the register. */
+/** Loads the assessment for a user who may read the register of assessors. External assessors themselves may not. */
 async function teamOf(ctx: Ctx, deps: Deps, action?: Action<'QualityAssessment'>) {
   if (!canSome(ctx.state.caller.ability, 'read', assessorSubject)) throw notFound()
   return externalAssessmentOf(ctx, deps, action)

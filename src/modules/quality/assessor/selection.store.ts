@@ -1,4 +1,4 @@
-// The part that each assessor has in an assessment.
+// Stores which assessors are selected for each assessment.
 import {type Reader, type Writer, withEvents} from '#core'
 import {eventOptions} from '../assessment/assessment.store.ts'
 import type {AssessmentAssessorTable} from './tables.ts'
@@ -7,11 +7,11 @@ export const selections = withEvents('assessmentAssessor', {
   ...eventOptions,
   of: 'assessmentId',
   as: {role: 'teamRole', endedOn: 'day'},
-  // the events name the assessor and have the reason; his account has events of its own
+  // The events already contain the assessor's name and the reason, and the account has its own events.
   unlogged: ['assessorId', 'accountId', 'reason', 'endReason'],
 })
 
-/** Everybody who has or had a part in these assessments, by his first day. */
+/** Lists the current and former assessor selections of these assessments, by start date. */
 export const selectionsOf = async (db: Reader, assessmentIds: readonly string[]): Promise<AssessmentAssessorTable[]> =>
   assessmentIds.length === 0
     ? []
@@ -23,7 +23,7 @@ export const selectionsOf = async (db: Reader, assessmentIds: readonly string[])
         .orderBy('id')
         .execute()
 
-/** All parts of one assessor, latest first. */
+/** Lists all selections of one assessor, latest first. */
 export const selectionsOfAssessor = (db: Reader, assessorId: string): Promise<AssessmentAssessorTable[]> =>
   db
     .selectFrom('assessmentAssessor')
@@ -33,7 +33,7 @@ export const selectionsOfAssessor = (db: Reader, assessorId: string): Promise<As
     .orderBy('id', 'desc')
     .execute()
 
-/** An account's latest part in any assessment. */
+/** Finds an account's latest selection as an assessor in any assessment. */
 export const lastPartOf = (db: Reader, accountId: string): Promise<AssessmentAssessorTable | undefined> =>
   db
     .selectFrom('assessmentAssessor')
@@ -43,7 +43,7 @@ export const lastPartOf = (db: Reader, accountId: string): Promise<AssessmentAss
     .orderBy('id', 'desc')
     .executeTakeFirst()
 
-/** An account with the official it belongs to, if any, and his unit. */
+/** Loads an account with the ID and unit of its linked official, if any. */
 export const accountOfAssessor = (db: Reader, accountId: string) =>
   db
     .selectFrom('account')

@@ -1,4 +1,5 @@
-// Whether those chosen for an assessment may assess: they need the qualifications and no ties to the office.
+// Whether the selected assessors are eligible: they need the required qualifications and no conflict of interest with
+// the office.
 
 import type {Message} from '#lib'
 import {externalKind} from '../assessment/external-kind.ts'
@@ -13,7 +14,10 @@ function qualificationsMissing(kind: string, assessor: Pick<AssessorTable, 'qual
   return (externalKind(kind)?.assessors.needs ?? []).filter((each): each is Qualification => !has.includes(each))
 }
 
-/** Why the assessor cannot take part in this kind of assessment; empty when he can. */
+/**
+ * Lists the reasons why the assessor is ineligible for this type of assessment. The list is empty for an eligible
+ * assessor.
+ */
 export const obstaclesOf = (kind: string, assessor: AssessorTable, ties: readonly Tie[]): Message[] => [
   ...ties.map(({message}) => message),
   ...qualificationsMissing(kind, assessor).map((word) => ({
@@ -24,7 +28,10 @@ export const obstaclesOf = (kind: string, assessor: AssessorTable, ties: readonl
 
 export type Chosen = {part: AssessmentAssessorTable; assessor: AssessorTable; ties: readonly Tie[]}
 
-/** Whether the report names an assessor. Only one who left before the conclusion is no author. */
+/**
+ * Whether the report names an assessor as an author. Every assessor is an author, except those who left before the
+ * conclusion.
+ */
 export const isAuthor = ({endedOn, staysAuthor}: AssessmentAssessorTable, completedOn: string | null): boolean =>
   endedOn === null || staysAuthor === 1 || (completedOn !== null && endedOn > completedOn)
 
@@ -42,7 +49,10 @@ export const listAuthors = (assessment: QualityAssessmentTable, team: readonly C
     ({part, assessor}) => isAuthor(part, assessment.completedOn) && !isOmittedFromReport(assessment, assessor),
   )
 
-/** The facts for the rules of law; none until somebody has been chosen. */
+/**
+ * Returns the facts about the team's independence and qualifications for the compliance rules. There are no facts until
+ * an assessor is selected.
+ */
 export function teamFacts(kind: string, team: readonly Chosen[]) {
   if (team.length === 0) return {}
   const holdsCia = team.some(({assessor}) => qualificationsOf(assessor).includes('cia'))

@@ -10,9 +10,9 @@ declare module '#core' {
 }
 
 /**
- * Somebody from another office who may assess the audit unit. `workedUntil`, `kin` and `assessedByUsOn`: what he or his
- * office declared about his ties to this office. `officialId`: the official in the register who is the same person;
- * `namesakes`: officials who only have his name.
+ * A person from another office who may assess the audit unit. `workedUntil`, `kin` and `assessedByUsOn` hold the
+ * declared connections to this office. `officialId` is the official in the personnel register who is the same person;
+ * `namesakes` lists officials who only share the name.
  */
 export type AssessorTable = Recorded & {
   id: string
@@ -32,8 +32,8 @@ export type AssessorTable = Recorded & {
 }
 
 /**
- * An assessor's part in one assessment: why he was chosen, and for which days his account may see it. `endedOn`: he
- * left before the last day, and why. Those who work on paper have no account.
+ * An assessor's selection for one assessment, with the reason and the account's access period. `endedOn` and
+ * `endReason` are set if the assessor left early. Assessors who work on paper have no account.
  */
 export type AssessmentAssessorTable = Recorded & {
   id: string
@@ -47,9 +47,9 @@ export type AssessmentAssessorTable = Recorded & {
   toDay: string
   endedOn: string | null
   endReason: string | null
-  /** The date of his declaration of independence for this assessment. */
+  /** The date of the assessor's declaration of independence for this assessment. */
   declaredOn: string | null
-  /** 1 if his access was ended after the conclusion, so that the report still names him. */
+  /** 1 if access was ended after the conclusion, so that the report still names the assessor. */
   staysAuthor: number | null
   version: number
 }

@@ -1,5 +1,5 @@
-// An assessor's ties to the office he is to assess. They are worked out from the records for a given day, and never
-// stored.
+// An assessor's conflicts of interest with the assessed office. They are calculated from the records for a given date,
+// and never stored.
 
 import type {Message} from '#lib'
 import type {Called, Tenure} from '#modules/personnel'
@@ -8,8 +8,8 @@ import {linesOf, namesakesOf} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
 
 /**
- * Whoever has a tie may not assess. `namesake`: an official, `officialId`, has the same name, and nobody has said yet
- * whether he is the assessor.
+ * A conflict of interest that disqualifies an assessor. `namesake` means that the official `officialId` has the same
+ * name, and no one has yet recorded whether they are the same person.
  */
 export type Tie = {
   kind: 'worked-here' | 'namesake' | 'kin' | 'each-other' | 'undeclared'
@@ -18,8 +18,8 @@ export type Tie = {
 }
 
 /**
- * `called`: officials of the province who have an assessor's name, by that name. `auditKin`: names of relatives of the
- * audit unit's staff.
+ * The records from which conflicts of interest are found. `called` maps an assessor's name to the province's officials
+ * of that name. `auditKin` holds the names of relatives of the audit unit's staff.
  */
 export type TieRecords = {
   called: ReadonlyMap<string, readonly Called[]>
@@ -57,7 +57,7 @@ const tie = (
   message: {key: `assessor.tie.${key}`, ...(values ? {values} : {})},
 })
 
-/** Whether something that ended on `until` no longer counts. */
+/** Whether the cooling-off period has passed for a connection that ended on `until`. */
 const isPast = (until: Day, {years}: TieRecords, day: Day): boolean => addYears(until, years) < day
 
 function employmentTies(assessor: Of, records: TieRecords, day: Day): Tie[] {
@@ -81,11 +81,17 @@ function employmentTies(assessor: Of, records: TieRecords, day: Day): Tie[] {
   return [...found, tie('worked-here', {until: workedUntil}, 'toldWorked')]
 }
 
-/** Says only that there are relatives, not who they are. */
+/**
+ * Returns a conflict if the assessor has declared relatives or is related to the audit unit's staff. The conflict does
+ * not name the relatives.
+ */
 const kin = ({name, kin: declared}: Of, {auditKin}: TieRecords): Tie[] =>
   linesOf(declared).length > 0 || auditKin.some((each) => isCalled(each, name)) ? [tie('kin')] : []
 
-/** Two units that assess each other are not independent. */
+/**
+ * Returns a conflict if this audit unit recently assessed the assessor's office, because units that assess each other
+ * are not independent.
+ */
 function eachOther({office, assessedByUsOn}: Of, records: TieRecords, day: Day): Tie[] {
   const last = [assessedByUsOn, records.assessedByUs.get(officeKey(office)) ?? null]
     .filter((each) => each !== null)

@@ -11,7 +11,8 @@ type Recommendation = Pick<ImprovementActionTable, 'id' | 'assessmentId' | 'same
 
 /** Counts the open recommendations that an external assessor made, or under which an external recommendation is followed up. */
 function countExternal(open: readonly Recommendation[], linked: readonly Recommendation[], externalIds: Set<string>) {
-  // A link with a later date does not apply yet, so its recommendation is still among the open ones.
+  // A recommendation that was marked as a duplicate only after the reporting date still counts as open in its own
+  // right.
   const duplicates = linked.filter(({id}) => !open.some((each) => each.id === id))
   const isExternal = ({id, assessmentId}: Recommendation): boolean =>
     externalIds.has(assessmentId) || duplicates.some((each) => each.sameAsId === id && isExternal(each))

@@ -21,8 +21,8 @@ export const stepFields = {
 type StepText = Versioned<typeof stepFields>
 
 /**
- * The assessment whose steps may be changed. @throws Refusal not-found; forbidden; conflict for a self-assessment,
- * which has none
+ * Locks an assessment in order to change its preparation steps.
+ * @throws Refusal not-found; forbidden; conflict for a self-assessment, which has no steps
  */
 async function prepared(tx: Tx, id: string) {
   const row = await assessments.lockForUpdate(tx, id, 'prepare', null)
@@ -31,12 +31,12 @@ async function prepared(tx: Tx, id: string) {
 }
 
 /**
- * What was typed, with the name of the person responsible. @throws Refusal invalid at `ownerId` when he is not of the
- * unit
+ * Converts the form input to the columns of a step, adding the owner's name.
+ * @throws Refusal invalid at `ownerId` when the owner is not in the unit
  */
 async function written(tx: Tx, unitId: string, {version: _, ...text}: StepText, before?: CycleStepTable) {
   if (text.ownerId === null) return {...text, ownerName: null}
-  // what he did stays his after he has left
+  // A completed step keeps its owner, even if the owner has since left the unit.
   if (before && text.doneOn && text.ownerId === before.ownerId) return {...text, ownerName: before.ownerName}
   return {...text, ownerName: await ownerNameOf(tx, unitId, text.ownerId, text.doneOn ? null : text.dueOn)}
 }
@@ -49,7 +49,10 @@ export async function addStep(tx: Tx, id: string, text: StepText): Promise<void>
   await steps.add(tx, {assessmentId: id, unitId: row.unitId, place, ...input}, 'step-added')
 }
 
-/** Works after the assessment is completed too, because the certificate comes late. */
+/**
+ * Updates a preparation step. This is allowed after the assessment is completed too, because the certificate arrives
+ * later.
+ */
 export async function changeStep(tx: Tx, id: string, stepId: string, text: StepText): Promise<void> {
   const row = await prepared(tx, id)
   const step = orNotFound(await stepById(tx.db, id, stepId))
@@ -65,7 +68,10 @@ export async function passStep(tx: Tx, id: string, ownerId: string | null): Prom
   await changeStep(tx, step.assessmentId, id, {...step, ownerId})
 }
 
-/** @throws Refusal not-found; forbidden; conflict when the step is done */
+/**
+ * Removes a preparation step.
+ * @throws Refusal not-found; forbidden; conflict when the step is done
+ */
 export const stepWithdrawal = steps.withdrawal({
   parent: prepared,
   version: 'none',

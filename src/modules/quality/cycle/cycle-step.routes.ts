@@ -17,7 +17,9 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
   const preparable = loadAssessment(deps, 'prepare')
   const form = formGroup(router, deps, {messages: 'cycle', load: preparable, above: assessmentCrumbs})
 
-  /** With the step, if the address names one, and the record that shows its work. */
+  /**
+   * Loads the assessment, the step named in the URL (if any), and the link to the page where that step is carried out.
+   */
   async function load(ctx: Ctx) {
     const row = await preparable(ctx)
     const step = ctx.params.step ? await stepById(deps.db, row.id, ctx.params.step) : null
@@ -37,7 +39,8 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
       load,
       fields: stepFields,
       async widgets(row) {
-        // Not in `load`, because the action refuses what is sent for a self-assessment as a conflict.
+        // This check is not in `load`, because a submission for a self-assessment must reach the action, which rejects
+        // it as a conflict.
         if (isSelf(row)) throw notFound()
         const options = await colleagueOptions(deps.db, row.unitId)
         const {ownerId, ownerName} = row.step ?? {}

@@ -43,7 +43,7 @@ export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader)
   return {...summary, title: t('cycle.every', {years: yearOf(dueOn) - yearOf(from)}), marks}
 }
 
-/** The next few steps are enough here; the assessment's own page has all of them. */
+/** How many upcoming steps the cycle panel shows. The assessment's own page lists all steps. */
 const stepsShown = 3
 
 const nextSteps = (steps: readonly CycleStepTable[], {today, t}: Reader) =>
@@ -60,7 +60,7 @@ const nextSteps = (steps: readonly CycleStepTable[], {today, t}: Reader) =>
     }
   })
 
-/** The most important fact about the cycle, and the assessment that is being prepared, if any. */
+/** Summarises when the next external assessment is due, and links to the assessment in preparation, if any. */
 function state(
   {from, counts, dueOn, warnOn}: Cycle,
   rows: readonly QualityAssessmentTable[],

@@ -36,7 +36,7 @@ export const steps = withEvents('cycleStep', {
   unlogged: ['place', 'ownerId'],
 })
 
-/** In the order in which they are due. */
+/** Lists an assessment's preparation steps by due date. */
 export const stepsOfAssessment = (db: Reader, assessmentId: string): Promise<CycleStepTable[]> =>
   db
     .selectFrom('cycleStep')

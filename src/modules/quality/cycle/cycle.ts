@@ -5,7 +5,8 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {CycleStepTable} from './tables.ts'
 
 /**
- * `from`: the day from which the years are counted. All are null when that day, or the number of years, is not known.
+ * The period until the next external assessment. `from` is the date from which the years are counted. All fields are
+ * null if that date or the number of years is unknown.
  */
 export type Cycle = {
   from: Day | null
@@ -15,7 +16,8 @@ export type Cycle = {
 }
 
 /**
- * A unit that was never assessed by others counts from its establishment. `years` is null when no rule gives a number.
+ * Calculates when the next external assessment is due, counting from the last one, or else from the unit's
+ * establishment. `years` is null when no rule sets the interval.
  */
 export function cycleOf(lastCompletedOn: Day | null, establishedOn: Day | null, years: number | null): Cycle {
   const from = lastCompletedOn ?? establishedOn
@@ -45,7 +47,7 @@ export const stepsOf = ({id, unitId, kind}: Assessment, dueOn: Day, lang: Lang =
     dueOn: addMonths(dueOn, -monthsBefore),
   }))
 
-/** How a step stands on a day; `soon`: due within a month. */
+/** Returns a preparation step's status on a date. `soon` means due within a month. */
 export function standingOf({doneOn, dueOn}: Pick<CycleStepTable, 'doneOn' | 'dueOn'>, today: Day) {
   if (doneOn !== null) return 'done'
   if (dueOn < today) return 'late'

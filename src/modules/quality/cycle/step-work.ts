@@ -1,4 +1,5 @@
-// The pages on which preparation steps are worked at, as far as the program has any, and which steps its records show done.
+// Links preparation steps to the pages where they are carried out, and detects from Mukda's records which steps are
+// done.
 
 import type {Translate} from '#core'
 import {addMonths, type Day, type Lang} from '#thai'
@@ -9,7 +10,7 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import type {CycleStepTable} from './tables.ts'
 
-/** `doneOn`: the day on which the work was finished, if the program knows it. */
+/** A link to the page where a preparation step is carried out. `doneOn` is the completion date, if Mukda knows it. */
 export type StepTask = {label: string; href: string; doneOn: Day | null}
 
 type StepTaskValues = {
@@ -17,10 +18,16 @@ type StepTaskValues = {
   rows: readonly QualityAssessmentTable[]
 }
 
-/** The unit assesses itself every year, so one concluded longer before the step is due belongs to an earlier year. */
+/**
+ * How many months before a step's due date a self-assessment may have been concluded and still count. The unit assesses
+ * itself yearly, so an older one belongs to an earlier year.
+ */
 const monthsThatCount = 12
 
-/** The first that counts, so that next year's does not make the step late. */
+/**
+ * Finds the earliest self-assessment that counts for a step, so that the following year's self-assessment does not make
+ * the step look late.
+ */
 const concludedFor = (dueOn: Day, rows: StepTaskValues['rows']) =>
   rows.findLast((row) => isSelf(row) && (row.completedOn ?? '') > addMonths(dueOn, -monthsThatCount))
 
@@ -38,7 +45,10 @@ export function isStepDone({assessmentId, name, dueOn, doneOn}: CycleStepTable, 
   return known.slice(at).some(({leadsTo = ''}) => reached.includes(leadsTo))
 }
 
-/** Null for steps that the unit added or renamed. */
+/**
+ * Returns the link to the page where a step is carried out. Returns null for steps without such a page, including steps
+ * that the unit added or renamed.
+ */
 export function taskOf(
   {name, dueOn}: Pick<CycleStepTable, 'name' | 'dueOn'>,
   {kind, rows}: StepTaskValues,

@@ -1,4 +1,4 @@
-// Where an audit unit stands between two external assessments.
+// Loads an audit unit's current external assessment cycle, with the next due date.
 
 import type {Deps} from '#core'
 import {deadlines} from '#modules/compliance'

@@ -15,7 +15,10 @@ type NewEvidence = Input<typeof evidenceFields>
 
 type Of = {unitId: string; edition: string; standard: string}
 
-/** @throws Refusal forbidden; invalid when it begins in the future, or a file cannot be stored */
+/**
+ * Adds evidence for a standard, with its attachments.
+ * @throws Refusal forbidden; invalid when the start date is in the future, or a file cannot be stored
+ */
 export async function addEvidence(
   tx: Tx,
   of: Of,
@@ -30,13 +33,14 @@ export async function addEvidence(
 }
 
 /**
- * From the stated date, or else from today, the evidence no longer counts. @throws Refusal not-found; forbidden; conflict when it was withdrawn or
- * changed meanwhile
+ * Withdraws evidence, so that it stops counting from the stated date, or else from today.
+ * @throws Refusal not-found; forbidden; conflict when it was withdrawn or changed meanwhile
  */
 export const evidenceWithdrawal = evidence.withdrawal({
   async lock(tx, id, version) {
     const row = await evidence.lockForUpdate(tx, id, 'add', null)
-    // 'already withdrawn', from the guard, helps more than 'changed meanwhile'
+    // The version is not checked for withdrawn evidence, because the guard's 'already withdrawn' error is more helpful
+    // than 'changed meanwhile'.
     if (row.withdrawnOn === null && version !== null) assertUnchanged(row, version)
     return row
   },

@@ -57,8 +57,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * The standard at this address. Evidence belongs to the edition that the collectors use; other editions lead there by
- * their crosswalk.
+ * Loads the standard named in the URL. Evidence is always stored under `collectedEdition`; other editions reach it
+ * through their crosswalk.
  */
 async function standardOf(ctx: Ctx, deps: Deps) {
   const standard = edition(collectedEdition).standards.find(({code}) => code === ctx.params.code)

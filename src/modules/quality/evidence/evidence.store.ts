@@ -2,7 +2,7 @@ import {entity, type Reader} from '#core'
 import {evidenceSubject} from './evidence.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
-/** With its files and history, for the unit and for its assessors. */
+/** The entity for manually added evidence. The audit unit and its assessors can read its attachments and history. */
 export const evidence = entity('standardEvidence', {
   subject: evidenceSubject,
   event: 'quality.evidence',
@@ -10,7 +10,7 @@ export const evidence = entity('standardEvidence', {
   name: 'standard',
   page: {label: 'quality.record.evidence', messages: 'readiness'},
   known: ['standard'],
-  // the event of a withdrawal has its reason, and who did it
+  // A withdrawal event already records the reason and the user.
   unlogged: ['withdrawnReason', 'withdrawnByName'],
 })
 

@@ -16,7 +16,10 @@ export const actionBadge = (row: ImprovementActionTable, {today, t}: Pick<PageRe
           label: t(row.sameAsId ? 'improvement.followed.same' : `improvement.state.${row.state}`),
         }
 
-/** `followUps` are shown in the rows for an external assessor, who cannot open the page of an improvement. */
+/**
+ * Builds the table rows for improvement actions. `followUps` are shown inline for an external assessor, who cannot open
+ * an improvement's own page.
+ */
 export const actionRows = (
   rows: readonly (ImprovementActionTable | EarlierAction)[],
   reader: Pick<PageReader, 'lang' | 'today' | 't'>,

@@ -48,7 +48,10 @@ async function standing(
   return row
 }
 
-/** Says who does it, and by when. The plan counts as made once this is known for every improvement. */
+/**
+ * Sets an improvement's remedy, owner and due date. The improvement plan is complete once every improvement has an
+ * owner and a due date.
+ */
 export async function planAction(
   tx: Tx,
   id: string,
@@ -67,7 +70,7 @@ export async function passAction(tx: Tx, id: string, ownerId: string): Promise<v
   await planAction(tx, id, {...row, ownerId, dueOn: row.dueOn ?? tx.today, plannedOn: null})
 }
 
-/** Records the first day on which every improvement had an owner and a day. */
+/** Records the date of the assessment's improvement plan once every active improvement has an owner and a due date. */
 async function settlePlan(tx: Tx, assessmentId: string, plannedOn: string, dateField = 'plannedOn'): Promise<void> {
   const assessment = await assessmentById(tx.db, assessmentId)
   if (!assessment || assessment.improvementPlanOn !== null) return
@@ -87,7 +90,7 @@ async function follow(
   changes: Partial<ImprovementActionTable>,
 ): Promise<void> {
   if (onDay > tx.today) throw invalidField('onDay', 'improvement.problem.future')
-  // An entry that is typed late does not overrule an entry with a later date.
+  // A backdated follow-up does not override the status set by a follow-up with a later date.
   const [latest] = await followUpsOf(tx.db, row.id)
   const isOverruled = kind !== 'same' && kind !== 'closed' && latest && latest.onDay > onDay
   const {payload} = await followUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
@@ -127,8 +130,10 @@ export async function verifyAction(
 }
 
 /**
- * Removes a follow-up that was entered by mistake; the others then say where the improvement stands.
- * @throws Refusal conflict: carried into a later plan, or its verification rests on it; forbidden: a verdict on his own work
+ * Removes a follow-up that was entered by mistake, and recalculates the improvement's status from the remaining
+ * follow-ups.
+ * @throws Refusal conflict: the improvement was carried into a later plan, or its verification depends on this
+ * follow-up; forbidden: the follow-up verifies the actor's own work
  */
 export const followUpWithdrawal = followUps.withdrawal({
   parent: (tx, id, version) => improvements.lockForUpdate(tx, id, 'improve', version),
@@ -158,7 +163,10 @@ export const samenessFields = {
   words: followUpFields.words,
 }
 
-/** Records that a recommendation is the same as another, under which it is followed up. Withdrawing the entry undoes this. */
+/**
+ * Marks a recommendation as a duplicate of another, under which it is then followed up. Withdrawing the resulting
+ * follow-up entry undoes this.
+ */
 export async function markAsSame(
   tx: Tx,
   id: string,

@@ -53,7 +53,7 @@ import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts
 
 type ShownList = 'standing' | 'closed'
 
-/** `/audit/quality/improvements` */
+/** Builds the list page `/audit/quality/improvements`. */
 function improvementsPage(
   rows: readonly ImprovementActionTable[],
   sources: ReadonlyMap<string, string>,
@@ -83,7 +83,7 @@ function improvementsPage(
 type ImprovementRead = {
   row: ImprovementActionTable
   assessment: QualityAssessmentTable
-  /** This reader reported it as done himself, so somebody else has to verify it. */
+  /** Whether the user owns this completed improvement, so that someone else has to verify it. */
   own: boolean
   duplicates: readonly ImprovementActionTable[]
   followUps: readonly ImprovementFollowUpTable[]
@@ -103,7 +103,7 @@ const tones = {
 const nameOf = ({practice}: ImprovementActionTable, {t}: Pick<PageReader, 't'>) =>
   practice ? t('improvement.name', {practice}) : t('improvement.one')
 
-/** `/audit/quality/improvements/:id` */
+/** Builds the page `/audit/quality/improvements/:id`. */
 function improvementPage(
   {row, assessment, own, duplicates, followUps, files, history}: ImprovementRead,
   reader: PageReader,

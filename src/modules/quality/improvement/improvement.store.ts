@@ -11,7 +11,7 @@ export const improvements = entity('improvementAction', {
   ...eventOptions,
   name: 'remedy',
   page: {label: 'improvement.one', messages: 'improvement', href: improvementPath, confidential: true},
-  // the follow-up that changes these has its day, and the type of its event says the state
+  // The follow-up event already records the date, and its type implies the new status.
   unlogged: ['ownerId', 'state', 'doneOn', 'closedOn', 'assessmentId', 'sameAsId'],
 })
 
@@ -23,7 +23,7 @@ export const followUps = withEvents('improvementFollowUp', {
   unlogged: ['kind'],
 })
 
-/** Improvements in these states, by the day they are due; those without a day come first. */
+/** Lists the improvements in these states that the user may read, by due date. Those without a due date come first. */
 export const visibleActions = (
   db: Reader,
   ability: Ability,
@@ -66,7 +66,10 @@ const lateActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonl
     .where('dueOn', '<', today),
 )
 
-/** How many improvements of these units are late on `today`, and the earliest of their days. `id` and `remedy` hold only for a count of one. */
+/**
+ * Counts these units' overdue improvements and returns the earliest due date. `id` and `remedy` are meaningful only
+ * when the count is one.
+ */
 export async function countLateActions(db: Reader, unitIds: readonly string[], today: Day) {
   const [late] = unitIds.length === 0 ? [] : await lateActions(db, {unitIds, today})
   return {count: Number(late?.count ?? 0), dueOn: late?.dueOn ?? null, id: late?.id ?? '', remedy: late?.remedy ?? ''}
@@ -92,7 +95,9 @@ const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: re
 export const listUnplannedActions = async (db: Reader, unitIds: readonly string[], today: Day) =>
   unitIds.length === 0 ? [] : unplannedActions(db, {unitIds, today})
 
-/** The ids of an improvement and of the same one in earlier plans. */
+/**
+ * Returns the ID of an improvement and the IDs of its predecessors, from which it was carried over from earlier plans.
+ */
 export async function lineageOf(db: Reader, row: ImprovementActionTable): Promise<string[]> {
   const ids = [row.id]
   for (let id = row.carriedFromId; id !== null; ) {
@@ -160,7 +165,7 @@ export function readActionsOpenOn(db: Reader, unitId: string, day: Day) {
     .execute()
 }
 
-/** Lists what the assessments before this one had left open on a day. */
+/** Lists the improvements from earlier assessments that were still open on a date. */
 export const readEarlierActions = async (
   db: Reader,
   assessment: {id: string; unitId: string; fiscalYear: number},
@@ -175,7 +180,10 @@ export const openActionsOf = (db: Reader, ownerId: string) =>
 
 type Owned = Pick<ImprovementActionTable, 'unitId' | 'state' | 'ownerId' | 'ownerName' | 'dueOn'>
 
-/** An open improvement has no owner if he is gone on `day`, or when it is due. */
+/**
+ * Returns the rows with the owner cleared from each open improvement whose owner has left the unit by `day` or by the
+ * due date.
+ */
 export async function withoutLeavers<R extends Owned>(db: Reader, rows: readonly R[], day: Day | null): Promise<R[]> {
   const lastDayOf = await lastDays(
     db,

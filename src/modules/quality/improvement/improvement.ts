@@ -1,4 +1,5 @@
-// What an assessment asks to be improved. It is followed up until somebody other than its owner has verified it.
+// An improvement action that an assessment recommends. It is followed up until someone other than its owner has
+// verified it.
 import type {Day} from '#thai'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
@@ -6,14 +7,14 @@ export const improvementSubject = 'ImprovementAction'
 export const improvementsPath = '/audit/quality/improvements'
 export const improvementPath = (id: string): string => `${improvementsPath}/${id}`
 
-/** Whether it is neither closed nor followed up under another improvement. */
+/** Whether an improvement is neither closed nor followed up under another improvement. */
 export const isStanding = ({state}: Pick<ImprovementActionTable, 'state'>): boolean =>
   state === 'open' || state === 'done'
 
 export const isLate = ({state, dueOn}: Pick<ImprovementActionTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'open' && dueOn !== null && dueOn < today
 
-/** Whether it has an owner and a day. Without both it is not a plan. */
+/** Whether an improvement has both an owner and a due date. */
 export const isPlanned = ({ownerId, dueOn}: Pick<ImprovementActionTable, 'ownerId' | 'dueOn'>): boolean =>
   ownerId !== null && dueOn !== null
 

@@ -54,7 +54,10 @@ export async function removeRecommendations(tx: Tx, rows: readonly ImprovementAc
   }
 }
 
-/** Saves the recommendations that stand beside scores. One that is gone from its score stays if somebody worked on it. */
+/**
+ * Saves the recommendations that were entered with practice scores. A recommendation that was removed from its score is
+ * deleted, unless it has an owner or has been followed up.
+ */
 export async function saveScoredRecommendations(
   tx: Tx,
   assessment: QualityAssessmentTable,

@@ -8,9 +8,9 @@ declare module '#core' {
 }
 
 /**
- * One recommendation of an assessment, with its follow-up. `practice` and `gap` may be empty. It is `carried` when it is
- * followed up under the one that `sameAsId` names. Earlier versions also carried a row into a copy, which names that row
- * by `carriedFromId` and replaces it.
+ * One recommendation of an assessment, with its follow-up status. `practice` and `gap` may be empty. The status is
+ * `carried` when the recommendation is followed up under the improvement `sameAsId`. Older Mukda versions also replaced
+ * a row with a copy, whose `carriedFromId` refers to the original.
  */
 export type ImprovementActionTable = Recorded & {
   id: string
@@ -21,9 +21,12 @@ export type ImprovementActionTable = Recorded & {
   gap: string
   /** The assessor's wording. */
   recommendation: string | null
-  /** What the unit will do, which begins as the recommendation. */
+  /** What the unit will do. Initially a copy of the recommendation. */
   remedy: string
-  /** 1 if it was typed in the list of a conclusion or received report, and not beside a score. */
+  /**
+   * 1 if the recommendation was entered in the list on the conclusion or received report form, rather than with a
+   * practice's score.
+   */
   isListed: number | null
   sameAsId: string | null
   plannedOn: string | null
@@ -38,7 +41,8 @@ export type ImprovementActionTable = Recorded & {
 }
 
 /**
- * When an improvement is carried into a later plan, `words` is that plan's fiscal year.
+ * One follow-up entry of an improvement. `words` is the comment, except for the kind `carried`, where it is the fiscal
+ * year of the later plan.
  */
 export type ImprovementFollowUpTable = Recorded & {
   id: string

@@ -10,7 +10,7 @@ import type {Quarter} from './quarter.ts'
 
 export type QuarterRead = {quarter: Quarter; grounds: Grounds}
 
-/** `/audit/quality/monitoring`, with the earliest quarter first. */
+/** Builds the page `/audit/quality/monitoring`, with the earliest quarter first. */
 export function monitoringPage(read: readonly QuarterRead[], {ability, t, today}: PageReader) {
   const latest = read.at(-1)
   return {
@@ -49,7 +49,7 @@ const nameOf = ({quarter, fiscalYear: year}: Quarter, t: Translate) => t('monito
 
 type Amount = {done: number; all: number; value: string | null}
 
-/** One column for each quarter. Heights are hundredths of the highest column. */
+/** Builds one chart column for each quarter. Heights are percentages of the tallest column. */
 function columnsOf(id: string, read: readonly QuarterRead[], t: Translate, amountOf: (of: QuarterRead) => Amount) {
   const amounts = read.map(amountOf)
   const most = Math.max(1, ...amounts.map(({all}) => all))
@@ -82,9 +82,11 @@ function ageBars({conduct: {open}}: Grounds, today: Day, t: Translate) {
   }))
 }
 
-// The records behind one quarter's columns.
 
-/** `/audit/quality/monitoring/:quarter`; `others` are the quarters shown in the charts. */
+/**
+ * Builds the page `/audit/quality/monitoring/:quarter`, which lists the records behind one quarter's figures. `others`
+ * are the quarters shown in the charts.
+ */
 export function quarterPage({quarter, grounds}: QuarterRead, others: readonly Quarter[], {t}: PageReader) {
   const name = nameOf(quarter, t)
   const trained = trainingIn(grounds, quarter)

@@ -8,7 +8,7 @@ import {monitoringPage, type QuarterRead, quarterPage} from './monitoring.page.t
 import {monitoringPath} from './monitoring.ts'
 import {type Quarter, quarterNamed, quartersUntil} from './quarter.ts'
 
-/** Two fiscal years. */
+/** How many quarters the charts show: two fiscal years. */
 const quartersShown = 8
 
 export function monitoringRoutes(router: Routes, deps: Deps): void {
@@ -38,14 +38,17 @@ async function showQuarter(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-/** @throws Refusal not-found when the reader may not see how the unit works */
+/**
+ * Loads the user's audit unit.
+ * @throws Refusal not-found when the user may not read the unit's quality evidence
+ */
 async function unitFor(ctx: Ctx, {db}: Deps): Promise<AuditUnit> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', evidenceSubject)) throw notFound()
   return ownAuditUnit(db, ability, 'read', evidenceSubject)
 }
 
-/** The records of each quarter; of the present one, up to today. */
+/** Loads the records of each quarter. The current quarter is read up to today. */
 async function quartersRead(deps: Deps, unitId: string, quarters: readonly Quarter[]): Promise<QuarterRead[]> {
   const today = deps.clock.today()
   const spans = quarters.map(({from, to}) => ({from, to: to < today ? to : today}))

@@ -1,4 +1,4 @@
-// Ongoing monitoring: what the work of each quarter says about its quality.
+// Ongoing monitoring: quality indicators calculated from the audit unit's work in each quarter.
 import {fiscalYearOf} from '#thai'
 import {type Collector, type Grounds, sort} from '../readiness/collector.ts'
 import {collectors} from '../readiness/collectors.ts'
@@ -7,7 +7,10 @@ import {type Quarter, quarterId} from './quarter.ts'
 export const monitoringPath = '/audit/quality/monitoring'
 export const quarterPath = (quarter: Quarter): string => `${monitoringPath}/${quarterId(quarter)}`
 
-/** Each looks at the records of one quarter. Messages: `monitoring.chart.<measure>`. */
+/**
+ * The quality indicators, each calculated from one quarter's records. Their labels are the messages
+ * `monitoring.chart.<measure>`.
+ */
 export const measures = {
   reportInTime: collectors.reportInTime,
   papersReviewed: collectors.papersReviewed,

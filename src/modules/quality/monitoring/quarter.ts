@@ -13,10 +13,10 @@ import {
 
 export type Quarter = {from: Day; to: Day; quarter: 1 | 2 | 3 | 4; fiscalYear: number}
 
-/** As written in addresses: `2570-2`. */
+/** Formats a quarter for use in URLs, such as `2570-2`. */
 export const quarterId = ({fiscalYear, quarter}: Quarter): string => `${fiscalYear}-${quarter}`
 
-/** The quarter that an address names; null when there is none, or it has not begun. */
+/** Parses a quarter ID from a URL. Returns null if the ID is invalid or the quarter has not begun. */
 export function quarterNamed(id: string, today: Day): Quarter | null {
   const [, year, quarter] = /^(2[45]\d\d)-([1-4])$/.exec(id) ?? []
   if (!year || !quarter) return null

@@ -21,7 +21,7 @@ import {changeNote, noteFields, noteWithdrawal, writeNote} from './assessor-note
 import {visibleNotes} from './assessor-note.store.ts'
 import {noteSubject, notesPath} from './assessor-note.ts'
 
-/** `/audit/quality/assessments/:id/notes` */
+/** Builds the page `/audit/quality/assessments/:id/notes`. */
 function notesPage(assessment: QualityAssessmentTable, rows: readonly AssessorNoteTable[], {lang, t}: PageReader) {
   const path = notesPath(assessment.id)
   return {
@@ -55,7 +55,7 @@ function notesPage(assessment: QualityAssessmentTable, rows: readonly AssessorNo
 
 const notes = `${assessmentsPath}/:id/notes`
 
-/** The pages of an assessor's own notes. For the audit unit they do not exist. */
+/** Registers the pages for an assessor's private notes. The audit unit's staff get 'not found'. */
 export function noteRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: notes, view: 'quality/note/index', page: (ctx) => loadNotes(ctx, deps)})
   const form = formGroup(router, deps, {

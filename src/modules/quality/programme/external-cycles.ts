@@ -7,7 +7,10 @@ type ExternalHistory = {
   establishedOn: Day | null
   /** The dates on which external assessments were completed, oldest first. */
   assessedOn: readonly Day[]
-  /** The first day of the rule. A cycle that would have ended earlier counts from the eve of this day. */
+  /**
+   * The date on which the rule came into force. A cycle that would have ended earlier counts from the day before this
+   * date.
+   */
   inForceFrom: Day
   recordsBeginOn: Day | null
   today: Day
@@ -15,8 +18,8 @@ type ExternalHistory = {
 }
 
 /**
- * Lists the cycles, keyed by the date from which each counts, so that entering an earlier assessment changes no key.
- * Two recorded assessments that are too far apart are late even before the records begin.
+ * Lists the five-year cycles. Each is keyed by its start date, so that entering an earlier assessment changes no key.
+ * If two recorded assessments are too far apart, the cycle counts as late even if it ended before `recordsBeginOn`.
  */
 export function externalCycles(history: ExternalHistory): Occurrence[] {
   const {establishedOn, assessedOn, inForceFrom, recordsBeginOn, deadlineAfter} = history

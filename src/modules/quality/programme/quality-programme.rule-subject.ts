@@ -20,7 +20,7 @@ const qualityProgramme: Subject = {
       type: 'date',
       label: {th: 'วันที่ประเมินคุณภาพจากภายนอกแล้วเสร็จครั้งล่าสุด', en: 'day the last external assessment was completed'},
     },
-    // any other form counts as no assessment, not as wrong input
+    // Any other form of assessment counts as no assessment, rather than as an invalid value.
     externalAssessmentType: {
       type: 'text',
       none: true,
@@ -75,7 +75,9 @@ function programmeFacts(openedOn: Day | null, done: readonly Done[]) {
   }
 }
 
-/** The quality programme of each audit unit, under the unit's id. */
+/**
+ * Supplies the facts about each audit unit's quality programme to the compliance rules. A programme has its unit's ID.
+ */
 export const programmeRuleSubject: RuleSubject = {
   subject: qualityProgramme,
   record: programmeSubject,

@@ -1,4 +1,4 @@
-// What the rules of law look at in quality programmes: many units in each query.
+// Queries for the quality programme facts that the compliance rules check. Each query covers many units.
 import {type Ability, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 
@@ -12,7 +12,7 @@ export const unitsWithProgramme = (db: Reader) =>
     .orderBy('id')
     .execute()
 
-/** Assessments that were completed or reported by a day, earliest first. */
+/** Lists these units' assessments that were completed on or before a date, earliest first. */
 export const assessmentsBy = async (db: Reader, unitIds: readonly string[], day: Day) =>
   unitIds.length === 0
     ? []

@@ -1,14 +1,13 @@
-// A collector looks at live records, and says which of them show that the unit conforms to a standard, and which do
-// not.
+// A collector examines live records, and sorts them into those that conform to a standard and those that do not.
 import type {Conduct, ConductRecords} from '#modules/audit'
 import type {Deadlines} from '#modules/compliance'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {deadlineRules, LawNumber} from './params.ts'
 
-/** The kinds of records that can show this. */
+/** The record types that can show conformance to a standard. */
 export type Records = ConductRecords & {assessment: Pick<QualityAssessmentTable, 'id' | 'kind' | 'fiscalYear'>}
 
-/** Everything that collectors look at, as it was on `conduct.day`. A number is null when no rule gives it. */
+/** The input of all collectors, as it was on `conduct.day`. An entry of `numbers` is null when no rule defines it. */
 export type Grounds = {
   conduct: Conduct
   assessments: readonly QualityAssessmentTable[]
@@ -17,8 +16,8 @@ export type Grounds = {
 }
 
 /**
- * When both lists are empty, nothing has happened yet that could show anything. `missing`: a record that has to exist
- * does not.
+ * A collector's result: the records that conform (`shows`) and those that do not (`against`). Both lists are empty when
+ * there is nothing to judge yet. `missing` means that a required record does not exist.
  */
 export type Sight<K extends keyof Records = keyof Records> = {
   kind: K
@@ -47,7 +46,7 @@ export function sort<K extends keyof Records, R extends Records[K]>(
   return {kind, shows, against, missing: false} as Sight
 }
 
-/** The same for records that have to exist: `missing` when there are none. */
+/** Like `classifyConformance`, for records that must exist: the result is `missing` when there are none. */
 export const needed = <K extends keyof Records, R extends Records[K]>(
   kind: K,
   rows: readonly R[],

@@ -1,4 +1,5 @@
-// Which collectors show what about which standard. For standards without one, a person is asked for evidence.
+// Maps each standard to the collectors that check conformance from the records. For a standard without a collector, a
+// person has to add evidence.
 
 import type {Conduct} from '#modules/audit'
 import {addMonths, addYears, type Day} from '#thai'
@@ -7,7 +8,6 @@ import {type Collector, type Grounds, needed, type Sight, sort} from './collecto
 import {findingCollectors} from './finding-collectors.ts'
 import {planCollectors, unitCollectors} from './unit-collectors.ts'
 
-// What engagements show: those whose fieldwork has begun, and those whose report has been submitted.
 
 type Begun = Conduct['begun'][number]
 type Reported = Conduct['reported'][number]
@@ -22,7 +22,7 @@ const reported =
   (grounds): Sight =>
     sort('engagement', grounds.conduct.reported, (row) => holds(row, grounds))
 
-/** Whether `one` happened, and not later than `other`. */
+/** Whether the date `one` is set, and is not later than `other`. */
 const notAfter = (one: Day | null, other: Day | null): boolean => one !== null && (other === null || one <= other)
 
 const engagementCollectors = {
@@ -52,14 +52,13 @@ const engagementCollectors = {
       if (reportSubmittedOn !== null && reportSubmittedOn <= day) return reportSubmittedOn <= last
       return day <= last ? null : false
     }),
-  // a report that still waits for the governor shows nothing yet
+  // A report that still awaits the governor's decision is not counted.
   reportDecided: reported(({reportDecidedOn}, {conduct}) => ((reportDecidedOn ?? '9') <= conduct.day ? true : null)),
   reportSent: reported(({reportDecidedOn, reportSentOn}, {conduct}) =>
     (reportDecidedOn ?? '9') <= conduct.day ? (reportSentOn ?? '9') <= conduct.day : null,
   ),
 } as const satisfies Record<string, Collector>
 
-// What the assessments of the unit's quality show.
 
 /** The last self-assessment, or the last external one, that was completed by the day. */
 function lastOf({assessments, conduct: {day}}: Grounds, self: boolean) {
@@ -87,7 +86,7 @@ const assessmentCollectors = {
     ),
 } as const satisfies Record<string, Collector>
 
-/** Messages: `readiness.collector.<name>`. */
+/** All conformance collectors by name. Their labels are the messages `readiness.collector.<name>`. */
 export const collectors = {
   ...unitCollectors,
   ...planCollectors,
@@ -98,7 +97,10 @@ export const collectors = {
 
 export type CollectorName = keyof typeof collectors
 
-/** The edition whose standards the collectors are sorted by. Other editions are reached through their crosswalk. */
+/**
+ * The edition of the standards to which the collectors are mapped. Other editions use the collectors through their
+ * crosswalk.
+ */
 export const collectedEdition = 'global-2024'
 
 export const speakFor: Readonly<Record<string, readonly CollectorName[]>> = {

@@ -1,4 +1,4 @@
-// What findings and their follow-up show.
+// Collectors that check findings and their follow-up for conformance to the standards.
 import type {Conduct} from '#modules/audit'
 import {type Collector, type Grounds, type Sight, sort} from './collector.ts'
 
@@ -27,7 +27,7 @@ export const findingCollectors = {
       if (seriousReportedOn !== null && seriousReportedOn <= conduct.day) return seriousReportedOn <= last
       return conduct.day <= last ? null : false
     }),
-  // an objection that came only after the report is nothing that the report left out
+  // An objection that arrived after the report was submitted does not count as omitted from the report.
   disagreementReported: ({conduct}) => {
     const reported = new Map(conduct.reported.map((row) => [row.id, row]))
     return sort('finding', conduct.issued, ({stance, engagementId, answeredOn, answerReportedOn}) => {
@@ -37,7 +37,7 @@ export const findingCollectors = {
       return (answeredOn ?? '') < (engagement.reportSubmittedOn ?? '') ? false : null
     })
   },
-  // counted from the last follow-up of each open finding, or from its issue when there was none
+  // The deadline counts from an open finding's last follow-up, or from its issue date if it has none.
   followedUp: ({conduct, dueOn}) =>
     sort('finding', conduct.open, ({lookedOn, issuedOn}) => {
       const last = issuedOn && dueOn('followUp', {countsFrom: lookedOn ?? issuedOn})

@@ -1,11 +1,13 @@
-// What a reader asks about readiness: on which day, from how many years of records, and by which edition of the
+// The query parameters of the readiness pages: the date, the number of years of records, and the edition of the
 // standards.
 import type {Message} from '#lib'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {withQuery} from '#web'
 import {type Edition, findEdition, standardsOn} from '../standard/standard.ts'
 
-/** One year shows how the unit works now; five years are what external assessors look back on. */
+/**
+ * The look-back periods on offer, in years. One year shows current practice; external assessors look back five years.
+ */
 export const yearChoices = [1, 2, 5, 10] as const
 
 export type ReadinessParams = {
@@ -19,8 +21,8 @@ export type ReadinessParams = {
 }
 
 /**
- * Reads the question from an address. If the day is unreadable or in the future, today is used and the problem is
- * shown.
+ * Parses the readiness parameters from a query string. If the date is invalid or in the future, today is used and
+ * `problem` is set.
  */
 export function parseQuery(
   query: Record<string, string | undefined>,
@@ -37,7 +39,7 @@ export function parseQuery(
   return {day: shown, typed, problem: wrong, years, edition: findEdition(query.edition ?? '') ?? inUse, inUse}
 }
 
-/** The address of a page with the same question, changed by `other`. What equals the default is left out. */
+/** Builds a URL with the current readiness parameters, overridden by `other`. Default values are omitted. */
 export function readinessPath(
   path: string,
   params: ReadinessParams,
@@ -53,8 +55,10 @@ export function readinessPath(
   })
 }
 
-// The numbers of the law used for readiness. They come from the rules, or from the office where it has set its own.
-
+/**
+ * The legal parameters used to calculate readiness. Their values come from the rules, unless the office has set its
+ * own.
+ */
 export const lawNumbers = {
   charterMonths: {rule: 'comptroller-general/charter-reviewed-yearly', name: 'months'},
   ethicsMonths: {rule: 'comptroller-general/code-of-ethics-acknowledged', name: 'months'},
@@ -66,7 +70,7 @@ export const lawNumbers = {
   externalYears: {rule: 'comptroller-general/external-assessment-every-five-years', name: 'years'},
 } as const
 
-/** The rules whose own last day decides whether something was in time. */
+/** The rules whose due dates decide whether a report or follow-up was on time. */
 export const deadlineRules = {
   report: 'comptroller-general/audit-report-within-two-months',
   followUp: 'comptroller-general/finding-followed-up',

@@ -13,7 +13,7 @@ import {type Readiness, readinessOn} from './readiness.ts'
 /** A period: records are taken as they were on `to`, and events since `from`. */
 export type Span = {from: Day; to: Day}
 
-/** What collectors look at in each period, in the same order. At least one period is needed. */
+/** Loads the collectors' input for each period, in the order of `spans`. At least one period is required. */
 export async function readGrounds(deps: Deps, unitId: string, spans: readonly Span[]): Promise<Grounds[]> {
   const {db} = deps
   const first = spans.reduce((least, {from}) => (from < least ? from : least), '9')
@@ -32,7 +32,7 @@ export async function readGrounds(deps: Deps, unitId: string, spans: readonly Sp
   }))
 }
 
-/** What changes within `deps`, and so has to be an argument of a cached answer. */
+/** The values in `deps` that change over time, and so must be part of the cache key. */
 type Moment = [today: Day, changes: Deps['officeLaw']['changes'], lawDay: Day]
 
 const readinessBy = cached(

@@ -23,7 +23,7 @@ export const percentText = (percent: number | null, t: Translate): string =>
 
 const widthOf = (percent: number | null): string => String(Math.floor(percent ?? 0))
 
-/** `/audit/quality` */
+/** Builds the readiness page `/audit/quality`. */
 export function readinessPage(
   {asked: params, readiness, before}: ReadinessRead,
   {ability, lang, t, today}: PageReader,
@@ -133,7 +133,7 @@ function rowOf(standard: Standard, {asked: params, readiness, before, today, lan
 export const standardsBehind = (readiness: Readiness, standard: Standard): StandardReadiness[] =>
   codesBehind(standard).flatMap((code) => readiness.get(code) ?? [])
 
-/** The names of everything that has not been shown, without duplicates. */
+/** Lists the labels of the checks that are not fully met and of the evidence that is still required. */
 function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
   const collected = behind.flatMap(({seen}) => seen.filter(({percent}) => percent !== null && percent < 100))
   const names = new Set(collected.map(({collector}) => t(`readiness.collector.${collector}`)))
@@ -143,12 +143,14 @@ function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[]
 
 export const asksOf = (code: string, t: Translate): string => t(`readiness.asks.${code.replace('.', '-')}`)
 
-// What would make the unit readier. Each thing is listed once, even if several standards ask for it.
 
 type ToDoParams = {asked: ReadinessParams; readiness: Readiness; today: Day}
 type Thing = {label: string; href: string; tone: string; lacks: string | null; standards: Set<string>}
 
-/** Ordered by how many standards ask for it, the most first. */
+/**
+ * Lists what would improve the unit's readiness. Each item appears once, and items that affect the most standards come
+ * first.
+ */
 export function toDo(standards: readonly Standard[], {asked: params, readiness, today}: ToDoParams, t: Translate) {
   const things = new Map<string, Thing>()
   const add = (key: string, standard: string, thing: () => Omit<Thing, 'standards'>) => {
@@ -158,7 +160,7 @@ export function toDo(standards: readonly Standard[], {asked: params, readiness, 
   }
   for (const standard of standards)
     for (const {code, seen, asks} of standardsBehind(readiness, standard)) {
-      // links use the codes of the edition that the reader chose, not those that the collectors are sorted by
+      // Links use the standard codes of the edition that the user chose, not those of `collectedEdition`.
       const href = readinessPath(standardPath(standard.code), params, today)
       if (asks) add(code, standard.code, () => ({label: asksOf(code, t), href, tone: 'neutral', lacks: null}))
       for (const each of seen.filter(({percent}) => percent !== null && percent < 100))
@@ -182,11 +184,13 @@ const lacksOf = ({sight: {shows, against}}: Seen, t: Translate): string =>
     ? t('readiness.missing')
     : t('readiness.lacks', {count: against.length, of: shows.length + against.length})
 
-// Readiness counts evidence and a self-assessment judges, so their percentages differ. This says where they do most.
-
+/** How many of the largest differences between readiness and the self-assessment are listed. */
 const mostGaps = 3
 
-/** `self`: the last self-assessment that was concluded by the day shown. */
+/**
+ * Compares readiness with `self`, the last self-assessment concluded by the date shown. The percentages differ because
+ * readiness counts evidence, while a self-assessment is a judgement.
+ */
 export function againstSelf(
   {asked: params, readiness}: ReadinessRead,
   self: QualityAssessmentTable | undefined,
@@ -212,7 +216,7 @@ export function againstSelf(
       points: Math.abs(scored - shown),
     }
   })
-  // of an assessment from paper only the result may be known
+  // An assessment entered from paper may have a verdict but no scores.
   const overall = concluded(scores, by.scale)
   return {
     ready,

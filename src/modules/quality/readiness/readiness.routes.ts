@@ -61,7 +61,7 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     ...(await sayingGap(page, deps.db, since, reader.t)),
     cards: [cycleCard(cycle, rows, reader), readinessCard(page, reader.t)],
     againstSelf: againstSelf(read, self, scores, reader),
-    // the first tile is the readiness, which has a card
+    // The first tile is omitted, because overall readiness has its own card.
     otherTiles: page.tiles.slice(1),
     todo: toDo(params.edition.standards, {...read, today: reader.today}, reader.t),
     cycle: cyclePanel({cycle, rows, steps}, reader),

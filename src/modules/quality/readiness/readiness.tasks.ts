@@ -1,4 +1,4 @@
-// The unit's readiness, as a number on the first page.
+// Shows the audit unit's readiness for assessment as a percentage on the Today page.
 
 import {type Caller, cached, type Deps} from '#core'
 import {ownAuditUnits} from '#modules/audit'

@@ -10,8 +10,8 @@ import {type CollectorName, collectedEdition, collectors, speakFor} from './coll
 export type Seen = {collector: CollectorName; sight: Sight; percent: number | null}
 
 /**
- * `percent`: the mean over the collectors, of the share of records that conform; null when nothing has happened yet
- * that could show it. `asks`: only a person can give evidence, and nobody has.
+ * The readiness for one standard. `percent` is the share of conforming records, averaged over the collectors; it is
+ * null when there is nothing to judge yet. `asks` means that the standard needs manually added evidence and has none.
  */
 export type StandardReadiness = {
   code: string
@@ -35,7 +35,8 @@ function meanOf(percents: readonly (number | null)[]): number | null {
 }
 
 /**
- * Readiness by the standards of the collectors' edition. Each collector runs once, even if it serves several standards.
+ * Calculates the readiness for each standard of `collectedEdition`. Each collector runs once, even if it serves several
+ * standards.
  */
 export function readinessOn(grounds: Grounds, evidence: readonly StandardEvidenceTable[]): Readiness {
   const looked = new Map<CollectorName, Seen>()
@@ -70,6 +71,6 @@ export const codesBehind = ({edition, code, crosswalk}: Standard): readonly stri
 export const percentOf = (readiness: Readiness, standard: Standard): number | null =>
   meanOf(codesBehind(standard).map((code) => readiness.get(code)?.percent ?? null))
 
-/** For a group of standards, or for all of them. */
+/** Returns the mean readiness percentage of the given standards. */
 export const percentOfAll = (readiness: Readiness, standards: Edition['standards']): number | null =>
   meanOf(standards.map((standard) => percentOf(readiness, standard)))

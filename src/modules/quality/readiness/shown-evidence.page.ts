@@ -9,7 +9,10 @@ import {type Standard, standardPath} from '../standard/standard.ts'
 import {asksOf, percentText, standardsBehind} from './readiness.page.ts'
 import {percentOf, type Readiness} from './readiness.ts'
 
-/** By day, earliest first: the day it was scored and, if that is another day, today. */
+/**
+ * The data for a standard's evidence panel. `past` holds the readiness on the scoring date and then, if that date
+ * differs, today.
+ */
 export type ShownRead = {past: ReadonlyMap<Day, Readiness>; files: ReadonlyMap<string, ShownFile[]>}
 
 const latestOf = (past: ReadonlyMap<Day, Readiness>): Readiness => [...past.values()].at(-1) ?? new Map()

@@ -5,7 +5,10 @@ import {recordLinks} from '#modules/audit'
 import {assessmentPath} from '../assessment/assessment.ts'
 import type {Records, Sight} from './collector.ts'
 
-/** If there are more, only their number is shown; the list of that kind of record has all of them. */
+/**
+ * The maximum number of records that are linked. Further records are only counted, and can be found on their own list
+ * page.
+ */
 const mostShown = 12
 
 const links = {
@@ -18,9 +21,9 @@ const links = {
 
 type Row = Sight['shows'][number]
 
-/** `noteOf`: a remark to show beside a record. */
+/** Builds links to the records of a collector's result. `noteOf` returns a remark to show beside a record. */
 export function linksTo({kind}: Sight, rows: readonly Row[], t: Translate, noteOf: (row: Row) => string | null = none) {
-  // a sight holds records of one kind only
+  // The cast is safe, because a collector's result holds records of only one type.
   const linkTo = links[kind] as (row: Row, t: Translate) => {label: string; href: string}
   return {
     items: rows.slice(0, mostShown).map((row) => ({...linkTo(row, t), note: noteOf(row)})),

@@ -20,7 +20,7 @@ export type StandardRead = {
   asked: ReadinessParams
   edition: Edition
   standard: Standard
-  /** By day, earliest first; the last is the day asked for. */
+  /** The readiness on several dates, earliest first. The last entry is for the requested date. */
   past: [Day, Readiness][]
   unitId: string
   /** The evidence for the standards shown, including what was withdrawn. */
@@ -28,7 +28,7 @@ export type StandardRead = {
   files: Map<string, ShownFile[]>
 }
 
-/** `/audit/quality/standards/:code` */
+/** Builds the page `/audit/quality/standards/:code`. */
 export function standardPage(read: StandardRead, reader: PageReader) {
   const {asked: params, standard, past} = read
   const {lang, t, today} = reader

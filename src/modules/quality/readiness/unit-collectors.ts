@@ -1,4 +1,4 @@
-// What the unit's charter, independence, auditors, plans and reports show.
+// Collectors that check the unit's charter, independence, auditors, plans and reports for conformance to the standards.
 import {idsOf} from '#lib'
 import {standings} from '#modules/audit'
 import {addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -53,7 +53,7 @@ export const unitCollectors = {
     const on = auditorsOn(grounds, grounds.conduct.day)
     return needed('auditor', grounds.conduct.auditors, ({id}) => on.get(id)?.otherDuties.length === 0)
   },
-  // for the last fiscal year that has ended, because hours may still be added in the present one
+  // Training is checked for the last completed fiscal year, because hours may still be added in the current year.
   trained: (grounds) => {
     const {conduct, numbers} = grounds
     const on = auditorsOn(grounds, fiscalYearEnd(fiscalYearOf(conduct.day) - 1))
@@ -63,7 +63,6 @@ export const unitCollectors = {
   },
 } as const satisfies Record<string, Collector>
 
-// What the unit's plans and its reports to the governor show.
 
 /** The plans of the fiscal years in the period. */
 function plansOf({conduct: {plans, from, day}}: Grounds) {
@@ -94,7 +93,7 @@ export const planCollectors = {
     return needed('longTermPlan', own.slice(-1), () => true)
   },
   procedures: ({conduct: {procedures}}) => needed('procedure', procedures, () => true),
-  // approved by the last day of the fiscal year before, as the rule of the Ministry of Finance demands
+  // A plan must be approved by the last day of the previous fiscal year, as the Ministry of Finance's rule requires.
   planInTime: (grounds) =>
     needed('plan', plansOf(grounds), ({fiscalYear, approvedOn}) => (approvedOn ?? '9') < fiscalYearStart(fiscalYear)),
   planFromRisk: (grounds) => {
@@ -110,7 +109,7 @@ export const planCollectors = {
   daysPlanned: (grounds) =>
     needed('planItem', itemsOf(grounds), ({personDays, auditors}) => personDays > 0 && auditors !== '[]'),
   budgetPlanned: (grounds) => needed('planItem', itemsOf(grounds), ({budget}) => budget > 0),
-  // only for fiscal years that have ended
+  // Only the plans of completed fiscal years are checked.
   planCarriedOut: (grounds) => {
     const {carriedOut, day} = grounds.conduct
     const ended = itemsOf(grounds).filter(({fiscalYear}) => fiscalYear < fiscalYearOf(day))

@@ -109,7 +109,10 @@ export async function replaceSampled(tx: Tx, id: string, sampledId: string, {rea
   await renewAbilities(tx)
 }
 
-/** Skips engagements that were cancelled or destroyed since the sample was drawn. */
+/**
+ * Finds the next engagement that the sample's seed draws from a stratum, skipping those cancelled or destroyed since
+ * the draw.
+ */
 async function nextInStratum(
   tx: Tx,
   {population, seed}: {population: string; seed: string},

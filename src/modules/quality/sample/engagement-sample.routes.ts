@@ -24,7 +24,7 @@ type EngagementSamplePageData = {
 const stratumText = (strata: EngagementSampleTable['strata'], stratum: string, t: Translate): string =>
   strata === 'kind' ? t(`audit.kind.${stratum}`) : t('assessor.sample.ofYear', {year: stratum})
 
-/** `/audit/quality/assessments/:id/sample` */
+/** Builds the page `/audit/quality/assessments/:id/sample`. */
 function samplePage({assessment, sample, rows, engagements}: EngagementSamplePageData, {ability, lang, t}: PageReader) {
   const path = samplePath(assessment.id)
   const may = (action: Action<'QualityAssessment'>) =>

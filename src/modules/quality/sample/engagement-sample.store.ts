@@ -6,7 +6,7 @@ export const samples = withEvents('engagementSample', {
   ...eventOptions,
   of: 'assessmentId',
   as: {size: 'sampled'},
-  // the event has the reason, and says how many were completed
+  // The event already records the reason and the size of the population.
   unlogged: ['population', 'populationHash', 'reason'],
 })
 
@@ -37,7 +37,7 @@ export const sampleOf = (db: Reader, assessmentId: string): Promise<EngagementSa
 export const sampledOf = (db: Reader, assessmentId: string): Promise<SampledEngagementTable[]> =>
   db.selectFrom('sampledEngagement').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
 
-/** The engagements that were drawn or asked for. */
+/** Deletes an assessment's sampled engagements, both those drawn and those added on request. */
 export const deleteSampled = (db: Writer, assessmentId: string) =>
   db.deleteFrom('sampledEngagement').where('assessmentId', '=', assessmentId).execute()
 

@@ -1,5 +1,5 @@
-// Which engagements assessors look into. They are drawn by strata from those completed, so that anybody can repeat the
-// draw.
+// Draws the engagements that assessors review, as a stratified sample of the completed engagements. The draw is seeded,
+// so anyone can reproduce it.
 
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
@@ -8,7 +8,7 @@ import {assessmentPath} from '../assessment/assessment.ts'
 
 export const samplePath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/sample`
 
-/** By what the population is divided into strata; each stratum has its share of the sample. */
+/** The attributes by which the population can be stratified. Each stratum gets its share of the sample. */
 export const strataKinds = ['kind', 'year'] as const
 export type Strata = (typeof strataKinds)[number]
 

@@ -29,8 +29,8 @@ export type EngagementSampleTable = Recorded & {
 }
 
 /**
- * `stratum` is null for an engagement that was not drawn but asked for by an assessor. `dropped`: 1 when another one
- * replaced it.
+ * One engagement in an assessment's sample. `stratum` is null if an assessor requested the engagement instead of
+ * drawing it. `dropped` is 1 if it was removed or replaced.
  */
 export type SampledEngagementTable = Recorded & {
   id: string

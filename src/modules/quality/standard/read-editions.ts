@@ -14,7 +14,6 @@ import {
 } from '#core/rules'
 import {addDays, isDay} from '#thai'
 
-// The schema of a file of standards. Each edition has a file of its own.
 
 const text = z.string().trim().min(1, 'rules.load.empty')
 const labels = z.strictObject({th: text, en: text})
@@ -27,8 +26,8 @@ const scale = z.strictObject({
   notApplicable: z.boolean(),
   levels: list(labels.extend({score: z.int().min(0)})),
   /**
-   * Of the bands whose `from` is not above the percentage of the highest possible score, the one with the highest
-   * `from` applies.
+   * How scores map to a suggested verdict. The total is taken as a percentage of the highest possible score, and the
+   * highest band whose `from` it reaches applies.
    */
   conclusion: z.strictObject({
     by: z.literal('percent-of-highest'),
@@ -37,8 +36,8 @@ const scale = z.strictObject({
 })
 
 /**
- * `use`: whether the office is assessed by this edition, or it only serves for comparison. `crosswalkTo`: the edition
- * to which the codes in `crosswalk` belong.
+ * The schema of the file for one edition of the standards. `use`: whether the office is assessed by this edition, or it
+ * only serves for comparison. `crosswalkTo`: the edition to which the codes in `crosswalk` belong.
  */
 const editionSchema = z.strictObject({
   edition: text,
@@ -67,7 +66,10 @@ type EditionFile = z.infer<typeof editionSchema>
 export type EditionText = {path: string; text: string}
 type EditionContext = {file: EditionFile; report: Report}
 
-/** @throws CatalogueError naming every wrong file and property */
+/**
+ * Reads and validates all edition files in a directory.
+ * @throws CatalogueError naming every wrong file and property
+ */
 export const loadEditions = (dir: string) =>
   readEditions(
     readdirSync(dir)
@@ -76,7 +78,10 @@ export const loadEditions = (dir: string) =>
       .map((name) => ({path: `standards/${name}`, text: readFileSync(join(dir, name), 'utf8')})),
   )
 
-/** The same for texts that have been read already. @throws CatalogueError */
+/**
+ * Parses and validates the contents of edition files.
+ * @throws CatalogueError
+ */
 export function readEditions(texts: readonly EditionText[]) {
   const problems: CatalogueProblem[] = []
   const read = texts.flatMap(({path, text}) => readFile(path, text, reportOn(path, problems)) ?? [])
@@ -165,9 +170,10 @@ function known(code: string, codes: readonly string[], property: string, report:
 }
 
 /**
- * Makes the crosswalk readable from both editions, although only one file contains it. A standard without practices is
- * scored as a whole, so that every standard has at least one practice. `groups`: principles, or standards numbered in
- * the same hundreds; `parts`: domains or series. A code is unique only within its edition.
+ * Builds an edition from its file. The crosswalk (the mapping between two editions' standards) is filled in for both
+ * directions, although only one file contains it. A standard without practices becomes its own single practice.
+ * `groups` are principles, or standards numbered in the same hundred; `parts` are domains or series. A code is unique
+ * only within its edition.
  */
 function editionOf({crosswalkTo, standards, ...file}: EditionFile, all: readonly EditionContext[]) {
   const pointing = all.map((each) => each.file).find((each) => each.crosswalkTo === file.edition)

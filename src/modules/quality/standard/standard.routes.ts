@@ -14,7 +14,7 @@ const choicePath = (edition: string) => `/audit/quality/editions/${edition}`
 
 type UnitUse = {isInUse: boolean; usedFrom: string | null; bands: Awaited<ReturnType<typeof readBands>>}
 
-/** `/audit/quality/standards` */
+/** Builds the page `/audit/quality/standards`. */
 function standardsPage(edition: Edition, {isInUse, usedFrom, bands}: UnitUse, {ability, lang, t}: PageReader) {
   const {from, to, scale, citation} = edition
   return {
@@ -62,7 +62,7 @@ function standardsPage(edition: Edition, {isInUse, usedFrom, bands}: UnitUse, {a
                 .filter(({code}) => code !== standard.code)
                 .map((practice) => ({
                   text: practice[lang],
-                  // shown only where it differs from that of the whole edition
+                  // A practice's certainty is shown only if it differs from the edition's certainty.
                   certainty:
                     practice.certainty === citation.certainty ? null : t(`rules.certainty.${practice.certainty}`),
                 })),
@@ -73,7 +73,7 @@ function standardsPage(edition: Edition, {isInUse, usedFrom, bands}: UnitUse, {a
 }
 
 export function standardRoutes(router: Routes, deps: Deps): void {
-  // read before any page is shown, so that a wrong file is reported with its name and property
+  // The editions are loaded before any page is shown, so that an invalid file is reported with its name and property.
   editions()
   router.get(standardsPath, (ctx) => showStandards(ctx, deps))
   formGroup(router, deps, {messages: 'standard', above: (_, t) => [{label: t('standard.title'), href: standardsPath}]})(
@@ -107,7 +107,7 @@ export function standardRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-/** For everybody who assesses the unit or is assessed. */
+/** Shows an edition of the standards to any user who may read quality assessments. */
 async function showStandards(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', 'QualityAssessment')) throw notFound()

@@ -7,7 +7,9 @@ import {loadEditions} from './read-editions.ts'
 
 export type Edition = ReturnType<typeof loadEditions>[number]
 
-/** `crosswalk`: the codes that ask for the same in the edition it is compared with. */
+/**
+ * One standard of an edition. `crosswalk` lists the codes of the equivalent standards in the edition `comparedWith`.
+ */
 export type Standard = Edition['standards'][number]
 export type Practice = Standard['practices'][number]
 export type Scale = Edition['scale']
@@ -37,8 +39,8 @@ export function edition(id: string): Edition {
 }
 
 /**
- * Finds the edition by which a unit is assessed on a day: the one that began last, by its file or by the unit's choice.
- * For days before the first edition, it is the first one.
+ * Finds the edition by which a unit is assessed on a date: the edition with the latest start date until then, as set in
+ * its file or chosen by the unit. The first edition also applies to all earlier dates.
  */
 export function standardsOn(day: Day, choices: readonly {edition: string; usedFrom: Day | null}[] = []): Edition {
   const assessed = editions().filter(({use}) => use === 'assessment')

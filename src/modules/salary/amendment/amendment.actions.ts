@@ -1,4 +1,5 @@
-// Results are put right by amending orders, with the rounds that built on them. A line stands until its amendment is issued.
+// Corrects salary results through amending orders, including the results of later rounds that built on them. A line
+// stays in force until its amendment is issued.
 import {can, type Deps, type Recorded, type Tx, transact, translator} from '#core'
 import {conflict, forbidden, idsOf, invalid, invalidField} from '#lib'
 import {discardIncrease, isOwnFile, type OrderTable, orderTerms} from '#modules/personnel'
@@ -23,10 +24,16 @@ import {followNewcomers} from './newcomers.actions.ts'
 
 const t = translator('th')
 
-/** `funding`: where money beyond a budget comes from. Without it such an amendment is refused. */
+/**
+ * The justification of an amendment. `funding` states the source of any money beyond the budget; an amendment over
+ * budget is rejected without it.
+ */
 type Grounds = {remark: string; funding: string | null}
 
-/** @returns the ids of the ordered rounds that the caller keeps */
+/**
+ * Locks the rounds that have been ordered and that the caller may edit.
+ * @returns their ids
+ */
 async function lockOrderedRounds(tx: Tx): Promise<string[]> {
   const own = idsOf((await orderedRounds(tx.db)).filter((round) => can(tx.ability, 'edit', 'SalaryRound', round)))
   for (const id of own) await rounds.lockForUpdate(tx, id, 'edit', null)
@@ -38,7 +45,10 @@ async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings:
   return (await resultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) => own.includes(round.id))
 }
 
-/** A pool that is over only because a lower salary shrank its budget needs no new money. */
+/**
+ * Calculates a pool's budget and spending with the amended results. A pool needs no extra funding if it is over budget
+ * only because a lower salary reduced the budget.
+ */
 async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[]) {
   const [{round, line}] = results as [ToAmend]
   const pool = await pools.locked(tx, line.poolId, null)
@@ -62,7 +72,7 @@ async function addEdition(tx: Tx, {was, line, increase}: ToAmend, orderId: strin
   await lines.add(tx, null, row, 'added', answerChanges(answersOf(was), answersOf(line)))
 }
 
-/** For the results of one pool: one order for each order that is amended. */
+/** Drafts the amending orders for one pool's results: one for each original order that is amended. */
 async function draftForPool(tx: Tx, {results: all, pool, budget, used}: OfPool, funding: string | null) {
   const [{round}] = all as [ToAmend]
   const until = arrearsDay(tx.today)
@@ -92,7 +102,10 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: OfPool, 
   return ids
 }
 
-/** @returns the ids of the drafts, those of the earliest round first */
+/**
+ * Drafts amending orders for the results that are ready.
+ * @returns the ids of the drafts, those of the earliest round first
+ */
 async function draftAmendments(tx: Tx, deps: Deps, found: ToAmend[], {remark, funding}: Grounds): Promise<string[]> {
   const ready = found.filter(isReady).map((each) => (each.isRuled ? each : {...each, line: {...each.line, remark}}))
   const byPool = await Array.fromAsync(Map.groupBy(ready, ({line}) => line.poolId).values(), (own) =>
@@ -113,7 +126,11 @@ async function draftAmendments(tx: Tx, deps: Deps, found: ToAmend[], {remark, fu
   return ids
 }
 
-/** Nothing in it is HR's choice, so it may include the typist. @returns the id of the first draft */
+/**
+ * Drafts amendments for these officials from their current records. HR has no discretion here, so the actor's own
+ * result may be included.
+ * @returns the id of the first draft
+ */
 export async function amendResults(tx: Tx, deps: Deps, officialIds: string[], grounds: Grounds): Promise<string> {
   const [first] = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds), grounds)
   if (!first) throw invalidField('people', 'salaryLine.problem.nothingToAmend')
@@ -122,7 +139,10 @@ export async function amendResults(tx: Tx, deps: Deps, officialIds: string[], gr
 
 type Amendment = Grounds & {answers: Answers; ownPercent: number | null}
 
-/** With new answers or a new percentage, as after a grievance. @returns the id of the first draft */
+/**
+ * Drafts the amendment of one result with new answers or a new percentage, for example after a grievance.
+ * @returns the id of the first draft
+ */
 export async function amendLine(tx: Tx, deps: Deps, shown: SalaryLineTable, input: Amendment) {
   const {id, roundId, officialId} = shown
   const {ownPercent, remark} = input
@@ -143,7 +163,10 @@ export async function amendLine(tx: Tx, deps: Deps, shown: SalaryLineTable, inpu
   return (await draftAmendments(tx, deps, found, input))[0] ?? ''
 }
 
-/** Drafts them again with what HR had ruled. Where that passes a budget, the memorandum says so. */
+/**
+ * Discards draft amendments and drafts them again with HR's earlier decisions. If the new drafts exceed a budget, the
+ * memorandum states this.
+ */
 export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly OrderTable[]) {
   const editions = await linesInOrders(tx.db, idsOf(drafts))
   const officialIds = (await orderedLines(tx.db, drafts)).map(({officialId}) => officialId)
@@ -165,9 +188,12 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
   return {orderIds, href: orderIds.length === 0 ? amendmentsPath : null}
 }
 
-// After a change in the records, and each night, ordered results are worked out anew, and those that differ are flagged.
+// Ordered results are recalculated after a change in the records and every night. Results that differ are flagged.
 
-/** For more people than this, one pass over everybody is quicker. */
+/**
+ * The maximum number of events for which only the affected officials are rechecked. Above this, one pass over everyone
+ * is faster.
+ */
 const maxSingly = 30
 
 export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<void> {

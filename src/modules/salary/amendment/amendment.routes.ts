@@ -1,4 +1,4 @@
-// Results to amend: what has changed, what is owed, and the form that drafts the orders.
+// The page of salary results that need amending: what has changed, the arrears, and the form that drafts the orders.
 
 import {type Deps, type Translate, translator} from '#core'
 import {orderPath, sumOf} from '#modules/personnel'
@@ -18,7 +18,7 @@ import {amendResults} from './amendment.actions.ts'
 import {flaggedLines} from './amendment.store.ts'
 import {isReady, resultsToAmend, type ToAmend} from './amendment.ts'
 
-/** The others follow once these are amended. */
+/** The maximum number of officials on the page. The rest appear once these have been amended. */
 const maxPeople = 300
 
 async function load(ctx: Ctx, deps: Deps) {

@@ -13,7 +13,10 @@ export const orderedRounds = (db: Reader) =>
     .orderBy('id')
     .execute()
 
-/** As the last recheck found them. Today reads this, since working everybody out anew takes seconds. */
+/**
+ * Selects the lines that the last recheck flagged for amendment. The Today page uses these flags, because recalculating
+ * everyone takes seconds.
+ */
 export const flaggedLines = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', '=', 1).where('state', 'in', ['ordered', 'open'])
 
@@ -25,8 +28,8 @@ export const setFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
 
 /**
- * Lists the people of a round's kind who have no line in it. A file that was added after the round and has no dates is
- * left out: it comes from a late import of the register, and its salary usually includes the increase.
+ * Lists the officials of a round's staff category who have no line in the round. An undated personnel file that was
+ * added after the round is left out: it comes from a late import, and its salary usually includes the increase.
  */
 export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
   const {from} = daysOf(round)
@@ -65,10 +68,16 @@ export function linesNeverOrdered(db: Reader, roundId: string, officialIds: stri
     .execute()
 }
 
-/** The records from which a result is calculated. Changes of posts, units and rules are found at night. */
+/**
+ * The record types whose events trigger a recheck of salary results. Changes to positions, units and rules are found by
+ * the nightly recheck.
+ */
 export const sourceSubjects = [...leaveEventSubjects, 'OfficialEntry', 'Appraisal', 'AppraisalRound', 'SalaryTable']
 
-/** Where only some events matter. An order that is applied changes its people's files, which have events of their own. */
+/**
+ * The event types that can change a result, for record types where only some events can. Applying an order is omitted,
+ * because the resulting changes to personnel files have their own events.
+ */
 const relevantTypes: Record<string, RegExp> = {
   Order: /\.(discarded|rejected|cancelled)$/,
   Appraisal: /\.telling-taken-back$/,
@@ -78,7 +87,7 @@ const relevantTypes: Record<string, RegExp> = {
 
 export const mayChangeResults = ({subject, type}: Recorded): boolean => relevantTypes[subject]?.test(type) ?? true
 
-/** Whose records these events may have changed; null for anybody's. */
+/** Returns the IDs of the officials whom these events may affect, or null if anyone may be affected. */
 export async function officialsOf(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {
   if (events.some(({subject}) => ['AppraisalRound', 'SalaryTable', 'Order'].includes(subject))) return null
   const about = (name: string) => ['', ...events.flatMap(({subject, subjectId}) => (subject === name ? subjectId : []))]

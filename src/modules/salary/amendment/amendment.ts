@@ -1,4 +1,5 @@
-// Which ordered results no longer follow from the records. Each round builds on the one before it as that should be.
+// Finds the ordered salary results that no longer match the records. Each round is recalculated from the corrected
+// result of the previous round.
 import type {Deps, Reader} from '#core'
 import type {OrderTable} from '#modules/personnel'
 import {linesOfPeople, linesOfRound} from '../line/line.store.ts'
@@ -10,10 +11,13 @@ import {ordersOfRound} from '../round/round.store.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {orderedRounds} from './amendment.store.ts'
 
-/** What HR has decided anew about one person in one round. */
+/** HR's revised decision about one official in one round. */
 export type Ruling = Pick<SalaryLineTable, 'roundId' | 'officialId' | 'answers' | 'ownPercent' | 'remark'>
 
-/** `waitsFor`: an order about him in this round that is neither applied nor given up. */
+/**
+ * A recalculated result that may need an amendment. `waitsFor` is a pending order for the same official and round,
+ * which is neither applied nor abandoned.
+ */
 export type ToAmend = Reworked & {
   round: SalaryRoundTable
   special: Issued['special']

@@ -1,4 +1,5 @@
-// The draft amendments of a pool go up in one folder, so each of them states the budget that holds after all of them.
+// A pool's draft amendments are submitted together, so each draft states the budget figures that result from all of
+// them.
 import type {Deps, Reader, Recorded, Tx} from '#core'
 import {idsOf} from '#lib'
 import {type OrderTable, orderTerms, restateBudget} from '#modules/personnel'

@@ -1,4 +1,5 @@
-// A move that is recorded late brings somebody into a round that is ordered. He gets a line, which is then amended.
+// A transfer that is recorded late can bring an official into a round whose orders are already issued. The official
+// gets a line, which is then ordered by an amendment.
 import {type Caller, type Deps, type Reader, transact} from '#core'
 import {idsOf} from '#lib'
 import {dropLines} from '../line/line.store.ts'
@@ -22,7 +23,10 @@ async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: s
   }
 }
 
-/** Brings the people of every ordered round in line with the register. `officialIds`: null for everybody. */
+/**
+ * Adds and removes lines in every ordered round to match the personnel register. Pass null as `officialIds` to check
+ * everyone.
+ */
 export async function followNewcomers(deps: Deps, caller: Caller, officialIds: string[] | null): Promise<void> {
   for (const each of await orderedRounds(deps.db)) {
     if (each.state !== 'ordered') continue
@@ -32,7 +36,7 @@ export async function followNewcomers(deps: Deps, caller: Caller, officialIds: s
       const round = await rounds.locked(tx, each.id, null)
       if (round.state !== 'ordered') return
       const {missing, mistaken} = await findNewcomers(tx.db, round, officialIds)
-      // The pool of a newcomer may be that of his colleagues, so everybody is read.
+      // Everyone's records are read, because a newcomer's pool may be derived from the pool of their colleagues.
       const added = (await changesOf(deps, tx.db, round)).added.filter(({line}) => missing.has(line.officialId))
       await addLines(tx, round.id, added)
       await dropLines(tx.db, idsOf(mistaken))

@@ -1,4 +1,4 @@
-// The letter that tells one person his result. Each is a page of its own, to be folded and sealed.
+// The letter that notifies an official of their salary result. Each letter has its own page, to be folded and sealed.
 
 import {type Deps, type Reader, translator} from '#core'
 import {postName, unitDirectory, writtenOrder} from '#modules/personnel'
@@ -17,7 +17,10 @@ import {workingOf} from './working.ts'
 
 const t = translator('th')
 
-/** Special pay has an order of its own, and is not promised before that is issued. */
+/**
+ * Returns the letter's sentence about special pay. Special pay has its own order, so the letter does not promise it
+ * until that order is issued.
+ */
 function specialPayText(line: NamedLine, round: SalaryRoundTable, {special}: Issued): string[] {
   if ((line.specialPay ?? 0) !== (special?.specialPay ?? 0)) return [t('salaryRound.paper.specialWaits')]
   if (!special?.specialPay) return []
@@ -71,7 +74,10 @@ export const amendmentWarnings = (lines: readonly NamedLine[]) =>
 const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
   (await allEditions(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
 
-/** All letters of a round have one wording, so the editor shows nobody's result. */
+/**
+ * The editable wording of a round's letters. All letters share one wording, so the editor shows placeholders instead of
+ * a person's result.
+ */
 export const editableLetters: EditableDocument = {
   name: 'salary-letter',
   isNeverArchived: true,
@@ -97,7 +103,10 @@ export const editableLetters: EditableDocument = {
   },
 }
 
-/** Whoever signed the order also signs its letters. If that person has left office by the letter's day, the governor signs. */
+/**
+ * Returns the governor as the letter's signer if the order's signer has left office by the letter's date. Otherwise
+ * returns null, and the order's signer also signs the letter.
+ */
 async function successorOf(deps: Deps, unitId: string, signerName: string | null, orderedOn: Day | null, day: Day) {
   const step = {office: 'governor', unitId, matter: 'personnel-order', amount: null, proposedBy: null} as const
   const maySign = async (on: Day) =>
@@ -149,9 +158,9 @@ export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: read
       remark: issued.increase?.remark || line.remark,
     }
   })
-  // the limit is that of civil servants
+  // The time limit for a grievance applies only to civil servants.
   const days = isOfEmployees(round) ? null : await grievanceDays(deps, db)
-  // Letters are not archived, so a default that is saved after the round's first order must not change them.
+  // Letters are not archived, so a default wording that is saved after the round's first order must not change them.
   const moment = {firstEditionId: orders.map(({id}) => id).sort()[0]}
   const successors = new Map<string, Awaited<ReturnType<typeof successorOf>>>()
   const letters = []

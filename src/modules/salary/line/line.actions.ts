@@ -1,4 +1,4 @@
-// What HR answers about one person in a round.
+// Saves HR's answers about one official in a salary round, which supply the facts that the records lack.
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
@@ -13,7 +13,8 @@ import {lines} from './line.store.ts'
 import {type Answers, answersOf, judged} from './line.ts'
 import {recordTypedScore} from './typed-score.actions.ts'
 
-// Nobody answers for his own increase. Where HR is one person she must, or no round could be ordered.
+// No one may answer the questions about their own increase, unless they are the only person in HR. Without this
+// exception, such an office could never order a round.
 
 type Asker = Pick<Caller, 'actor' | 'ability'> & {db: Reader; today: Day}
 
@@ -22,7 +23,10 @@ export const answersOwnLine = async (asker: Asker, {officialId, unitId}: SalaryL
   (await isOwnFile(asker, officialId)) &&
   !(await otherHolder(asker.db, ['hr-head', 'hr-officer'], [asker.actor.accountId], asker.today))
 
-/** Makes the form wait until a second person has compared these answers with her papers. */
+/**
+ * Makes the form wait until a second person has checked an HR officer's answers about their own increase against the
+ * documents.
+ */
 async function compareOwnAnswers(tx: Tx, deps: Deps, {id, unitId}: SalaryLineTable, changed: object) {
   const facts = Object.entries(changed).map(([name, value]) => ({
     label: `salaryLine.field.${name}`,
@@ -50,7 +54,10 @@ export function answerChanges(before: Answers, after: Answers) {
   return {before: of(before), after: of(after)}
 }
 
-/** A true answer is never refused for the budget: the pool then shows that it is over, and cannot be ordered. */
+/**
+ * Saves the answers for a line and reassesses its eligibility. An answer is never rejected because of the budget; the
+ * pool is then shown as over budget and cannot be ordered.
+ */
 export async function answerLine(
   tx: Tx,
   deps: Deps,
@@ -65,7 +72,7 @@ export async function answerLine(
   tx.require('edit', 'SalaryLine', {unitId: line.unitId})
   const pool = (await poolsOf(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
-  // Nobody records her own appraisal, so her own score stays an answer.
+  // No one may record their own appraisal result, so the actor's own score is stored only as an answer.
   const next = isOwn
     ? {answers: JSON.stringify(answers), recorded: line.recorded}
     : await recordTypedScore(tx, deps, {...line, round}, answers)

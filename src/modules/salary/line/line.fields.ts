@@ -1,4 +1,4 @@
-// What HR may answer about one person: only what the records do not say.
+// The form fields with which HR supplies the facts that the records lack about one official.
 import {z} from 'zod'
 import {field, type Input} from '#web'
 import {hundredths} from '../hundredths-field.ts'

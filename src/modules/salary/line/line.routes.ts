@@ -140,7 +140,7 @@ function linePage(line: LineRead, {increase, unit, orders, editions}: More, {abi
 
 const one = linePath(':id')
 
-/** For its official, and for whoever reads its round. */
+/** Loads the salary line named in the URL. Only the line's official and users who may read its round have access. */
 async function lineOf(ctx: Ctx, {db}: Deps): Promise<LineRead> {
   const {ability} = ctx.state.caller
   const line = await namedLine(db, String(ctx.params.id))
@@ -202,7 +202,7 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
   })
   form('amend', {
     path: `${one}/amendment`,
-    // it asks for what the records lack now
+    // The records are read again, so that the form asks for the facts that are missing now.
     async load(ctx: Ctx) {
       const line = await editableLine(ctx, deps)
       const [now] = await rework(deps, deps.db, line.round, [line])

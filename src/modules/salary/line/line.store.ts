@@ -42,7 +42,7 @@ export const namedLine = (db: Reader, id: string) => namedLines(db).where('salar
 
 const counting = ['open', 'drafted', 'ordered'] as const
 
-/** Without those that were replaced or dropped, pool by pool and name by name. */
+/** Lists a round's lines by pool and name, excluding replaced and dropped lines. */
 export const linesOfRound = (db: Reader, roundId: string): Promise<NamedLine[]> =>
   namedLines(db)
     .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
@@ -53,7 +53,7 @@ export const linesOfRound = (db: Reader, roundId: string): Promise<NamedLine[]> 
     .orderBy('salaryLine.id')
     .execute()
 
-/** The same for some people, each one's editions in their order. */
+/** Lists these officials' lines in a round, oldest edition first, excluding replaced and dropped lines. */
 export async function linesOfPeople(db: Reader, roundId: string, officialIds: string[]): Promise<NamedLine[]> {
   const ofRound = namedLines(db).where('salaryLine.roundId', '=', roundId).where('salaryLine.state', 'in', counting)
   const rows: NamedLine[] = await readInBatches(new Set(officialIds), (batch) =>
@@ -75,7 +75,10 @@ export const currentLinesOfOrder = (db: Reader, orderId: string) =>
     .orderBy('official.sortKey')
     .execute()
 
-/** Only what the arithmetic needs, since it runs over a whole pool for each figure that is typed. */
+/**
+ * Loads the lines of a round or pool with only the columns needed to calculate increases, because a whole pool is
+ * recalculated for each percentage that is typed.
+ */
 export const figuresIn = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
   db
     .selectFrom('salaryLine')
@@ -89,7 +92,10 @@ export type LineFigures = Awaited<ReturnType<typeof figuresIn>>[number]
 
 export type LinesQuery = {text: string; verdict: Verdict | null; offset: number; limit: number}
 
-/** The page is found by ids alone, because sorting whole rows of a large pool takes as long as all its arithmetic. */
+/**
+ * Loads one page of a pool's lines. The IDs are paged first, because sorting a large pool's full rows takes as long as
+ * calculating all its increases.
+ */
 export async function linesOfPool(db: Reader, poolId: string, {text, verdict, offset, limit}: LinesQuery) {
   const page = await db
     .selectFrom('salaryLine')
@@ -130,7 +136,7 @@ export const editionsOf = (db: Reader, {roundId, officialId}: Pick<SalaryLineTab
     .orderBy('edition')
     .execute()
 
-/** For changes of many lines, which one event of the round tells. */
+/** Updates many lines without recording an event for each. The caller records one event on the round. */
 export async function changeLines(db: Writer, changes: readonly [SalaryLineTable, Partial<SalaryLineTable>][]) {
   const columns = [...new Set(changes.flatMap(([, change]) => Object.keys(change)))] as (keyof SalaryLineTable)[]
   const some = (line: SalaryLineTable, version: number) =>
@@ -190,7 +196,10 @@ export const resultsOf = (db: Reader, ability: Ability, officialId: string) =>
     .orderBy('effectiveOn', 'desc')
     .execute()
 
-/** The orders that people of a round wait for. If one was given up, the round has to be reopened for them. */
+/**
+ * Lists the IDs of the orders that a round's drafted lines are waiting for. If such an order was abandoned, the round
+ * must be reopened for its lines.
+ */
 export const awaitedOrders = (db: Reader, roundId: string) =>
   db
     .selectFrom('salaryLine')

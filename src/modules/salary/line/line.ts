@@ -1,4 +1,5 @@
-// One person in a round: what the records say of him, what HR answers where they are silent, and what follows.
+// A salary line is one official in a round: the facts from the records, HR's answers for missing facts, and the
+// resulting eligibility.
 
 import type {Evaluation, Facts} from '#core/rules'
 import {readJson} from '#lib'
@@ -7,9 +8,9 @@ import {type Band, daysOf, gradesOf, isOfEmployees} from '../round/round.ts'
 import {type Bases, baseOf} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable, Verdict} from '../tables.ts'
 
-/** What the conditions ask for; null is 'not recorded'. The score is in hundredths. */
+/** The facts that the eligibility conditions need. Null means 'not recorded'. The score is in hundredths. */
 type Standing = {
-  /** The governor orders his increase. */
+  /** Whether this province's governor has the authority to order the official's increase. */
   isHere: boolean | null
   score: number | null
   monthsServed: number | null
@@ -23,7 +24,10 @@ type Standing = {
   payGroup: string | null
 }
 
-/** Post and `salary` are those of the last day before the increase, `payroll` that of the day it was frozen. */
+/**
+ * The facts about an official from the records. The position and `salary` are as of the day before the increase;
+ * `payroll` is the salary on the date the payroll was frozen.
+ */
 export type Recorded = Standing & {
   unitId: string
   positionNumber: string | null
@@ -34,16 +38,21 @@ export type Recorded = Standing & {
   payroll: number | null
   salary: number | null
   grade: string | null
-  /** His unit, level or salary changed after the payroll was frozen. */
+  /** Whether the official's unit, level or salary changed after the payroll was frozen. */
   hasMoved: boolean
   ends: 'retires' | 'left' | null
-  /** A move that was recorded after the order shows that he served in another office on the day of the payroll. */
+  /**
+   * Set if a transfer recorded after the order shows that the official served in another office on the payroll date.
+   */
   servedElsewhere?: true
   leaveContradictions?: HalfYearLeave['contradictions']
   laterLeave?: HalfYearLeave['laterForms']
 }
 
-/** `firstScore`: that of the first half-year, for a พนักงานราชการ whose `score` is then the second. */
+/**
+ * HR's answers for facts that the records lack. For a government employee (พนักงานราชการ), `firstScore` is the score of
+ * the first half-year and `score` that of the second.
+ */
 export type Answers = Partial<Standing & {firstScore: number | null}>
 
 type Stored = Pick<SalaryLineTable, 'recorded' | 'answers'>
@@ -62,13 +71,19 @@ export function meanScore(answers: Answers): number | null {
   return halves.length === 0 ? null : Math.floor(halves.reduce((sum, each) => sum + each) / halves.length)
 }
 
-/** One late form, or a statement that the record is complete, must not wipe out the higher figure that HR filled in. */
+/**
+ * Lists the leave and absence figures for which HR's answer exceeds the record. One late leave form, or a statement
+ * that the record is complete, must not silently replace HR's higher figure.
+ */
 export const answersOverRecord = (recorded: Recorded, answers: Answers): (keyof Answers)[] =>
   (['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const).filter(
     (name) => (answers[name] ?? 0) > (recorded[name] ?? Infinity),
   )
 
-/** A record counts before an answer, and an answer before what HR stated for all. Only `isHere` can be taken away. */
+/**
+ * Merges the facts of a line. A record takes precedence over HR's answer, and an answer over HR's declaration for the
+ * whole round. The exception is an answer of `isHere: false`, which always applies.
+ */
 export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {halfYearsScored: number | null} {
   const recorded = recordedOf(line)
   const answers = answersOf(line)
@@ -80,7 +95,7 @@ export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {h
     isHere: answers.isHere === false ? false : (known('isHere') ?? (round.postsDeclared ? true : null)),
     score,
     grade: recorded.grade ?? gradeOf(score, gradesOf(round)),
-    // the appraisal of พนักงานราชการ covers the whole year
+    // A government employee's appraisal covers the whole year, so a recorded score counts for both half-years.
     halfYearsScored: recorded.score === null ? halvesOf(answers).length || null : 2,
     monthsServed: known('monthsServed'),
     monthsSuspended: known('monthsSuspended'),
@@ -97,10 +112,10 @@ export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {h
 const withoutUnknown = (facts: Record<string, string | number | boolean | null>): Facts =>
   Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== null))
 
-/** Where the head limited only leave or only lateness, the other has a limit that nobody reaches. */
+/** An unreachable limit, used when the head of the office has limited only leave or only lateness. */
 const noLimit = 999
 
-/** The facts of the conditions, as the rules name them. */
+/** Converts a line's facts to the names and units that the eligibility rules use. */
 export function conditionFacts(now: ReturnType<typeof standingOf>, round: SalaryRoundTable): Facts {
   const score = now.score === null ? null : now.score / 100
   if (isOfEmployees(round))
@@ -133,7 +148,10 @@ function payOf(now: Recorded, {round, bases}: Judging) {
   return ceiling === undefined ? null : {base: now.salary, ceiling}
 }
 
-/** The conditions that fail and those that are not recorded, if he were given any increase. */
+/**
+ * Evaluates the eligibility rules for a hypothetical increase. Returns the conditions that fail and those whose facts
+ * are missing.
+ */
 function conditionsOf(now: ReturnType<typeof standingOf>, {round, judge}: Judging) {
   const reasons = judge({...conditionFacts(now, round), percent: 1})
     .filter(({outcome}) => outcome !== 'not-applicable')
@@ -160,7 +178,10 @@ const conditionNames: Record<string, string> = {
 
 export const daysInAMonth = 365 / 12
 
-/** As he would stand if his agency's total included none of the forms that came after it. */
+/**
+ * Returns the worst-case facts, assuming that the agency's leave total includes none of the leave forms recorded after
+ * that total.
+ */
 function withLaterLeave(now: ReturnType<typeof standingOf>) {
   const worst = {...now}
   for (const {figure, sent, recorded} of now.laterLeave ?? [])
@@ -184,7 +205,7 @@ function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging, line: S
   return gaps.length + missing.length > 0 ? ['unanswered', [...gaps, ...missing]] : ['eligible', []]
 }
 
-/** The columns that follow from records and answers. */
+/** Calculates a line's derived columns, such as verdict, base and ceiling, from its records and answers. */
 export function judged(line: Stored, judging: Judging) {
   const now = standingOf(line, judging.round)
   const [verdict, reasons] = verdictOf(now, judging, line)

@@ -1,4 +1,4 @@
-// What files, leave and appraisal say today about the people of a round.
+// Reads the current facts about a round's officials from personnel files, leave records and appraisals.
 import type {Reader} from '#core'
 import {idsOf} from '#lib'
 import {appraisalsEndingOn, scoresForPay} from '#modules/performance'
@@ -23,7 +23,10 @@ import {maxListed, type Register, readRegister} from './register.store.ts'
 type Period = {from: Day; to: Day}
 type Status = {validFrom: Day | null; status: string}
 
-/** Each day counts as a part of its own month, so that 2 December to 31 March is less than four months. */
+/**
+ * Returns the length of a period in months. Each day counts as a fraction of its own month, so 2 December to 31 March
+ * is less than four months.
+ */
 function monthsIn({from, to}: Period): number {
   let months = 0
   for (let first = `${from.slice(0, 8)}01`; first <= to && from <= to; first = addMonths(first, 1)) {
@@ -33,7 +36,10 @@ function monthsIn({from, to}: Period): number {
   return months
 }
 
-/** The months of a period that were spent in each status. `statuses` are in order of day; before them he is `atFirst`. */
+/**
+ * Returns the months of a period spent in each status. `statuses` must be in date order; `atFirst` is the status before
+ * the first of them.
+ */
 export function monthsByStatus(statuses: readonly Status[], atFirst: string, period: Period): Map<string, number> {
   const months = new Map<string, number>()
   const all = [{validFrom: null, status: atFirst}, ...statuses]
@@ -53,7 +59,10 @@ type Person = Register['people'][number]
 const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: Register, day: Day) =>
   enteredOn <= day && (retiresOn === null || retiresOn > day) && on(statuses.get(id), day)?.status !== leftService
 
-/** His own file counts before his post. */
+/**
+ * Returns an official's posting, department, administration and paying office on a date. An entry in the personnel file
+ * takes precedence over the position's data.
+ */
 function belongingOf({id}: Person, {postings, entries, posts}: Register, day: Day) {
   const posting = on(postings.get(id), day) ?? postings.get(id)?.[0]
   const post = posts.get(posting?.positionId ?? '')
@@ -69,7 +78,7 @@ function belongingOf({id}: Person, {postings, entries, posts}: Register, day: Da
   }
 }
 
-/** Everybody who was in service in the province on the day of the payroll, with the name of his pool. */
+/** Reads the facts and the pool name of everyone who was in service in the province on the payroll date. */
 export async function readRecords(db: Reader, round: Round, officialIds: string[] | null = null, planned?: Planned) {
   const {unitId: provinceId, staffKind, effectiveOn} = round
   const days = daysOf(round)
@@ -82,7 +91,8 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
     )
   }
   const departments = departmentsOf(register.units)
-  // the payroll of that day decides whose money raises him, wherever he serves by the day of the increase
+  // The office that employed an official on the payroll date funds the increase, wherever the official serves when it
+  // takes effect.
   const elsewhere = new Set(
     idsOf(register.people).filter((id) => on(register.statuses.get(id), days.frozenOn)?.status === servesElsewhere),
   )
@@ -94,7 +104,8 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
   const appraisals = await appraisalsEndingOn(db, provinceId, staffKind, days.to)
   const scores = await scoresForPay(db, appraisals.ids, people.length <= maxListed ? idsOf(people) : null)
   const leave = isOfEmployees(round) ? new Map<string, HalfYearLeave>() : await leaveInHalfYear(db, people, days)
-  // without a department of his own he goes with his colleagues, or else under the name of his office
+  // An official with no recorded department joins the pool of their colleagues, or else a pool named after their
+  // office.
   const names = new Map<string | undefined, string>()
   for (const {unitId, department} of people) if (department) names.getOrInsert(departments.get(unitId), department)
   for (const unit of register.units) if (!isGroup(unit)) names.getOrInsert(departments.get(unit.id), unit.name)
@@ -117,14 +128,14 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
 function postAndPay(person: Person & {unitId: string}, register: Register, round: Round) {
   const {frozenOn, to} = daysOf(round)
   const retires = person.retiresOn === round.effectiveOn && isInService(person, register, to)
-  // whoever retires is raised on his last day, so that day's salary may be the raised one already
+  // A retiring official's increase takes effect on their last day, so that day's salary may already include it.
   const eve = retires ? addDays(to, -1) : to
   const {posting, administration, payer} = belongingOf(person, register, to)
   const {positionNumber = null, positionTitle = null, positionType = null, positionLevel = null} = posting ?? {}
   const payroll = on(register.salaries.get(person.id), frozenOn)?.salary ?? null
   const salary = on(register.salaries.get(person.id), eve)?.salary ?? null
   const post = {kind: round.staffKind, positionType, level: positionLevel}
-  // a head's increase is not the governor's, whichever administration his post belongs to
+  // The governor does not order the increase of an agency head, whichever administration the position belongs to.
   const power = governorPower({...post, administration: administration ?? 'provincial'})?.salary
   const isElsewhere = power === 'told' || power === 'opinion'
   const frozen = belongingOf(person, register, frozenOn).posting
@@ -154,13 +165,13 @@ function service(person: Person, register: Register, round: Round, leave: HalfYe
     to,
   })
   const sum = (...statuses: string[]) => statuses.reduce((all, status) => all + (months.get(status) ?? 0), 0)
-  // time away for study may be in his status, in his leave, or in both
+  // Study leave may be recorded as a status, as leave, or as both, so the larger figure counts.
   const away = Math.max(sum('ลาศึกษาต่อ'), (leave?.daysAway ?? 0) / daysInAMonth)
   const isWithin = (day: Day | null) => day !== null && from <= day && day <= to
   const isPunished = register.entries
     .get(id)
     ?.some(({kind, validFrom, details}) => kind === 'penalty' && isWithin(validFrom) && details.penalty !== 'ภาคทัณฑ์')
-  // a workbook says that somebody is away, but not since when
+  // An imported workbook can show a suspension or study leave without its start date.
   const atFirst = on(register.statuses.get(id), from)
   const isUndated = atFirst?.validFrom === null && [suspended, 'ลาศึกษาต่อ'].includes(atFirst.status)
   const unexcused = leave?.unexcusedDays ?? null

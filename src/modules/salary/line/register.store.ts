@@ -5,15 +5,18 @@ import {readJson} from '#lib'
 import {orderedExits, statusOf} from '#modules/personnel'
 import type {Day} from '#thai'
 
-/** `officialIds`: these people, whatever kind of staff they have become since. */
+/**
+ * Selects the personnel files to read. If `officialIds` is set, these officials are read whatever their current staff
+ * category.
+ */
 type Which = {provinceId: string; staffKind: string; officialIds: string[] | null; until: Day}
 
-/** For more, all files are read. */
+/** The maximum number of IDs in a query's filter. For more officials, all files are read. */
 export const maxListed = 500
 
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
-/** Dated rows and entries are in order of day, those without one first. */
+/** Reads the personnel data for a salary round. Rows and entries are in date order, with undated ones first. */
 export async function readRegister(db: Reader, {provinceId, staffKind, officialIds, until}: Which) {
   const units = await db.selectFrom('unit').selectAll().where('provinceId', '=', provinceId).orderBy('id').execute()
   const people = db

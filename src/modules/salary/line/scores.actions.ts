@@ -1,4 +1,5 @@
-// A score is a result of the appraisal round. It stays with the line only where no such round takes it.
+// Imports scores into a salary round. A score is recorded as the appraisal round's result, and is stored on the salary
+// line only if no appraisal round accepts it.
 import {type Caller, can, type Deps, type Tx} from '#core'
 import {invalidField, type Message} from '#lib'
 import type {Table} from '#lib/tables'
@@ -41,10 +42,13 @@ export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', done
   }
 }
 
-/** `result`: what the appraisal is to record. */
+/** One imported row. `result` is the score to record in the appraisal round. */
 type Row = {line: SalaryLineTable; answers: Answers; result?: number}
 
-/** The sender is usually in his own list, so his row is left for a colleague instead of refused. */
+/**
+ * Imports a table of scores. The uploader is usually in the table too, so that row is skipped for a colleague to enter,
+ * instead of being rejected.
+ */
 async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn: Day | null) {
   const round = await openRound(tx, id)
   const byOfficial = new Map((await allEditions(tx.db, id)).map((line) => [line.officialId, line]))
@@ -130,7 +134,7 @@ function checkRow(line: SalaryLineTable, scores: Answers, released: number | nul
 
 type Released = Awaited<ReturnType<typeof scoresForPay>>
 
-/** Takes over the scores alone: what else has changed in the records is still for HR to look at. */
+/** Copies only the scores to the lines. Other changes in the records are left for HR to review. */
 async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: Released) {
   const judging = await judgingOf(deps, tx.db, round)
   const changed = rows.flatMap(({line, answers}) => {

@@ -10,7 +10,7 @@ import {type Answers, answersOf, meanScore, recordedOf} from './line.ts'
 const appraisalIdsOf = async (db: Reader, round: SalaryRoundTable) =>
   (await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)).ids
 
-/** The result of a government employee needs the scores of both half-years. */
+/** Whether the answers contain a complete score. A government employee needs the scores of both half-years. */
 export const isWholeScore = ({firstScore = null, score = null}: Answers, round: SalaryRoundTable): boolean =>
   score !== null && (firstScore !== null || !isOfEmployees(round))
 
@@ -28,7 +28,9 @@ type LineInRound = SalaryLineTable & {round: SalaryRoundTable}
 const scoreToReplace = async (db: Reader, ability: Ability, {round, officialId}: LineInRound) =>
   replaceableScore(db, ability, await appraisalIdsOf(db, round), officialId)
 
-/** Whether the line's score is a signed total, which HR corrects by typing another. */
+/**
+ * Whether the line's score is a total entered from a signed paper form, which HR can correct by entering another score.
+ */
 export const hasCorrectableScore = async (db: Reader, ability: Ability, line: LineInRound): Promise<boolean> =>
   (await scoreToReplace(db, ability, line))?.isFromPaper ?? false
 

@@ -1,4 +1,4 @@
-// How one person's increase was worked out, step by step, for his page and his letter.
+// Explains the calculation of one official's increase step by step, for the result page and the letter.
 
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'

@@ -1,4 +1,4 @@
-// One order for one department, so that no department learns another's pay.
+// Drafts salary orders. Each department gets its own order, so that no department learns another's pay.
 import {type Tx, translator} from '#core'
 import {invalid} from '#lib'
 import {directoryOn, draftIncrease, type IncreaseFigures, type IncreaseOrder} from '#modules/personnel'
@@ -23,11 +23,14 @@ type Draft = {
   heading: Heading
   correctsOrderId: string | null
   terms: Omit<IncreaseOrder['terms'], 'poolId' | 'department' | 'roundOn' | 'pay'>
-  /** All of them retire, or none. */
+  /** The results in the order. Either all of these officials are retiring, or none is. */
   results: readonly (Result & {more?: Partial<IncreaseFigures>})[]
 }
 
-/** @returns a function that drafts an order and gives its id. It refuses, naming those whose files would not take their line */
+/**
+ * Returns a function that drafts an order and returns its ID. If an entry cannot be applied to a personnel file, the
+ * function throws a refusal that names the officials concerned.
+ */
 export async function orderDrafter(tx: Tx, round: SalaryRoundTable) {
   const units = await directoryOn(tx.db)
   const agencyOf = ({line}: Result) => units.get(units.get(line.unitId)?.officeId ?? '')?.name ?? ''

@@ -20,7 +20,10 @@ import {type News, sentPapers} from './payer-news.ts'
 
 const t = translator('th')
 
-/** Amendments without terms are from when one order amended both salary and special pay. */
+/**
+ * Whether an order grants special pay. This includes legacy amendments without `terms`, which amended salary and
+ * special pay in one order.
+ */
 export const givesSpecialPay = ({kind, correctsOrderId, terms}: OrderTable): boolean =>
   kind === 'special-pay' || (correctsOrderId !== null && !terms)
 
@@ -55,8 +58,9 @@ function lastDayOwed(order: OrderTable): Day {
 }
 
 /**
- * What each order owes, through the month of its date. An annex could count only through that of its draft.
- * `isAmendment` is false for the round's own orders, which also come after their first day.
+ * Returns functions that calculate the arrears owed under each order, up to the end of the month of the order's date.
+ * The order's annex counts only up to the month in which it was drafted. `isAmendment` is false for a round's original
+ * orders, which also owe back pay because they are issued after their effective date.
  */
 export async function owedByOrders(db: Reader, round: SalaryRoundTable, officialIds: string[]) {
   const {isPaid, exitOf} = await paidDays(db, officialIds)
@@ -78,7 +82,10 @@ export async function owedByOrders(db: Reader, round: SalaryRoundTable, official
       const months = monthsOf(line, lines, lastDayOwed(order))
       return {order, months, arrearsBefore, isAmendment: Boolean(arrears ?? order.correctsOrderId)}
     })
-  /** What no list has carried yet. A cancelled order that the payer was sent is paid until this list reaches him. */
+  /**
+   * Returns the amounts not yet sent to the paying office. A cancelled order that was already sent goes on being paid
+   * until this list arrives, and so must be refunded.
+   */
   function unsent(issued: Issued, news: readonly News[]) {
     const fresh = owed(issued).filter(({order}) => !sent.includes(order.id))
     const undone = issued.ever.flatMap((line) => {

@@ -1,4 +1,5 @@
-// A round as workbooks: the annex as DPIS orders its columns, and what the payer needs.
+// Exports a salary round as workbooks: the annex in the column order of DPIS (the civil service personnel system), and
+// the list for the paying office.
 
 import {type Deps, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
@@ -18,7 +19,7 @@ import {isOrderedHere, remarkOf} from './order.ts'
 import {nextPay} from './pay-plan.ts'
 import {payerNews, sentPapers} from './payer-news.ts'
 
-/** Other offices and programs read these, so they are Thai for every reader. */
+/** The workbooks are in Thai for every user, because other offices and programs read them. */
 const t = translator('th')
 
 const movementCodes: Record<string, string> = {พอใช้: '21315', ดี: '21325', ดีมาก: '21335', ดีเด่น: '21345'}
@@ -36,7 +37,7 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
   const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
   const issuedTo = await issuedResults(deps.db, [...orders.values()])
   const all = (await linesOfRound(deps.db, round.id)).filter((line) => !poolId || line.poolId === poolId)
-  // once an order is issued, only what is issued goes out
+  // Once any order has been issued, only issued results are exported.
   const isOut = forPayer || round.orderedOn !== null
   const shown = all.filter((line) =>
     isOut ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0) : isOrderedHere(line),
@@ -151,8 +152,9 @@ function totalsRow(names: Column[], rows: WrittenCell[][]): WrittenCell[] {
 }
 
 /**
- * The list of one `pool` goes out to its department, and ends with the totals. The payer's list leaves out the people
- * whose orders were all in an earlier list, unless `everybody` is asked for.
+ * Builds a round's sheet for DPIS or the paying office. The payer's list for a single `pool` is sent to that
+ * department, and ends with totals. Unless `everybody` is set, the payer's list omits officials whose orders were all
+ * in an earlier list.
  */
 export async function roundSheet(
   deps: Deps,
@@ -167,7 +169,8 @@ export async function roundSheet(
       ? [...ofPayer, 'order', 'effectiveOn', ...moreForPayer, 'remark']
       : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer' && !moreForPayer.includes(name))
   const all = await rowsOf(deps, round, pool?.id, list === 'payer')
-  // whoever retires is paid by another office from then on; an amendment matters also where it takes money away
+  // Retiring officials are omitted, because another office pays them from then on. An amendment is listed even if it
+  // removes an increase.
   const isPaid = ({line, raised, specialPay, cancellations, unsent}: Row) =>
     line.retires === 0 &&
     (everybody || unsent.length > 0) &&

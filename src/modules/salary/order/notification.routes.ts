@@ -1,4 +1,5 @@
-// One form for all that follows the orders. It offers the steps that are still open, and each may be left for later.
+// One form for the steps after the orders are issued: publication, letters and the payer's list. It shows only the open
+// steps, and each may be left for later.
 import type {Deps} from '#core'
 import {appraisalsEndingOn, publishHonours} from '#modules/performance'
 import {draftCallout, originalFields} from '#services/documents'

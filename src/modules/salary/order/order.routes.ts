@@ -1,4 +1,4 @@
-// What is done with a round from its orders on.
+// Routes for drafting a round's orders and for the later steps, such as publication, letters and exports.
 
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
@@ -121,7 +121,10 @@ async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Prom
   await showWithSignedCopies(ctx, deps, editableLetters, round.id, {view: 'salary/letters', model, notes})
 }
 
-/** For all staff once it is published; before that it is a draft for those who read the round. */
+/**
+ * Shows the announcement of the percentages. Once it is published, all staff may see it; before that, only users who
+ * may read the round see it as a draft.
+ */
 async function printPublication(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, actor} = ctx.state.caller
   const round = await roundById(deps.db, String(ctx.params.id))

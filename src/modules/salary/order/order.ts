@@ -1,4 +1,4 @@
-// The orders that a round's results become.
+// Converts a round's results to the figures and remarks printed in its orders.
 
 import {translator} from '#core'
 import type {IncreaseFigures} from '#modules/personnel'
@@ -15,7 +15,10 @@ const t = translator('th')
 
 export type Result = PayPlan & {line: NamedLine; increase: Increase; rows: readonly PayRow[]}
 
-/** Returns the message that says why the province does not order somebody's increase, if it does not. */
+/**
+ * Returns the message key that explains why the province does not order an official's increase, or an empty list if it
+ * does.
+ */
 export function exclusionKeys(line: SalaryLineTable): string[] {
   if (line.verdict === 'left') return ['salaryLine.leftBefore']
   if (line.verdict !== 'elsewhere') return []
@@ -29,7 +32,10 @@ export const remarkOf = (line: SalaryLineTable): string =>
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
 
-/** What an order says about the salaries that follow its own in his file. A lower one may be a secret penalty, so only HR reads of it. */
+/**
+ * Describes the later salaries in an official's file that an increase affects. A lower salary may be a confidential
+ * penalty, so its amount is omitted from signed documents (`isSigned`).
+ */
 export function laterPayTexts({line, increase, steps}: Result, isSigned = false): string[] {
   const salary = (line.salary ?? 0) + increase.raised
   return steps.flatMap(({validFrom: day, filed: paid, due, other}, at) => {
@@ -68,7 +74,10 @@ export function figuresOfResult(round: SalaryRoundTable, result: Result): Increa
   }
 }
 
-/** Whoever retires on 30 September is raised on that day, for his pension (SR-14). */
+/**
+ * Returns the date on which a line's increase takes effect. An official who retires on 30 September gets the increase
+ * on that date, for the pension (SR-14).
+ */
 export const firstDayOf = (round: SalaryRoundTable, {retires}: SalaryLineTable): Day =>
   retires ? daysOf(round).to : round.effectiveOn
 

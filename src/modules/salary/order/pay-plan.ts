@@ -1,8 +1,11 @@
-// What a result means for the salaries that follow it in a file, and what is owed for the months gone by.
+// Calculates how an increase affects the later salaries in a personnel file, and the arrears for past months.
 import {appoints, type MonthAmount} from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 
-/** In order of day and id. `action`: what the order that wrote it did. `lineId`: it only follows from a late order. */
+/**
+ * A salary row of a personnel file; lists of rows are sorted by date and ID. `action` is the action of the order that
+ * wrote the row. `lineId` is set if the row only restates a salary as the consequence of a late order.
+ */
 export type PayRow = {
   id: string
   validFrom: Day | null
@@ -19,7 +22,10 @@ export const holdingOn = <Row extends {validFrom: Day | null}>(rows: readonly Ro
 
 const isIncrease = ({salaryRoundId, lineId}: PayRow) => salaryRoundId !== null && !lineId
 
-/** An appointment names the salary that its writer knew of. It decides pay only if it gives a new one. */
+/**
+ * Whether an appointment's row merely repeats an earlier salary. An appointment states the salary known to its author,
+ * so it determines pay only if that salary is new.
+ */
 function onlyRepeats(row: PayRow, all: readonly PayRow[]): boolean {
   if (!appoints.some((action) => action === row.action)) return false
   const isBefore = (other: PayRow) =>
@@ -29,16 +35,21 @@ function onlyRepeats(row: PayRow, all: readonly PayRow[]): boolean {
   return all.some((other) => other.salary === row.salary && isBefore(other) && !isReplaced(other))
 }
 
-/** The increase of 30 September is for those who retire, and is never paid out (SR-14). */
+/**
+ * Whether a date is 30 September. An increase on that date is for retiring officials, and is never paid out (SR-14).
+ */
 export const isRetiringDay = (day: Day | null): boolean => day?.endsWith('-09-30') === true
 
-/** The salaries that a payer acts on. */
+/** Filters the salary rows to those that the paying office actually pays. */
 const paidRows = (all: readonly PayRow[]) =>
   all.filter((row) => !onlyRepeats(row, all) && !(isIncrease(row) && isRetiringDay(row.validFrom)))
 
 const isValid = ({supersededAt}: PayRow) => supersededAt === null
 
-/** From that day: `filed` is in the file, `paid` was ordered to be paid, and `due` is right. `other`: what another order of that day does. */
+/**
+ * The salary from `validFrom` on: `filed` is the amount in the personnel file, `paid` the amount ordered to be paid,
+ * and `due` the correct amount. `other` says whether another order of that date sets the salary or only repeats it.
+ */
 type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other: 'decides' | 'repeats' | null}
 
 /** The salaries from the day of an increase until `nextOn`, when that of a later round takes over. */
@@ -68,7 +79,7 @@ export function payPlan(all: readonly PayRow[], roundId: string, from: Day, sala
 
 export type PayPlan = ReturnType<typeof payPlan>
 
-/** A monthly difference, added up by the days of each month. Months without one are left out. */
+/** Sums a difference in monthly pay for each month, prorated by day. Months with no difference are omitted. */
 export function byMonth(from: Day, until: Day, differenceOn: (day: Day) => number): MonthAmount[] {
   const months: MonthAmount[] = []
   for (let month = `${from.slice(0, 8)}01`; month <= until; month = addMonths(month, 1)) {
@@ -82,7 +93,10 @@ export function byMonth(from: Day, until: Day, differenceOn: (day: Day) => numbe
   return months
 }
 
-/** What the salaries that were typed or cancelled after a result changed before its day. One that corrects a copying error changed no pay. */
+/**
+ * Calculates the arrears for the time before `from`, caused by salaries that were entered or cancelled after the
+ * round's result. The correction of a copying error is ignored, because it changed no pay.
+ */
 export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day): MonthAmount[] {
   const rows = paidRows(all).filter(isValid)
   const result = all.filter(isValid).findLast((row) => isIncrease(row) && row.salaryRoundId === roundId)
@@ -109,7 +123,10 @@ export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day
   })
 }
 
-/** By how much the line of an order changed the pay of each day, when it was applied or, with `atEnd`, cancelled. */
+/**
+ * Returns a function that gives, for any date, how much an order entry changed the monthly pay. It uses the rows known
+ * when the entry was applied or, with `atEnd`, when it was cancelled.
+ */
 export function changeBy(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
   const at = all.find(({id}) => id === lineId)?.[atEnd ? 'supersededAt' : 'recordedAt'] ?? ''
   const isOwn = (row: PayRow) => (row.lineId ?? row.id) === lineId
@@ -123,7 +140,7 @@ export function changeBy(all: readonly PayRow[], lineId: string, atEnd = false):
   }
 }
 
-/** The salary that takes over from that of a round. */
+/** Finds the first salary row after `from` that replaces a round's salary with a different amount. */
 export const nextPay = (all: readonly PayRow[], from: Day, salary: number) =>
   paidRows(all).find(
     (row) =>
@@ -133,5 +150,8 @@ export const nextPay = (all: readonly PayRow[], from: Day, salary: number) =>
       row.salary !== salary,
   )
 
-/** The payroll of a month is closed before an order can reach it. */
+/**
+ * Returns the date up to which arrears are counted: the end of the current month, because a month's payroll closes
+ * before an order can reach it.
+ */
 export const arrearsDay = (today: Day): Day => addDays(addMonths(`${today.slice(0, 8)}01`, 1), -1)

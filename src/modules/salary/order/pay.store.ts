@@ -7,7 +7,10 @@ import {holdingOn} from './pay-plan.ts'
 
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
-/** All salaries of those who have one from this day on. For the others nothing follows an increase. */
+/**
+ * Loads the salary history of the officials who have a salary row dated `from` or later. The others are omitted,
+ * because no later salary follows their increase.
+ */
 export async function payRowsOf(db: Reader, ids: string[], from: Day) {
   const later = await readInBatches(ids, (batch) =>
     db
@@ -20,7 +23,10 @@ export async function payRowsOf(db: Reader, ids: string[], from: Day) {
   return byOfficial(await readInBatches(people, (batch) => salariesWithSource(db).where('pay.officialId', 'in', batch)))
 }
 
-/** Whether somebody draws a salary here on a day, and since when he is gone. */
+/**
+ * Returns `isPaid`, which says whether an official is paid by this province on a date, and `exitOf`, which describes
+ * when the official left.
+ */
 export async function paidDays(db: Reader, ids: string[]) {
   const rows = await readInBatches(ids, (batch) =>
     db
@@ -45,7 +51,7 @@ export async function paidDays(db: Reader, ids: string[]) {
   return {isPaid, exitOf}
 }
 
-/** The lines of these orders, the earliest first. `officialId`: only his. */
+/** Lists the entries of these orders, earliest first. `officialId` limits the list to one official. */
 export async function orderedLines(db: Reader, orders: readonly {id: string}[], officialId?: string) {
   const rows = await db
     .selectFrom('personnelOrderLine')

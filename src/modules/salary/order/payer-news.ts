@@ -6,7 +6,9 @@ import {cancellationsOf} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {isIssued} from './order.ts'
 
-/** `paper`: the order itself, or the one that cancels it. */
+/**
+ * An issue or cancellation to report to the paying office. `paper` is the order itself, or the order that cancels it.
+ */
 export type News = {order: OrderTable; paper: OrderTable}
 
 export async function payerNews(db: Reader, orders: readonly OrderTable[]): Promise<News[]> {
@@ -20,5 +22,5 @@ export async function payerNews(db: Reader, orders: readonly OrderTable[]): Prom
   ]
 }
 
-/** The ids of the papers that an earlier list has carried. */
+/** Returns the IDs of the orders that were included in an earlier list for the paying office. */
 export const sentPapers = ({sentOrders}: SalaryRoundTable): string[] => readJson(sentOrders ?? '[]')

@@ -1,4 +1,5 @@
-// The announcement of the percentages. It has no amounts, and only those top names that no appraisal round has.
+// The public announcement of a round's percentages. It contains no amounts, and names only the top-rated officials whom
+// no appraisal round announces.
 import {type Reader, translator} from '#core'
 import {appraisalsEndingOn, appraisedIn, publishedGrades} from '#modules/performance'
 import {directoryOn} from '#modules/personnel'
@@ -13,7 +14,10 @@ import {poolsOf, roundById, rounds} from '../round/round.store.ts'
 import {daysOf, gradesOf, isOfEmployees, publicationPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
-/** Those of the top levels whom no appraisal round can publish, because their scores are only here (SR-10). */
+/**
+ * Lists the top-rated officials whom no appraisal round can announce, because their scores exist only in the salary
+ * round (SR-10).
+ */
 async function topNames(db: Reader, round: SalaryRoundTable) {
   const {ids} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
   const appraised = await appraisedIn(db, ids)

@@ -1,4 +1,4 @@
-// Works results out anew from the records, at the percentages that were decided.
+// Recalculates salary results from the current records, at the percentages that were decided.
 import {type Deps, differs, type Reader} from '#core'
 import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
@@ -16,7 +16,7 @@ import {firstDayOf, type Result} from './order.ts'
 import {type Planned, paidDays, payRowsOf} from './pay.store.ts'
 import {arrearsBefore, byMonth, holdingOn, isRetiringDay, payPlan} from './pay-plan.ts'
 
-/** Adds what follows each result in his file. */
+/** Adds to each result the official's salary rows and the pay plan that follows from the increase. */
 export async function withPay<Each extends {line: NamedLine; increase: Increase}>(
   db: Reader,
   round: SalaryRoundTable,
@@ -35,11 +35,15 @@ export async function withPay<Each extends {line: NamedLine; increase: Increase}
   })
 }
 
-/** That a figure is no longer recorded changes no order: appraisals, for one, are destroyed after some years. */
+/**
+ * Merges a line's frozen records with the current records. A figure that has disappeared must not change an order:
+ * appraisals, for example, are destroyed after some years.
+ */
 function recordedNow(line: NamedLine, now: string | undefined, isElsewhere: boolean): string {
   if (now === line.recorded) return now
   const before = recordedOf(line)
-  // Earlier releases amended a move as an exit, and such an order is not amended again for its wording.
+  // Older releases amended a transfer as if the official had left service. Such an order is not amended again merely
+  // for its wording.
   const isAmended = before.ends === 'left' && line.state === 'ordered'
   if (now === undefined && isElsewhere && !isAmended)
     return JSON.stringify({...before, isHere: false, servedElsewhere: true, payroll: 0})
@@ -48,7 +52,8 @@ function recordedNow(line: NamedLine, now: string | undefined, isElsewhere: bool
   const after = readJson<Recorded>(now)
   after.score ??= before.score
   after.grade ??= before.grade
-  // earlier releases took from the forms whichever of days and times a total lacked
+  // Older releases took leave days or leave times from the leave forms if an agency's total lacked one of them, so that
+  // figure is kept.
   const pair = ['leaveDays', 'leaveTimes'] as const
   if (!after.leaveContradictions && pair.some((name) => after[name] && after[name] === before[name]))
     for (const name of pair) after[name] ??= before[name]
@@ -69,7 +74,10 @@ export async function readCurrentRecords(db: Reader, round: SalaryRoundTable, li
   return (line: NamedLine): string => recordedNow(line, records.get(line.officialId), elsewhere.has(line.officialId))
 }
 
-/** `was`: the line as it was given. `lacksRate`: his pool has no percentage for what he is now. */
+/**
+ * Recalculates lines from the current records. In each result, `was` is the input line, and `lacksRate` means that the
+ * pool has no percentage for the official's current position type and rating.
+ */
 export async function rework(deps: Deps, db: Reader, round: SalaryRoundTable, lines: NamedLine[], planned?: Planned) {
   if (lines.length === 0) return []
   const currentRecord = await readCurrentRecords(db, round, lines, planned)
@@ -90,7 +98,10 @@ export async function rework(deps: Deps, db: Reader, round: SalaryRoundTable, li
 
 export type Reworked = Awaited<ReturnType<typeof rework>>[number]
 
-/** What amendments owe up to a day. The last increase of whoever retires counts only for his pension. */
+/**
+ * Returns functions that calculate an amendment's arrears of salary and special pay up to a date. A retiring official
+ * gets none, because the last increase counts only for the pension.
+ */
 export async function arrearsOf(db: Reader, round: SalaryRoundTable, results: readonly Result[]) {
   const {isPaid} = await paidDays(
     db,

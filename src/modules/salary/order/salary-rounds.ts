@@ -1,4 +1,5 @@
-// What the orders of the personnel module ask of their rounds.
+// The salary round operations that the personnel module calls for its orders, such as detecting and redrafting outdated
+// orders.
 import {type Deps, type Reader, translator} from '#core'
 import {cacheFor, idsOf, type Message} from '#lib'
 import {
@@ -26,11 +27,13 @@ import {orderedLines, salariesBeingAmended} from './pay.store.ts'
 import {arrearsOf, rework} from './rework.ts'
 import {redraftOrders} from './settle.actions.ts'
 
-// How the orders of a round, until they are issued, differ from what the records would give now.
 
 const t = translator('th')
 
-/** All that is printed of a line or applied to his file. Other changes, such as a day of leave within the limit, stop nothing. */
+/**
+ * Returns the values of a line that an order prints or applies to the personnel file. Other changes, such as a day of
+ * leave within the limit, do not make the order outdated.
+ */
 function printed(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderTable) {
   const {positionNumber, ...post} = recordedOf(line)
   const {base, ceiling, score, grade, percent, raised, specialPay, remark, arrears = []} = figures
@@ -82,11 +85,14 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
   })
 }
 
-/** Page, form, print and signature each ask, and a large round takes half a second. Signing is a transaction, hence a stamp. */
+/**
+ * Caches the outdated lines, because the page, form, printout and signature each need them and a large round takes half
+ * a second. Entries are keyed by a change stamp, so that the cache also works inside the signing transaction.
+ */
 const byStamp = cacheFor<Reader, {lines?: Outdated[]}>(4)
 
 async function cachedOutdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
-  // once a round is ordered, results also depend on the amendments that are under way
+  // The cache is bypassed once a round is ordered, because results then also depend on pending amendments.
   if (round.orderedOn) return outdatedLines(deps, db, round, orders)
   const exits = JSON.stringify(await orderedExits(db, round.effectiveOn))
   const stamp = `${deps.clock.today()} ${await changesSinceBegun(db, round)} ${exits}`
@@ -135,7 +141,10 @@ export const salaryRounds: SalaryRounds = {
     return outdated.length > 0 ? redraftOrders(tx, deps, drafts, outdated) : {orderIds: idsOf(drafts), href: null}
   },
 
-  /** An office's first round is not asked about: those before it were done elsewhere. */
+  /**
+   * Asks for confirmation if the previous round is not fully issued or needs amending. An office's first round is
+   * exempt, because earlier rounds were run outside Mukda.
+   */
   async questions(db, roundId): Promise<Message[]> {
     const round = await roundById(db, roundId)
     const earlier = round && (await earlierRound(db, round))

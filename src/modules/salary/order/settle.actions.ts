@@ -24,7 +24,7 @@ const problem = (key: string, values = {}): Problem => ({
   message: {key: `salaryRound.problem.${key}`, values},
 })
 
-/** The results that are in no order yet, pool by pool, and all that stands in their way. */
+/** Reads the results that are not yet in an order, by pool, and the problems that prevent drafting their orders. */
 async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable, funding: string | null) {
   const law = await lawOf(deps, tx.db, round)
   const all = await linesOfRound(tx.db, round.id)
@@ -35,7 +35,7 @@ async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable, funding: st
     const results = own
       .filter((line) => line.state === 'open' && isOrderedHere(line))
       .map((line) => ({line, increase: increaseOfLine(line, terms.rates, law)}))
-    // whoever joins a pool that is ordered has a claim to its percentages, though its money is spent
+    // An official who joins an already ordered pool is entitled to its percentages, even if the budget is spent.
     const isFixed = own.some(({state}) => state === 'ordered')
     return {pool, results, isFixed, ...totalsOf(own, terms, law)}
   })
@@ -59,7 +59,10 @@ async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable, funding: st
   return {pools, problems}
 }
 
-/** Those who are not raised stand in the annex too, with the reason. @returns what stands in the way; then nothing is written */
+/**
+ * Drafts a round's orders. Officials who get no increase are listed in the annex too, with the reason.
+ * @returns the problems that prevent drafting; if there are any, nothing is written
+ */
 async function draftOrders(tx: Tx, deps: Deps, id: string, heading: Heading, funding: string | null) {
   const round = await openRound(tx, id)
   const {pools, problems} = await readOpen(tx, deps, round, funding)
@@ -89,7 +92,10 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: Heading, fun
   return []
 }
 
-/** @throws Refusal invalid with all that stands in the way */
+/**
+ * Drafts the orders for a round's open results.
+ * @throws Refusal invalid with every problem that prevents drafting
+ */
 export async function settleRound(tx: Tx, deps: Deps, id: string, cites: string, funding: string | null = null) {
   const problems = await draftOrders(tx, deps, id, {cites}, funding)
   if (problems.length > 0) throw invalid(problems)
@@ -106,7 +112,10 @@ const unsettled = {
   toAmend: null,
 } as const
 
-/** Gives up these orders and those that rest on them, and opens the round for their people. @returns how many those are */
+/**
+ * Discards these orders and the orders that depend on them, and reopens the round for their lines.
+ * @returns the number of reopened lines
+ */
 async function release(tx: Tx, round: SalaryRoundTable, orders: readonly OrderTable[], reason: string) {
   const ids = new Set(idsOf(orders))
   const all = await allEditions(tx.db, round.id)
@@ -128,7 +137,10 @@ async function release(tx: Tx, round: SalaryRoundTable, orders: readonly OrderTa
   return freed.length
 }
 
-/** For the people of its drafts, of orders that were given up, and those who are not in it yet. The other orders stay. */
+/**
+ * Reopens a round for officials in draft or abandoned orders, and for officials not yet in the round. Other orders are
+ * not affected.
+ */
 export async function reopenRound(tx: Tx, deps: Deps, id: string, reason: string): Promise<void> {
   const round = await rounds.lockForUpdate(tx, id, 'edit', null)
   if (round.state === 'open') throw conflict('salaryRound.problem.open')
@@ -139,7 +151,10 @@ export async function reopenRound(tx: Tx, deps: Deps, id: string, reason: string
     throw conflict('order.problem.increaseUnderWay')
 }
 
-/** Where the records raise a question or pass the budget, the round stays open for HR to decide. */
+/**
+ * Replaces outdated draft orders with new drafts from the current records. If facts are missing or the budget is
+ * exceeded, the round stays open for HR to decide.
+ */
 export async function redraftOrders(tx: Tx, deps: Deps, drafts: readonly OrderTable[], outdated: OrderTable[]) {
   const {
     salaryRoundId,
@@ -160,9 +175,11 @@ export async function redraftOrders(tx: Tx, deps: Deps, drafts: readonly OrderTa
   return {orderIds: idsOf(now), href: problems.length > 0 || now.length === 0 ? roundPath(round.id) : null}
 }
 
-// Keeps a round and its lines in step with its orders, which are issued and cancelled in the personnel module.
 
-/** A rejected order may be proposed again, when its rejection was recorded wrongly. */
+/**
+ * The order events that can change the status of a round's lines. `proposed` is included, because an order whose
+ * rejection was recorded in error can be submitted again.
+ */
 const endings = /\.(issued|cancelled|discarded|rejected|proposed)$/
 
 export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
@@ -172,7 +189,10 @@ export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise
   await tx.flush()
 }
 
-/** The payer's list is out of date once an order comes into force or loses it. */
+/**
+ * Updates a round and its lines to match its orders, which are issued and cancelled in the personnel module. The
+ * payer's list becomes outdated when an order is issued or cancelled.
+ */
 async function followRound(tx: Tx, id: string, news: string[]): Promise<void> {
   const isListChanged = news.length > 0
   const round = await rounds.locked(tx, id, null)
@@ -192,7 +212,7 @@ async function followRound(tx: Tx, id: string, news: string[]): Promise<void> {
   const changed = all.filter((line) => line.state !== stateOf(line))
   await changeLines(
     tx.db,
-    // a result that holds again needs a new letter
+    // A replaced result that comes back into force needs a new letter.
     changed.map((line) => [
       line,
       {state: stateOf(line), letterSentOn: line.state === 'replaced' ? null : line.letterSentOn},

@@ -1,4 +1,5 @@
-// After the order: the percentages are published, everybody gets his letter, and the payer his list (SR-10).
+// The steps after the orders are issued: publishing the percentages, sending each official a letter, and sending the
+// paying office its list (SR-10).
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
@@ -12,7 +13,11 @@ import type {SalaryRoundTable} from '../tables.ts'
 import {payerNews, sentPapers} from './payer-news.ts'
 import {publication} from './publication.paper.ts'
 
-/** @returns the day of its first order. @throws Refusal conflict */
+/**
+ * Asserts that a round has an issued order.
+ * @returns the date of its first order.
+ * @throws Refusal conflict
+ */
 export function assertOrdered({orderedOn}: SalaryRoundTable): Day {
   if (orderedOn === null) throw conflict('salaryRound.problem.notOrdered')
   return orderedOn
@@ -62,11 +67,18 @@ export async function recordLetters(tx: Tx, id: string, letterSentOn: Day, order
   rounds.tell(tx, round, 'letters-sent', {after: {letterSentOn, count: those.length}})
 }
 
-/** The payer also needs a list when all that he was sent has been cancelled. @throws Refusal conflict */
+/**
+ * Asserts that a list for the paying office can be made: the round has an issued order, or orders were sent earlier,
+ * even if all have since been cancelled. Returns the list's earliest allowed date.
+ * @throws Refusal conflict
+ */
 export const assertListed = (round: SalaryRoundTable): Day =>
   sentPapers(round).length > 0 ? daysOf(round).to : assertOrdered(round)
 
-/** A list carried only the orders up to its day. For later ones the round goes on asking. */
+/**
+ * Records the date on which the list was sent to the paying office. The list covers only orders up to that date, so the
+ * step stays open if there are later orders.
+ */
 export async function recordSentToPayer(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
   const round = await rounds.lockForUpdate(tx, id, 'edit', null)
   assertBetween(tx, 'sentToPayerOn', sentToPayerOn, assertListed(round))

@@ -8,13 +8,16 @@ import {pools, poolsOf} from '../round/round.store.ts'
 import {gradesOf} from '../round/round.ts'
 import {cellOf, proposeRates, type Terms, type Totals, termsOf, totalsOf} from './pool.ts'
 
-/** One person's percentage in place of his level's; null gives him his level's again. */
+/**
+ * An individual percentage that overrides the percentage for the official's rating. A null `ownPercent` removes the
+ * override.
+ */
 export type OwnPercent = {id: string; ownPercent: number | null; remark: string | null}
 
 export const withOwn = (all: readonly LineFigures[], own: OwnPercent | null): readonly LineFigures[] =>
   own ? all.map((line) => (line.id === own.id ? {...line, ownPercent: own.ownPercent} : line)) : all
 
-/** @throws Refusal invalid */
+/** @throws Refusal invalid if the pool's increases exceed its budget */
 function assertWithinBudget({remainder, budget}: Totals): void {
   if (remainder < 0) throw invalidField('', 'salaryPool.problem.over', {over: -remainder, budget})
 }
@@ -42,7 +45,11 @@ export async function setRates(tx: Tx, deps: Deps, which: Which, terms: Terms, o
   if (differs(line, own)) await lines.change(tx, line, {ownPercent: own.ownPercent, remark: own.remark})
 }
 
-/** Pools whose percentages are complete and fit stay as they are, unless `anew`. @returns how many were set */
+/**
+ * Proposes and saves percentages for all pools of a round. A pool whose percentages are complete and within budget is
+ * skipped, unless `anew` is set.
+ * @returns the number of pools changed
+ */
 export async function proposeForAll(
   tx: Tx,
   deps: Deps,

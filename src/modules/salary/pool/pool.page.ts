@@ -23,11 +23,14 @@ export type PoolRead = SalaryPoolTable & {
   law: Law
   figures: LineFigures[]
   cells: Cell[]
-  /** The one whose own percentage is tried out. */
+  /** The line of the official whose individual percentage is being previewed. */
   person: NamedLine | null
 }
 
-/** The cells that somebody is in or may come into, type by type, the highest level of result first. */
+/**
+ * Lists the combinations of position type and rating that apply to eligible or undecided officials, by type and with
+ * the highest rating first.
+ */
 export function cellsOf(round: SalaryRoundTable, figures: readonly LineFigures[]): Cell[] {
   const here = figures.filter(
     ({verdict, grade}) => grade !== null && (verdict === 'eligible' || verdict === 'unanswered'),
@@ -66,7 +69,10 @@ function ceilingRemarks({figures}: PoolRead): Message[] {
   return amounts.length > 0 ? [{key: 'salaryPool.aboveCeiling', values: {amounts: amounts.join(' · ')}}] : []
 }
 
-/** What is asked before percentages are saved. Those that are saved already have been asked about. */
+/**
+ * Lists the warnings to confirm before percentages are saved. Unchanged percentages were confirmed earlier, and are
+ * skipped.
+ */
 export function rateQuestions(pool: PoolRead, {terms, own}: Trial): Message[] {
   const {cells, person, round} = pool
   const saved = termsOf(pool).rates

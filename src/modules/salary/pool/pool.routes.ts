@@ -56,7 +56,10 @@ function triedOf({person}: PoolRead, input: Input<typeof fields>): Trial {
   return {terms: {rates, reservePercent: input.reservePercent ?? 0}, own, state: 'tried'}
 }
 
-/** What was typed, with `propose` the highest percentages that fit it, or else what is saved. */
+/**
+ * Returns the percentages to preview: the typed values, the highest values within budget if `try` is 'propose', or else
+ * the saved values.
+ */
 function trialOf(pool: PoolRead, typed: Record<string, unknown> | null): Trial {
   const saved: Trial = {terms: termsOf(pool), own: null, state: 'saved'}
   if (typed === null || pool.round.state !== 'open') return saved
@@ -122,7 +125,8 @@ export function poolRoutes(router: Routes, deps: Deps): void {
       ...pool.typed,
       ...(pool.typed?.try === 'propose' && pool.trial.state === 'tried' && typedRates(pool, pool.trial.terms)),
     }),
-    // a trial keeps the version that its form began with, so that it cannot overwrite a colleague's saving unseen
+    // A preview keeps the version with which the form was opened, so that saving cannot silently overwrite a
+    // colleague's changes.
     version: ({typed, version}) => Number(typed?.version) || version,
     requireVersion: true,
     check: ({ownPercent, remark}) =>

@@ -1,4 +1,4 @@
-// What the percentages of a pool give each person, what that costs, and which to propose.
+// Calculates each official's increase from a pool's percentages, totals the cost, and proposes percentages.
 
 import {readJson} from '#lib'
 import {type Increase, increaseOf, noIncrease, shareOf} from '../increase.ts'
@@ -7,25 +7,27 @@ import type {LineFigures} from '../line/line.store.ts'
 import type {Band} from '../round/round.ts'
 import type {SalaryPoolTable} from '../tables.ts'
 
-/** Hundredths of a percent by cell. A cell without one is not decided yet. */
+/**
+ * Percentages in hundredths, keyed by position type and rating (see `rateCellKey`). A missing key is not decided yet.
+ */
 type Rates = Readonly<Record<string, number>>
 
 export type Terms = {rates: Rates; reservePercent: number}
 
 export const termsOf = ({rates, reservePercent}: SalaryPoolTable): Terms => ({rates: readJson(rates), reservePercent})
 
-/** Percentages are set by type of post and level of result (SR-09). */
+/** Returns the key of a line's percentage. Percentages are set by position type and rating (SR-09). */
 export const cellOf = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>
   `${positionType} ${grade}`
 
-/** More likely mistyped than true, and the budget grows with it. */
+/** Whether a line's payroll salary exceeds its ceiling. Such a salary is probably mistyped, and inflates the budget. */
 export const isAboveCeiling = ({payroll, ceiling}: LineFigures): boolean => ceiling !== null && payroll > ceiling
 
 export function increaseAt(line: LineFigures, percent: number, law: Law): Increase {
   const {verdict, salary, base, ceiling} = line
   if (verdict !== 'eligible' || salary === null || base === null || ceiling === null) return noIncrease
   const increase = increaseOf({salary, base, ceiling}, percent, law.step)
-  // special pay is for the months ahead, which whoever retires does not serve
+  // Retiring officials get no special pay, because it is paid for the coming months.
   return law.hasSpecialPay && line.retires === 0 ? increase : {...increase, specialPay: 0}
 }
 
@@ -36,13 +38,19 @@ export const orderedIncrease = ({percent, calculated, raised, specialPay}: LineF
   specialPay: specialPay ?? 0,
 })
 
-/** What stands in an order stays, whatever the settings are now. */
+/**
+ * Returns a line's increase. Once the line is in an order, the stored figures are used regardless of the current
+ * percentages.
+ */
 export const increaseOfLine = (line: LineFigures, rates: Rates, law: Law): Increase =>
   line.percent === null ? increaseAt(line, line.ownPercent ?? rates[cellOf(line)] ?? 0, law) : orderedIncrease(line)
 
 const costOf = ({raised, specialPay}: Increase, law: Law): number => raised + (law.specialPayCounts ? specialPay : 0)
 
-/** While an amendment waits for its order, the dearer of the two editions counts, since either may come to stand. */
+/**
+ * Keeps one line per official. While an amendment is pending, the more expensive edition counts, because either may end
+ * up in force.
+ */
 function oneEach(lines: readonly LineFigures[], cost: (line: LineFigures) => number): readonly LineFigures[] {
   if (lines.every(({edition}) => edition === 1)) return lines
   return [...Map.groupBy(lines, ({officialId}) => officialId).values()].map((editions) =>
@@ -76,17 +84,20 @@ export function totalsOf(all: readonly LineFigures[], {rates, reservePercent}: T
 
 export type Totals = ReturnType<typeof totalsOf>
 
-// The highest percentages that fit a pool's budget and leave its reserve.
 
 type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly Band[]; law: Law}
 
-/** Whoever is unanswered may still need his share of the budget, and that of a doubtful salary may not exist. */
+/**
+ * Whether a line's share of the budget is excluded from a proposal. An official with open questions may still need that
+ * share, and the share of a doubtful salary may not exist.
+ */
 const isHeldBack = (line: LineFigures) => line.verdict === 'unanswered' || isAboveCeiling(line)
 
 /**
- * Levels of result stand to each other as their lowest scores do, alike for all types of post. Then each level is raised
- * by hundredths while the money lasts, never up to the level above it. The lowest level, which begins at no score, gets nothing.
- * Where the best level reaches the legal limit, the rest stays unspent, since it would make all levels alike.
+ * Proposes the highest percentages that fit a pool's budget and leave its reserve. Each rating starts in proportion to
+ * its minimum score, equally for all position types. Each is then raised while money remains, but stays below the next
+ * higher rating. The lowest rating, whose minimum score is 0, gets nothing. If the top rating reaches the legal limit,
+ * the rest stays unspent, because spending it would make all ratings alike.
  */
 export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates {
   const counted = lines.filter((line) => !isHeldBack(line))
@@ -97,7 +108,10 @@ export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates 
     .filter((level) => level.lines.length > 0)
   const costAt = (line: LineFigures, percent: number) => costOf(increaseAt(line, percent, law), law)
 
-  /** The reserve pays only for what single people get beyond their level. */
+  /**
+   * Whether these percentages fit the budget. The reserve pays only for individual percentages above the rating's
+   * percentage.
+   */
   function fits(percents: readonly number[]): boolean {
     let byLevel = 0
     let all = 0
@@ -126,7 +140,10 @@ export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates 
   return Object.fromEntries(levels.flatMap((level, at) => level.lines.map((line) => [cellOf(line), percents[at] ?? 0])))
 }
 
-/** `low` if none does. What holds for a number must hold for all below it. */
+/**
+ * Finds the highest number for which `holds` is true by binary search, or `low` if there is none. If `holds` is true
+ * for a number, it must be true for all lower numbers.
+ */
 function highestThat(low: number, high: number, holds: (value: number) => boolean): number {
   if (low >= high) return low
   const middle = Math.ceil((low + high) / 2)

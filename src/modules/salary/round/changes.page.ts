@@ -32,7 +32,9 @@ function valuesOf(line: Compared, t: Translate): Record<string, string | number 
 
 type Values = Record<string, string | number | null>
 
-/** Their names are messages under `salaryLine`. */
+/**
+ * Formats each changed value as 'label: before → after'. The keys of the values are message keys under `salaryLine`.
+ */
 export function changedValues(before: Values, after: Values, t: Translate): string[] {
   const shown = (value: string | number | null | undefined) => value ?? t('salaryLine.notRecorded')
   return Object.entries(after)

@@ -13,7 +13,10 @@ import type {SalaryRoundTable} from '../tables.ts'
 import {hasRoundOf} from './round.store.ts'
 import {daysOf, type RoundKey} from './round.ts'
 
-/** The levels of result as JSON: as announced, or else as the office has set them. A later setting changes no order. */
+/**
+ * Returns the rating bands as JSON: those announced for the appraisal round, or else the office's setting. Once orders
+ * are drafted, a changed setting no longer applies.
+ */
 async function gradesNow(
   {clock}: Deps,
   db: Reader,
@@ -25,7 +28,10 @@ async function gradesNow(
   return (await ownBands(db, clock.today()))[round.staffKind] ?? JSON.stringify(grades)
 }
 
-/** No text was read for the bands of government employees or the score that an increase needs, so HR confirms them. */
+/**
+ * Asks HR to confirm the rating bands and the minimum score for an increase before the first round for government
+ * employees. These values have not been checked against a legal text.
+ */
 export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId: string}) {
   if (await hasRoundOf(deps.db, round)) return []
   const grades = readJson<{grade: string; from: number}[]>(
@@ -41,7 +47,10 @@ export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId:
   return [{key: 'salaryRound.confirmBands', values: {bands, least: number('least', round.effectiveOn)}}]
 }
 
-/** @throws Refusal conflict: HR has confirmed no table for its day */
+/**
+ * Loads the salary table and the rules needed to decide eligibility in a round.
+ * @throws Refusal conflict: HR has confirmed no table for the round's effective date
+ */
 export async function judgingOf(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<Judging> {
   const table = await tableOn(db, round.unitId, round.effectiveOn)
   if (!table) throw conflict('salaryRound.problem.noTable')
@@ -54,7 +63,7 @@ export async function changesOf(deps: Deps, db: Reader, round: SalaryRoundTable)
   const judging = await judgingOf(deps, db, {...round, grades})
   const standing = (await linesOfRound(db, round.id)).filter(({edition, state}) => edition === 1 || state !== 'drafted')
   const stored = new Map(standing.map((line) => [line.officialId, line]))
-  // in a round that was reopened, those who are in an order are amended instead
+  // In a reopened round, lines that are already in an order are not updated here; they need an amendment.
   const counts = (line: NamedLine) => round.state !== 'open' || line.state === 'open'
   const added = []
   const changed: {line: NamedLine; next: ReturnType<typeof judged> & {recorded: string}}[] = []

@@ -13,7 +13,7 @@ import {type SalaryRoundTable, verdicts} from '../tables.ts'
 import {ordersOfRound, poolsOf} from './round.store.ts'
 import {daysOf} from './round.ts'
 
-/** Those that somebody is in. */
+/** Lists a round's pools with their totals, omitting empty pools. */
 export async function poolsWithTotals(db: Reader, roundId: string, law: Law) {
   const byPool = Map.groupBy(await figuresIn(db, 'roundId', roundId), ({poolId}) => poolId)
   return (await poolsOf(db, roundId)).flatMap((pool) => {
@@ -66,7 +66,7 @@ export async function readRound(deps: Deps, round: SalaryRoundTable) {
 
 export type RoundRead = Awaited<ReturnType<typeof readRound>>
 
-/** A mark of what everybody gets. */
+/** Returns a hash of every official's increase and special pay, to detect changes after the screening. */
 export async function figuresMark(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<string> {
   const law = await lawOf(deps, db, round)
   const rates = new Map((await poolsOf(db, round.id)).map((pool) => [pool.id, termsOf(pool).rates]))

@@ -11,7 +11,10 @@ import {figuresMark} from './read-round.ts'
 import {dropRoundContent, ordersOfRound, pools, poolsOf, roundKeys, rounds} from './round.store.ts'
 import {daysOf, type RoundKey} from './round.ts'
 
-/** Every change in a round takes this lock first, so two officers take turns. @throws Refusal conflict: it is settled */
+/**
+ * Locks an open round. Every change to a round takes this lock first, so concurrent changes are serialised.
+ * @throws Refusal conflict: the round is no longer open
+ */
 export async function openRound(tx: Tx, id: string, version: number | null = null): Promise<SalaryRoundTable> {
   const round = await rounds.lockForUpdate(tx, id, 'edit', null)
   assertOpen(round)
@@ -23,7 +26,10 @@ export function assertOpen({state}: SalaryRoundTable): void {
   if (state !== 'open') throw conflict('salaryRound.problem.settled')
 }
 
-/** Freezes the payroll. The limit of lateness, the committee and its screening are those of the appraisal. */
+/**
+ * Creates a salary round and freezes its payroll. The lateness limit, the committee and its screening are copied from
+ * the appraisal round.
+ */
 export async function beginRound(
   tx: Tx,
   deps: Deps,
@@ -53,7 +59,10 @@ export async function beginRound(
   return id
 }
 
-/** Answers, pools and percentages stay. @returns how many people it concerned */
+/**
+ * Updates a round's lines from the current records, keeping HR's answers, the pools and the percentages.
+ * @returns the number of officials affected
+ */
 export async function takeOverChanges(tx: Tx, deps: Deps, id: string): Promise<number> {
   const round = await openRound(tx, id)
   const {grades, added, changed, gone, count} = await changesOf(deps, tx.db, round)
@@ -108,7 +117,10 @@ export async function setConditions(tx: Tx, deps: Deps, id: string, input: Condi
 
 type Screening = {screenedOn: Day; screening: string}
 
-/** Once the orders are drafted, this only corrects what was typed. */
+/**
+ * Records the screening committee's date and opinion. Once the orders are drafted, this only corrects the entry, and
+ * the screened figures are not updated.
+ */
 export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Screening, version: number | null) {
   const round = await rounds.lockForUpdate(tx, id, 'edit', version)
   assertBetween(tx, 'screenedOn', input.screenedOn, daysOf(round).frozenOn)
@@ -118,7 +130,10 @@ export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Scr
   await screenAppraisals(tx, ids, main?.id, input)
 }
 
-/** Without percentages the committee saw only scores. The first draft of the orders then fixes the amounts to compare with. */
+/**
+ * Returns the hash of the figures that the committee screened. It is null if no percentages were set, because the
+ * committee then saw only scores; the first draft of the orders sets the hash instead.
+ */
 async function screenedFiguresOf(tx: Tx, deps: Deps, round: SalaryRoundTable, screenedOn: Day | null) {
   if (round.state !== 'open') return round.screenedFigures
   const hasAmounts = (await poolsOf(tx.db, round.id)).some(({rates}) => rates !== undecided.rates)
@@ -148,7 +163,7 @@ export function assertBetween({today}: Tx, field: string, day: Day, earliest: Da
   if (day < earliest) throw invalidField(field, 'salaryRound.problem.tooEarly', {day: earliest})
 }
 
-/** For a round that was begun by mistake. One that has ever had an order stays with it. */
+/** Deletes a round that was begun by mistake. A round that has ever had an order cannot be deleted. */
 export const roundWithdrawal = rounds.withdrawal({
   action: 'edit',
   version: 'none',

@@ -33,7 +33,10 @@ function stageOf({round, totals, orders, unsent, isScreeningStale}: RoundRead): 
   return round.publishedOn === null || unsent > 0 || round.sentToPayerOn === null ? 'telling' : 'done'
 }
 
-/** Where each open question is answered for many people at once. */
+/**
+ * Returns the path of the page where an open question can be answered for many officials at once, or null if there is
+ * none.
+ */
 function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | null {
   if (['isHere', 'penaltyAboveProbation', 'criminalSentence'].includes(reason))
     return `${roundPath(round.id)}/conditions`
@@ -42,7 +45,10 @@ function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | 
   return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason) ? null : leaveTotalsPath(daysOf(round).from)
 }
 
-/** The form of any one order takes the others of its folder along. */
+/**
+ * Builds the links to submit and issue a round's orders. One link for each step is enough, because an order's form also
+ * handles the other orders in its folder.
+ */
 function orderLinks({orders}: RoundRead, t: Translate) {
   const step = (state: string, label: string, end: string) => {
     const order = orders.find((each) => each.state === state)

@@ -62,7 +62,10 @@ export const cancellationsOf = (db: Reader, orderIds: string[]) =>
     .where('state', 'in', ['in-force', 'applied'])
     .execute()
 
-/** The province whose salaries the reader keeps. @throws Refusal forbidden */
+/**
+ * Returns the province whose salary rounds the user may edit.
+ * @throws Refusal forbidden
+ */
 export async function ownProvince(db: Reader, ability: Ability) {
   const provinces = await db.selectFrom('unit').select(['id', 'name']).where('parentId', 'is', null).execute()
   const own = provinces.find(({id}) => can(ability, 'edit', 'SalaryRound', {unitId: id}))
@@ -92,7 +95,7 @@ export const roundOfOrder = (db: Reader, orderId: string) =>
 export const statesOfOrders = (db: Reader, ids: string[]) =>
   db.selectFrom('personnelOrder').select('state').where('id', 'in', ids).execute()
 
-/** The latest before this one for the same kind of staff. */
+/** Finds the previous round for the same staff category. */
 export const earlierRound = (db: Reader, {unitId, staffKind, effectiveOn}: SalaryRoundTable) =>
   db
     .selectFrom('salaryRound')
@@ -102,7 +105,7 @@ export const earlierRound = (db: Reader, {unitId, staffKind, effectiveOn}: Salar
     .orderBy('effectiveOn', 'desc')
     .executeTakeFirst()
 
-/** The rounds with an order that is neither issued nor given up. */
+/** Selects the round ID of each order that is neither issued nor abandoned, excluding amendments. */
 export const unissuedOrders = (db: Reader) =>
   db
     .selectFrom('personnelOrder')
@@ -126,7 +129,11 @@ export const firstUnissuedOrders = (db: Reader, roundId: string) =>
     )
     .execute()
 
-/** Nothing is written without an event. Requests and orders change no record until an order is applied, which files tell. */
+/**
+ * Counts the audit trail events since a round began, as a change stamp: every write records an event. Events of
+ * approval requests and orders are ignored, because these change no record until an order is applied, which records
+ * events on the personnel files.
+ */
 export async function changesSinceBegun(db: Reader, {id}: SalaryRoundTable): Promise<number> {
   const {count} = await db
     .selectFrom('event')

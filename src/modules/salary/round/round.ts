@@ -1,4 +1,4 @@
-// A round raises one kind of staff from 1 April or 1 October (SL-01, GE-01).
+// A salary round increases the pay of one staff category from 1 April or 1 October (SL-01, GE-01).
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import {addDays, addMonths, type Day, yearOf} from '#thai'
@@ -20,11 +20,14 @@ export type RoundKey = Pick<SalaryRoundTable, 'staffKind' | 'effectiveOn'>
 
 export const isOfEmployees = ({staffKind}: RoundKey): boolean => staffKind === employees
 
-/** The value that stands for a round in the form that begins one. */
+/** Returns a round's option value in the form that begins a round. */
 export const roundChoiceOf = (round: RoundKey): string =>
   `${round.effectiveOn}-${isOfEmployees(round) ? 'employees' : 'officials'}`
 
-/** `from` and `to`: the time that is judged. `frozenOn`: the day of the payroll from which the budget is worked out. */
+/**
+ * Returns a round's key dates. `from` and `to` bound the assessed period. `frozenOn` is the date of the payroll from
+ * which the budget is calculated.
+ */
 export const daysOf = (round: RoundKey) => ({
   from: addMonths(round.effectiveOn, isOfEmployees(round) ? -12 : -6),
   to: addDays(round.effectiveOn, -1),

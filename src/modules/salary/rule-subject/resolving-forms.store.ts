@@ -11,7 +11,10 @@ import {daysOf, linePath, poolPath, type RoundKey, roundChoiceOf, roundPath, tab
 import {tableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
-/** An issued result is amended. If an order is already drafted, that order has to be updated or issued. */
+/**
+ * Finds the form that resolves a salary line's compliance result: the amendment form or, if an order is already
+ * drafted, the page that updates or issues that order.
+ */
 export async function lineForm(id: string, _fact: string, context: MendContext): Promise<ResolvingForm> {
   const {deps, caller} = context
   const line = await deps.db
@@ -38,8 +41,9 @@ export async function lineForm(id: string, _fact: string, context: MendContext):
 }
 
 /**
- * Proposes to amend the highest increase in the latest order of the pool that uses most of its payroll. Only an
- * amendment or addition can pass the budget, so that order is usually the cause.
+ * Finds the form that resolves an exceeded budget. It amends the highest increase in the latest order of the pool that
+ * spends the largest share of its payroll. Only an amendment or addition can exceed the budget, so that order is
+ * usually the cause.
  */
 async function budgetForm(round: SalaryRoundTable, fact: string, context: MendContext): Promise<ResolvingForm> {
   const {deps} = context

@@ -69,7 +69,7 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Batch): 
   if (rounds.length === 0) return []
   const idsOfRounds = rounds.map(({id}) => id)
   const query = namedLines(db)
-    // by the index of rounds, each batch would read and sort all their lines
+    // The index on `roundId` is avoided, because with it every batch would read and sort all lines of the rounds.
     .where(({eb, and}) =>
       withoutIndex(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
     )
@@ -92,7 +92,7 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Batch): 
     if (!round) return []
     // an amendment may take somebody out of the round
     const facts = isOrderedHere(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
-    // the province orders an increase, wherever the person works
+    // The province is responsible for ordering the increase, wherever the official works.
     const owedBy = {unitId: round.unitId}
     return {id: line.id, unitId: line.unitId, owedBy, label: `${fullName(line)} ${roundName(round, t)}`, facts}
   })

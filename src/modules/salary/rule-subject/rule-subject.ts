@@ -1,4 +1,5 @@
-// Results are judged from their draft order on. While a round is tried out, its own page says what is wrong.
+// The salary facts for the compliance rules. A result is checked once it is in a draft order; before that, the round's
+// own page shows any problems.
 import {can} from '#core'
 import type {Fact, RuleSubject, Subject, Term} from '#core/rules'
 import {personnelTypeFact} from '#modules/personnel'
@@ -15,7 +16,10 @@ const flag = (th: string, en: string): Fact => ({type: 'flag', label: {th, en}})
 const hundredths = (value: unknown) => Math.round(Number(value) * 100)
 const fact = {from: 'fact', type: 'number'} as const
 
-/** In baht, as the rules count. */
+/**
+ * Builds a rule term that calculates one part of an increase. The rules use baht, so amounts are converted to and from
+ * satang.
+ */
 const partOfIncrease = (part: keyof Increase, words: Term['words'] & object): Term => ({
   gives: 'number',
   params: {base: fact, percent: fact, salary: fact, ceiling: fact, step: {from: 'parameter', type: 'int'}},

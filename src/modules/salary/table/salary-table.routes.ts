@@ -13,7 +13,9 @@ import {type Bases, basesOf, payGroups, shippedBases} from './salary-table.ts'
 
 const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
 
-/** The summary of errors has only a field's label to say which row it is in. */
+/**
+ * Builds the fields for one level's row. Each label names the level, because the error summary shows only the label.
+ */
 function cellsOf(key: string) {
   const row = shippedBases.levels[Number(key)]
   const about = (part: string) => ({label: `salaryTable.cell.${part}`, values: {level: `${row?.type} ${row?.level}`}})
@@ -43,7 +45,7 @@ const tableFields = {
 
 type TableInput = Input<typeof tableFields>
 
-/** Catches amounts that were typed into each other's place. */
+/** Validates that each level's amounts are in ascending order, which catches amounts entered in the wrong column. */
 const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
   levels.flatMap(({key, split, lowerBase, upperBase, ceiling}) => [
     ...(lowerBase > split ? [problemAt(rowField('lowerBase', key), 'salaryTable.problem.lowerBase')] : []),
@@ -51,7 +53,10 @@ const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
     ...(ceiling < upperBase ? [problemAt(rowField('ceiling', key), 'salaryTable.problem.ceiling')] : []),
   ])
 
-/** A mistyped base would change the increase of everybody at its level. */
+/**
+ * Asks the user to confirm implausible amounts, because a mistyped base would change the increase of everyone at its
+ * level.
+ */
 function tableQuestions(input: TableInput, before: Bases): Message[] {
   const {levels, groupMaxima} = basesOf(storedTable(input))
   const ask = (label: string, level: string, amount: number | null, old?: number | null) => {
@@ -152,7 +157,7 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
       await salaryTables.add(tx, 'edit', {unitId, ...storedTable(input)})
       return isFirst
     },
-    // a person is sent here on the way to the first round
+    // After saving the first table, the user returns to starting the first round, which is what led here.
     redirect: (isFirst, _, ctx) => (isFirst && !wantsJson(ctx) ? roundPath('new') : tablesPath),
     created: true,
   })

@@ -1,11 +1,15 @@
-// The bases and ceilings by level (SR-02, SR-05), and the highest wage of each group of พนักงานราชการ. All in satang.
+// The salary bases and ceilings by level (SR-02, SR-05), and the maximum wage of each group of government employees
+// (พนักงานราชการ). All amounts are in satang.
 
 import {readJson} from '#lib'
 import shipped from '#rules/parameters/salary-bases.json' with {type: 'json'}
 import {searchText} from '#thai'
 import type {SalaryTableTable} from '../tables.ts'
 
-/** A row with `below` holds only for the `titles` that it names, while the salary is below that. */
+/**
+ * The bases and ceiling of one level. A row with `below` applies only to the position `titles` that it lists, and only
+ * to salaries under `below`.
+ */
 type LevelRow = {
   type: string
   level: string
@@ -26,7 +30,7 @@ export const basesOf = ({levels, groupMaxima}: Pick<SalaryTableTable, 'levels' |
   groupMaxima: readJson(groupMaxima),
 })
 
-/** Only a suggestion: no round uses it before HR has confirmed it. */
+/** The salary table supplied with Mukda. It only prefills the form: no round uses it until HR has confirmed it. */
 export const shippedBases: Bases = {
   levels: shipped.levels.map(({type, level, split, lowerBase, upperBase, ceiling, below}) => ({
     type,
@@ -43,13 +47,17 @@ export const shippedBases: Bases = {
 
 type Post = {positionType: string | null; positionLevel: string | null; positionTitle: string | null}
 
-/** Registers write a title with or without its level after it. */
+/**
+ * Whether a position title is in a list of titles. Prefixes match, because registers may append the level to a title.
+ */
 const isAmong = (title: string | null, titles: string | null): boolean =>
   (titles?.split(/[,\n]/) ?? [])
     .map((each) => searchText(each))
     .some((each) => each !== '' && searchText(title ?? '').startsWith(each))
 
-/** Null if the table does not have the level. */
+/**
+ * Looks up the calculation base and the ceiling for a position and salary. Returns null if the table lacks the level.
+ */
 export function baseOf({levels}: Bases, post: Post, salary: number): {base: number; ceiling: number} | null {
   const ofLevel = levels.filter(({type, level}) => type === post.positionType && level === post.positionLevel)
   const row =

@@ -10,17 +10,18 @@ import {grantState, orderKeepers, roleNames} from '../role-grant.ts'
 import {takenAccountNames} from './invitation.store.ts'
 import {freeAccountName, type Invitee, invitationDays, mostInvited} from './invitation.ts'
 
-/** `roles` are held over his own office. */
+/** An official selected for invitation, with the roles to grant over that official's own office. */
 export type Chosen = {person: Invitee; roles: readonly Role[]}
 
-/** `link` is null for an account that is in use: it only gets its roles. */
+/** The result of inviting one official. `link` is null if the account is already in use and only received roles. */
 export type Invited = Chosen & {accountName: string; link: MadeLink | null; mailed: boolean; waitingRoles: number}
 
 type Terms = {byMail: boolean; reason: string | null}
 
 /**
- * Gives each an account if he has none, a new link if he has never signed in, and his roles.
- * @throws Refusal conflict for nobody and for too many; forbidden
+ * Invites officials: creates missing accounts, issues a password setup link to everyone who has never signed in, and
+ * grants the selected roles.
+ * @throws Refusal conflict if the selection is empty or too large; forbidden
  */
 export async function invite(tx: Tx, deps: Deps, chosen: readonly Chosen[], terms: Terms): Promise<Invited[]> {
   if (chosen.length === 0) throw conflict('invitation.problem.nobody')
@@ -36,19 +37,22 @@ export async function invite(tx: Tx, deps: Deps, chosen: readonly Chosen[], term
     const accountId = person.accountId ?? (await writeAccount(tx, account))
     const link = person.state === 'used' ? null : await writeLink(tx, accountId, linkEnd(tx.now, invitationDays))
     const waitingRoles = await grantMissing(tx, accountId, {person, roles}, terms.reason)
-    // HR can change the address in a file, so the link to an account with a role is never sent there.
+    // HR can change the email address in a personnel file, so the link for an account with a role is never emailed.
     const mayMail = terms.byMail && person.isPlain && roles.length === 0
     const mailed = mayMail && link !== null && (await mail(tx, deps, person, {accountId, accountName}, link))
     invited.push({person, roles, accountName, link, mailed, waitingRoles})
   }
-  // HR reads these files anyway, and gives no roles
+  // Invitations by HR raise no alert, because HR can already read these personnel files and cannot grant roles.
   if (!hasRole(tx.actor, ...orderKeepers) || hasRole(tx.actor, 'administrator')) alertInvited(tx, invited)
   return invited
 }
 
 const maxNamed = 20
 
-/** One alert for all: whoever holds the slips can open these officials' files. */
+/**
+ * Raises one alert for the whole batch, because anyone who holds the printed invitations can open these officials'
+ * personnel files.
+ */
 function alertInvited(tx: Tx, invited: readonly Invited[]): void {
   const names = invited.slice(0, maxNamed).map(({person}) => person.name)
   if (invited.length > maxNamed) names.push('…')
@@ -59,7 +63,10 @@ function alertInvited(tx: Tx, invited: readonly Invited[]): void {
   tx.record({type: 'identity.account.invited-others', subject: 'Account', subjectId: tx.actor.accountId ?? '', alert})
 }
 
-/** @returns how many of the roles wait for a second person */
+/**
+ * Grants the selected roles that the account does not yet have over its office.
+ * @returns how many of the selected roles await a second person's confirmation
+ */
 async function grantMissing(tx: Tx, accountId: string, {person, roles}: Chosen, reason: string | null) {
   if (roles.length === 0) return 0
   const scopeId = person.office.id

@@ -5,7 +5,10 @@ import {publicUrl} from '../account-link.page.ts'
 import type {Invited} from './invitation.actions.ts'
 import {type Invitee, invitationsPath, type Office, type Staff} from './invitation.ts'
 
-/** `GET /accounts/from-register`: a row for each office, with its head and its contact for whoever grants roles. */
+/**
+ * Builds `GET /accounts/from-register`, with one row per office. Users who may grant roles also get fields for each
+ * office's head and contact.
+ */
 export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown: ShownForm) {
   const t = translatorFor(ctx)
   const page = await shown.page()
@@ -28,7 +31,10 @@ export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown:
   }
 }
 
-/** `GET /accounts/from-register/:id`: a page of the people of one office. Whoever has never signed in can be ticked. */
+/**
+ * Builds `GET /accounts/from-register/:id`, a paged list of one office's officials. Those who have never signed in can
+ * be selected for invitation.
+ */
 export function peoplePage(ctx: Ctx, {office, unused}: Staff, people: Invitee[], shown: ShownForm) {
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
@@ -51,7 +57,10 @@ export function peoplePage(ctx: Ctx, {office, unused}: Staff, people: Invitee[],
   return tickPage(place, rows, before, shown, t)
 }
 
-/** The slips, shown once. They are in Thai whoever prints them, and each office begins a sheet. */
+/**
+ * Builds the printable invitation slips, which are shown only once. They are always in Thai, and each office starts on
+ * a new sheet.
+ */
 export function slipsPage(ctx: Ctx, deps: Deps, invited: readonly Invited[]) {
   const t = translatorFor(ctx)
   const thai = translator('th')

@@ -26,7 +26,10 @@ import {contactRoles, deliveries, hasUnitHead, invitationsPath, needsLink, type 
 
 const grantsRoles = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'grant', 'RoleGrant', {})
 
-/** The name or id of a head or a contact. For those who may not choose one it is hidden and has no valid value. */
+/**
+ * Builds the field for the name or id of an office's head or contact. If `isOffered` is false, the field is hidden and
+ * accepts no value.
+ */
 const personField = (part: string, isOffered: boolean) =>
   isOffered
     ? field.text(240, {label: `invitation.field.${part}`, help: 'invitation.help.person', optional: true})
@@ -45,7 +48,10 @@ const officeRows = (offices: readonly Staff[], withRoles: boolean) =>
     },
   })
 
-/** People type a name; programs choose among the ids. */
+/**
+ * Lists each office's officials as options for its head and contact fields. API clients choose one of these ids,
+ * whereas browser users type a name.
+ */
 async function personOptions(inviter: Inviter, offices: readonly Staff[]) {
   const widgets = []
   for (const {office} of offices) {
@@ -82,7 +88,10 @@ function choiceProblems(choice: Partial<Choice>): Problem[] {
 const withPost = ({name, positionNumber}: Pick<Called, 'name' | 'positionNumber'>) =>
   positionNumber ? `${name} (${positionNumber})` : name
 
-/** The ids of the heads and contacts of the ticked offices, by field. */
+/**
+ * Resolves the heads and contacts entered for the selected offices. Returns their official ids by field name, and
+ * errors for unknown or ambiguous names.
+ */
 async function findNamed(inviter: Inviter, offices: readonly Staff[], choice: Partial<Choice>) {
   const typed = takenRows(choice).flatMap((row) =>
     (['head', 'contact'] as const).flatMap((part) => {
@@ -132,7 +141,10 @@ function staffOf(offices: readonly Staff[], id: string | undefined): Staff {
   return orNotFound(offices.find(({office}) => office.id === id))
 }
 
-/** Accounts from the register: for whole offices, or for ticked people of one. */
+/**
+ * Registers the forms that create accounts from the personnel register, either for whole offices or for selected
+ * officials of one office.
+ */
 export function invitationRoutes(router: Routes, deps: Deps): void {
   const inviter = (ctx: Ctx): Inviter => ({db: deps.db, caller: ctx.state.caller, now: deps.clock.now()})
   async function load(ctx: Ctx) {

@@ -1,4 +1,5 @@
-// Who of the register has an account, read from the published tables of officials and units.
+// Queries for which officials in the personnel register have an account. They read the published tables of officials
+// and units.
 import {sql} from 'kysely'
 import {type Caller, cachedRows, type Reader, visible} from '#core'
 import {idsOf} from '#lib'
@@ -14,7 +15,7 @@ const inService = (db: Reader) =>
     .select(['official.id', 'official.title', 'official.firstName', 'official.surname', 'official.email'])
     .where('official.status', '<>', 'พ้นจากราชการ')
 
-/** The official in service with this national id, if he has no account, not even a closed one. */
+/** Finds the serving official with this national ID, provided that the official has no account, open or closed. */
 export const officialWithoutAccount = (db: Reader, nationalIdIndex: string) =>
   inService(db).where('nationalIdIndex', '=', nationalIdIndex).where('account.id', 'is', null).executeTakeFirst()
 
@@ -23,7 +24,7 @@ export async function takenAccountNames(db: Reader): Promise<Set<string>> {
   return new Set(rows.map(({accountName}) => accountName))
 }
 
-/** In Thai order, each with its groups. */
+/** Lists all offices in Thai alphabetical order, each with the ids of its own unit and its groups. */
 export async function allOffices(db: Reader): Promise<Office[]> {
   const units = await db.selectFrom('unit').select(['id', 'name', 'kind', 'parentId']).execute()
   const byId = new Map(units.map((unit) => [unit.id, unit]))
@@ -38,7 +39,7 @@ export async function allOffices(db: Reader): Promise<Office[]> {
 
 export type Inviter = {db: Reader; caller: Caller; now: string}
 
-/** Those of these units whom the reader may invite; never himself. */
+/** Builds a query for the officials of these units whom the caller may invite, excluding the caller. */
 const invitable = (inviter: Inviter, unitIds: string[]) =>
   withinReach(inviter, unitIds).where('id', '<>', inviter.caller.actor.officialId ?? '')
 
@@ -71,7 +72,10 @@ function withinReach({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
   return db.selectFrom(people.as('invitee')).where(visible(ability, 'make', 'Invitation', 'invitee'))
 }
 
-/** Gives the same answers as now, by queries that stay the same until the next link expires. */
+/**
+ * Returns the inviter with `now` set back to the latest expiry of a password setup link. Queries give the same results
+ * as with the current time, but can be cached until the next link expires.
+ */
 async function atLastExpiry({db, caller, now}: Inviter): Promise<Inviter> {
   const expired = await db
     .selectFrom('accountLink')
@@ -81,10 +85,10 @@ async function atLastExpiry({db, caller, now}: Inviter): Promise<Inviter> {
   return {db, caller, now: expired?.at ?? ''}
 }
 
-/** Leaves out the offices in which the reader can invite nobody. */
+/** Counts the officials whom the caller may invite in each office. Offices without any are omitted. */
 export async function countStaff(inviter: Inviter, offices: Office[]): Promise<Staff[]> {
   const {db, caller} = inviter
-  // Readers share the count of everybody, and each takes himself off.
+  // The cached counts include the caller, so that users can share them. The caller's own row is subtracted afterwards.
   const counts = withinReach(
     await atLastExpiry(inviter),
     offices.flatMap(({unitIds}) => unitIds),
@@ -107,7 +111,10 @@ export async function countStaff(inviter: Inviter, offices: Office[]): Promise<S
   })
 }
 
-/** By name: everybody, a page, or those with these ids. */
+/**
+ * Lists the officials of an office whom the caller may invite, sorted by name, optionally limited to one page or to
+ * given ids.
+ */
 export async function invitees(
   inviter: Inviter,
   office: Office,
@@ -124,8 +131,8 @@ export async function invitees(
 }
 
 /**
- * Of each office the one who directs it and is nobody's deputy, where that is one person. He is suggested only while he
- * has no link, so that a second round does not end the slips of the first.
+ * Suggests a head for each office that has exactly one executive or managerial official who is not a deputy. Only
+ * officials who still need a link are suggested, so that inviting again does not invalidate the slips already printed.
  */
 export async function suggestedHeads(inviter: Inviter, offices: Office[]) {
   const soleHeads = invitable(await atLastExpiry(inviter), idsOf(offices))

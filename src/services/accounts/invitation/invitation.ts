@@ -1,29 +1,38 @@
-// Accounts for many officials of the register at once, each with a one-time link on a slip or in a mail.
+// Invitations create accounts for many officials of the personnel register at once. Each official gets a one-time
+// password setup link, printed on a slip or sent by email.
 import type {Role} from '#core'
 import {accountNamePattern, plainAccountName} from '../account.ts'
 
 export const invitationsPath = '/accounts/from-register'
 
-/** Slips travel to the agencies by hand, so their links last longer than one that is handed over at the desk. */
+/**
+ * The number of days for which an invitation link is valid. It outlasts an ordinary password setup link, because
+ * printed slips are delivered to the agencies by hand.
+ */
 export const invitationDays = 14
 
-/** More would hold up everybody else's changes for too long. */
+/**
+ * The maximum number of officials invited at once. A larger transaction would block other users' changes for too long.
+ */
 export const mostInvited = 1000
 
 export const contactRoles = ['auditee-contact', 'centre-contact', 'control-contact'] as const satisfies Role[]
 
 export const deliveries = ['slips', 'mail'] as const
 
-/** An official in service whose account is open, or who has none. */
+/** An official who can be invited: in service, and with either an open account or no account. */
 export type Invitee = {
   id: string
   name: string
   post: string | null
   email: string | null
   unitId: string
-  /** The agency or office that his unit is, or is a group of. */
+  /** The official's agency or office. For a member of a group, this is the office that the group belongs to. */
   office: Office
-  /** He neither directs a unit nor ever had a role or a mandate, so his account opens only what is his own. */
+  /**
+   * True if the official has no executive or managerial position and never had a role or mandate, so that the account
+   * can access only its owner's data.
+   */
   isPlain: boolean
   accountId: string | null
   accountName: string | null
@@ -32,16 +41,28 @@ export type Invitee = {
 
 export type Office = {id: string; name: string; kind: string; unitIds: string[]}
 
-/** How many of an office the reader may invite: in all, who have never signed in, and who need a link. */
+/**
+ * Counts of an office's officials whom the caller may invite: the total, those who have never signed in (`unused`), and
+ * those who need a link.
+ */
 export type Staff = {office: Office; all: number; unused: number; needingLink: number}
 
-/** Whole offices are invited without those whose slip is still on its way. */
+/**
+ * Whether the official has no account, or an unused account without a valid link. Inviting a whole office skips
+ * officials whose earlier link is still valid.
+ */
 export const needsLink = ({state}: Pick<Invitee, 'state'>): boolean => state === 'none' || state === 'lapsed'
 
-/** The heads of the province and of its own office have roles of their own, which are given one by one. */
+/**
+ * Whether the office's head gets the `unit-head` role. The heads of the province and of the Provincial Office have
+ * dedicated roles, which are granted individually.
+ */
 export const hasUnitHead = ({kind}: Office): boolean => kind === 'agency' || kind === 'district-office'
 
-/** A free account name: the beginning of the mail address where that will do, else `user` and a number. */
+/**
+ * Generates an unused username from the local part of the email address, adding a number if it is taken. Without a
+ * suitable address, the name is `user` and a number.
+ */
 export function freeAccountName(email: string | null, taken: ReadonlySet<string>): string {
   const own = plainAccountName(email?.split('@')[0] ?? '').slice(0, 34)
   const stem = accountNamePattern.test(own) ? own : 'user'

@@ -8,7 +8,7 @@ import type {Factor} from './tables.ts'
 
 const stepMs = 30_000
 
-/** A code without the gaps it is shown with, in whichever digits and case it was typed. */
+/** Normalises an entered code: converts Thai digits, removes spaces and hyphens, and converts to upper case. */
 export const plainCode = (typed: string): string => arabicDigits(cleanText(typed)).replace(/[\s-]/g, '').toUpperCase()
 
 export const isAppCode = (code: string): boolean => /^\d{6}$/.test(code)
@@ -20,11 +20,17 @@ export const isAppCode = (code: string): boolean => /^\d{6}$/.test(code)
 export const offeredKey = (keys: Keys, {id, appVersion}: Session): string =>
   Secret.fromHex(blindIndex(keys, 'factor.app', `${id} ${appVersion ?? 0}`).slice(0, 40)).base32
 
-/** What the QR code says. The name is in Latin letters, which every app shows and which keep the picture coarse. */
+/**
+ * Builds the `otpauth` URL for the authenticator app's QR code. The names are in Latin letters, which every app can
+ * display and which keep the QR code easy to scan.
+ */
 export const appUrl = (key: string, accountName: string): string =>
   new TOTP({issuer: 'Mukda', label: accountName, secret: key}).toString()
 
-/** The 30-second step that the code belongs to: the current one, or a neighbour to allow for clock drift. */
+/**
+ * Returns the 30-second TOTP step that the code matches, or null for a wrong code. The adjacent steps are accepted to
+ * allow for clock drift.
+ */
 export function stepOf(key: string, code: string, now: string): number | null {
   const timestamp = Date.parse(now)
   const off = isAppCode(code) ? new TOTP({secret: key}).validate({token: code, timestamp, window: 1}) : null
@@ -33,7 +39,10 @@ export function stepOf(key: string, code: string, now: string): number | null {
 
 export const sealKey = (keys: Keys, accountId: string, key: string) => seal(keys, `factor.app ${accountId}`, key)
 
-/** Null when the installation's keys were lost and renewed since. */
+/**
+ * Decrypts an authenticator app's TOTP key. Returns null if the installation's encryption keys have been lost and
+ * replaced since it was stored.
+ */
 export function keyOf(keys: Keys, {accountId, secretSealed}: Factor): string | null {
   try {
     return unseal(keys, `factor.app ${accountId}`, secretSealed ?? '')
@@ -42,15 +51,18 @@ export function keyOf(keys: Keys, {accountId, secretSealed}: Factor): string | n
   }
 }
 
-/** Without the letters and digits that look alike. */
+/** The characters used in recovery codes. Letters and digits that look alike are omitted. */
 const letters = '23456789ABCDEFGHJKLMNPQRSTUVWXYZ'
 
 export const inFours = (text: string, gap: string): string => text.replace(/.{4}(?=.)/g, `$&${gap}`)
 
-/** Ten codes of 80 bits. */
+/** Generates ten random recovery codes of 80 bits each. */
 export const newRecoveryCodes = (): string[] =>
   Array.from({length: 10}, () => inFours(Array.from({length: 16}, () => letters[randomInt(32)]).join(''), '-'))
 
-/** Made without a key of the installation, so that the codes still work when those are lost. */
+/**
+ * Hashes a recovery code for storage. The hash uses none of the installation's keys, so that recovery codes still work
+ * if those keys are lost.
+ */
 export const recoveryHash = (accountId: string, code: string): string =>
   hash('sha256', `${accountId} ${plainCode(code)}`)

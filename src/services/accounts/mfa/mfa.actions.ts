@@ -1,4 +1,4 @@
-// Adds and removes one's own factors.
+// Actions with which users add and remove their own second factors.
 import {isDuplicate, type Tx} from '#core'
 import {conflict, invalidField, type Keys, newId, orNotFound} from '#lib'
 import {endSessions} from '../session.store.ts'
@@ -9,10 +9,16 @@ import {type Asking, passkeyIn} from './passkey.ts'
 import {lockFor, type Proven, proven, recordEvent} from './proof.actions.ts'
 import type {Factor} from './tables.ts'
 
-/** `codes`: the recovery codes that come with a first factor, shown once. */
+/**
+ * The result of adding a second factor. `codes` holds the recovery codes that are created with the first factor and
+ * shown once.
+ */
 export type Added = Proven & {codes: string[] | null}
 
-/** Changing factors needs a recent proof. A session that awaits its second factor can only add a first one. */
+/**
+ * Whether the session may add or remove second factors, which requires recent authentication. A session that still
+ * awaits its second factor may only add the account's first factor.
+ */
 export const mayChange = (session: Session, factors: Factor[], now: string): boolean =>
   session.awaitsSecond ? factors.length === 0 : isWithin(freshMinutes, session.provenAt ?? session.createdAt, now)
 
@@ -44,7 +50,11 @@ export async function addApp(tx: Tx, keys: Keys, session: Session, code: string)
   return added(tx, session, before)
 }
 
-/** @throws Refusal invalid; conflict: too many, or known already */
+/**
+ * Verifies the browser's WebAuthn response and registers the passkey.
+ * @throws Refusal invalid if verification fails; conflict if there are too many passkeys or this passkey is already
+ * registered
+ */
 export async function addPasskey(
   tx: Tx,
   session: Session,
@@ -62,7 +72,10 @@ export async function addPasskey(
   return added(tx, session, before)
 }
 
-/** A first factor ends the sessions that were opened without it. */
+/**
+ * Marks the session as verified after a factor was added. For the account's first factor, also creates recovery codes
+ * and ends all other sessions.
+ */
 async function added(tx: Tx, session: Session, before: Factor[]): Promise<Added> {
   const isFirst = before.length === 0
   if (isFirst) await endSessions(tx.db, session.accountId, session.id)
@@ -80,15 +93,19 @@ async function giveCodes(tx: Tx, accountId: string): Promise<string[]> {
   return codes
 }
 
-/** New recovery codes in place of those that are left. @throws Refusal conflict without a factor */
+/**
+ * Replaces the remaining recovery codes with a new set.
+ * @throws Refusal conflict if the account has no second factor
+ */
 export async function renewCodes(tx: Tx, session: Session): Promise<string[]> {
   if ((await lockFactorsToChange(tx, session)).length === 0) throw conflict('factor.problem.none')
   return giveCodes(tx, session.accountId)
 }
 
 /**
- * Removes an app or a passkey, and with the last one the recovery codes. Other sessions end: the device may be lost.
- * @throws Refusal not-found; conflict for the last one, where the office demands one
+ * Removes an app or passkey, and also the recovery codes if no other factor remains. Ends the account's other sessions,
+ * because the device may have been lost.
+ * @throws Refusal not-found; conflict when removing the last factor of an account that requires a second factor
  */
 export async function removeFactor(tx: Tx, session: Session, id: string): Promise<void> {
   const {accountId} = session

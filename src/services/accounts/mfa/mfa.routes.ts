@@ -1,4 +1,5 @@
-// One's own factors, whose page and buttons ask for a fresh proof, and the reset of somebody else's.
+// Routes for managing the user's own second factors, which requires recent authentication, and for resetting another
+// account's factors.
 import {can, type Deps, type Translate, transact} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, idParam, pageHead, type Routes, show, translatorFor} from '#web'
@@ -84,11 +85,14 @@ const removal = (id: string, name: string, isLast: boolean, t: Translate) =>
     t,
   )
 
-// The administrator asks for a reset; a second person decides.
 
 const confirmations = '/accounts/confirmations'
 
-// Permissions are checked in `page` rather than in `load`, because the actions refuse a POST with a better reason.
+/**
+ * Registers the forms with which an administrator requests a second-factor reset and a second person decides it.
+ * Permissions are checked in `page` rather than in `load`, because the actions reject a POST with a more specific
+ * reason.
+ */
 function resetRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {
     messages: 'factor.reset',

@@ -10,23 +10,28 @@ import type {Factor} from './tables.ts'
 export const factorsOf = (db: Reader, accountId: string): Promise<Factor[]> =>
   db.selectFrom('accountFactor').selectAll().where('accountId', '=', accountId).orderBy('id').execute()
 
-/** The same after locking the account, so that two proofs or changes at once take turns. */
+/** Locks the account and returns its second factors, so that concurrent verifications and changes run one at a time. */
 export async function lockFactorsOf(db: Writer, accountId: string): Promise<Factor[]> {
   await lockRow(db, db.selectFrom('account').select('id').where('id', '=', accountId)).execute()
   return factorsOf(db, accountId)
 }
 
-/** Whether the office demands a second factor of a role that the account holds. */
+/** Whether the office's settings require a second factor for any role that the account holds on `day`. */
 export async function isDemanded(db: Reader, accountId: string, day: Day): Promise<boolean> {
   const demanded = await readSetting(db, 'factor.roles', day)
   return demanded.length > 0 && (await grantsInForce(db, accountId, day)).some(({role}) => demanded.includes(role))
 }
 
-/** A session opened before a factor was required stays valid, but must not create anything that outlives it. */
+/**
+ * Whether the account requires a second factor but has none. A session opened before the requirement stays valid, but
+ * must not create anything that outlives the session.
+ */
 export const lacksDemandedFactor = async (db: Reader, accountId: string, day: Day): Promise<boolean> =>
   (await isDemanded(db, accountId, day)) && (await factorsOf(db, accountId)).length === 0
 
-/** Whether a new session is held back to prove a factor, to set one up, or to show a notice of a reset. */
+/**
+ * Whether a new session must pass the second-factor page, to verify a factor, set one up, or see the notice of a reset.
+ */
 export const stopsAtGate = async (db: Reader, accountId: string, {now, today}: {now: string; today: Day}) =>
   (await factorsOf(db, accountId)).length > 0 ||
   (await isDemanded(db, accountId, today)) ||

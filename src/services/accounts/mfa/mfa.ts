@@ -1,4 +1,4 @@
-// Where the second factor is asked for, and for how long a proof counts.
+// The paths and time limits of multi-factor authentication.
 import type {Factor} from './tables.ts'
 
 export const paths = {
@@ -10,14 +10,14 @@ export const paths = {
 
 export const resetPath = (id: string): string => `/accounts/factor-resets/${id}`
 
-/** The path of a step, with the page to go to afterwards. */
+/** Adds the page to open afterwards, as the `to` parameter, to the path of a second-factor step. */
 export const leadingTo = (step: string, to: string): string =>
   to === '/' ? step : `${step}?to=${encodeURIComponent(to)}`
 
 /** Minutes for which a session may await its second factor: enough to install an app. */
 export const gateMinutes = 30
 
-/** Minutes after a proof in which factors may be added and removed. */
+/** The number of minutes after authentication during which second factors may be added and removed. */
 export const freshMinutes = 10
 
 export const mostPasskeys = 10
@@ -25,5 +25,5 @@ export const mostPasskeys = 10
 export const isWithin = (minutes: number, since: string, now: string): boolean =>
   Date.parse(now) - Date.parse(since) < minutes * 60_000
 
-/** Apps and passkeys, without the codes that stand in for them. */
+/** Returns only the apps and passkeys among the factors, without the recovery codes. */
 export const devicesIn = (factors: Factor[]): Factor[] => factors.filter(({kind}) => kind !== 'recovery')

@@ -13,8 +13,9 @@ export type Asking = {origin: string; rpID: string; challenge: string}
 type Credential = {id: string; publicKey: string; counter: number; transports: string[]}
 
 /**
- * Null at a URL where browsers offer no passkeys: an IP address, or no https. The challenge is specific to the session
- * and changes after each proof, so a response cannot be replayed.
+ * Builds a session's WebAuthn challenge, which changes after each verification so that a response cannot be replayed.
+ * Returns null for a site URL at which browsers offer no passkeys: an IP address, or plain HTTP other than on
+ * localhost.
  */
 export function askingAt(siteUrl: string, keys: Keys, session: Session): Asking | null {
   const url = URL.parse(siteUrl)
@@ -34,7 +35,10 @@ const listed = (factors: Factor[]) =>
 
 const timeout = 120_000
 
-// A passkey is only the second factor, so having the device is enough.
+/**
+ * Builds the values that a WebAuthn response must match. User verification is not required: a passkey is only the
+ * second factor, so possession of the device is enough.
+ */
 const expected = ({origin, rpID, challenge}: Asking) => ({
   expectedOrigin: origin,
   expectedRPID: rpID,
@@ -61,7 +65,10 @@ export const optionsToAdd = async (
 export const optionsToProve = async ({rpID, challenge}: Asking, factors: Factor[]) =>
   (await webauthn()).generateAuthenticationOptions({rpID, challenge, timeout, allowCredentials: listed(factors)})
 
-/** The columns of the passkey that the browser has made; null when the response does not verify. */
+/**
+ * Verifies a WebAuthn registration response and returns the columns to store for the new passkey, or null if
+ * verification fails.
+ */
 export async function passkeyIn(answer: string, asking: Asking) {
   const {verifyRegistrationResponse} = await webauthn()
   try {
@@ -80,7 +87,10 @@ export async function passkeyIn(answer: string, asking: Asking) {
   }
 }
 
-/** The passkey that has signed, with its new counter; null when the response does not verify. */
+/**
+ * Verifies a WebAuthn authentication response and returns the passkey with its updated counter, or null if verification
+ * fails.
+ */
 export async function signerOf(answer: string, asking: Asking, factors: Factor[]) {
   const {verifyAuthenticationResponse} = await webauthn()
   try {

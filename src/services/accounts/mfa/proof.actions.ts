@@ -20,20 +20,28 @@ import {type Asking, signerOf} from './passkey.ts'
 import {seeResets} from './reset.store.ts'
 import type {Factor} from './tables.ts'
 
-/** `token` is the session's new token, when this proof completed its sign-in. */
+/**
+ * The result of verifying a user's identity. `token` is the new session token if the verification completed a sign-in.
+ */
 export type Proven = {token: string | null; flash?: Message}
 
 export const recordEvent = (tx: Tx, accountId: string, verb: string, more: object = {}): void =>
   tx.record({type: `identity.factor.${verb}`, subject: 'Account', subjectId: accountId, ...more})
 
-/** The factors of a session's account, locked. @throws Refusal conflict when another request has changed the session */
+/**
+ * Locks and returns the second factors of the session's account.
+ * @throws Refusal conflict if another request has changed the session
+ */
 export async function lockFor(tx: Tx, session: Session): Promise<Factor[]> {
   const factors = await lockFactorsOf(tx.db, session.accountId)
   if ((await sessionById(tx.db, session.id))?.provenAt !== session.provenAt) throw conflict('factor.problem.meanwhile')
   return factors
 }
 
-/** Records a proof. A session that awaited it gets a new token, so a copy of the old token is useless. */
+/**
+ * Records that the session's user has just been verified. A session that awaited its second factor gets a new token, so
+ * that a copy of the old token is useless.
+ */
 export async function proven(tx: Tx, session: Session): Promise<Proven> {
   const token = session.awaitsSecond ? newToken() : null
   const passed = token && {awaitsSecond: 0, tokenHash: hashToken(token)}
@@ -45,7 +53,10 @@ export async function proven(tx: Tx, session: Session): Promise<Proven> {
 const passedWith = (tx: Tx, {accountId}: Session, method: string) =>
   tx.record({type: `identity.sign-in.${method}-proven`, subject: 'SignIn', subjectId: accountId})
 
-/** Counts an attempt as failed before its answer is known. @throws Refusal too-many */
+/**
+ * Counts an attempt as failed for rate limiting, before the code or password is checked.
+ * @throws Refusal too-many
+ */
 const count = (deps: Deps, caller: Caller, key: Counted) =>
   transact(deps, caller, async (tx) => {
     const seconds = await countAttempt(tx.db, [key], tx.now)
@@ -53,8 +64,9 @@ const count = (deps: Deps, caller: Caller, key: Counted) =>
   })
 
 /**
- * Six digits can be guessed, so attempts are counted per account, from any address. Recovery codes are counted per
- * account and network, and passkeys not at all, so somebody who knows the password cannot lock the owner out.
+ * Authenticates the user with an app code or a recovery code. Six-digit app codes can be guessed, so they are
+ * rate-limited per account, from any address. Recovery codes are limited per account and network, and passkeys not at
+ * all, so that someone who knows the password cannot lock the owner out.
  * @throws Refusal invalid at `code`; too-many
  */
 export async function proveByCode(deps: Deps, caller: Caller, session: Session, code: string): Promise<Proven> {
@@ -91,7 +103,10 @@ async function spend(tx: Tx, factors: Factor[], code: string): Promise<Message> 
   return {key: 'factor.said.recovered', values: {left: codes.length - 1}}
 }
 
-/** @throws Refusal invalid */
+/**
+ * Authenticates the user with a passkey.
+ * @throws Refusal invalid if the WebAuthn response fails verification
+ */
 export async function proveByPasskey(tx: Tx, session: Session, answer: string, asking: Asking | null) {
   const factors = await lockFor(tx, session)
   const signer = asking && (await signerOf(answer, asking, factors))

@@ -1,4 +1,5 @@
-// Takes all factors from an account whose owner has lost them: by the rules of a one-time link (decision 7).
+// Removes all second factors from an account whose owner has lost them. A reset is confirmed under the same rules as a
+// password setup link (decision 7).
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, newId, orNotFound} from '#lib'
@@ -13,7 +14,11 @@ import {paths} from './mfa.ts'
 import {insertReset, loadReset, settleReset, waitingResetOf} from './reset.store.ts'
 import type {Reset} from './tables.ts'
 
-/** @throws Refusal forbidden for one's own account; conflict when it has no factor, or a reset waits already */
+/**
+ * Resets an account's second factors, either immediately or once a second person confirms.
+ * @throws Refusal forbidden for the caller's own account; conflict if the account has no factor or a reset is already
+ * pending
+ */
 export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason: string, override: Override = {}) {
   const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('factor.problem.notSelf')
@@ -63,7 +68,7 @@ async function settle(tx: Tx, id: string, changes: Partial<Reset>): Promise<Rese
   return reset
 }
 
-/** The second person agrees, and the reset takes effect. */
+/** Confirms a pending second-factor reset as the second person, and applies the reset. */
 export async function confirmReset(deps: Deps, tx: Tx, id: string): Promise<void> {
   const {actor, now} = tx
   await takeEffect(deps, tx, await settle(tx, id, {confirmedBy: actor.accountId, confirmedAt: now, usedAt: now}))

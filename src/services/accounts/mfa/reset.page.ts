@@ -1,4 +1,4 @@
-// What the owner and the administrator are shown of resets.
+// View models that show second-factor resets to the account's owner and to the administrator.
 
 import type {Deps, Translate} from '#core'
 import {accountNames} from '../account.store.ts'
@@ -7,7 +7,10 @@ import {factorsOf, isDemanded} from './mfa.store.ts'
 import {devicesIn} from './mfa.ts'
 import {resetsToShow, waitingResetOf} from './reset.store.ts'
 
-/** A callout for a reset that waits, and for each that took effect lately: who, when, why, and who agreed. */
+/**
+ * Builds a callout for each pending or recent second-factor reset, showing who requested it, when, why, and who
+ * confirmed it.
+ */
 export async function resetNotices({db, clock}: Deps, accountId: string, t: Translate, advice: string | null) {
   const waiting = await waitingResetOf(db, accountId, clock.now())
   const resets = [...(waiting ? [waiting] : []), ...(await resetsToShow(db, accountId, clock.now()))]
@@ -27,7 +30,10 @@ export async function resetNotices({db, clock}: Deps, accountId: string, t: Tran
   }))
 }
 
-/** The card on the administrator's page of an account; null where there is nothing to say. */
+/**
+ * Builds the second-factor card on the administrator's account page. Returns null if the account has no factor, needs
+ * none and has no recent reset.
+ */
 export async function mfaCard(deps: Deps, accountId: string, mayReset: boolean, t: Translate) {
   const {db, clock} = deps
   const kinds = new Set(devicesIn(await factorsOf(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)))

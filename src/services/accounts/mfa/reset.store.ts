@@ -4,7 +4,10 @@ import {addMs, type Clock, dayMs} from '#lib'
 import {recoveriesInScope, requireRecoveryInScope} from '../peer-scope.store.ts'
 import type {Reset} from './tables.ts'
 
-/** A reset is shown for so long even after somebody came in: it may not have been the owner. */
+/**
+ * The number of days for which a reset notice is still shown after the first sign-in, because that sign-in may not have
+ * been the owner's.
+ */
 const shownDays = 30
 
 const resets = (db: Reader) => db.selectFrom('accountFactorReset').selectAll('accountFactorReset')
@@ -31,7 +34,7 @@ const hasUnconfirmed = whoHas((db, day) =>
     .where('expiresAt', '>', day),
 )
 
-/** Resets that wait for this ability's confirmation, oldest first. */
+/** Lists the pending second-factor resets that the user may confirm, oldest first. */
 export async function resetsToConfirm(db: Reader, ability: Ability, clock: Clock) {
   const now = clock.now()
   if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
@@ -39,7 +42,10 @@ export async function resetsToConfirm(db: Reader, ability: Ability, clock: Clock
   return recoveriesInScope(db, ability, rows, clock.today())
 }
 
-/** Reads a reset for its confirmer. @throws Refusal as `requireRecoveryInScope` does */
+/**
+ * Loads a second-factor reset for the user who is to confirm it.
+ * @throws Refusal as `requireRecoveryInScope` does
+ */
 export async function loadReset(db: Reader, ability: Ability, id: string, today: string) {
   const reset = await resets(db)
     .where('id', '=', id)
@@ -71,7 +77,7 @@ export async function settleReset(db: Writer, id: string, changes: Partial<Reset
   return numUpdatedRows > 0n
 }
 
-/** Notes that the owner was shown his resets; false when there was none new to him. */
+/** Marks the account's second-factor resets as seen by its owner. Returns false if there were no unseen resets. */
 export async function seeResets(db: Writer, accountId: string, now: string): Promise<boolean> {
   const unseen = (await resetsToShow(db, accountId, now)).flatMap(({id, seenAt}) => (seenAt ? [] : [id]))
   if (unseen.length === 0) return false

@@ -1,4 +1,5 @@
-// The pages for a proof, a new app and a new passkey, used both during sign-in and afterwards.
+// The pages for verifying a second factor, adding an authenticator app and adding a passkey. They are used both during
+// sign-in and afterwards.
 import encodeQR from 'qr'
 import {type Deps, type Tx, transact} from '#core'
 import {conflict, newId} from '#lib'
@@ -96,7 +97,7 @@ function prove(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: 
 
 async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   const visit = await visitOf(ctx, deps)
-  // another tab was quicker
+  // The session has already been verified in another browser tab.
   if (!visit.atGate && visit.isFresh) return {location: visit.to}
   const {token, flash} = await withRetryAfter(ctx, () => prove(ctx, deps, visit))
   if (token) giveToken(ctx, deps.config, token)
@@ -147,7 +148,10 @@ async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {
   return add(ctx, deps, visit, (tx) => addPasskey(tx, session, {answer: sent(ctx, 'answer'), name}, asking))
 }
 
-/** Adds a factor and shows the recovery codes that came with it. Sent again, the form leads to one's factors. */
+/**
+ * Adds a second factor and shows any recovery codes created with it. A repeated submission redirects to the user's list
+ * of factors.
+ */
 async function add(ctx: Ctx, deps: Deps, visit: Visit, act: (tx: Tx) => Promise<Added>): Promise<Done | null> {
   const added: Added = {token: null, codes: null}
   const location = await transact(deps, visit.caller, async (tx) => {

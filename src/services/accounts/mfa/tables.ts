@@ -18,14 +18,14 @@ export type Factor = {
   lastStep: number | null
   /** The hash of a recovery code, or of a passkey's id. */
   lookupHash: string | null
-  /** Of a passkey: its id, public key and counter, as JSON. */
+  /** For a passkey: its id, public key and counter, as JSON. */
   credential: string | null
   createdAt: string
   usedAt: string | null
 }
 
 /**
- * A reset has the columns of a one-time link, because the same people confirm it by the same rules. `usedAt`: when it
- * took effect. `seenAt`: when the owner came in after it.
+ * A second-factor reset. It has the columns of a password setup link, because both are confirmed under the same rules.
+ * `usedAt` is when the reset took effect, and `seenAt` is when the owner next signed in.
  */
 export type Reset = Omit<AccountLinkTable, 'tokenHash'> & {reason: string; seenAt: string | null}

@@ -12,7 +12,10 @@ import {factorsOf, sessionById} from './mfa.store.ts'
 import {leadingTo, paths} from './mfa.ts'
 import {askingAt} from './passkey.ts'
 
-/** @throws Refusal unauthenticated without a session of a browser */
+/**
+ * Loads the session, account and factors that a second-factor page needs.
+ * @throws Refusal unauthenticated without a browser session
+ */
 export async function visitOf(ctx: Ctx, deps: Deps) {
   const {sessionAtGate, account, body} = ctx.state
   const session = await sessionById(deps.db, sessionAtGate ?? account?.sessionId ?? '')
@@ -33,17 +36,23 @@ export async function visitOf(ctx: Ctx, deps: Deps) {
 
 export type Visit = Awaited<ReturnType<typeof visitOf>>
 
-/** The path of the proof page, which leads on to `back`, or during sign-in to the page first requested. */
+/**
+ * Returns the path of the identity verification page. That page then redirects to `back` or, during sign-in, to the
+ * page first requested.
+ */
 export const proofFor = ({atGate, to}: Visit, back = paths.own): string => leadingTo(paths.proof, atGate ? to : back)
 
-/** `visitOf` for a change. @throws Refusal conflict, which leads to the proof page, without a recent proof */
+/**
+ * Loads the second-factor context for a change that requires recent authentication.
+ * @throws Refusal conflict, pointing to the verification page, if the user has not authenticated recently
+ */
 export async function requireRecentProof(ctx: Ctx, deps: Deps, back = paths.own): Promise<Visit> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) throw conflict('factor.problem.meanwhile', {location: proofFor(visit, back)})
   return visit
 }
 
-/** The only page that ever shows recovery codes. */
+/** Renders newly created recovery codes. No other page ever shows them. */
 export function showCodes(ctx: Ctx, deps: Deps, {atGate, owner, to}: Visit, codes: string[]): null {
   const title = translatorFor(ctx)('factor.codes.title')
   const onward = atGate ? to : paths.own

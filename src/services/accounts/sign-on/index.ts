@@ -1,4 +1,4 @@
-// Signing in through a provider of OpenID Connect. Its library is loaded when somebody first goes there.
+// Single sign-on through an OpenID Connect provider. The client library is loaded on first use.
 import {canSome, type Module, signOnProvider} from '#core'
 import {formRoute} from '#web'
 import {endLinksOfEmpowered, endLinksOfHandedOver} from './sign-on.actions.ts'
@@ -43,7 +43,8 @@ export const signOn: Module = {
   },
   listeners: [
     {hears: ['Account'], listen: endLinksOfHandedOver},
-    // This runs without a provider too, because a command may run without the server's environment.
+    // This listener runs even if no provider is configured, because a console command may run without the server's
+    // environment variables.
     {hears: ['RoleGrant', 'Mandate'], listen: endLinksOfEmpowered},
   ],
 }

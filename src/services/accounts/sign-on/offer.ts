@@ -1,4 +1,5 @@
-// The provider's link on the sign-in page, and who may still use a password. Neither contacts the provider.
+// Builds the identity provider's link on the sign-in page, and decides who may still sign in with a password. Nothing
+// here contacts the provider.
 import {type Deps, type Reader, signOnProvider} from '#core'
 import {Refusal} from '#lib'
 import {readSetting} from '#services/settings'
@@ -10,15 +11,19 @@ export const passwordsAreOff = async (db: Reader, today: string): Promise<boolea
 
 export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/sign-on?to=${encodeURIComponent(to)}`)
 
-/** This is a link, not a form, because the content security policy lets no form lead to another host. */
+/**
+ * Builds the sign-in page's link to the identity provider, if one is configured. It is not a form, because the content
+ * security policy forbids forms that lead to another host.
+ */
 export async function signOnOffer({config, db, clock}: Deps, to: string) {
   const provider = signOnProvider(config)
   return provider && {name: provider.name, href: signOnPath(to), only: await passwordsAreOff(db, clock.today())}
 }
 
 /**
- * Where the office has switched passwords off, they still serve administrators, and outsiders who have no file and
- * were never linked. @throws Refusal conflict
+ * Rejects a password sign-in if the office has disabled passwords. Administrators are exempt, as are external users who
+ * have no personnel file and were never linked to the provider.
+ * @throws Refusal conflict
  */
 export async function admitPassword(deps: Deps, db: Reader, account: {id: string; officialId: string | null}) {
   const provider = signOnProvider(deps.config)

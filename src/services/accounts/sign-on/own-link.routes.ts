@@ -15,7 +15,8 @@ const path = '/account/sign-on'
 const action = `${path}/removal`
 
 export function ownLinkRoutes(router: Routes, deps: Deps): void {
-  // A GET, because no form may lead to another host. Nothing is linked before the password is given.
+  // This route uses GET, because forms may not lead to another host. Nothing is linked until the user enters the
+  // password.
   router.get(path, async (ctx) => {
     const {id} = ownerOf(ctx)
     const provider = signOnProvider(deps.config)
@@ -28,8 +29,9 @@ export function ownLinkRoutes(router: Routes, deps: Deps): void {
     async run(tx, {id, sessionId}) {
       const isUnproven = await hasUnprovenLink(tx.db, id)
       if (!(await endLink(tx, id))) throw conflict('signOn.own.endedAlready')
-      // Other sessions may have been opened through the link, so they end too. If it was made without the password,
-      // so does this one, which would otherwise gain whatever role the account gets later.
+      // Other sessions may have been opened through the linked identity, so they end too. If the identity was linked
+      // without the password, the current session also ends, because it would otherwise gain any role that the account
+      // gets later.
       await endSessions(tx.db, id, isUnproven ? undefined : sessionId)
     },
     flash: 'signOn.own.ended',

@@ -18,7 +18,10 @@ type Why =
   | 'nonce'
   | 'unreadable'
 
-/** `detail` is a code for the administrator, without secret or national id. */
+/**
+ * A failure in the exchange with the identity provider. `detail` is an error code for the administrator, and contains
+ * no secret or national ID.
+ */
 export class ProviderFault extends Error {
   readonly step: Step
   readonly why: Why
@@ -32,10 +35,10 @@ export class ProviderFault extends Error {
   }
 }
 
-/** What binds the provider's answer to the browser that asked. */
+/** The state, nonce and PKCE verifier that bind the provider's response to the browser that started the sign-on. */
 export type Checks = {state: string; nonce: string; verifier: string}
 
-/** `email` is null unless the provider has verified it. */
+/** A user as identified by the provider. `email` is null unless the provider has verified the address. */
 export type Person = {subject: string; nationalId: string | null; email: string | null}
 
 /** Called after each successful step, with its results. */
@@ -44,7 +47,10 @@ export type Watch = (step: Step, values: Record<string, string | number>) => voi
 /** Seconds by which the provider's clock may differ from ours. */
 const tolerance = 300
 
-/** Leaves `-`, `_` and `.` as they are, because some providers do not decode them. */
+/**
+ * Authenticates this client at the provider's token endpoint. In Basic credentials, `-`, `_` and `.` are left
+ * unencoded, because some providers do not decode them.
+ */
 const authenticate =
   ({clientId, clientSecret}: Provider): oidc.ClientAuth =>
   (server, client, body, headers) => {
@@ -55,7 +61,10 @@ const authenticate =
 
 const inFlight = new WeakMap<Provider, Promise<oidc.Configuration>>()
 
-/** Discovery is not cached, so nobody is sent to a provider that is down; concurrent callers share one request. */
+/**
+ * Fetches the provider's OpenID configuration. The result is not cached, so that no one is redirected to a provider
+ * that is down, but concurrent callers share one request.
+ */
 function discover(provider: Provider): Promise<oidc.Configuration> {
   const {issuer, clientId, patience} = provider
   const execute = [oidc.enableNonRepudiationChecks, ...(issuer.startsWith('http:') ? [oidc.allowInsecureRequests] : [])]
@@ -69,7 +78,10 @@ function discover(provider: Provider): Promise<oidc.Configuration> {
   return discovery
 }
 
-/** The provider's page to which the browser goes. @throws ProviderFault */
+/**
+ * Builds the URL of the provider's sign-in page, to which the browser is redirected.
+ * @throws ProviderFault
+ */
 export async function authorizationUrl(
   provider: Provider,
   back: string,
@@ -122,7 +134,8 @@ function personIn({nationalIdClaim: claim}: Provider, token: oidc.IDToken, more:
   const id = readNationalId(claim === null ? '' : String(token[claim] ?? more[claim] ?? ''))
   // The email address and its flag must come from the same response.
   const {email, email_verified, xms_edov} = token.email === undefined ? more : token
-  // Entra says only that the owner of the address's domain is verified, as a boolean or as text.
+  // Microsoft Entra sends `xms_edov` instead, as a boolean or a string. It states only that the owner of the email
+  // domain is verified.
   const verified = email_verified ?? ['true', '1'].includes(String(xms_edov))
   return {
     subject: token.sub,
@@ -137,7 +150,9 @@ const harmless = ({clientSecret}: Provider, text: string): string =>
     .replace(/\d[\d -]{5,}\d/g, '…')
     .slice(0, 400)
 
-/** What the library's errors, and the answers that caused them, may carry. */
+/**
+ * One entry in an error's chain of causes: an error of the OpenID library, or the provider's response that caused it.
+ */
 type Link = {message?: string; code?: unknown; error?: unknown; status?: number; cause?: unknown}
 
 const causesOf = (error: unknown): Link[] =>

@@ -1,5 +1,6 @@
-// Matches a person at the provider to an account. HR can change a national id in a file, and the administrator can tie
-// an account to another file, so a match alone never opens an account that has had a role or a mandate.
+// Matches an identity at the provider to an account. HR can change the national ID in a personnel file, and the
+// administrator can link an account to another file, so a match alone never opens an account that has ever had a role
+// or mandate.
 import {
   type Caller,
   type Deps,
@@ -34,10 +35,16 @@ import {
   wasEmpowered,
 } from './sign-on.store.ts'
 
-/** `next`: he is linked already; he is linked now; he is linked once he has given the account's password. */
+/**
+ * The account that matches a provider identity. `next` is `enter` if they are already linked, `link` if they can be
+ * linked now, and `prove` if the account's password is required first.
+ */
 export type Match = {accountId: string; subjectHash: string; foundBy: FoundBy; next: 'enter' | 'link' | 'prove'}
 
-/** Null when no open account is his, or when id and address point to two. */
+/**
+ * Finds the open account for a provider identity. Returns null if there is none, or if the national ID and the email
+ * address match different accounts.
+ */
 export async function matchOf(deps: Deps, provider: Provider, person: Person): Promise<Match | null> {
   const {db, keys} = deps
   const subjectHash = subjectHashOf(keys, provider, person.subject)
@@ -53,8 +60,9 @@ export async function matchOf(deps: Deps, provider: Provider, person: Person): P
 }
 
 /**
- * For an owner who links his account himself. His session is not proof enough: it may have been left open, or opened by
- * a national id alone. @throws Refusal conflict when the person belongs to another account
+ * Builds the match for a signed-in user who links their own account. The password is always required, because the
+ * session may have been left unattended or opened by a national ID alone.
+ * @throws Refusal conflict if the identity belongs to another account
  */
 export async function ownMatch(deps: Deps, provider: Provider, person: Person, accountId: string): Promise<Match> {
   const subjectHash = subjectHashOf(deps.keys, provider, person.subject)
@@ -75,9 +83,12 @@ async function firstFound({db, keys}: Deps, {nationalId, email}: Person) {
 export const newcomerOf = async ({db, keys}: Deps, {nationalId}: Person) =>
   nationalId === null ? undefined : officialWithoutAccount(db, blindIndex(keys, nationalIdPurpose, nationalId))
 
-/** An official in the register needs no invitation: he gets an account without a role. Null for anybody else. */
+/**
+ * Creates an account without roles for an official in the personnel register who signs on without an invitation, and
+ * returns the match. Returns null for anyone else.
+ */
 export async function admitNewcomer(deps: Deps, caller: Caller, provider: Provider, person: Person) {
-  // Somebody whose account was closed stays out, whatever national id the provider names for him now.
+  // An identity linked to a closed account gets no new account, whichever national ID the provider now reports.
   if (await linkOfSubject(deps.db, subjectHashOf(deps.keys, provider, person.subject))) return null
   const official = await newcomerOf(deps, person)
   if (!official) return null
@@ -96,7 +107,7 @@ async function ownerOf(db: Reader, accountId: string) {
   return account
 }
 
-/** Signs in whom the provider vouched for, and links him the first time. */
+/** Signs in a user whom the provider has authenticated, and links the identity to the account on first use. */
 export async function enter(deps: Deps, caller: Caller, provider: Provider, match: Match, browser: Browser) {
   return transact(deps, asOwner(caller, await ownerOf(deps.db, match.accountId)), async (tx) => {
     const owner = await ownerOf(tx.db, match.accountId)
@@ -106,7 +117,10 @@ export async function enter(deps: Deps, caller: Caller, provider: Provider, matc
   })
 }
 
-/** Links and signs in whoever knows the password too. Wrong ones count as on the sign-in page. */
+/**
+ * Verifies the account's password, then links the provider identity and signs in. Wrong passwords are rate-limited as
+ * on the sign-in page.
+ */
 export const prove = (
   deps: Deps,
   caller: Caller,
@@ -128,7 +142,8 @@ async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Ma
   })
   const {accountId, foundBy} = match
   const {name} = provider
-  // Dockets treat a link made without the password as they treat a one-time link.
+  // The event types differ, because access to dockets treats an identity linked without the password like the use of a
+  // password setup link.
   const type = proven ? 'identity.account.sign-on-proven' : 'identity.account.sign-on-linked'
   tx.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
   const t = translator((await ownerOf(tx.db, accountId)).lang)
@@ -137,14 +152,19 @@ async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Ma
   await queueMail(tx, deps, {to: {accountId}, subject, text})
 }
 
-/** False when the account had no link. */
+/**
+ * Unlinks the account from the identity provider and records the event. Returns false if the account was not linked.
+ */
 export async function endLink(tx: Tx, accountId: string): Promise<boolean> {
   if (!(await endLinksOf(tx.db, accountId))) return false
   tx.record({type: 'identity.account.sign-on-ended', subject: 'Account', subjectId: accountId})
   return true
 }
 
-/** An account that was reset, or tied to another file, may have another owner now. */
+/**
+ * Unlinks the provider identity of accounts whose password was reset or that were linked to another personnel file,
+ * because they may now have a different owner.
+ */
 export async function endLinksOfHandedOver(tx: Tx, events: readonly Recorded[]): Promise<void> {
   for (const {type, subjectId} of events) {
     if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await endLink(tx, subjectId))) continue
@@ -154,7 +174,10 @@ export async function endLinksOfHandedOver(tx: Tx, events: readonly Recorded[]):
   }
 }
 
-/** Somebody who signed on without the password must not stay signed in when the account gets a role or mandate. */
+/**
+ * Unlinks and signs out the accounts that were linked to the provider without their password and have now received a
+ * role or mandate.
+ */
 export async function endLinksOfEmpowered(tx: Tx): Promise<void> {
   for (const {accountId} of await empoweredUnproven(tx.db)) {
     await endLink(tx, accountId)

@@ -1,4 +1,5 @@
-// Signing on: to the provider, back from it, and the password that some accounts ask for once.
+// The handlers of single sign-on: the redirect to the provider, its callback, and the one-time password check that some
+// accounts require.
 
 import {type Deps, type Provider, signOnProvider, transact} from '#core'
 import {conflict, forbidden, orNotFound, Refusal, statusOf} from '#lib'
@@ -45,7 +46,8 @@ async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   const provider = providerOf(deps)
   const {caller} = ctx.state
   const person = await whoCame(provider, cameAt(ctx, deps), visit)
-  // The visit's id is used as a submission id, so it counts once even if the provider accepts a code twice.
+  // The attempt's id is used as a submission id, so that the callback succeeds only once even if the provider accepts a
+  // code twice.
   await transact(deps, {...caller, submission: visit.id}, async () => {}).catch((error) => {
     throw error instanceof Refusal && error.kind === 'conflict' ? stale() : error
   })
@@ -68,7 +70,10 @@ async function endLinking(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   await done(ctx, '/sign-on/proof')
 }
 
-/** Somebody who is signed in needs no other ways to sign in, only the way back to his account. */
+/**
+ * Creates the error handler for a signed-in user's attempt to link an identity. The error page links back to the
+ * account instead of offering other ways to sign in.
+ */
 export const refuseLinking = (ctx: Ctx, deps: Deps) => (error: unknown) => {
   const {kind, reason} = refusalOf(ctx, deps, error)
   throw new Refusal(kind, reason, [], {remedy: {label: 'layout.account', href: '/account'}})
@@ -76,7 +81,10 @@ export const refuseLinking = (ctx: Ctx, deps: Deps) => (error: unknown) => {
 
 const linked = ({name}: Provider) => ({key: 'signOn.linked', values: {name}})
 
-/** People need to know only whether to try again; the reason is for the administrator's log and trial. */
+/**
+ * The user-facing message for each provider fault. Users need to know only whether to retry; the exact reason appears
+ * in the log and in the administrator's connection test.
+ */
 const sentences: Partial<Record<ProviderFault['why'], string>> = {
   down: 'down',
   denied: 'denied',
@@ -84,7 +92,10 @@ const sentences: Partial<Record<ProviderFault['why'], string>> = {
   clock: 'clock',
 }
 
-/** @throws the error itself, unless it is a refusal or a fault of the provider */
+/**
+ * Converts a provider fault to a `Refusal` and logs it. A `Refusal` is returned unchanged.
+ * @throws any other error
+ */
 function refusalOf(ctx: Ctx, deps: Deps, error: unknown): Refusal {
   if (error instanceof Refusal) return error
   if (!(error instanceof ProviderFault)) throw error

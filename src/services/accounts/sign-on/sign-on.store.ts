@@ -1,4 +1,4 @@
-// The links between accounts and people at the provider.
+// Queries on the links between accounts and identities at the identity provider.
 import {sql} from 'kysely'
 import type {Provider, Reader, Writer} from '#core'
 import {blindIndex, type Keys} from '#lib'
@@ -10,7 +10,7 @@ export type SignOnLink = {
   id: string
   accountId: string
   issuerHash: string
-  /** Keyed, because ThaiD's subject is the national id. Null once the link has ended. */
+  /** A keyed hash of the provider's subject id, which for ThaiD is the national ID. Null once the link has ended. */
   subjectHash: string | null
   foundBy: FoundBy
   /** 1 when the account's password was entered to make the link. */
@@ -32,7 +32,7 @@ export const subjectHashOf = (keys: Keys, {issuer}: Provider, subject: string): 
 export const linkOfSubject = (db: Reader, subjectHash: string) =>
   db.selectFrom('signOnLink').selectAll().where('subjectHash', '=', subjectHash).executeTakeFirst()
 
-/** Also returns a link that has ended. */
+/** Finds the account's link to a provider, even if the link has ended. */
 export const linkOfAccount = (db: Reader, accountId: string, issuerHash: string) =>
   db
     .selectFrom('signOnLink')

@@ -1,4 +1,5 @@
-// The administrator's page of the provider, and a trial that runs the whole flow but signs nobody in.
+// The administrator's page about the identity provider, and a connection test that runs the whole sign-on flow without
+// signing anyone in.
 import {canSome, type Deps, type Provider, type Translate} from '#core'
 import {notFound} from '#lib'
 import {maskNationalId} from '#thai'

@@ -9,8 +9,8 @@ import {authorizationUrl, type Checks} from './provider.ts'
 import type {Match} from './sign-on.actions.ts'
 
 /**
- * `trialOf`: the administrator who only tries. `linkTo`: the account whose owner links it himself. `match`: the provider
- * has vouched, and the password is awaited.
+ * A sign-on in progress. `trialOf` is the administrator who runs a connection test, and `linkTo` is the account that
+ * its owner is linking. `match` is set once the provider has authenticated the user but the password is still required.
  */
 export type Visit = Checks & {id: string; to: string; trialOf?: string; linkTo?: string; match?: Match}
 
@@ -18,7 +18,10 @@ const cookie = 'mukda_sign_on'
 const purpose = 'sign-on.visit'
 const lasts = 15 * 60_000
 
-/** `SameSite=Lax` lets it come back with the provider's redirect, which is a GET. */
+/**
+ * Stores the sign-on attempt in an encrypted cookie, or clears the cookie. `SameSite=Lax` lets the browser send it with
+ * the provider's redirect, which is a GET.
+ */
 export function setVisitCookie(ctx: Ctx, {config, keys, clock}: Deps, visit: Visit | null): void {
   const sealed = visit && seal(keys, purpose, JSON.stringify({...visit, until: Date.parse(clock.now()) + lasts}))
   giveCookie(ctx, config, cookie, sealed, visit ? lasts : undefined)
@@ -33,11 +36,16 @@ export function visitOf(ctx: Ctx, {keys, clock}: Deps): Visit | null {
   }
 }
 
-/** The address that is registered with the provider. Without `PUBLIC_URL` only this computer can ask. */
+/**
+ * Returns the redirect URI that is registered with the provider. Without `PUBLIC_URL` the request's host is used,
+ * because requests can then come only from this computer.
+ */
 export const returnPath = (ctx: Ctx, {config}: Deps): string =>
   `${config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`}/sign-on/return`
 
-/** Browsers keep no cookie of more than 4 kB. */
+/**
+ * The maximum length of the return path stored in the sign-on cookie, because browsers drop cookies larger than 4 kB.
+ */
 const longestReturnPath = 2000
 
 /** Sends the browser to the provider. @throws ProviderFault */
@@ -54,5 +62,5 @@ export async function beginVisit(
   ctx.redirect(url)
 }
 
-/** The address at which the browser came back. */
+/** Returns the full callback URL of this request, including the provider's query parameters. */
 export const cameAt = (ctx: Ctx, deps: Deps): URL => new URL(`${returnPath(ctx, deps)}?${ctx.querystring}`)

@@ -10,7 +10,7 @@ export const emblemKinds = ['png', 'jpg'] as const
 /** Every print page and Word file contains the picture, so it must be small. */
 export const maxKilobytes = 300
 
-/** A wider picture would run into the name of a memorandum. */
+/** The emblem's maximum aspect ratio. A wider image would overlap a memorandum's title. */
 const maxAspectRatio = 2
 
 async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {

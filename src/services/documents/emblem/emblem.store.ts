@@ -4,13 +4,13 @@ import {fileById, filesOfRecord, unlessUnreadable, wholeFile} from '#services/fi
 
 export const emblemRecord = {subject: 'Emblem', subjectId: 'office'}
 
-/** The category of the file that new documents bear. */
+/** The file category that marks the emblem used on new documents. */
 export const inUse = 'in-use'
 
 export const emblemRecordIds = (db: Reader) =>
   db.selectFrom('file').select('subjectId as id').where('subject', '=', emblemRecord.subject).distinct()
 
-/** Simultaneous uploads can leave several files in use. The last of them counts. */
+/** Lists the emblem files marked as in use. Simultaneous uploads can leave several, in which case the last applies. */
 export const emblemsInUse = async (db: Reader) =>
   (await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)).filter(({category}) => category === inUse)
 

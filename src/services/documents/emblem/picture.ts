@@ -5,7 +5,10 @@ type Picture = {type: 'png' | 'jpg'; width: number; height: number}
 /** The markers of baseline, extended and progressive JPEG frames. */
 const frameMarkers = [0xc0, 0xc1, 0xc2]
 
-/** Returns null if the header states no size. The picture must have passed `cleanUploads`. */
+/**
+ * Reads a PNG or JPEG image's type and dimensions, or returns null if its header has none. The image must have passed
+ * `cleanUploads`.
+ */
 export function measurePicture(bytes: Buffer): Picture | null {
   if (bytes.length >= 24 && bytes.toString('latin1', 12, 16) === 'IHDR')
     return {type: 'png', width: bytes.readUInt32BE(16), height: bytes.readUInt32BE(20)}

@@ -1,7 +1,7 @@
-// The mark that tells a draft from the copy that is signed.
+// Adds and removes the mark that distinguishes a draft from the copy for signing.
 import {type DocumentElement, elementsIn, hasClass, holdsClass, newElement, textOf} from '../elements.ts'
 
-/** Some templates print a mark of their own in their head. */
+/** Whether an element is a draft mark that the template itself prints in the document's head. */
 const isOwnMark = (node: DocumentElement): boolean =>
   ['p', 'h2'].includes(node.tag) && /^(\(ร่าง( .*)?\)|ฉบับร่าง( .*)?)$/.test(textOf(node).trim())
 
@@ -16,12 +16,12 @@ export const hasSignature = (main: DocumentElement): boolean => holdsClass(main,
 export const withDraftMark = (main: DocumentElement): DocumentElement =>
   hasOwnMark(main) ? main : withMark(main, newElement('p', 'draft-mark', '(ร่าง)'))
 
-/** Marks the first page, and every further letter of the same document. */
+/** Inserts a mark on the document's first page, and at the start of every further letter in the document. */
 export function withMark(main: DocumentElement, mark: DocumentElement): DocumentElement {
   const first = elementsIn(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
   const children = elementsIn(main).flatMap((part) => {
     if (part !== first && !hasClass(part, 'garuda-room')) return [part]
-    // Before a landscape part, the mark would get an upright page to itself.
+    // The mark goes inside a landscape part. Placed before it, the mark would get a portrait page to itself.
     return hasClass(part, 'sheet-wide') ? [{...part, children: [mark, ...part.children]}] : [mark, part]
   })
   return {...main, children}

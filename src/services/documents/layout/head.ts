@@ -1,4 +1,4 @@
-// Completes the head of a freshly rendered document with what the regulation on correspondence asks of every template.
+// Completes the head of a rendered document with the elements that the regulation on official correspondence requires.
 import type {Urgency} from '../body.ts'
 import {type DocumentElement, elementsIn, hasClass, newElement, replaceElements, textOf} from '../elements.ts'
 
@@ -6,7 +6,7 @@ type HeadOptions = {emblemId: string | null; phone: string; urgency?: Urgency | 
 
 const urgencyMarks: Record<Urgency, string> = {urgent: 'ด่วน', 'very-urgent': 'ด่วนมาก', 'most-urgent': 'ด่วนที่สุด'}
 
-/** Letters and memoranda are dated without the era: 15 มกราคม 2570. */
+/** Removes the era (พ.ศ.) from a long date, because letters and memoranda are dated without it: 15 มกราคม 2570. */
 export const headDate = (longDate: string): string => longDate.replace(/พ\.ศ\. ?(?=[\d๐-๙])/, '')
 
 const hasLabel = (node: DocumentElement, label: string): boolean =>

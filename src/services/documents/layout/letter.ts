@@ -1,13 +1,16 @@
 // Writes the foot and the cited dates of a freshly rendered letter as the regulation on correspondence does.
 import {type DocumentElement, type DocumentNode, hasClass, holdsClass, replaceElements} from '../elements.ts'
 
-/** A letter cites another document without the era: ลงวันที่ 15 มกราคม 2570. */
+/** Removes the era (พ.ศ.) from the dates of documents that a letter cites: ลงวันที่ 15 มกราคม 2570. */
 export const withShortCitedDates = (text: string): string =>
   text.replace(/(ลงวันที่ [\d๐-๙]{1,2} [ก-์]+ )พ\.ศ\. ?(?=[\d๐-๙])/g, '$1')
 
 const lineBreak: DocumentElement = {tag: 'br', classes: [], attributes: {}, children: []}
 
-/** The gap between an office and its unit, or before the telephone. */
+/**
+ * Matches the points where a letter's footer breaks into lines: before the group's name and before the telephone
+ * number.
+ */
 const footGap = /(?<=[^\s·]) (?:· )?(?=กลุ่มงาน|โทร\.)/
 
 const footLines = (text: string): DocumentNode[] =>

@@ -1,7 +1,10 @@
 // One sheet can hold several letters and the signer's notes. Each of these documents counts its own pages.
 import {type DocumentElement, elementsIn, hasClass, newElement} from '../elements.ts'
 
-/** An annex has none of these parts, so it continues the page numbers of its document. */
+/**
+ * The CSS classes that identify a separate document. An annex has none of them, so it continues its document's page
+ * numbers.
+ */
 const partsOfOwnDocument = ['garuda-room', 'memo', 'sheet-head', 'sign-foot']
 
 const isOwnDocument = (parts: readonly DocumentElement[]): boolean =>
@@ -10,7 +13,7 @@ const isOwnDocument = (parts: readonly DocumentElement[]): boolean =>
 
 /** Returns the parts of each document in a sheet. A page break between two documents ends the first of them. */
 export function splitDocuments(main: DocumentElement): DocumentElement[][] {
-  // The pages of a folder are not numbered.
+  // Documents printed together as a folder have no page numbers, so they are not split.
   if (hasClass(main, 'together')) return [elementsIn(main)]
   const pages: DocumentElement[][] = [[]]
   for (const part of elementsIn(main)) {

@@ -4,7 +4,7 @@ import {type DocumentElement, type DocumentNode, elementsIn, hasClass} from '../
 import {headDate, isHeadDate} from './head.ts'
 import {withShortCitedDates} from './letter.ts'
 
-/** The lines that say how the office is reached count as stationery. */
+/** The CSS classes of the office's contact details, which are ignored when content is compared. */
 const stationery = ['sign-foot', 'memo-phone']
 
 function contentOf(node: DocumentNode): string {

@@ -29,8 +29,8 @@ function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
 }
 
 /**
- * Adds the signer's notes below the signature. A letter, an order or an announcement leaves the office, and an
- * archived document must not change, so their notes get a page that can be taken off.
+ * Adds the notes for the signer below the signature. They go on a separate, detachable page for a letter, order or
+ * announcement, which leaves the office, and for an archived document, which must not change.
  */
 export function withSignerNotes(main: DocumentElement, notes: readonly Note[], isArchived = false): DocumentElement {
   const texts = new Set(notes.flatMap(({forSigner}) => forSigner ?? []))

@@ -35,7 +35,10 @@ export const withDefaultDigits = (main: DocumentElement, thaiDigits: boolean): D
   attributes: {...main.attributes, 'data-digits': thaiDigits ? 'thai' : 'arabic'},
 })
 
-/** Returns the default that is stored in a sheet. Drafts and editions of earlier releases follow the setting of `day`. */
+/**
+ * Whether a sheet uses Thai digits by default. Drafts and editions from earlier releases store no default, and follow
+ * the setting on `day`.
+ */
 export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, day: Day): Promise<boolean> {
   const stored = main.attributes['data-digits']
   return stored ? stored === 'thai' : usesThaiDigits(db, day)
@@ -58,7 +61,8 @@ export async function printableSheet(deps: Deps, main: DocumentElement, thaiDigi
   const {'data-digits': _, ...attributes} = main.attributes
   const printable = replaceElements({...main, attributes}, (node) => {
     if (hasClass(node, 'emblem')) return src ? [{...node, attributes: {...node.attributes, src}}] : []
-    // An empty paragraph would stay with the signature in place of the last lines of text.
+    // Empty paragraphs are dropped. At a page break they would be kept with the signature instead of the last lines of
+    // text.
     if (hasClass(node, 'paper-text') && node.children.length === 0) return []
     return [{...node, children: node.children.map((each) => (typeof each === 'string' ? printableText(each) : each))}]
   })

@@ -18,7 +18,10 @@ type Changes = OriginalInput & {
   reason?: string | null
 }
 
-/** A replaced or removed scan is no longer shown, but stays stored until its record is destroyed. */
+/**
+ * Creates or updates the details of a signed original and records the audit event. A replaced or removed scan is no
+ * longer shown, but stays stored until its record is destroyed.
+ */
 export async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
   const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
   const before = await originalOf(tx.db, id)
@@ -46,9 +49,9 @@ export async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Aut
 }
 
 /**
- * Stores the input of `originalFields` with the last edition of a document. A form that issues the document calls this
- * after `archiveIssued`, and has checked the permission. `numbered` is for a document whose record has no number.
- * An empty field leaves the stored scan or changes as they are.
+ * Stores the input of `originalFields` with a document's latest edition. Call it after `archiveIssuedDocument` and
+ * after checking the permission. Pass `numbered` if the record does not store the number itself. An empty field keeps
+ * the stored scan or changes.
  */
 export async function attachOriginal(
   tx: Tx,
@@ -70,7 +73,10 @@ export async function attachOriginal(
 export type EditionAddress = {kind: string; subjectId: string; edition: number}
 export type ArchivedEdition = Awaited<ReturnType<typeof loadEdition>>
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Loads an archived edition with its signed original, for an author of the document.
+ * @throws Refusal not-found, forbidden
+ */
 export async function loadEdition(deps: Deps, db: Reader, caller: Caller, address: EditionAddress) {
   const {kind, subjectId, edition} = address
   const template = (await documentTemplates(deps)).find(({name}) => name === kind)

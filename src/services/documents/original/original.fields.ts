@@ -3,7 +3,10 @@ import {field, type Upload} from '#web'
 
 export const scanKinds = ['pdf', 'png', 'jpg'] as const
 
-/** The fields that every form which numbers a signed document has after its number and date. */
+/**
+ * The fields for the scan and the signer's handwritten changes, shared by all forms that record a signed document's
+ * number and date.
+ */
 export const originalFields = {
   scan: field.file({label: 'original.field.scan', accept: acceptedFiles(scanKinds), optional: true}),
   signerChanges: field.textarea(2000, {

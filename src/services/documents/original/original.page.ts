@@ -13,14 +13,21 @@ import {mayOpenScan} from './original.ts'
 
 declare module '#core' {
   interface Module {
-    /** The addresses of the scans that the module stores of an archived edition, as far as this reader may open them. */
+    /**
+     * Lists the URLs of the scans that the module stores for an archived edition, limited to those that the user may
+     * open.
+     */
     signedScans?(deps: Deps, ability: Ability, edition: IssuedDocumentTable): Promise<string[]>
   }
 }
 
 type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; author: Authorship | null}
 
-/** The caller has checked that the reader may open the edition. @throws Refusal not-found */
+/**
+ * Sends the scan of an edition's signed original. The calling code must have checked that the user may open the
+ * edition.
+ * @throws Refusal not-found
+ */
 export async function sendScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
   const fileId = (await originalOf(deps.db, row.id))?.fileId
   if (!fileId || author?.scanRefusal || !mayOpenScan(template, row, author)) throw notFound()
@@ -48,7 +55,10 @@ export async function originalNotes(ctx: Ctx, deps: Deps, shown: ShownEdition, e
   ]
 }
 
-/** A corrected edition without an original in the archive refers to the last edition that has one. */
+/**
+ * Builds the notes on an edition's archived scan and signer's changes. A corrected edition without its own original
+ * refers to the latest earlier edition that has one.
+ */
 async function archivedNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions: Edition[]): Promise<Note[]> {
   const t = translatorFor(ctx)
   const {template, row, author} = shown

@@ -50,7 +50,8 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...dateQuestions(edition.row, signedOn),
     ],
     run(tx, {kind, subjectId, edition, original, scanRefusal}, input, {version, ctx}) {
-      // The form lacks the field if the changes were withheld when it was opened, even if they can be read by now.
+      // The stored signer's changes are kept if the field was not submitted. The form omits that field if the changes
+      // were withheld when it was opened, even if the user may read them now.
       const isLeftOut = scanRefusal === null && ctx.state.body.signerChanges === undefined
       const signerChanges = input.signerChanges ?? (scanRefusal || isLeftOut ? original?.signerChanges : null)
       return recordOriginal(tx, deps, {kind, subjectId, edition}, {...input, signerChanges, version})

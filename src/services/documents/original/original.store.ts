@@ -27,15 +27,18 @@ export const replaceScan = (db: Writer, oldFileId: string, fileId: string | null
 
 export const deleteOriginal = (db: Writer, id: string) => db.deleteFrom('signedOriginal').where('id', '=', id).execute()
 
-/** In the check for duplicates, the kind of a number that is stored under the id of a record and not of an edition. */
+/**
+ * The document type that the duplicate-number check uses for a number stored under a record's id instead of an archived
+ * edition's.
+ */
 export const unarchivedKind = 'unarchived'
 
 const letterKey = '"letter":"'
 
-/** Returns the numbers of the letters and memoranda of the calendar year of a day. */
+/** Lists the registry numbers of all letters and memoranda in the calendar year that contains `day`. */
 export async function letterNumbersOfYear(db: Reader, day: Day) {
   const year = day.slice(0, 4)
-  // A model can be large, so only the characters from its number on are read.
+  // A stored model can be large, so only a short excerpt that starts at its `letter` key is read.
   const excerpt = sql<string>`substr(model, instr(model, ${letterKey}), 160)`
   const rows = await db
     .selectFrom('issuedPaper')

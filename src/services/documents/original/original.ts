@@ -22,7 +22,10 @@ import type {Authorship, DocumentTemplate} from '../template.ts'
 import {passagesIn} from '../withheld.ts'
 import {letterNumbersOfYear, originalOf} from './original.store.ts'
 
-/** What follows ที่ in the head of a letter, a memorandum or an order, unless it is left blank for a pen. */
+/**
+ * Extracts the registry numbers that follow ที่ ('No.') in the head of a letter, memorandum or order. Numbers left
+ * blank for handwriting are skipped.
+ */
 export function numbersIn(node: DocumentElement): string[] {
   if (!['letter-line', 'memo-line', 'sign-sample'].some((name) => hasClass(node, name)))
     return elementsIn(node).flatMap(numbersIn)
@@ -54,7 +57,7 @@ function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable
   return {...main, children: main.children.map((node) => (node === head ? fill(node) : node))}
 }
 
-/** Gives programs the same number and date that the print page shows. */
+/** Adds the registry number and date to a view model, so that JSON clients get the same values as the print page. */
 export function modelWithRegistryNumber<Model extends object>(
   model: Model,
   original: SignedOriginalTable | undefined,
@@ -64,7 +67,7 @@ export function modelWithRegistryNumber<Model extends object>(
   return {...model, letter, ...(signedOn && 'date' in model && {date: formatDay(signedOn, 'th', 'long')})}
 }
 
-/** Shows an archived sheet with the registry's number. Every copy says so if the signer changed the wording by hand. */
+/** Adds the registry number to an archived sheet, and a remark if the signer changed the wording by hand. */
 export function withOriginalFacts(sheet: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const main = withRegistryNumber(sheet, original)
   const remark = newElement('p', 'sign-sample', '(ผู้ลงนามได้แก้ไขถ้อยคำในต้นฉบับ สำเนานี้ไม่มีการแก้ไขนั้น ให้ถือตามต้นฉบับ)')
@@ -77,10 +80,12 @@ export function printedDayOf({model, issuedOn}: IssuedDocumentTable): Day {
   return printed.ok ? printed.day : issuedOn
 }
 
-/** The registry usually dates a document within so many days of its printing. */
+/** The usual maximum number of days between a document's printed date and the date that the registry gives it. */
 const maxUsualDelay = 30
 
-/** For a form's `questions`: asks back a date that is far from the one in the edition's head. */
+/**
+ * Returns a confirmation question for a form if the entered date is far from the date printed in the edition's head.
+ */
 export function dateQuestions(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
   const day = printedDayOf(row)
   const isFar = signedOn && Math.abs(daysBetween(day, signedOn)) > maxUsualDelay
@@ -99,8 +104,9 @@ export async function isRewordable(db: Reader, stage: Authorship['stage'], lastE
 const comparable = (number: string): string => arabicDigits(number).replace(/^ที่|\s/g, '')
 
 /**
- * For a form's `questions`: asks back a number that another letter of the same year has. The number is not refused,
- * because the copies of a circular share one. The other letter is not named, because it may be secret.
+ * Returns a confirmation question for a form if another letter of the same year has this number. The number is not
+ * rejected, because the copies of a circular share a number. The other letter is not named, because it may be
+ * confidential.
  */
 export async function duplicateNumberQuestions(
   db: Reader,
@@ -117,8 +123,8 @@ export async function duplicateNumberQuestions(
 }
 
 /**
- * Whether a reader of an edition may also open its scan and read the signer's changes. Nothing can be withheld in a scan,
- * so that of a secret or partly withheld document is only for authors who may read all of the document.
+ * Whether a reader of an edition may also open its scan and read the signer's changes. A scan cannot be redacted, so
+ * for a confidential or partly withheld document it is limited to authors who may read everything.
  */
 export function mayOpenScan(template: DocumentTemplate, {sheet}: IssuedDocumentTable, author: Authorship | null) {
   const passages = passagesIn(sheet)

@@ -16,7 +16,10 @@ export async function takesRegistryNumber(deps: Deps, db: Reader, template: Docu
   return drawn !== null && hasBlankNumber(readSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
 }
 
-/** Null removes a stored value. If `signerChanges` is left out, the stored changes stay. */
+/**
+ * A signed document's registry number and the signer's changes. Null removes a stored value, and omitting
+ * `signerChanges` keeps the stored changes.
+ */
 export type Registration = {letter: string | null; signerChanges?: string | null}
 
 /**

@@ -27,7 +27,10 @@ export async function loadSignedCopies(deps: Deps, db: Reader, caller: Caller, {
   return {name, subjectId, record, href, recurringKind, template, copies: await signedCopiesOf(db, name, subjectId)}
 }
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Loads one signed copy of a document for one of its authors.
+ * @throws Refusal not-found, forbidden
+ */
 export async function loadSignedCopy(deps: Deps, db: Reader, caller: Caller, address: CopyAddress) {
   const document = await loadSignedCopies(deps, db, caller, address)
   return {...document, ...orNotFound(document.copies.find(({edition}) => edition === address.edition))}
@@ -45,7 +48,7 @@ export async function addSignedCopy(
   const id = await insertSignedCopy(tx, name, subjectId, input)
   await saveOriginal(tx, deps, id, record, {scan, signerChanges, balance, numbered: {letter, signedOn}})
   const own = recurringKind && (await ownWording(tx.db, recurringKind, subjectId))
-  // A copy that is recorded late may be older than the wording, which is then meant for the next copy.
+  // The custom wording is kept if it was saved after this copy was signed, because it is then meant for the next copy.
   if (!own || signedOn < bangkokDay(own.recordedAt)) return
   const ended = {wording: null, urgency: null, recordedAt: tx.now, recordedByName: tx.actor.name}
   await insertWording(tx.db, {...own, ...ended, id: newId()})

@@ -1,4 +1,4 @@
-// The print page of a document that is always drawn from today's records.
+// The print page of a document that is never archived but always generated from the current records.
 
 import type {Deps, Translate} from '#core'
 import {bangkokDay} from '#thai'

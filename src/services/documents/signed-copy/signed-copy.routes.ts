@@ -35,7 +35,10 @@ const validateBalance = (input: Partial<ClosingBalance>): Problem[] =>
         .map((name) => problemAt(name, 'original.problem.partialBalance'))
     : []
 
-/** Returns undefined for a request without the fields, which keeps the stored balance. */
+/**
+ * Reads the submitted closing balance. Returns undefined if the request lacks these fields, which keeps the stored
+ * balance.
+ */
 const readSentBalance = ({closingOn, closingCount, closingAmount}: ClosingBalance, {state}: Ctx) =>
   state.body.closingOn === undefined ? undefined : {closingOn, closingCount, closingAmount}
 

@@ -37,7 +37,10 @@ export const signedCopiesOf = (db: Reader, name: string, subjectId: string) =>
     .orderBy('edition', 'desc')
     .execute()
 
-/** Adds the archive's entry for a further copy, and returns its id. The copy's period is the reason for the entry. */
+/**
+ * Inserts the archive entry for a new signed copy and returns its id. The copy's period is stored in the `reason`
+ * column.
+ */
 export async function insertSignedCopy(
   tx: Tx,
   name: string,

@@ -16,7 +16,7 @@ import {type Block, clinging, narrowGap, onOnePage} from './word-flow.ts'
 import {apart, emblemOf, linesOf, type Manner} from './word-runs.ts'
 import {besideEachOther, letterOf, tableOf} from './word-table.ts'
 
-/** The place of a block: its width, and how its text is set. */
+/** The layout context of a block: its available width, text style and paragraph format. */
 export type Place = {width: number; manner: Manner; format?: IParagraphOptions}
 
 const gap = 120
@@ -25,11 +25,17 @@ const together = {keepLines: true, keepNext: true}
 
 const rowOf = (paragraph: IParagraphOptions): Block => ({paragraph})
 
-/** @throws Error at an element that cannot stand there */
+/**
+ * Converts document elements to Word blocks.
+ * @throws Error if an element is not allowed at its position
+ */
 export const blocksOf = (nodes: readonly DocumentElement[], place: Place): Block[] =>
   nodes.flatMap((node, at) => (isClosing(node, nodes[at + 1]) ? clinging(blockOf(node, place)) : blockOf(node, place)))
 
-/** Signatures, and what stands under them. `sheet.css` names the same for the browser. */
+/**
+ * Whether an element is a signature or belongs under one, and so must not start a page. `sheet.css` lists the same
+ * classes for browsers.
+ */
 const isClosing = (node: DocumentElement, next: DocumentElement | undefined): boolean =>
   ['sign-line', 'sign-lines', 'sign-foot', 'slip-reference'].some((name) => hasClass(node, name)) ||
   (hasClass(node, 'sign-sample') && (!next || hasClass(next, 'page-break')))
@@ -85,7 +91,7 @@ function garudaRoom(node: DocumentElement): Block {
   return rowOf({children: [emblemOf(emblem, garuda)], alignment: AlignmentType.CENTER})
 }
 
-/** The name of a memorandum in the middle of its line, with the emblem at the left margin. */
+/** Builds a memorandum's title line: the title centred, and the emblem at the left margin. */
 function nameWithEmblem(name: string, emblem: DocumentElement, width: number): Block {
   const runs = linesOf([name], {size: sizes.name, bold: true}).flat()
   return rowOf({
@@ -108,7 +114,8 @@ const signatureInCell = (node: DocumentElement, width: number) =>
 /** A signature, centred in the right half of the page. A page break never splits it. */
 function signature(node: DocumentElement, {width}: Place, left = Math.round(width * 0.44)): Block[] {
   const rows = elementsIn(node).map(withoutLastBreak)
-  // Empty lines already leave room for the pen. Signatures beside each other keep the same space, to stay level.
+  // No extra space is added if an empty line already leaves room to sign. Side-by-side signatures always get the space,
+  // so that they stay level.
   const hasRoom = left > 0 && rows[0]?.children.length === 1 && textOf(rows[0]) === ''
   return rows.flatMap((each, at) =>
     paragraphs(
@@ -125,7 +132,7 @@ function signature(node: DocumentElement, {width}: Place, left = Math.round(widt
   )
 }
 
-/** A browser begins no line after a break at the end of a paragraph, but Word would. */
+/** Removes a paragraph's trailing `<br>`. Browsers ignore it, but Word would add an empty line. */
 function withoutLastBreak(node: DocumentElement): DocumentElement {
   const last = node.children.at(-1)
   return typeof last === 'object' && last.tag === 'br' ? {...node, children: node.children.slice(0, -1)} : node
@@ -184,7 +191,8 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
     case 'form-name':
       return paragraphs(node, manner, {alignment: AlignmentType.RIGHT})
     case 'slip-blank':
-      // Word merges equal lines that follow one another into one box unless it is told of the line between them
+      // The `between` border is needed, because Word otherwise merges adjacent paragraphs with equal borders into one
+      // box.
       return [rowOf({border: {bottom: dotted, between: dotted}, spacing: {before: gap}})]
     default:
       throw new Error(`A paper cannot hold <p class="${name}"> there`)
@@ -193,17 +201,22 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
 
 const leftAt = (position: number) => ({type: TabStopType.LEFT, position})
 
-/** The first tab stop ends the blank for a number; after a printed number, the date uses that stop. */
+/**
+ * Returns the tab stops of a memorandum's head line. The first ends the blank for the number or, after a printed
+ * number, positions the date.
+ */
 const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cm(0.3)), leftAt(middle)]})
 
-/** The sender stands to the right of the garuda, on as many lines as its name takes. */
+/**
+ * Returns the indent and tab stops of a letter's head line, so that the sender's name wraps to the right of the emblem.
+ */
 function letterStops(node: DocumentElement, middle: number) {
   const hasBlank = elementsIn(node).some(({children}) => children.some((each) => hasClass(each, 'memo-blank')))
   const left = middle + cm(1.5)
   return {indent: {left, hanging: left}, tabStops: [...(hasBlank ? [leftAt(cm(4.5))] : []), leftAt(left)]}
 }
 
-/** Keeps the lines as they were typed, but for empty ones at the end. The first is indented like a paragraph of a letter. */
+/** Converts body text to one paragraph per line, dropping trailing empty lines. Only the first line is indented. */
 function bodyText(node: DocumentElement, manner: Manner): Block[] {
   const lines = linesOf(node.children, {...manner, white: 'lines'})
   while (lines.at(-1)?.length === 0) lines.pop()
@@ -241,7 +254,7 @@ function factsOf(list: DocumentElement, {width}: Place): Block[] {
   )
 }
 
-/** Numbering starts at one in every list. */
+/** Converts a list to Word paragraphs with automatic numbers or bullets. Numbering restarts in every list. */
 function listOf(list: DocumentElement): Block[] {
   return elementsIn(list).flatMap((item, at) => {
     const numbering = {reference: list.tag, level: 0, restart: at === 0, custom: true}
@@ -249,7 +262,10 @@ function listOf(list: DocumentElement): Block[] {
   })
 }
 
-/** Its items bring their markers, which Word must not count anew. */
+/**
+ * Converts a list whose items contain their own markers. Word's automatic numbering is not used, so that the markers
+ * stay as entered.
+ */
 function typedListOf(list: DocumentElement): Block[] {
   const step = cm(0.8)
   return elementsIn(list).map((item, at, {length}) => {

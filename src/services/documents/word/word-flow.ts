@@ -1,4 +1,4 @@
-// Makes Word's paragraphs and tables of blocks, and says which of them a page break must not part.
+// Converts blocks to Word paragraphs and tables, and marks those that must stay together across page breaks.
 import {
   BorderStyle,
   type IParagraphOptions,
@@ -12,12 +12,17 @@ import {
   WidthType,
 } from 'docx'
 
-/** `splits`: so long that it may go on overleaf; Word cuts off a row that neither fits a page nor may be split. */
+/**
+ * A table row. `splits` allows a very long row to continue on the next page, because Word would otherwise cut it off.
+ */
 type Row = {cells: Block[][]; head?: boolean; splits?: boolean}
 
 type Grid = {widths: number[]; rows: Row[]; lined: boolean}
 
-/** `clings`: the block, such as a signature, never begins a page but takes the end of the text with it. */
+/**
+ * A paragraph or table. With `clings`, the block (such as a signature) never starts a page alone: the end of the
+ * preceding text moves with it.
+ */
 export type Block = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: boolean}
 
 export const clinging = ([first, ...rest]: Block[]): Block[] => (first ? [{...first, clings: true}, ...rest] : [])
@@ -30,7 +35,10 @@ export const onOnePage = (blocks: Block[]): Block[] =>
       : block,
   )
 
-/** How many paragraphs or rows move with a clinging block: the closing words, and one before them. */
+/**
+ * The number of paragraphs or rows that move to a new page together with a signature: the closing sentence and the one
+ * before it.
+ */
 const takenAlong = 2
 
 export const cellPadding = 80
@@ -41,17 +49,23 @@ const borders = {top: thin, bottom: thin, left: thin, right: thin}
 /** Word requires a paragraph after a table; this one takes up six points. */
 export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.EXACT}}
 
-/** The same where nothing follows it: one point, and hidden. */
+/** The paragraph that Word requires after a table when nothing else follows. It is one point high and hidden. */
 const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
 
-/** Returns a clinging block as further rows of a table without lines, or no rows if it does not fit that table. */
+/**
+ * Converts a block marked `clings` to extra rows of the preceding borderless table. Returns no rows if the block does
+ * not fit that table.
+ */
 function asFurtherRows(block: Block, {lined, widths}: Grid): Row[] {
   if (!block.clings || lined) return []
   if ('paragraph' in block) return [{cells: [[block]]}]
   return block.grid.widths.length === 1 || block.grid.widths.join() === widths.join() ? block.grid.rows : []
 }
 
-/** LibreOffice cannot keep a one-row table with what follows, so a footer or further signatures become rows of it. */
+/**
+ * Merges a footer or further signatures into the preceding borderless table, because LibreOffice cannot keep a one-row
+ * table with what follows.
+ */
 function withClingingRows(blocks: readonly Block[]): Block[] {
   const joined: Block[] = []
   for (const block of blocks) {
@@ -64,13 +78,16 @@ function withClingingRows(blocks: readonly Block[]): Block[] {
   return joined
 }
 
-/** How much of the text a block takes along to a signature. A line that was typed empty counts for nothing. */
+/** Counts a block's paragraphs or rows towards the text that is kept with a signature. An empty line counts as zero. */
 function linesIn(block: Block): number {
   if ('grid' in block) return block.grid.rows.length
   return block.paragraph.children?.length === 0 ? 0 : 1
 }
 
-/** `keepWithNext`: how many paragraphs or rows at the end stay with what follows them. */
+/**
+ * Converts blocks to Word paragraphs and tables. The last `keepWithNext` paragraphs or rows stay on the same page as
+ * whatever follows.
+ */
 export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph | Table)[] {
   const made: (Paragraph | Table)[] = []
   let left = keepWithNext
@@ -78,13 +95,13 @@ export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph |
     const keep = left > 0 && {keepNext: true}
     if ('paragraph' in block) made.push(new Paragraph({widowControl: true, ...block.paragraph, ...keep}))
     else {
-      // The last row stays with the gap paragraph, which alone would make a blank page. That row is often a
-      // total, so it also takes the row before it along.
+      // The table's last row is kept with the spacer paragraph, which alone would create a blank page. That row is
+      // often a total, so the row before it is kept with it too.
       const rows = block.clings ? block.grid.rows.length : Math.max(block.grid.lined ? 2 : 1, left)
       made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
     }
     left = block.clings ? takenAlong : left - linesIn(block)
-    // the line before a table says what stands in it
+    // The line before a table is its caption, so it stays on the same page.
     if ('grid' in block && block.grid.lined) left = Math.max(1, left)
   }
   return made.reverse()

@@ -12,7 +12,10 @@ export function font() {
   return {ascii: name, hAnsi: name, eastAsia: name, cs: name}
 }
 
-/** Tells Word what to take on a computer that lacks the typeface. `docx` lists only embedded fonts by itself. */
+/**
+ * Builds the font table, which names a fallback for computers that lack the typeface. The `docx` library itself lists
+ * only embedded fonts.
+ */
 export const fontTable = (name: string) => ({
   path: 'word/fontTable.xml',
   data: `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>

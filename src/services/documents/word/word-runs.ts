@@ -13,7 +13,7 @@ export type Manner = {size: number; bold?: boolean; white?: White}
 /** Text in one style, a gap filled by a tab, or a picture. */
 type Piece = {text: string; bold: boolean; size: number} | {tab: 'plain' | 'dotted'; size: number} | {picture: string}
 
-/** LibreOffice ends a line between any two digits of a number whose language is Thai. */
+/** Marks numbers as English, because LibreOffice may break a line between any two digits of a number marked as Thai. */
 const notThai = {value: 'en-US', bidirectional: 'en-US'}
 
 const number = /([(“]?[\d๐-๙](?:[\d๐-๙,./:–-]*[\d๐-๙])?[)”%]?)/
@@ -55,7 +55,7 @@ function pieces(nodes: readonly DocumentNode[], manner: Manner): Piece[] {
 /** Characters that XML cannot hold; Word does not open a file that contains them. */
 const unwritable = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu
 
-/** The blank for a name, which fits half a page in any typeface. */
+/** Matches an overlong blank for a handwritten name. It is shortened so that it fits half a page in any typeface. */
 const longBlank = / {33,}/g
 
 function spaced(typed: string, {white = 'collapsed'}: Manner): string {
@@ -83,7 +83,7 @@ function within(node: DocumentElement, manner: Manner): Piece[] {
   }
 }
 
-/** Spans placed beside each other: each but the first begins with a tab. */
+/** Converts elements to Word runs on one line, separated by tabs. */
 export const apart = (nodes: readonly DocumentNode[], manner: Manner): ParagraphChild[] =>
   nodes
     .filter((node) => typeof node !== 'string')
@@ -114,7 +114,7 @@ function runsOf(piece: Piece): ParagraphChild[] {
   return piece.text.split(number).flatMap((text, at) => (text ? [new ThaiRun({...piece, text}, at % 2 === 1)] : []))
 }
 
-/** 28 mm at 96 dots an inch. */
+/** The side length of a QR code in pixels: 28 mm at 96 dpi. */
 const qrSide = 106
 
 export function pictureOf(source: string, side = qrSide, floating?: IFloating): ParagraphChild {

@@ -1,4 +1,4 @@
-// Lays out tables for Word: with lines around the cells, or without lines to place things beside each other.
+// Lays out Word tables: with borders for data, or borderless to place elements side by side.
 import {AlignmentType} from 'docx'
 import {columnWidths, narrowestTable, textWidth} from '../column-widths.ts'
 import {type DocumentElement, type DocumentNode, elementsIn, hasClass} from '../elements.ts'
@@ -11,7 +11,7 @@ type BlocksOf = (nodes: readonly DocumentElement[], place: {width: number; manne
 /** The width of a bold Thai letter for a font size: half points in, twentieths of a point out. */
 export const letterOf = (size: number): number => size * 10 * 0.55
 
-/** A taller row may split across pages: this is nearly the height of a landscape page. */
+/** The height above which a row may split across pages. It is nearly the height of a landscape page. */
 const highestWhole = cm(16)
 
 const lineHeightOf = (size: number): number => size * 10 * 1.6
@@ -23,7 +23,10 @@ function linesIn(node: DocumentNode): string {
   return (isLine ? '\n' : '') + node.children.map(linesIn).join('')
 }
 
-/** A table whose head is repeated on every page. It is set smaller where its numbers would not fit otherwise. */
+/**
+ * Converts a table to a Word block whose header repeats on every page. The font is reduced if the numbers would not
+ * otherwise fit.
+ */
 export function tableOf(node: DocumentElement, width: number, blocksOf: BlocksOf): Block[] {
   const rows = elementsIn(node).flatMap((part) =>
     elementsIn(part).map((row) => {
@@ -60,7 +63,8 @@ function cellOf(cell: DocumentElement, {head, size, width, blocksOf}: Cell): Blo
 }
 
 /**
- * Places items in rows of a given number, without lines. `first` gives the widths of columns that are not to be equal.
+ * Places elements side by side in a borderless table with `across` columns. `first` fixes the widths of the leading
+ * columns; the others share the rest equally.
  */
 export function besideEachOther(
   things: readonly DocumentElement[],

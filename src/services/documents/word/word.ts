@@ -24,15 +24,17 @@ import {flowOf, narrowGap} from './word-flow.ts'
 import {font, fontTable, governmentTypeface, typefaceInUse} from './word-font.ts'
 import {linesOf, pictureOf} from './word-runs.ts'
 
-// The imprint stands in the margins of every page, so that it moves no line of the text.
 
-/** 20 mm at 96 dots an inch. */
+/** The side length of the imprint's QR code in pixels: 20 mm at 96 dpi. */
 const side = 76
 
-/** Pictures are placed in units of which 635 make a twentieth of a point. */
+/** Positions an image relative to the page edge, converting twentieths of a point to EMUs (635 each). */
 const fromEdge = (length: number) => ({relative: 'page', offset: length * 635}) as const
 
-/** For a footer. The code floats in the lower left corner of the page. */
+/**
+ * Builds the imprint for the page footer, with the QR code floating in the lower left corner. It stays in the margin,
+ * so that it does not shift the text.
+ */
 function imprinted({lines, check}: Imprint, wide: boolean): Paragraph[] {
   const floating = {
     horizontalPosition: fromEdge(cm(0.7)),
@@ -49,7 +51,10 @@ function imprinted({lines, check}: Imprint, wide: boolean): Paragraph[] {
   )
 }
 
-/** @throws Error when the document holds an element that is not allowed, or not allowed where it stands */
+/**
+ * Converts a document to a Word file.
+ * @throws Error if the document contains an element that is not allowed at its position
+ */
 export async function wordFile(
   main: DocumentElement,
   title: string,
@@ -112,7 +117,10 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
   style: {run: {font: font(), size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
 })
 
-/** The secrecy mark is moved from the text to the header and footer of every page. */
+/**
+ * Whether an element is the confidentiality marking, which is moved from the text to the header and footer of every
+ * page.
+ */
 const isMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
 type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; imprint: Imprint | null}
@@ -123,7 +131,7 @@ type Section = {wide: boolean; first: boolean; parts: DocumentElement[]}
 /** Splits the document into sections: landscape parts get pages of their own. */
 function sectionsOf(document: readonly DocumentElement[]): Section[] {
   const parts = document.filter((each) => each.tag !== 'h1' && !isMark(each))
-  // The next section begins a page by itself.
+  // A trailing page break is dropped, because the next section starts a new page anyway.
   if (hasClass(parts.at(-1) ?? '', 'page-break')) parts.pop()
   const sections: Section[] = []
   for (const part of parts) {
@@ -143,7 +151,8 @@ function sectionOf(
 ): ISectionOptions {
   const {thai, secrecy, numbered} = margins
   const marked = () => (secrecy ? stamped(secrecy) : [])
-  // Landscape pages have no margin to spare: an annex goes without, and a document that begins with one makes room.
+  // Landscape margins are too narrow for the imprint. A landscape annex omits it, and a document that starts in
+  // landscape gets a larger bottom margin.
   const imprint = first || !wide ? margins.imprint : null
   const footer = () => {
     const children = [...(imprint ? imprinted(imprint, wide) : []), ...marked()]
@@ -172,7 +181,8 @@ function sectionOf(
       },
     }),
     ...(!inherits && (secrecy || margins.imprint) && {footers: {default: footer(), first: footer()}}),
-    // an empty paragraph ends every section but the last, and alone would make a blank page
+    // Every section except the last ends with an empty paragraph. The last line is kept with that paragraph to avoid a
+    // blank page.
     children: flowOf(
       blocksOf(parts, {width: wide ? lyingWidth : uprightWidth, manner: {size: sizes.text}}),
       last ? 0 : 1,

@@ -7,7 +7,10 @@ import {withholdTypedAmounts} from './typed-facts.ts'
 import {wordingVersions} from './wording.store.ts'
 import {fillWording, normaliseWording, validateWording, type Wording} from './wording.ts'
 
-/** Ids ascend with time, so the id of another record marks the moment after which versions do not count. */
+/**
+ * The cut-off after which wording versions are ignored. It is given as the ids of other records, because ids increase
+ * over time.
+ */
 export type WordingMoment = {
   /** The approval request that froze the document. No later version counts. */
   requestId?: string | null | undefined

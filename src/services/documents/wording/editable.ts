@@ -1,4 +1,4 @@
-// Finds the document that an address of the wording editor names.
+// Finds and loads the document that a URL of the wording editor refers to.
 import type {Caller, Deps, Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {editionsOf} from '../issued.store.ts'
@@ -25,7 +25,10 @@ export type EditableDocument = {
   template?: DocumentTemplate
   /** The document is always drawn from today's records. Its authors record each signed copy by number, date and scan. */
   isNeverArchived?: boolean
-  /** For a document that is signed again and again: the `kind` of its wording. Its own wording ends with each signed copy. */
+  /**
+   * The `kind` of a recurring document's wording. Recording a signed copy resets the document's custom wording to the
+   * unit's default.
+   */
   recurringKind?: string | undefined
 }
 
@@ -55,7 +58,10 @@ export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<Ed
 
 export type EditedDocument = Awaited<ReturnType<typeof loadForEditing>>
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Loads a document with its wording versions and the caller's rights as an author, for the wording editor.
+ * @throws Refusal not-found, forbidden
+ */
 export async function loadForEditing(
   deps: Deps,
   db: Reader,

@@ -15,10 +15,10 @@ const textsOf = (wording: Wording): string[] =>
 
 const privateTextsOf = (wording: Wording): string[] => [...(wording.privateAmounts ?? []), ...textsOf(wording)]
 
-/** Shorter values occur in any text by chance. */
+/** The minimum length of a value to search for. Shorter values would match by chance. */
 const minLength = 4
 
-/** Returns those of the values that a text spells out and the shipped wording does not. */
+/** Returns the values that appear literally in `text` but not in the wording shipped with Mukda. */
 export function typedAmong(values: string[], text: string, {shipped}: Wording): string[] {
   const typed = fixedText(text)
   const proposed = fixedText(shipped)
@@ -38,7 +38,10 @@ export function typedWithheldValues(text: string, wording: Wording, may: MayRead
   return typedAmong(readable, text, wording)
 }
 
-/** Withholds the amounts that were typed into a text before they were recorded, so that saving could not refuse them. */
+/**
+ * Marks restricted amounts that appear literally in a wording as withheld. They may have been entered before the
+ * amounts were recorded, when validation could not yet reject them.
+ */
 export const withholdTypedAmounts = (text: string, wording: Wording): string =>
   amountWithholder(privateTextsOf(wording))(text)
 
@@ -55,10 +58,16 @@ export function amountWithholder(sources: readonly string[]): (text: string) => 
 
 const datesAndFigures = /\d{1,2} [ก-๎]+ (?:พ\.ศ\. )?\d{4}|\d{1,3}(?:,\d{3})+|\d+\/\d+/g
 
-/** A short phrase without a digit is an ordinary word, such as ตรวจสอบ, rather than something of one case. */
+/**
+ * Whether a phrase is likely to be specific to one case. A short phrase without digits, such as ตรวจสอบ ('audit'),
+ * counts as an ordinary word.
+ */
 const isDistinctive = (phrase: string): boolean => phrase.length >= 12 || /\d/.test(phrase)
 
-/** Returns the facts that a text spells out. `names` are the people and units that the document names. */
+/**
+ * Returns the case-specific values that a wording contains literally instead of as placeholders. `names` are the people
+ * and units that the document names.
+ */
 export function typedCaseValues(text: string, wording: Wording, names: string[], may: MayRead): string[] {
   const phrases = [...factsOf(wording).values()].flatMap((fact) => (typeof fact === 'string' ? readBy(fact, may) : []))
   const allText = readBy(textsOf(wording).join('\n'), may)

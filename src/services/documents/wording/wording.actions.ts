@@ -80,7 +80,10 @@ export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: s
     })
 }
 
-/** Gives a record the own wording, if any, of the record that it replaces. The caller has checked the permission. */
+/**
+ * Copies a record's custom wording, if any, to the record that replaces it. The calling code must have checked the
+ * permission.
+ */
 export async function copyWording(
   tx: Tx,
   wording: Pick<Wording, 'kind' | 'unitId'>,

@@ -22,7 +22,10 @@ export function startingText({versions, wording, current}: EditedDocument, from:
   return current.saved ?? current.text
 }
 
-/** Returns the editor's address with the period for which the editor was opened. `from` is as in `startingText`. */
+/**
+ * Returns the wording editor's URL, keeping the period that it was opened for. `from` is 'shipped' or the id of an
+ * earlier version.
+ */
 export const editorPath = ({name, subjectId, period}: EditedDocument, from?: string): string =>
   withQuery(wordingPath(name, subjectId), {from, ...periodQuery(period)})
 

@@ -17,7 +17,7 @@ export const wordingVersions = (
   subjectId: string,
 ): Promise<WordingTable[]> => versionsQuery(db, {kind, unitId, subjectId})
 
-/** Returns the wording that was saved for one document alone, unless that wording has ended. */
+/** Finds the custom wording saved for a single document, unless it has been reset to the default. */
 export async function ownWording(db: Reader, kind: string, subjectId: string): Promise<WordingTable | undefined> {
   const [latest] = await wordingVersions(db, {kind, unitId: ''}, subjectId)
   return latest?.wording ? latest : undefined

@@ -2,7 +2,10 @@
 import type {Message} from '#lib'
 import type {DocumentBlock, DocumentBody} from '../body.ts'
 
-/** A phrase within a sentence, or blocks such as a table, whose placeholder needs a line of its own. */
+/**
+ * The value of a placeholder: either a phrase within a sentence, or blocks such as a table, whose placeholder needs a
+ * line of its own.
+ */
 export type Fact = string | readonly DocumentBlock[]
 
 /** What a module provides so that the office can reword one document. */
@@ -11,15 +14,23 @@ export type Wording = {
   kind: string
   /** The unit that writes the document. Each unit has its own default wording. */
   unitId: string
-  /** The proposed text. It holds no fact of the case. A line is a paragraph, or a heading if it begins with '# '. */
+  /**
+   * The default text shipped with Mukda, with placeholders for all case details. Each line is a paragraph, or a heading
+   * if it begins with '# '.
+   */
   shipped: string
   /** The facts that Mukda applies or relies on, by placeholder. A wording must use all of them, also the empty ones. */
   required: Readonly<Record<string, Fact>>
   /** The facts that a wording may leave out. */
   optional?: Readonly<Record<string, Fact>>
-  /** Amounts, each made with `withheld`, that a wording must not reveal although no fact prints them. */
+  /**
+   * Amounts, each wrapped with `markWithheld`, that a wording must not reveal even though no placeholder prints them.
+   */
   privateAmounts?: readonly string[]
-  /** Each edition is proposed anew, so its draft takes the unit's latest default although an earlier edition is archived. */
+  /**
+   * If true, a draft uses the unit's latest default wording even if an earlier edition is archived, because each
+   * edition is submitted separately.
+   */
   followsDefault?: boolean
 }
 

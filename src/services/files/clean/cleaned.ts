@@ -1,13 +1,22 @@
-/** When not `isClean`, metadata that identifies the author may be left. */
+/** A file after metadata removal. If `isClean` is false, metadata that identifies the author may remain. */
 export type Cleaned = {bytes: Buffer; isClean: boolean}
 
-/** It may change the bytes it is given. @throws when the file is damaged */
+/**
+ * Removes the metadata of one file format, possibly modifying the input buffer.
+ * @throws if the file is damaged
+ */
 export type Cleaner = (bytes: Buffer) => Cleaned | Promise<Cleaned>
 
-/** No real file has more chunks; one made of millions of empty chunks would block the server. */
+/**
+ * The maximum number of chunks parsed in one file. No genuine file has more, and millions of empty chunks would block
+ * the server.
+ */
 const mostPieces = 100_000
 
-/** @throws when a piece ends beyond the file, or is one too many */
+/**
+ * Checks a parsed chunk's bounds.
+ * @throws RangeError if the chunk ends beyond the file or the file has too many chunks
+ */
 export function assertWithin(end: number, length: number, count: number): void {
   if (end > length || count > mostPieces) throw new RangeError('damaged')
 }

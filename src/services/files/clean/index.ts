@@ -29,7 +29,7 @@ const cleaners = new Map([
   ...all('txt csv amr', asItIs),
 ])
 
-/** A file that is damaged, or of a kind that cannot be cleaned, comes back as not clean. */
+/** Removes a file's metadata. A damaged file or an unsupported format is returned with `isClean` false. */
 export async function cleanFile(extension: string, bytes: Buffer): Promise<Cleaned> {
   try {
     return (await cleaners.get(extension)?.(bytes)) ?? {bytes, isClean: false}
@@ -40,7 +40,7 @@ export async function cleanFile(extension: string, bytes: Buffer): Promise<Clean
 
 export type CleanedUpload = Upload & Cleaned
 
-/** What is wrong with these files, each at its field. */
+/** Validates the size and type of uploaded files, and returns the errors by form field. */
 export async function fileProblems(
   uploads: readonly Upload[],
   megabytes: number,
@@ -56,7 +56,10 @@ export async function fileProblems(
   return problems
 }
 
-/** The cleaned files, under neutral names. @throws Refusal invalid: of a kind that is not accepted */
+/**
+ * Removes the metadata from uploads and gives them neutral names.
+ * @throws Refusal invalid if a file type is not accepted
+ */
 export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedUpload[]> {
   const cleaned: CleanedUpload[] = []
   for (const [at, {field, name, bytes}] of uploads.entries()) {
@@ -68,10 +71,13 @@ export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedU
   return cleaned
 }
 
-/** Whether it bears a name that `cleanUploads` gives. */
+/** Whether a file has one of the neutral names that `cleanUploads` assigns. */
 export const hasNeutralName = ({name}: Pick<Upload, 'name'>): boolean => /^ไฟล์-\d+\.\w+$/.test(name)
 
-/** Attaches files that are not clean to a record that nobody may read. @returns the rest, which officers may see */
+/**
+ * Quarantines the files that may still contain metadata, by attaching them to a record that no one may read.
+ * @returns the clean files, which officers may see
+ */
 export async function setUncleanAside(
   tx: Tx,
   files: readonly CleanedUpload[],

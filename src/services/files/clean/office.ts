@@ -1,4 +1,4 @@
-// Files of Word, Excel, PowerPoint and LibreOffice are packed anew, without their properties and authors.
+// Repacks Word, Excel, PowerPoint and LibreOffice files without their document properties and author names.
 import {buffer} from 'node:stream/consumers'
 import {fromBufferPromise} from 'yauzl'
 import {ZipFile} from 'yazl'
@@ -16,7 +16,7 @@ const emptied = /^(docProps\/(core|app|custom)|word\/people|meta|settings)\.xml$
 const telling =
   /^(xl|ppt)\/.*(comment|author|person|revision|connection|external|pivotCache)|^(customXml\/item\d|_xmlsignatures)/i
 
-/** The list of sources that Word writes into most documents. */
+/** Matches the empty bibliography that Word writes into most documents, which is harmless. */
 const noSources = /<b:Sources\b[^<>]*(\/>|><\/b:Sources>)/
 
 const names = /(\s(?:\w{1,9}:)?(?:author|initials|userName|lastModifiedBy|refreshedBy))="[^"<]*"/g
@@ -24,7 +24,7 @@ const days = /\s(?:w:date|w16\w{1,9}:dateUtc)="[^"<]*"/g
 const named = /(<(dc:creator|meta:creator-initials|loext:sender-initials|text:sender-initials|author)>)[^<]*/g
 const folder = /(<x15ac:absPath\s[^<>]{0,200}?url=)"[^"<]*"/g
 
-/** A place on somebody's computer, or in his account. */
+/** Matches a path on someone's computer or in their cloud account. */
 const ownPlace = /file:\/|\b[a-z]:\\|sharepoint\.com|docs\.live\.net/i
 
 function cleanPart(name: string, bytes: Buffer): Cleaned {

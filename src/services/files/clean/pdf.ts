@@ -2,7 +2,10 @@
 import {inflateSync} from 'node:zlib'
 import {assertWithin, type Cleaned} from './cleaned.ts'
 
-/** Comments, forms, signatures, other files and their places, a program's own data, a password: none of these can be blanked. */
+/**
+ * Matches PDF features that may identify the author but cannot be blanked: comments, forms, signatures, embedded files,
+ * file paths, application data and encryption.
+ */
 const telling =
   /\/(Encrypt|EmbeddedFiles?|Filespec|ByteRange|PieceInfo|PTEX\.FileName|Author|T|Fields\s{0,9}\[\s{0,9}\d+)(?![\w.])|\(file:/
 
@@ -50,10 +53,16 @@ export function cleanPdf(bytes: Buffer): Cleaned {
 
 const blanks = (found: string) => ' '.repeat(found.length)
 
-/** `/T` is who wrote a comment, but also the title of a part of a tagged document, which is often there and empty. */
+/**
+ * Removes empty `/T` entries. `/T` names a comment's author, but tagged PDFs also use it for element titles, which are
+ * often empty.
+ */
 const withoutTags = (text: string) => text.replaceAll(/\/T\s{0,9}\(\)/g, '')
 
-/** Every object that is not packed, also those that a later saving replaced. `begin` to `end` is without its stream. */
+/**
+ * Lists every PDF object outside object streams, including those superseded by a later save. The range `begin` to `end`
+ * excludes the object's stream.
+ */
 function piecesOf(bytes: Buffer, text: string): Piece[] {
   const pieces: Piece[] = []
   const opening = /\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}obj\b/g

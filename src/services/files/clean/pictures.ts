@@ -7,7 +7,10 @@ const comment = 0xfe
 const scan = 0xda
 const ending = 0xd9
 
-/** What follows the picture's end goes too: phones put further pictures and films there. */
+/**
+ * Removes a JPEG's metadata, except its orientation. Data after the end marker is removed too, because phones append
+ * further images and videos there.
+ */
 export function cleanJpeg(bytes: Buffer): Cleaned {
   const segments = [bytes.subarray(0, 2)]
   for (let at = 2, count = 0; bytes.readUInt8(at + 1) !== ending; count++) {
@@ -32,7 +35,7 @@ function endOfScan(bytes: Buffer, from: number): number {
   throw new RangeError('damaged')
 }
 
-/** An Exif segment with only the orientation; without it the picture would lie on its side. */
+/** Builds an Exif segment that holds only the original's orientation, without which the image could appear rotated. */
 function turnOf(segment: Buffer): Buffer[] {
   if (segment.length < 16 || segment.toString('latin1', 0, 4) !== 'Exif') return []
   const tiff = new DataView(segment.buffer, segment.byteOffset + 6, segment.length - 6)
@@ -61,7 +64,10 @@ export function cleanPng(bytes: Buffer): Cleaned {
   return {bytes: Buffer.concat(chunks), isClean: true}
 }
 
-/** The flags for transparency and animation; the others announce what was taken out. */
+/**
+ * The WebP header flags to keep: transparency and animation. The other flags announce metadata chunks, which are
+ * removed.
+ */
 const drawingFlags = 0x12
 
 export function cleanWebp(input: Buffer): Cleaned {

@@ -3,7 +3,9 @@ import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
 
 export const cleanWav = (bytes: Buffer): Cleaned => ({bytes: riffWith(bytes, ['fmt ', 'fact', 'data']), isClean: true})
 
-/** ID3 tags come before and after the audio. Rarer kinds of tag are not removed, but mark the file as not clean. */
+/**
+ * Removes the ID3 tags before and after the audio. Rarer tag formats are not removed, but mark the file as not clean.
+ */
 export function cleanMp3(input: Buffer): Cleaned {
   let bytes = input
   for (let count = 0; bytes.toString('latin1', 0, 3) === 'ID3'; count++) {
@@ -25,8 +27,8 @@ const playing = new Set(
 )
 
 /**
- * Boxes not needed for playback become free space of the same size, because the file uses byte offsets. A track that is
- * neither audio nor video may hold the phone's route among the media data, so it makes the file not clean.
+ * Removes an MP4 file's metadata. Boxes not needed for playback become free space of the same size, because the format
+ * uses byte offsets. A track that is neither audio nor video may hold location data, so it marks the file as not clean.
  */
 export function cleanMp4(bytes: Buffer): Cleaned {
   const tracks: string[] = []

@@ -1,4 +1,4 @@
-// Pages to view, change and delete an office's saved answers about imported words and headings.
+// Pages to view, change and delete an office's saved choices about what imported values and column headings mean.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField, orNotFound, readJson} from '#lib'
 import {type Choice, methodChoices} from '#lib/tables'

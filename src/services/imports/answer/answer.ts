@@ -1,4 +1,5 @@
-// An office's saved answer about a word or a heading in an imported table, so that it is not asked again.
+// An office's saved answer about the meaning of a value or heading in an imported table, so that the question is not
+// asked again.
 import {createHash} from 'node:crypto'
 import {entity, isDuplicate, type Reader, type Translate, type Tx, translator} from '#core'
 import {conflict, type Json, readJson} from '#lib'
@@ -13,7 +14,10 @@ declare module '#core' {
 /** The scope of saved answers. `area` is a module, because a word may mean one thing to auditors and another to HR. */
 export type Office = {area: string; unitId: string | null}
 
-/** `written` is a word under `heading`, or a heading itself where that is null. `choices` are JSON. */
+/**
+ * A saved import answer. `written` is a cell value in the column `heading`, or a column heading if `heading` is null.
+ * `choices` is JSON.
+ */
 export type AnswerTable = Office & {
   id: string
   mark: string
@@ -36,14 +40,14 @@ export const optionsOf = (choices: readonly Choice[], t: Translate) =>
 export const meaningOf = ({answer, choices}: AnswerTable, t: Translate): string =>
   optionsOf(readJson(choices), t).find(({value}) => value === answer)?.label ?? answer
 
-/** Each module allows `read` and `edit` for its own area. */
+/** The entity of saved import answers. Each module grants `read` and `edit` for its own area. */
 export const tableAnswers = entity('tableAnswer', {
   subject: 'TableAnswer',
   event: 'table.answer',
   name: 'written',
   known: ['written'],
   say: {answer: (_, row) => meaningOf(row, translator('th'))},
-  // These columns follow from the word and from who answered.
+  // These columns are not logged, because they are derived from the imported value and the user who answered.
   unlogged: ['area', 'mark', 'question', 'choices'],
   page: {label: 'table.answer.one', messages: 'table', href: answerPath},
 })
@@ -64,7 +68,10 @@ export const markOf = (text: string): string => createHash('sha256').update(text
 export const isLasting = ({lasting, answer, column, choices}: Question): boolean =>
   lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
 
-/** Saves the answers that apply to later files. @throws Refusal conflict: a colleague answered at the same moment */
+/**
+ * Saves the answers that also apply to later files.
+ * @throws Refusal conflict if a colleague answered at the same time
+ */
 export async function remember(tx: Tx, {area, unitId}: Office, answered: readonly Question[]): Promise<void> {
   for (const {id, column = '', value, answer, choices} of answered.filter(isLasting)) {
     if (answer === null) continue

@@ -1,4 +1,4 @@
-// Receives an uploaded table, and reads it again when its questions are answered.
+// Receives an uploaded table, and parses it again after the user has answered the import's questions.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
 import {addMs, dayMs, invalid, invalidField, type Keys, newId, orNotFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
@@ -23,24 +23,27 @@ import {countNoted, unreadColumns} from '../row-notes.ts'
 import type {Destination, Intake} from './sent.intake.ts'
 import {type About, type Sent, sealContent, sentOf, sentPath, sentTables} from './sent.ts'
 
-/** @throws Refusal as the module does when the caller may not send such a table now */
+/**
+ * Loads the module's handler for this type of import.
+ * @throws Refusal from the module, if the caller may not upload such a table now
+ */
 export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
   const open = orNotFound(deps.modules.map(({imports: tables}) => tables?.[kind]).find(Boolean))
   return open(deps, caller, about)
 }
 
-/** When a file that is sent now will be deleted. */
+/** Returns the time at which a file uploaded now will be deleted. */
 export async function retainedUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 'today'>): Promise<string> {
   const retentionDays = await readSetting(db, 'imports.keptDays', today)
   return addMs(now, retentionDays * dayMs)
 }
 
-/** `reading`: of a table that was taken in one step. */
+/** The result of an upload. `reading` holds the parse result if the table was imported without a preview. */
 export type Received = Done & {reading?: Reading}
 
 /**
- * Receives the table in the field `file`, and leads to its preview, or to the questions if somebody has to check them
- * first. A JSON client gets a refusal instead of the questions.
+ * Receives the table uploaded in the field `file`, and returns the location of its preview, or of its questions if the
+ * user must answer those first. A JSON client gets a refusal instead of questions.
  * @throws Refusal invalid at `file`
  */
 export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: About = {}): Promise<Received> {
@@ -57,7 +60,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
   const isTried = table !== null && 'atOnce' in intake && isPerson
   if (isTried) {
     const refusal = await tryOut(deps, ctx.state.caller, table, takeIn)
-    // a mistake that no answer about the file can mend is told at its field
+    // An error that answering the import's questions cannot fix is reported on the upload form.
     const isOfFile = refusal?.problems.every(({field}) => field === 'file' || field === '')
     if (refusal && !(isOfFile && (asks || unreadColumns(table.reading).length > 0))) throw refusal
   }
@@ -89,14 +92,17 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
 
 function needsLook({reading, rows}: Table, atOnce: boolean): boolean {
   const open = openQuestions(reading)
-  // Asking for a value for the whole table does not help when other columns are missing too.
+  // Do not ask for one value to replace a missing column if other required columns are missing too.
   const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
   return atOnce && (isAsked || !reading.remarks.every((each) => isOfExtraColumn(each) || isOfOtherTarget(each)))
 }
 
-/** @throws Refusal invalid at `file` when it has no rows to take */
+/**
+ * Asserts that the table could be parsed and has rows to import.
+ * @throws Refusal invalid at `file`
+ */
 export function refuseUnread({reading: {problems}, rows}: Table): void {
   const missing = problems.filter(({value}) => value === '').map(({column}) => column)
   if (missing.length > 0) throw invalidField('file', 'table.problem.headings', {headings: missing.join(', ')})
@@ -104,7 +110,10 @@ export function refuseUnread({reading: {problems}, rows}: Table): void {
   if (rows.length === 0) throw invalidField('file', 'table.problem.empty')
 }
 
-/** Saves the answers and reads the file with them. @throws Refusal conflict: answered meanwhile, or too late */
+/**
+ * Saves the user's answers and parses the file again with them.
+ * @throws Refusal conflict if the questions were answered in the meantime, or if it is too late to parse the file again
+ */
 export async function answerTable(
   deps: Deps,
   caller: Caller,
@@ -118,7 +127,7 @@ export async function answerTable(
     'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}, sent.name) : null
   const isTried = table && sent.reading?.trial
   const refusal = isTried && (await tryOut(deps, caller, table, (tx) => take(tx, intake, sent, table)))
-  // only what the sender has seen is taken, whether his answers or the records have changed since
+  // Import only what the user has previewed. Changed answers or records may have changed the result since then.
   const isUnseen = isTried && JSON.stringify(table.reading) !== JSON.stringify(sent.reading)
   const waits =
     table &&
@@ -141,13 +150,16 @@ export async function answerTable(
 }
 
 function take(tx: Tx, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'location'>, table: Table | null) {
-  // the same table is taken again after its trial, and after a deadlock
+  // Reset the notes, because the same table is imported again after a dry run or a deadlock.
   if (table) table.reading.notes = {}
   const taken = {id: sent.id, name: sent.name, again: sent.location !== null}
   return 'later' in intake ? intake.later(tx, taken) : intake.take(tx, taken, table as Table)
 }
 
-/** Returns the location from the transaction, so that a form sent twice leads to the same place. */
+/**
+ * Runs `act` in a transaction whose result is the redirect location, so that a form submitted twice leads to the same
+ * page.
+ */
 async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Destination>): Promise<Destination> {
   let led: Destination = {location: ''}
   await transact(deps, caller, async (tx) => {
@@ -157,7 +169,7 @@ async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Dest
   return led
 }
 
-/** A stored file, with all answers that apply to it. */
+/** Loads an uploaded file together with all import answers that apply to it. */
 export async function storedTable(
   deps: Deps,
   id: string,
@@ -168,7 +180,10 @@ export async function storedTable(
   return {bytes, answers: sent ? {...(await answersOf(deps.db, sent)), ...sent.answers} : {}}
 }
 
-/** @throws Refusal too-large, invalid */
+/**
+ * Parses a spreadsheet file into a table with the columns that `form` defines.
+ * @throws Refusal too-large, invalid
+ */
 export async function tableIn<F extends string>(
   {clock}: Pick<Deps, 'clock'>,
   bytes: Uint8Array,
@@ -183,7 +198,7 @@ export async function tableIn<F extends string>(
   return readTable(sheets, form, {answers, today: clock.today(), fileName})
 }
 
-/** Stores how a job read the file. */
+/** Stores the parse result of a file that a background job has read. */
 export async function saveImportReading(tx: Tx, keys: Keys, id: string, reading: Reading): Promise<void> {
   const sent = await sentOf({db: tx.db, keys}, id)
   if (sent) await sentTables.update(tx, sent, {contentSealed: sealContent(keys, {...sent, reading})})
@@ -195,7 +210,10 @@ export const dropTable = (tx: Tx, id: string): Promise<void> =>
     if (error.kind !== 'not-found') throw error
   })
 
-/** The uploaded file. Its kind is found from its content, so a program disguised as a workbook is never stored. */
+/**
+ * Validates and returns the uploaded file. Its type is detected from its content, so that an executable disguised as a
+ * workbook is never stored.
+ */
 async function fileSent(ctx: Ctx) {
   const [file, ...others] = ctx.state.uploads.filter(({field}) => field === 'file')
   if (!file) throw invalidField('file', 'table.problem.noFile')
@@ -209,18 +227,23 @@ async function fileSent(ctx: Ctx) {
   return {name, kept: fileName, bytes: file.bytes, mediaType: mediaTypes[kind]}
 }
 
-/** Shows problems with the whole file at its field. */
+/** Runs `read` and reports any refusal as a validation error of the field `file`. */
 const atFile = <T>(read: () => Promise<T>): Promise<T> =>
   read().catch((error) => {
     throw error instanceof Refusal ? invalidField('file', error.reason.key, error.reason.values) : error
   })
 
-// The preview of an import that has no page of its own is the import itself, rolled back. So the two cannot differ.
-
+/**
+ * Thrown to roll back a dry run. An import without its own preview page is previewed by running it and rolling back, so
+ * that the preview and the import cannot differ.
+ */
 const rollBack = new Error('the import was only tried out')
 const maxProblems = 200
 
-/** Leaves the result in the table's reading. @returns why the table would be refused as invalid, if it would */
+/**
+ * Runs the import, rolls it back, and stores the outcome in `reading.trial`.
+ * @returns the validation refusal, or null if there was none
+ */
 async function tryOut(
   deps: Deps,
   caller: Caller,

@@ -1,4 +1,4 @@
-// What a module does with the tables that it imports.
+// The interface through which a module imports uploaded tables.
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
@@ -6,36 +6,51 @@ import type {Table, TableForm} from '#lib/tables'
 import type {Office} from '../answer/answer.ts'
 import type {About} from './sent.ts'
 
-/** `id` is also the preview's id. `again`: the table was imported before, and its preview is to be replaced. */
+/**
+ * Identifies the upload being imported. `id` is also the preview's id. `again` is true if the table was processed
+ * before and its preview must be replaced.
+ */
 export type Taken = {id: string; name: string; again: boolean}
 
 export type Destination = {location: string; flash?: Message}
 
 export type Intake<F extends string = string> = {
   office: Office
-  /** The page on which such files are sent; `label` is a message key. */
+  /** The link to the upload page. `label` is a message key. */
   from: {label: string; href: string}
-  /** The record whose readers may read the file; by default only its sender may. */
+  /**
+   * Returns the record that owns the uploaded file, so that the record's readers may read the file. By default only the
+   * uploader may.
+   */
   keptWith?(id: string): {subject: string; subjectId: string; unitId: string | null}
-  /** The file stays for as long as that record does. */
+  /** Keeps the uploaded file for as long as the record that owns it, instead of letting the file expire. */
   isEvidence?: true
 } & (
   | {
       form: TableForm<F>
-      /** `take` makes the change itself, and does nothing outside its transaction: it is tried out for the preview. */
+      /**
+       * Set if `take` applies the import directly. `take` must then have no effects outside its transaction, because it
+       * is run and rolled back for the preview.
+       */
       atOnce?: true
-      /** @throws Refusal conflict when it is too late to read it again */
+      /**
+       * Imports the parsed table or stores its preview.
+       * @throws Refusal conflict if it is too late to process the file again
+       */
       take(tx: Tx, taken: Taken, table: Table<F>): Promise<Destination>
     }
   | {
-      /** Plans a job that reads it, and that calls `saveImportReading`. */
+      /** Schedules a background job that parses the file and calls `saveImportReading`. */
       later(tx: Tx, taken: Taken): Promise<Destination>
     }
 )
 
 declare module '#core' {
   interface Module {
-    /** Tables that it imports, by kind. @throws Refusal when the caller may not upload such a one now */
+    /**
+     * The module's import handlers, by import type.
+     * @throws Refusal if the caller may not upload that type of table now
+     */
     imports?: Record<string, (deps: Deps, caller: Caller, about: About) => Promise<Intake>>
   }
 }

@@ -1,4 +1,5 @@
-// Shows how a table was read, with a choice wherever its sender may correct that (partial `table/reading`).
+// Shows how an uploaded table was interpreted, with choices for the uploader to correct the interpretation (partial
+// `table/reading`).
 
 import {can, type Translate} from '#core'
 import {type Message, newId, readJson} from '#lib'
@@ -9,7 +10,7 @@ import {markOf, optionsOf} from '../answer/answer.ts'
 import {noteViews, unreadColumns} from '../row-notes.ts'
 import {type Sent, sentPath} from './sent.ts'
 
-/** The field `file` of a form that takes a table. Its value is null when none was chosen. */
+/** Defines the `file` field of a table upload form. The value is null if no file was chosen. */
 export function tableUpload(label: string, mostRows?: number) {
   const {key: help, values = {}} = limitsMessage(mostRows)
   const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
@@ -35,7 +36,7 @@ const callout = (tone: string, title: string, lines: readonly (Message | null)[]
     : {tone, title: t(title), text: null, items: texts.map((text) => ({text, href: null}))}
 }
 
-/** The columns that are not read are named in one sentence. */
+/** Builds the callout with the import's remarks. All ignored columns are listed in a single sentence. */
 function remarksCallout(remarks: Reading['remarks'], t: Translate) {
   const names = remarks
     .filter(isOfExtraColumn)
@@ -50,7 +51,10 @@ function remarksCallout(remarks: Reading['remarks'], t: Translate) {
   )
 }
 
-/** `open`: nothing was applied yet, so that it can be read again. */
+/**
+ * Builds the panel with an import's column mapping, questions and notes. `open` means that the import is not applied
+ * yet, so the answers can still be changed.
+ */
 export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formState?: FormState) {
   if (!sent?.reading?.questions.length) return null
   const t = translatorFor(ctx)
@@ -75,7 +79,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
   })
   const columns = all.filter(({answer, samples}) => answer !== null && samples)
   const isPlain = ({column, means}: (typeof all)[number]) => column === means
-  // A query string means that the reader is browsing the rows, so he has seen the columns already.
+  // A query string means that the user is browsing the rows and has already seen the column mapping.
   const isFirstLook = ctx.querystring === ''
   const wrong = [
     ...problems.map(({problem, hint}) => [problem, hint]),

@@ -1,4 +1,4 @@
-// The tables that the reader sent, and his answers to their questions.
+// Routes that list the user's uploaded tables and accept answers to the import questions.
 import {decodeTime} from 'ulid'
 import {type Deps, transact} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
@@ -14,7 +14,8 @@ const mostListed = 50
 
 export function sentRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, sentList(deps))
-  // The questions differ from table to table, so `readingPanel` shows them and `answeredIn` reads them.
+  // The form declares no fields, because the questions differ for each table. `buildImportPanel` shows them and
+  // `parseChangedAnswers` reads them.
   const form = formGroup(router, deps, {messages: 'table', load: (ctx) => sentAt(ctx, deps)})
   form('answer', {
     path: sentPath(':id'),
@@ -76,7 +77,10 @@ async function readingPage(ctx: Ctx, deps: Deps, sent: Sent, formState: FormStat
   }
 }
 
-/** The questions that the form answers otherwise than before. @throws Refusal conflict; invalid */
+/**
+ * Returns the questions whose submitted answer differs from the stored answer.
+ * @throws Refusal conflict; invalid
+ */
 function answeredIn({state: {body}}: Ctx, {reading, version}: Sent): Question[] {
   if (Number(body.version) !== version) throw conflict('table.problem.answeredMeanwhile')
   const answered = (reading?.questions ?? []).flatMap((question) => {

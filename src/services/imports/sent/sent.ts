@@ -1,4 +1,4 @@
-// A table that somebody sent. Its file is kept for some days, so that it can be read again with his answers.
+// An uploaded table. Its file is kept for some days, so that it can be parsed again with the uploader's answers.
 import {entity, type Reader, rowById} from '#core'
 import {type Json, type Keys, readJson, seal, unseal} from '#lib'
 import type {Answers, Reading} from '#lib/tables'
@@ -12,8 +12,8 @@ declare module '#core' {
 }
 
 /**
- * `id` is that of the file, with which it is deleted. `location` is the page of the result. `draft`: what was chosen on
- * the page and not sent yet, as JSON.
+ * The database row of an uploaded table. The row has the id of its file and is deleted with the file. `location` is the
+ * result page. `draft` holds the answers not yet submitted, as JSON.
  */
 export type SentTable = Office & {
   id: string
@@ -25,10 +25,10 @@ export type SentTable = Office & {
   version: number
 }
 
-/** What a table is for, as the form that sent it said: a year, an order. */
+/** Values from the upload form that say what the table is for, such as a year or an order. */
 export type About = Readonly<Record<string, string>>
 
-/** `answers` are those for this file alone. */
+/** The encrypted part of an upload's row. `answers` apply to this file only. */
 export type Content = {name: string; about: About; answers: Answers; reading: Reading | null}
 
 export type Sent = SentTable & Content
@@ -36,13 +36,16 @@ export type Sent = SentTable & Content
 export const sentTablesPath = '/tables'
 export const sentPath = (id: string): string => `${sentTablesPath}/${id}`
 
-/** Each module lets senders `read` their own in its area, for as long as they may send such tables. */
+/**
+ * The entity of uploaded tables. Each module lets users `read` their own uploads in its area, for as long as they may
+ * upload such tables.
+ */
 export const sentTables = entity('sentTable', {
   subject: 'SentTable',
   event: 'table.sent',
   own: ['version'],
   name: null,
-  // The row holds names and values from the file.
+  // Nothing is logged, because the row holds names and values from the file.
   unlogged: 'all',
   page: {label: 'table.sent.one', href: sentPath, confidential: true},
 })
@@ -52,7 +55,7 @@ const purpose = 'sent_table.content'
 export const sealContent = (keys: Keys, {name, about, answers, reading}: Content): string =>
   seal(keys, purpose, JSON.stringify({name, about, answers, reading}))
 
-/** Null when its key is lost. */
+/** Decrypts an upload's row. Returns null if the encryption key is lost. */
 export function opened(keys: Keys, row: SentTable): Sent | null {
   try {
     return {...row, ...readJson<Content>(unseal(keys, purpose, row.contentSealed))}
@@ -61,7 +64,10 @@ export function opened(keys: Keys, row: SentTable): Sent | null {
   }
 }
 
-/** The caller must check the permission. Null when the file is gone, or was sent before answers were stored. */
+/**
+ * Loads and decrypts an upload. Returns null if the file is deleted, or was uploaded before Mukda stored answers. The
+ * caller must check the permission.
+ */
 export async function sentOf({db, keys}: {db: Reader; keys: Keys}, id: string | null): Promise<Sent | null> {
   const row = id === null ? null : await rowById(db, 'sentTable', id)
   return row ? opened(keys, row) : null

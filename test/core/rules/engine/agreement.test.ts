@@ -22,7 +22,10 @@ const both = async (rule: Rule, input: Json) => {
 
 const onlyRule = (catalogue: Catalogue): Rule => [...catalogue.rules.values()][0]!
 
-/** One or two versions of any rule. The second begins in the middle of the generated days. */
+/**
+ * Generates an arbitrary rule with one or two versions. The second version starts in the middle of the generated date
+ * range.
+ */
 const someRule = fc
   .oneof(
     someVersion(matter).map((version) => [version]),
@@ -34,7 +37,7 @@ const someRule = fc
   .map((versions) => onlyRule(catalogueOf(versions, plainSentences)))
 
 for (const rule of shipped.rules.values())
-  test(`closures and engine agree on ${rule.id}`, async (t) => {
+  test(`the compiled closures and the rule engine give the same result for ${rule.id}`, async (t) => {
     await fc.assert(
       fc.asyncProperty(someFacts(rule.subject), async (facts) => {
         const {closures, engine} = await both(rule, facts)
@@ -43,7 +46,7 @@ for (const rule of shipped.rules.values())
     )
   })
 
-test('closures and engine agree on any rule, about anybody', async (t) => {
+test('the compiled closures and the rule engine give the same result for any rule and any facts', async (t) => {
   const seen = new Set<Outcome>()
   await fc.assert(
     fc.asyncProperty(someRule, fc.array(someFacts(matter), {minLength: 5, maxLength: 10}), async (rule, subjects) => {
@@ -58,7 +61,7 @@ test('closures and engine agree on any rule, about anybody', async (t) => {
   t.is(seen.size, 5)
 })
 
-test('a result is never a guess: recording what was missing cannot overturn it', async (t) => {
+test('adding missing facts never changes an outcome that was already decided', async (t) => {
   await fc.assert(
     fc.asyncProperty(someRule, someFacts(matter), wholeFacts(matter), async (rule, facts, whole) => {
       const before = (await both(rule, facts)).engine
@@ -70,5 +73,5 @@ test('a result is never a guess: recording what was missing cannot overturn it',
   )
 })
 
-/** A kind that was left out counts as this one, so it is not missing. */
+/** Fills in the default `kind`. An omitted `kind` means 'complaint', so it is not a missing fact. */
 const withDefault = (facts: Json): Json => ({kind: 'complaint', ...facts})

@@ -4,7 +4,8 @@ import {addDays} from '#thai'
 import type {Json} from './matter.ts'
 
 /**
- * The middle of the generated days. The test calendar covers only 2027, so some days fall into years without holidays.
+ * The midpoint of the generated dates. The test calendar covers only 2027, so some generated dates fall in years
+ * without a holiday table.
  */
 export const middle = '2027-06-15'
 
@@ -14,7 +15,7 @@ const someInstant = fc
   .integer({min: -400, max: 400})
   .map((hours) => new Date(Date.parse(middle) + hours * 3_600_000).toISOString())
 
-/** Any value a fact can have. */
+/** Generates any valid value for a fact. */
 function anyValue(fact: Fact): fc.Arbitrary<unknown> {
   if (fact.type === 'date') return fc.oneof({weight: 3, arbitrary: someDay}, fc.constant(null))
   if (fact.type === 'instant') return fc.oneof({weight: 3, arbitrary: someInstant}, fc.constant(null))
@@ -26,13 +27,13 @@ function anyValue(fact: Fact): fc.Arbitrary<unknown> {
   return fact.none ? fc.oneof(text, fc.constantFrom(null, '')) : text
 }
 
-/** Facts of which every one is recorded. */
+/** Generates a subject's facts, with none missing. */
 export const wholeFacts = (subject: Subject): fc.Arbitrary<Json> =>
   fc
     .record(Object.fromEntries(Object.entries(subject.facts).map(([name, fact]) => [name, anyValue(fact)])))
     .map((facts) => withinWhole(subject, facts))
 
-/** A part is never larger than its whole. */
+/** Caps each count at the fact named by its `atMost`, because a part is never larger than its whole. */
 const withinWhole = (subject: Subject, facts: Json): Json =>
   Object.fromEntries(
     Object.entries(facts).map(([name, value]) => {
@@ -42,7 +43,7 @@ const withinWhole = (subject: Subject, facts: Json): Json =>
     }),
   )
 
-/** Facts of which some are not recorded. */
+/** Generates a subject's facts, of which any may be missing. */
 export const someFacts = (subject: Subject): fc.Arbitrary<Json> =>
   fc
     .tuple(wholeFacts(subject), fc.subarray(Object.keys(subject.facts)))
@@ -89,7 +90,7 @@ const leafOn = (name: string, fact: Fact): fc.Arbitrary<unknown> => {
   return fact.type === 'date' || (fact.type === 'text' && fact.none) ? fc.oneof(compared, known) : compared
 }
 
-/** Any condition on a subject with the facts of `matter`. */
+/** Generates any condition for a subject that has the facts of `testMatterSubject`. */
 function someCondition(subject: Subject): fc.Arbitrary<unknown> {
   const leaf = fc.oneof(...Object.entries(subject.facts).map(([name, fact]) => leafOn(name, fact)))
   const {group} = fc.letrec((tie) => ({
@@ -102,7 +103,10 @@ function someCondition(subject: Subject): fc.Arbitrary<unknown> {
   return group
 }
 
-/** Any version of a rule. It uses the parameter at least in its deadline. */
+/**
+ * Generates any version of a rule. Its deadline always uses the `count` parameter, because an unused parameter is
+ * invalid.
+ */
 export const someVersion = (subject: Subject): fc.Arbitrary<Json> =>
   fc.record({
     onDay: fc.constantFrom(undefined, 'endsOn'),

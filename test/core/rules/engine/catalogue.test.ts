@@ -21,21 +21,21 @@ const refused = test.macro({
   title: (input) => `refused: ${input}`,
 })
 
-test('a sound rule is taken', (t) => t.deepEqual(problemsOf(textsOf(soundRule())), []))
+test('a valid rule loads without errors', (t) => t.deepEqual(problemsOf(textsOf(soundRule())), []))
 
-test('everything wrong with every file is told at once', (t) => {
+test('the errors of all rule files are reported together', (t) => {
   const bad = {...soundRule(), severity: 'grave', versions: [{...soundVersion(), onDay: 'recievedOn'}]}
   t.deepEqual(problemsOf([...textsOf(bad, null), {path: 'interior/broken.json', text: '{'}]).length, 4)
 })
 
-test('the same problems can be read in Thai', (t) => {
+test('rule file errors can be reported in Thai', (t) => {
   const error = t.throws(() => readCatalogue(textsOf(soundRule(), null), [matter]), {instanceOf: CatalogueError})
   t.deepEqual(problemLines(error!.problems, 'th'), [
     'interior/answered.cases.json: ไม่มีไฟล์กรณีตัวอย่างของเกณฑ์นี้ โปรดเขียนอย่างน้อยสี่กรณี',
   ])
 })
 
-test('files are read from their folders, the tables and standards beside them left alone', (t) => {
+test('rules are loaded from their folders, and the parameters and standards folders are ignored', (t) => {
   const dir = tempFolder(t)
   for (const folder of ['interior', 'parameters', 'standards']) mkdirSync(join(dir, folder))
   for (const {path, text} of textsOf(soundRule())) writeFileSync(join(dir, path), text)
@@ -47,7 +47,7 @@ test('files are read from their folders, the tables and standards beside them le
   t.regex(error!.message, /^interior\/other\.json: This file is not valid JSON: /)
 })
 
-test('the fingerprint of a version stays when it is closed and changes when its meaning does', (t) => {
+test('a version’s fingerprint ignores its end date and note, and changes with its parameters, deadline or start date', (t) => {
   const fingerprint = (changes: Json) => {
     const versions = [{...soundVersion(), ...changes}]
     const {rules} = readCatalogue(textsOf({...soundRule(), versions}), [matter])
@@ -62,102 +62,102 @@ test('the fingerprint of a version stays when it is closed and changes when its 
 })
 
 test(
-  'a file in another place than its id says',
+  'a rule file whose path does not match its ID',
   refused,
   () => problemsOf(textsOf(soundRule(), soundCases(), 'interior/answers')),
   'interior/answers.json: id: The file’s location does not match its id, interior/answered. Move it to interior/answered.json, or correct the id.',
 )
 test(
-  'an authority nobody knows',
+  'a rule ID with an unknown authority',
   refused,
   () => problemsOf(textsOf({...soundRule(), id: 'palace/answered'}, soundCases(), 'palace/answered')),
   'palace/answered.json: id: Unknown authority: palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, state-audit, consumer-protection.',
 )
 test(
-  'a name with capitals',
+  'a rule ID with capital letters',
   refused,
   () => problemsOf(textsOf({...soundRule(), id: 'interior/Answered'}, soundCases(), 'interior/Answered')),
   'interior/Answered.json: id: The name interior/Answered must contain only lower-case letters and digits, with hyphens between words, for example civil-service/retirement-date.',
 )
 test(
-  'a subject nobody declared',
+  'a rule about an undeclared subject',
   refused,
   () => withRule({subject: 'mater'}),
   `${file}: subject: Unknown subject: mater. Did you mean matter?`,
 )
 test(
-  'no citation',
+  'a rule without a citation',
   refused,
   () => withRule({citation: undefined}),
   `${file}: citation: A value is required.`,
 )
 test(
-  'a citation without its legal fact',
+  'a citation without the ID of its legal fact',
   refused,
   () => withRule({citation: {...(soundRule().citation as Json), fact: undefined}}),
   `${file}: citation.fact: A value is required.`,
 )
 test(
-  'an unknown certainty',
+  'a citation with an unknown certainty level',
   refused,
   () => withRule({citation: {...(soundRule().citation as Json), certainty: 'sure'}}),
   `${file}: citation.certainty: The value must be one of the following: confirmed, confirmed-office, confirmed-sister, recalled, doubtful, practice.`,
 )
 test(
-  'an impossible day',
+  'a version whose start date does not exist',
   refused,
   () => withVersion({from: '2020-02-30'}),
   `${file}: versions[0].from: This date does not exist. Use the format YYYY-MM-DD with a Gregorian year, for example 2026-10-01.`,
 )
 test(
-  'a property a rule file does not have',
+  'a rule file with an unknown property',
   refused,
   () => withVersion({effective: '2020-01-01'}),
   `${file}: versions[0].effective: This name is not valid in a rule file. Check the spelling or remove it.`,
 )
 test(
-  'nothing required',
+  'a version without a `requires` condition',
   refused,
   () => withVersion({requires: undefined}).filter((line) => !line.includes('sentences')),
   `${file}: versions[0].requires: A value is required.`,
 )
 test(
-  'no cases',
+  'a rule without test cases',
   refused,
   () => problemsOf(textsOf(soundRule(), null)),
   'interior/answered.cases.json: This rule has no test cases. Add at least four.',
 )
 test(
-  'three cases',
+  'a rule with fewer than four test cases',
   refused,
   () => problemsOf(textsOf(soundRule(), soundCases().slice(1))),
   'interior/answered.cases.json: There are fewer than four test cases. Add cases on both sides of every date and number threshold.',
 )
 test(
-  'two cases of one name',
+  'two test cases with the same name',
   refused,
   () => problemsOf(textsOf(soundRule(), [...soundCases(), soundCases()[0]])),
   'interior/answered.cases.json: [4].name: More than one test case is named one. Give each one a unique name.',
 )
 test(
-  'a case that expects what is no outcome',
+  'a test case that expects an unknown outcome',
   refused,
   () => problemsOf(textsOf(soundRule(), [...soundCases(), {name: 'x', asOf: '2027-01-15', facts: {}, expect: 'ok'}])),
   'interior/answered.cases.json: [4].expect: The value must be one of the following: met, due, breached, undecided, not-applicable.',
 )
 test(
-  'cases without their rule',
+  'a test case file without a rule file',
   refused,
   () => problemsOf([{path: 'interior/gone.cases.json', text: '[]'}]),
   'interior/gone.cases.json: These test cases have no matching rule. Add the rule file or remove this file.',
 )
 test(
-  'versions that overlap',
+  'rule versions whose periods overlap',
   refused,
   () => withRule({versions: [soundVersion(), {...soundVersion(), from: '2026-10-01'}]}),
   `${file}: versions[1].from: This version starts on 2026-10-01, but versions[0] is in force until null. Set versions[0].to to 2026-09-30 or earlier.`,
 )
-test('versions with days between them are taken', (t) => {
+test('rule versions with a gap between their periods are accepted', (t) => {
   const closed = {...soundVersion(), to: '2025-09-30'}
   t.deepEqual(withRule({versions: [closed, {...soundVersion(), from: '2026-10-01'}]}), [])
 })
@@ -168,19 +168,19 @@ test(
   `${file}: versions[0].to: The end date 2019-12-31 is before the start date 2020-01-01. Correct one of the dates.`,
 )
 test(
-  'a number nobody uses',
+  'a parameter that no condition uses',
   refused,
   () => withVersion({parameters: {days: 15, months: 2}}),
   `${file}: versions[0].parameters.months: The parameter months is unused. Use it in a condition or remove it.`,
 )
 test(
-  'a setting that is no number of the rule',
+  'a setting that is not one of the rule’s parameters',
   refused,
   () => withVersion({settings: ['days', 'weeks']}),
   `${file}: versions[0].settings[1]: weeks is not one of the numbers defined in "parameters". Correct the name.`,
 )
 test(
-  'a recalled number the office could not change',
+  'a parameter from an unconfirmed (recalled) source that the office cannot override',
   refused,
   () =>
     withRule({
@@ -190,37 +190,37 @@ test(
   `${file}: versions[0].settings: The source of the number days is marked recalled, so the office must be able to change the value. Add its name to settings.`,
 )
 test(
-  'a day of the law that is no date',
+  'an `onDay` fact that is not a date',
   refused,
   () => withVersion({onDay: 'urgent'}),
   `${file}: versions[0].onDay: Expected type date, but found flag.`,
 )
 test(
-  'a step of a deadline after one that always holds',
+  'an unreachable deadline step after an unconditional step',
   refused,
   () => withVersion({dueOn: [{fact: 'endsOn'}, {than: 'receivedOn', days: 'days'}]}),
   `${file}: versions[0].dueOn[0]: This step has no "when", so the steps after it are never reached. Add a "when", or move the step to the end.`,
 )
 test(
-  'a deadline that is no day',
+  'a deadline that is not a date',
   refused,
   () => withVersion({dueOn: {fact: 'meetings'}}),
   `${file}: versions[0].dueOn: Expected type date, but found int.`,
 )
 test(
-  'no sentence for a rule that can be due',
+  'a rule with a deadline but no sentence for the due outcome',
   refused,
   () => withRule({sentences: {...(soundRule().sentences as Json), due: undefined}}),
   `${file}: sentences.due: This rule has a deadline (dueOn), so it needs a sentence for the "due" outcome.`,
 )
 test(
-  'a sentence with a name nothing fills',
+  'a result sentence with an unknown placeholder',
   refused,
   () => withRule({sentences: {...(soundRule().sentences as Json), met: {th: '{{answeredBy}}', en: 'Answered.'}}}),
   `${file}: sentences.met.th: The sentence uses answeredBy, which is not available for this type of result. Use a fact from the conditions, a parameter, or dueOn.`,
 )
 test(
-  'another sentence with a name nothing fills, or chosen by a comparison nobody makes',
+  'an alternative sentence with an unknown placeholder, or selected by a comparison that the rule does not make',
   refused,
   () =>
     withBreached({
@@ -237,13 +237,13 @@ test(
   `${file}: sentences.breached.instead[1].when[0]: Some versions have no condition that compares answeredOn using known, so this comparison cannot be used to select a sentence. Correct the names, or remove this entry.`,
 )
 test(
-  'another sentence that is never chosen',
+  'an alternative sentence with an empty `when` list',
   refused,
   () => withBreached({instead: [{when: [], th: '-', en: '-'}]}),
   `${file}: sentences.breached.instead[0].when: This list is empty. Please add at least one item.`,
 )
 test(
-  'lateness of what is met, of the day of the check, or of what has no last day',
+  'a days-late placeholder in the met sentence, for the check date, or for a fact without a deadline',
   refused,
   () => {
     const today = {fact: 'asOf', operator: 'onOrBefore', value: {fact: 'endsOn'}}
@@ -264,7 +264,7 @@ test(
   `${file}: sentences.breached.en: The sentence uses late.receivedOn`,
 )
 test(
-  'a sentence that shows what is confidential',
+  'a result sentence that shows a confidential fact',
   refused,
   () =>
     withRule({
@@ -274,7 +274,7 @@ test(
   `${file}: sentences.not-applicable.th: The sentence reveals the confidential fact secret. Remove this fact from the sentence.`,
 )
 test(
-  'a fact with the name of something else',
+  'a fact with a reserved name',
   refused,
   () => problemsOf([], [{...matter, facts: {asOf: {type: 'date', label: matter.label}}}]),
   'subject matter: asOf: The name asOf is already in use. Give this fact another name.',

@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {sumOf} from '#core/rules/decimal.ts'
 
-test('decimals are added as they are written', (t) => {
+test('decimals are added without floating-point error', (t) => {
   t.is(sumOf([0.1, 0.2]), 0.3)
   t.is(sumOf([70.1, 29.9]), 100)
   t.is(sumOf([1e21, 1]), 1e21)

@@ -8,7 +8,7 @@ import {calendar, catalogueOf, catalogueWith, matter, plainSentences} from './ma
 const catalogue = catalogueWith({})
 const asOf = '2027-02-01'
 
-test('every subject has a result with its reasons for every rule, also where all is well', async (t) => {
+test('every subject gets a result with reasons, even when the rule is met', async (t) => {
   const subjects = [
     {id: 'met', facts: {receivedOn: '2027-01-01', answeredOn: '2027-01-10'}},
     {id: 'late', facts: {receivedOn: '2027-01-01', answeredOn: null}},
@@ -28,7 +28,7 @@ test('every subject has a result with its reasons for every rule, also where all
   )
 })
 
-test('a result of many is the result of one', async (t) => {
+test('batch evaluation gives the same result as evaluating one subject', async (t) => {
   await fc.assert(
     fc.asyncProperty(someFacts(matter), async (facts) => {
       const {evaluations} = await evaluateMany(catalogue, 'matter', [{id: '1', facts}], {asOf: middle, calendar})
@@ -38,7 +38,7 @@ test('a result of many is the result of one', async (t) => {
   )
 })
 
-test('a subject with facts that cannot be is refused by name and the others are judged', async (t) => {
+test('a subject with invalid facts is reported by its ID, and the other subjects are still evaluated', async (t) => {
   const subjects = [
     {id: 'wrong', facts: {receivedOn: '2027-02-30'}},
     {id: 'right', facts: {receivedOn: null}},
@@ -55,7 +55,7 @@ test('a subject with facts that cannot be is refused by name and the others are 
   )
 })
 
-test('what is confidential does not stand in a result that is kept', async (t) => {
+test('batch results, which are stored, omit the values of confidential facts', async (t) => {
   const secretive = catalogueWith(
     {
       requires: {all: [{fact: 'secret', operator: 'validNationalId', value: true}]},
@@ -77,7 +77,7 @@ test('what is confidential does not stand in a result that is kept', async (t) =
   t.is(alone.reasons[0]!.actual, '1234567890121')
 })
 
-test("only the rules asked for are judged, with the office's own numbers", async (t) => {
+test('only the requested rules are evaluated, and office-defined values apply', async (t) => {
   const subjects = [{id: '1', facts: {receivedOn: '2027-01-01', answeredOn: null}}]
   const none = await evaluateMany(catalogue, 'matter', subjects, {asOf, calendar, rules: ['interior/other']})
   t.deepEqual(none.evaluations, [])
@@ -86,14 +86,14 @@ test("only the rules asked for are judged, with the office's own numbers", async
   t.like(evaluations[0], {outcome: 'due', dueOn: '2027-02-10', parameters: {days: 40}})
 })
 
-test('where no version is in force, the rule concerns nobody', async (t) => {
+test('the outcome is not applicable when no version of the rule is in force', async (t) => {
   const past = catalogueOf([{onDay: 'receivedOn', to: '2020-12-31'}])
   const subjects = [{id: '1', facts: {receivedOn: '2027-01-01', answeredOn: null}}]
   const {evaluations} = await evaluateMany(past, 'matter', subjects, {asOf, calendar})
   t.like(evaluations[0], {id: '1', outcome: 'not-applicable', version: null, fingerprint: null})
 })
 
-test('a long check lets others have their turn and tells how far it is', async (t) => {
+test('a long evaluation yields to the event loop and reports its progress', async (t) => {
   const subjects = Array.from({length: 20_000}, (_, place) => ({
     id: String(place),
     facts: {receivedOn: '2027-01-01', answeredOn: place % 10 === 0 ? null : '2027-01-02'},

@@ -16,7 +16,7 @@ test('a duty fulfilled in time is met', async (t) => {
   t.is(await outcomeOf({receivedOn: '2027-01-01', answeredOn: '2027-01-16'}, '2027-02-01'), 'met')
 })
 
-test('the last day is still in time, and no holiday moves it', async (t) => {
+test('a duty is due up to and including its deadline, and a holiday does not extend the deadline', async (t) => {
   const facts = {receivedOn: '2027-03-31', answeredOn: null}
   t.like(await judged(facts, '2027-04-15'), {outcome: 'due', dueOn: '2027-04-15'})
   t.like(await judged(facts, '2027-04-16'), {outcome: 'breached', dueOn: '2027-04-15'})
@@ -26,11 +26,11 @@ test('a duty fulfilled too late is breached', async (t) => {
   t.is(await outcomeOf({receivedOn: '2027-01-01', answeredOn: '2027-01-17'}, '2027-02-01'), 'breached')
 })
 
-test('what has not happened gives no duty', async (t) => {
+test('a rule is not applicable when its triggering event has not happened', async (t) => {
   t.is(await outcomeOf({receivedOn: null}, '2027-01-15'), 'not-applicable')
 })
 
-test('what is not recorded leaves it undecided, saying what', async (t) => {
+test('an unrecorded fact makes the outcome undecided, and is listed as missing', async (t) => {
   t.like(await judged({receivedOn: '2027-01-01'}, '2027-01-02'), {
     outcome: 'undecided',
     missing: {facts: ['answeredOn'], holidayYears: []},
@@ -41,17 +41,17 @@ test('what is not recorded leaves it undecided, saying what', async (t) => {
   })
 })
 
-test('no duty is sure although other facts are not recorded', async (t) => {
+test('a rule that does not apply reports no missing facts', async (t) => {
   t.deepEqual((await judged({receivedOn: null}, '2027-01-15')).missing, {facts: [], holidayYears: []})
 })
 
-test('an event dated after the day of the check has not happened', async (t) => {
+test('an event dated after the check date is treated as not having happened', async (t) => {
   t.is(await outcomeOf({receivedOn: '2027-01-01', answeredOn: '2027-01-10'}, '2027-01-09'), 'due')
   t.is(await outcomeOf({receivedOn: '2027-01-01', answeredOn: '2027-01-10'}, '2027-01-10'), 'met')
   t.is(await outcomeOf({receivedOn: '2027-01-10', answeredOn: null}, '2027-01-09'), 'not-applicable')
 })
 
-test('a day that is a plan by nature counts although it lies ahead', async (t) => {
+test('a fact declared as a planned date is used even when it is in the future', async (t) => {
   const catalogue = catalogueWith(
     {
       parameters: {},
@@ -75,7 +75,7 @@ test('the reasons name each comparison with the values compared', async (t) => {
   ])
 })
 
-test('what hangs on something not recorded holds neither way', async (t) => {
+test('a comparison with an unrecorded fact is neither true nor false', async (t) => {
   const {reasons} = await judged({receivedOn: '2027-01-01'}, '2027-02-01')
   t.deepEqual(reasons[1], {
     fact: 'answeredOn',
@@ -86,13 +86,13 @@ test('what hangs on something not recorded holds neither way', async (t) => {
   })
 })
 
-test('the answer names its version and the numbers used', async (t) => {
+test('the result includes the rule’s version, fingerprint and parameters', async (t) => {
   const answer = await judged({receivedOn: null}, '2027-01-15')
   t.like(answer, {rule: 'interior/answered', version: '2020-01-01', parameters: {days: 15}})
   t.is(answer.fingerprint, sound.rules.get('interior/answered')!.versions[0]!.fingerprint)
 })
 
-/** A rule that requires these conditions of every matter. */
+/** Builds a catalogue whose only rule always applies and has these `requires` conditions. */
 const requiring = (requires: Json, parameters: Json = {}) =>
   catalogueWith({requires, parameters, settings: [], applies: undefined, dueOn: undefined}, plainSentences)
 
@@ -102,7 +102,7 @@ const urgent = {fact: 'urgent', operator: 'equal', value: true}
 const praise = {fact: 'kind', operator: 'equal', value: 'praise'}
 const noMeeting = {fact: 'meetings', operator: 'equal', value: 0}
 
-test('false settles an all, true settles an any, and neither is settled by what is not recorded', async (t) => {
+test('despite unrecorded facts, one false condition decides `all` and one true condition decides `any`; otherwise they are undecided', async (t) => {
   const all = requiring({all: [urgent, noMeeting]})
   const any = requiring({any: [urgent, noMeeting]})
   const day = '2027-01-15'
@@ -124,17 +124,17 @@ test('a rule without a deadline is never due', async (t) => {
   t.like(await judged(no, '2027-01-15', requiring({all: [urgent]})), {outcome: 'breached', dueOn: null})
 })
 
-test('a left-out fact takes the value declared for it', async (t) => {
+test('an omitted fact takes its declared default value', async (t) => {
   t.is(await outcomeOf({}, '2027-01-15', requiring({all: [praise]})), 'breached')
 })
 
-test('a blank text that may be none is none', async (t) => {
+test('blank text in a nullable fact is treated as null', async (t) => {
   const catalogue = requiring({all: [{fact: 'routedTo', operator: 'known', value: true}]})
   for (const routedTo of ['', '  ', null]) t.is(await outcomeOf({routedTo}, '2027-01-15', catalogue), 'breached')
   t.is(await outcomeOf({routedTo: 'other'}, '2027-01-15', catalogue), 'met')
 })
 
-test('comparisons of every kind', async (t) => {
+test('each comparison operator gives the expected outcome', async (t) => {
   const cases: [Json, Json, Outcome][] = [
     [{fact: 'weight', operator: 'lessThan', value: {fact: 'otherWeight'}}, {weight: 4.48, otherWeight: 4.49}, 'met'],
     [
@@ -176,7 +176,7 @@ test('weights are added as decimals, not as floating point', async (t) => {
   t.is(await outcomeOf({weight: 0.1}, '2027-01-15', catalogue), 'undecided')
 })
 
-test('many evaluations at once do not disturb one another', async (t) => {
+test('concurrent evaluations do not affect each other', async (t) => {
   const days = Array.from({length: 64}, (_, place) => (place % 2 === 0 ? null : '2027-01-05'))
   const outcomes = await Promise.all(
     days.map((answeredOn) => outcomeOf({receivedOn: '2027-01-01', answeredOn}, '2027-03-01')),

@@ -23,12 +23,12 @@ const workingDay = catalogueWith(
   plainSentences,
 )
 
-test('working days step over weekends and holidays', async (t) => {
+test('a deadline in working days skips weekends and holidays', async (t) => {
   const facts = {receivedOn: '2027-04-12', answeredOn: null}
   t.like(await judged(facts, '2027-04-12', workingDay), {outcome: 'due', dueOn: '2027-04-16'})
 })
 
-test('working days in a year without a holiday table are undecided, saying the year', async (t) => {
+test('a working-day deadline in a year without a holiday table is undecided, and the result names that year', async (t) => {
   const facts = {receivedOn: '2027-12-31', answeredOn: null}
   t.like(await judged(facts, '2028-02-01', workingDay), {
     outcome: 'undecided',
@@ -38,7 +38,7 @@ test('working days in a year without a holiday table are undecided, saying the y
   t.is(await outcomeOf({...facts, answeredOn: '2028-01-05'}, '2028-02-01', workingDay), 'met')
 })
 
-test('nothing can be counted from what has not happened: there is no deadline, and no day to compare with', async (t) => {
+test('a period counted from an event that has not happened gives no deadline, and comparisons with it fail', async (t) => {
   const known = {all: [{fact: 'answeredOn', operator: 'known', value: true}]}
   const deadline = catalogueWith({applies: undefined, requires: known}, plainSentences)
   t.like(await judged({receivedOn: null, answeredOn: null}, '2027-01-15', deadline), {outcome: 'breached', dueOn: null})
@@ -46,7 +46,7 @@ test('nothing can be counted from what has not happened: there is no deadline, a
   t.is(await outcomeOf({receivedOn: null, answeredOn: '2027-01-02'}, '2027-01-15', comparison), 'breached')
 })
 
-test('months end on the same day of the later month, or on its last', async (t) => {
+test('a deadline in months falls on the same day of the month, or on the last day of a shorter month', async (t) => {
   const catalogue = catalogueWith(
     {
       parameters: {months: 1},
@@ -59,7 +59,7 @@ test('months end on the same day of the later month, or on its last', async (t) 
   t.is((await judged({receivedOn: '2027-01-31', answeredOn: null}, '2027-02-01', catalogue)).dueOn, '2027-02-28')
 })
 
-test('a deadline may be the eve of a day: that day itself is too late', async (t) => {
+test('with a `dayBefore` deadline, acting on the reference date itself is too late', async (t) => {
   const eve = {fact: 'dayBefore', params: {day: 'endsOn'}}
   const catalogue = catalogueWith(
     {
@@ -100,7 +100,7 @@ const staged = catalogueWith(
   plainSentences,
 )
 
-test('a deadline may hang on other facts; not knowing them leaves it undecided', async (t) => {
+test('a deadline can depend on other facts, and the outcome is undecided if they are unrecorded', async (t) => {
   const facts = {receivedOn: '2027-01-01', answeredOn: null, meetings: 0}
   t.is((await judged({...facts, ...yes}, '2027-01-02', staged)).dueOn, '2027-01-16')
   t.is((await judged({...facts, ...no}, '2027-01-02', staged)).dueOn, '2027-01-31')
@@ -110,14 +110,14 @@ test('a deadline may hang on other facts; not knowing them leaves it undecided',
   })
 })
 
-test('what can no longer be put right is breached before its deadline', async (t) => {
+test('a rule is breached before its deadline once its `tooLateWhen` condition holds', async (t) => {
   const facts = {receivedOn: '2027-01-01', answeredOn: null, ...no}
   t.is(await outcomeOf({...facts, meetings: 1}, '2027-01-02', staged), 'breached')
   t.is(await outcomeOf(facts, '2027-01-02', staged), 'undecided')
   t.is(await outcomeOf(facts, '2027-02-01', staged), 'breached')
 })
 
-test('a yearly duty is met until a day it names, then breached', async (t) => {
+test('a yearly duty is met until its next due date, and breached after it', async (t) => {
   const until = {fact: 'later', params: {than: 'answeredOn', years: 'years'}}
   const catalogue = catalogueWith(
     {

@@ -5,7 +5,7 @@ import {calendarOf} from '#thai'
 
 const label = {th: 'ข้อมูล', en: 'fact'}
 
-/** A subject with one fact of every type. */
+/** A rule subject for tests, with at least one fact of each common type. */
 export const matter: Subject = {
   name: 'matter',
   label: {th: 'เรื่อง', en: 'matter'},
@@ -25,7 +25,7 @@ export const matter: Subject = {
   },
 }
 
-/** The holidays of Songkran 2027, and of no other year. */
+/** A holiday calendar that covers only 2027 and contains only Songkran. */
 export const calendar = calendarOf(
   ['2027-04-13', '2027-04-14', '2027-04-15'].map((day) => ({day, name: 'สงกรานต์'})),
   [2027],
@@ -78,14 +78,14 @@ export const soundCases = (): Json[] =>
     expect: 'not-applicable',
   }))
 
-/** The files of one rule. `cases`: null for a rule without cases. */
+/** Builds the rule file and the test case file of one rule. Pass null as `cases` to omit the test case file. */
 export function textsOf(rule: Json | string, cases: unknown = soundCases(), place = 'interior/answered'): RuleText[] {
   const text = typeof rule === 'string' ? rule : JSON.stringify(rule)
   const own = {path: `${place}.json`, text}
   return cases === null ? [own] : [own, {path: `${place}.cases.json`, text: JSON.stringify(cases)}]
 }
 
-/** A catalogue with one rule and these versions. Each overrides parts of the valid version. */
+/** Builds a catalogue with one rule. Each element of `versions` overrides parts of `validRuleVersion`. */
 export const catalogueOf = (versions: Json[], ruleChanges: Json = {}): Catalogue =>
   readCatalogue(
     textsOf({
@@ -99,12 +99,14 @@ export const catalogueOf = (versions: Json[], ruleChanges: Json = {}): Catalogue
 /** A catalogue with one rule whose only version has these changes. */
 export const catalogueWith = (changes: Json, ruleChanges: Json = {}): Catalogue => catalogueOf([changes], ruleChanges)
 
-/** Sentences that fit any conditions. */
+/** Result sentences without placeholders, which are valid for any conditions. */
 export const plainSentences = {
   sentences: {met: words('-'), due: words('-'), breached: words('-'), 'not-applicable': words('-')},
 }
 
-/** The problems that the catalogue finds in files, one per line; empty if there are none. */
+/**
+ * Loads rule files and returns their validation errors, one per line. Returns an empty array if the files are valid.
+ */
 export function problemsOf(texts: RuleText[], subjects: Subject[] = [matter]): string[] {
   try {
     readCatalogue(texts, subjects)

@@ -9,7 +9,7 @@ const judged = (catalogue: Catalogue, facts: Json, asOf: string, officeParameter
 const old = {from: '2020-01-01', to: '2026-12-31', parameters: {days: 30}}
 const recent = {from: '2027-01-01', parameters: {days: 10}}
 
-test('a matter is judged by the law in force on its own day, not today', async (t) => {
+test('a record is evaluated under the rule version in force on its `onDay` date, not today’s version', async (t) => {
   const onDay = {onDay: 'receivedOn'}
   const catalogue = catalogueOf([
     {...recent, ...onDay},
@@ -27,7 +27,7 @@ test('a matter is judged by the law in force on its own day, not today', async (
   })
 })
 
-test('while its day has not come, the law of the deadline counts', async (t) => {
+test('until the `onDay` event has happened, the version in force at the deadline applies', async (t) => {
   const onDay = {onDay: 'answeredOn'}
   const catalogue = catalogueOf([
     {...old, ...onDay},
@@ -38,7 +38,7 @@ test('while its day has not come, the law of the deadline counts', async (t) => 
   t.is((await received('2027-02-01')).version, '2027-01-01')
 })
 
-test('a shorter new deadline does not reach back before it was law', async (t) => {
+test('a new, shorter deadline does not apply if it would fall before its version came into force', async (t) => {
   const catalogue = catalogueOf([old, recent])
   t.like(await judged(catalogue, {receivedOn: '2026-12-15', answeredOn: null}, '2027-01-05'), {
     version: '2020-01-01',
@@ -47,7 +47,7 @@ test('a shorter new deadline does not reach back before it was law', async (t) =
   })
 })
 
-test('before the first version and in a gap no rule applies', async (t) => {
+test('a rule is not applicable before its first version or in a gap between versions', async (t) => {
   const onDay = {onDay: 'receivedOn'}
   const catalogue = catalogueOf([
     {...old, ...onDay, to: '2025-12-31'},
@@ -61,7 +61,7 @@ test('before the first version and in a gap no rule applies', async (t) => {
     })
 })
 
-test('when the day of the law is not recorded, only what every version says is decided', async (t) => {
+test('when the `onDay` date is unrecorded, the outcome is decided only if all versions agree', async (t) => {
   const params = {onDay: 'endsOn', applies: {all: [{fact: 'urgent', operator: 'equal', value: true}]}}
   const requires = {all: [{fact: 'meetings', operator: 'greaterThanInclusive', value: {parameter: 'meetings'}}]}
   const version = {...params, requires, settings: [], dueOn: undefined}
@@ -93,7 +93,7 @@ const own = (changes: Partial<OfficeParameter>): OfficeParameter => ({
   ...changes,
 })
 
-test("the office's own number counts from its day on and is named in the answer", async (t) => {
+test('an office-defined value applies from its start date and appears in the result', async (t) => {
   const catalogue = catalogueWith({onDay: 'receivedOn'})
   const facts = (receivedOn: string) => ({receivedOn, answeredOn: null})
   const before = await judged(catalogue, facts('2026-12-31'), '2027-06-01', [own({})])
@@ -103,7 +103,7 @@ test("the office's own number counts from its day on and is named in the answer"
   t.not(before.fingerprint, after.fingerprint)
 })
 
-test("the office's own number ends on its last day", async (t) => {
+test('an office-defined value applies up to and including its end date', async (t) => {
   const catalogue = catalogueWith({onDay: 'receivedOn'})
   const limited = [own({to: '2027-01-31'})]
   const days = async (receivedOn: string) =>
@@ -111,7 +111,7 @@ test("the office's own number ends on its last day", async (t) => {
   t.deepEqual([await days('2027-01-31'), await days('2027-02-01')], [{days: 7}, {days: 15}])
 })
 
-test("of two of the office's numbers the one that began later counts", async (t) => {
+test('of two overlapping office-defined values, the one with the later start date applies', async (t) => {
   const catalogue = catalogueWith({onDay: 'receivedOn'})
   const both = [own({from: '2027-02-01', value: 5}), own({})]
   const days = async (receivedOn: string) =>
@@ -119,13 +119,13 @@ test("of two of the office's numbers the one that began later counts", async (t)
   t.deepEqual([await days('2027-01-31'), await days('2027-02-01')], [{days: 7}, {days: 5}])
 })
 
-test('a number of the law that is no setting cannot be changed', async (t) => {
+test('the office cannot override a parameter that is not listed in `settings`', async (t) => {
   const catalogue = catalogueWith({onDay: 'receivedOn', settings: []})
   const {parameters} = await judged(catalogue, {receivedOn: '2027-01-05', answeredOn: null}, '2027-06-01', [own({})])
   t.deepEqual(parameters, {days: 15})
 })
 
-test('a number of the office counts from its first day, also when that is the last day of a law', async (t) => {
+test('an office-defined value applies on its start date, even if that is the last day of a rule version', async (t) => {
   const onDay = {onDay: 'receivedOn', settings: ['days']}
   const catalogue = catalogueOf([
     {...old, ...onDay},

@@ -17,37 +17,37 @@ const refused = test.macro({
 
 const at = `${file}: versions[0].requires`
 test(
-  'a condition on a fact nobody declared',
+  'a condition on an undeclared fact',
   refused,
   () => requiring({fact: 'anweredOn', operator: 'known', value: true}),
   `${at}.all[0].fact: Unknown fact: anweredOn. Did you mean answeredOn?`,
 )
 test(
-  'an operator nobody knows',
+  'a condition with an unknown operator',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'onOrbefore', value: {fact: 'endsOn'}}),
   `${at}.all[0].operator: Unknown operator: onOrbefore. Did you mean onOrBefore?`,
 )
 test(
-  "an operator of the library's own",
+  'a built-in operator of the underlying rules library',
   refused,
   () => requiring({fact: 'kind', operator: 'in', value: ['praise']}),
   `${at}.all[0].operator: Unknown operator: in. Use one of: known, equal, notEqual, onOrBefore, onOrAfter, before, after, lessThan, lessThanInclusive, greaterThan, greaterThanInclusive, oneOf, noneOf, includesAll, includesNone, validNationalId.`,
 )
 test(
-  "a decorator of the library's own",
+  'an operator decorator of the underlying rules library',
   refused,
   () => requiring({fact: 'urgent', operator: 'not:equal', value: true}),
   `${at}.all[0].operator: Unknown operator: not:equal. Did you mean notEqual?`,
 )
 test(
-  'an empty all',
+  'an empty `all` group',
   refused,
   () => requiring(),
   `${at}.all: This all is empty, so it would always be true. Add a condition, or remove it.`,
 )
 test(
-  'an empty any',
+  'an empty `any` group',
   refused,
   () => requiring({any: []}),
   `${at}.all[0].any: This any is empty, so it would always be true. Add a condition, or remove it.`,
@@ -65,19 +65,19 @@ test(
   `${at}.all[0].path: "path" is not allowed. Declare the value you need as a separate fact in the slice that provides it.`,
 )
 test(
-  'priority, which would leave conditions unasked',
+  'a condition with a `priority`, which would leave other conditions unevaluated',
   refused,
   () => requiring({fact: 'urgent', operator: 'equal', value: true, priority: 5}),
   `${at}.all[0].priority: This name is not allowed here. Allowed names: fact, params, operator, value.`,
 )
 test(
-  'all and any together',
+  'a group that has both `all` and `any`',
   refused,
   () => requiring({all: [{fact: 'urgent', operator: 'equal', value: true}], any: []}),
   `${at}.all[0].any: This name is not allowed here. Allowed names: all.`,
 )
 test(
-  'a single condition where all or any belongs',
+  'a top-level condition that is not wrapped in `all` or `any`',
   refused,
   () =>
     withVersion({applies: {fact: 'urgent', operator: 'equal', value: true}}).filter(
@@ -86,26 +86,26 @@ test(
   `${file}: versions[0].applies: The outermost condition must be "all" or "any". Wrap this condition in {"all": [ ... ]}.`,
 )
 test(
-  'a text where a flag belongs',
+  'a boolean fact compared with a string',
   refused,
   () => requiring({fact: 'urgent', operator: 'equal', value: 'true'}),
   `${at}.all[0].value: This must be a value of type flag.`,
 )
 test(
-  'a day that cannot be',
+  'a comparison with a date that does not exist',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'before', value: '2027-02-29'}),
   `${at}.all[0].value: This date does not exist. Use the format YYYY-MM-DD with a Gregorian year, for example 2026-10-01.`,
 )
 test(
-  'a number of the law without a name',
+  'a literal number instead of a named parameter',
   refused,
   () => requiring({fact: 'meetings', operator: 'greaterThanInclusive', value: 2}),
   `${at}.all[0].value: Numbers set by law must be named. Add the number to parameters and write {"parameter": "<name>"} here. Only 0 can be written directly.`,
 )
-test('nought needs no name', (t) => t.deepEqual(requiring({fact: 'meetings', operator: 'equal', value: 0}), []))
+test('a literal 0 is accepted without a named parameter', (t) => t.deepEqual(requiring({fact: 'meetings', operator: 'equal', value: 0}), []))
 test(
-  'a value outside the closed set',
+  'a value that is not among the fact’s allowed values',
   refused,
   () => requiring({fact: 'kind', operator: 'oneOf', value: ['praise', 'blame']}),
   `${at}.all[0].value: blame is not allowed. Allowed values: praise, complaint.`,
@@ -117,25 +117,25 @@ test(
   `${at}.all[0].value: Values cannot be compared with null. Use the operator "known" with true or false.`,
 )
 test(
-  'days compared as numbers',
+  'a numeric operator on dates',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'greaterThan', value: {fact: 'receivedOn'}}),
   `${at}.all[0].operator: greaterThan cannot be used with type date. Supported types: int, number.`,
 )
 test(
-  'a day compared with a number',
+  'a date compared with a number',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'after', value: {fact: 'meetings'}}),
   `${at}.all[0].value: Expected type date, but found int.`,
 )
 test(
-  'notEqual where none would fire it',
+  '`notEqual` on a nullable fact without a `known` check',
   refused,
   () => requiring({fact: 'routedTo', operator: 'notEqual', value: 'governor'}),
   `${at}.all[0].operator: Using notEqual on routedTo is ambiguous because the fact may have no value. Add {"fact": "routedTo", "operator": "known", "value": true} to the same "all" group.`,
 )
 test(
-  'notEqual where known is only one of several ways',
+  '`notEqual` on a nullable fact whose `known` check is only an alternative in an `any` group',
   refused,
   () =>
     requiring({
@@ -146,7 +146,7 @@ test(
     }),
   `${at}.all[0].any[1].operator: Using notEqual on routedTo is ambiguous because the fact may have no value. Add {"fact": "routedTo", "operator": "known", "value": true} to the same "all" group.`,
 )
-test('notEqual beside known is taken', (t) =>
+test('`notEqual` on a nullable fact is accepted when the enclosing `all` group has a `known` check', (t) =>
   t.deepEqual(
     requiring(
       {fact: 'routedTo', operator: 'known', value: true},
@@ -155,32 +155,32 @@ test('notEqual beside known is taken', (t) =>
     [],
   ))
 test(
-  'known of what is never null',
+  'a `known` check on a fact that is never null',
   refused,
   () => requiring({fact: 'kind', operator: 'known', value: true}),
   `${at}.all[0].operator: kind is never null, so "known" has no effect here. If it is not recorded, the result is undecided anyway. Remove this condition.`,
 )
 test(
-  'a parameter nobody named',
+  'a reference to an undeclared parameter',
   refused,
   () => requiring({fact: 'meetings', operator: 'equal', value: {parameter: 'minimum'}}),
   `${at}.all[0].value.parameter: There is no minimum in parameters. Available names: -.`,
 )
 const later = (params: Json) => ({fact: 'answeredOn', operator: 'before', value: {fact: 'later', params}})
 test(
-  'a number within a term',
+  'a literal number as an argument of `later`',
   refused,
   () => requiring(later({than: 'receivedOn', days: 15})),
   `${at}.all[0].value.params.days: Use a parameter name instead of a number. Define the number in parameters and enter its name here.`,
 )
 test(
-  'a later day by nothing',
+  'a `later` expression without a duration',
   refused,
   () => requiring(later({than: 'receivedOn'})),
   `${at}.all[0].value.params: later requires exactly one of: days, workingDays, months, years.`,
 )
 test(
-  'a day later than what is no day',
+  'a `later` expression that starts from a fact that is not a date',
   refused,
   () =>
     withVersion({requires: {all: [later({than: 'urgent', days: 'days'})]}}).filter(
@@ -189,14 +189,14 @@ test(
   `${at}.all[0].value.params.than: Expected type date, but found flag.`,
 )
 test(
-  'an argument a term does not take',
+  'a `later` expression with an unknown argument',
   refused,
   () => requiring(later({than: 'receivedOn', weeks: 'weeks'})),
   `${at}.all[0].value.params.weeks: later does not accept weeks. Accepted parameters: than, days, workingDays, months, years.`,
   `${at}.all[0].value.params: later requires exactly one of: days, workingDays, months, years.`,
 )
 test(
-  'arguments for a plain fact',
+  '`params` on a recorded fact, which takes no arguments',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'before', value: {fact: 'endsOn', params: {days: 'days'}}}),
   `${at}.all[0].value.params: endsOn is a recorded fact and does not take params. Remove them.`,

@@ -17,7 +17,7 @@ const refusalOf = async (facts: unknown, asOf: unknown = '2027-01-15') => {
   }
 }
 
-test('wrong input is refused by name, all of it at once', async (t) => {
+test('all invalid facts are reported together, each by name', async (t) => {
   t.deepEqual(
     await refusalOf({anweredOn: null, receivedOn: '2027-02-29', meetings: -1, urgent: 'yes', kind: 'blame'}),
     [
@@ -30,12 +30,12 @@ test('wrong input is refused by name, all of it at once', async (t) => {
   )
 })
 
-test('a count, number, flag, list or plain text is never null', async (t) => {
+test('null is rejected for a count, number, flag, list or non-nullable text', async (t) => {
   for (const name of ['meetings', 'weight', 'urgent', 'duties', 'name', 'kind'])
     t.deepEqual(await refusalOf({[name]: null}), [`${name}: rules.input.neverNull`])
 })
 
-test('values of another type are refused', async (t) => {
+test('a fact value of the wrong type or format is rejected', async (t) => {
   const wrong: [Json, string][] = [
     [{receivedOn: 20270115}, 'receivedOn: rules.input.wrong-date'],
     [{receivedOn: '2570-01-15'}, 'receivedOn: rules.input.buddhistYear'],
@@ -56,11 +56,11 @@ test('values of another type are refused', async (t) => {
   t.deepEqual(await refusalOf({}, null), ['asOf: rules.input.noAsOf'])
 })
 
-test('what every subject carries beside its facts is no wrong input', async (t) => {
+test('id, label and unitId are accepted alongside a subject’s facts', async (t) => {
   t.deepEqual(await refusalOf({id: '01', label: 'x', unitId: null}), [])
 })
 
-test('an unknown rule is refused, naming the nearest', async (t) => {
+test('an unknown rule ID is rejected with the closest match as a suggestion', async (t) => {
   const error = await t.throwsAsync(evaluate(sound, 'interior/answerd', {asOf: '2027-01-15', facts: {}, calendar}), {
     instanceOf: Refusal,
   })
@@ -70,7 +70,7 @@ test('an unknown rule is refused, naming the nearest', async (t) => {
   })
 })
 
-test('a part that is more than its whole is refused: five members there, of four', (t) => {
+test('a count above its total is rejected, such as five members present out of four', (t) => {
   const read = (members: number) => readFacts(meetingFacts, {members, present: 5}, '2027-01-15')
   t.true(read(5).ok)
   const refused = read(4)

@@ -16,7 +16,7 @@ const breached = {
 }
 const met = {rule: 'interior/national-id-valid', asOf: '2026-11-16', facts: {nationalId: '1234567890121'}}
 
-test('rules list tells of each rule what it is, how sure it is, and its versions', (t) => {
+test('`rules list` returns each rule’s subject, severity, title, certainty and versions', (t) => {
   const listed = listRules(shipped)
   const probation = listed.find(({id}) => id === 'civil-service/probation-evaluated')
   t.like(probation, {subject: 'official', severity: 'medium', certainty: 'recalled'})
@@ -24,14 +24,14 @@ test('rules list tells of each rule what it is, how sure it is, and its versions
   t.like(probation!.versions[0], {from: '2011-01-01', to: null, settings: ['evaluations', 'months', 'monthsExtended']})
 })
 
-test('every case of every shipped rule comes out as it says', async (t) => {
+test('every test case of every shipped rule passes', async (t) => {
   const {output, status} = await testRules(shipped)
   t.deepEqual(output.failed, [])
   t.true(output.cases >= 4 * shipped.rules.size)
   t.is(status, 0)
 })
 
-test('a case that comes out otherwise is told, and one that cannot be run', async (t) => {
+test('`rules test` reports cases with an unexpected result and cases with invalid facts', async (t) => {
   const cases = [
     ...soundCases(),
     {name: 'other outcome', asOf: '2027-01-15', facts: {receivedOn: null}, expect: 'met'},
@@ -63,7 +63,7 @@ test('a case that comes out otherwise is told, and one that cannot be run', asyn
   t.is(output.failed[3]!.problems![0]!.field, 'recievedOn')
 })
 
-test('rules eval answers one rule for one set of facts; a breach is status 1', async (t) => {
+test('`rules eval` evaluates one rule for one set of facts, and exits with 1 for a breach', async (t) => {
   const {output, status} = await evalRule(shipped, breached, say)
   t.like(output, {
     rule: 'civil-service/absence-over-15-days',
@@ -82,7 +82,7 @@ test('rules eval answers one rule for one set of facts; a breach is status 1', a
   t.is((await evalRule(shipped, met, say)).status, 0)
 })
 
-test('wrong input is refused in words, with status 2', async (t) => {
+test('`rules eval` rejects invalid facts with a readable message and exit status 2', async (t) => {
   const {output, status} = await evalRule(shipped, {...met, facts: {nationalID: 'x', birthDate: '31/1/2531'}}, say)
   t.deepEqual(output, {
     rule: 'interior/national-id-valid',
@@ -92,7 +92,7 @@ test('wrong input is refused in words, with status 2', async (t) => {
   t.is(status, 2)
 })
 
-test('a list gives a list of the same length and order; a wrong element stands refused at its place', async (t) => {
+test('`rules eval` returns one result per list element in order, with an error in place of each invalid element', async (t) => {
   const list = [met, {...met, rule: 'interior/nothing'}, breached, 'what', {asOf: met.asOf}, {...met, asOf: undefined}]
   const {output, status} = await evalRules(shipped, list, say)
   t.like(output, [
@@ -106,7 +106,7 @@ test('a list gives a list of the same length and order; a wrong element stands r
   t.is(status, 2)
 })
 
-test('a list without wrong elements has status 1 when something is breached, else 0', async (t) => {
+test('`rules eval` of a valid list exits with 1 if any rule is breached, and with 0 otherwise', async (t) => {
   t.is((await evalRules(shipped, [met, breached], say)).status, 1)
   t.is((await evalRules(shipped, [met], say)).status, 0)
   t.deepEqual(await evalRules(shipped, [], say), {output: [], status: 0})

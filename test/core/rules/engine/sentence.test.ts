@@ -12,19 +12,19 @@ async function sentences(facts: Json, asOf: string, catalogue: Catalogue = sound
   return [sentenceOf(rule, evaluation, 'th'), sentenceOf(rule, evaluation, 'en')]
 }
 
-test('a sentence names the days and numbers, in the Buddhist Era in Thai', async (t) => {
+test('a result sentence fills in its dates, using the Buddhist Era in Thai', async (t) => {
   t.deepEqual(await sentences({receivedOn: '2027-01-01', answeredOn: null}, '2027-01-05'), [
     'ไทย Received on 1 มกราคม พ.ศ. 2570; answer by 16 มกราคม พ.ศ. 2570.',
     'Received on 1 January 2027; answer by 16 January 2027.',
   ])
 })
 
-test('what the rule compares a fact with can be named, and what there is not is called so', async (t) => {
+test('a result sentence can show a comparison’s expected value, and shows null as "none"', async (t) => {
   const [, english] = await sentences({receivedOn: '2027-01-01', answeredOn: null}, '2027-02-05')
   t.is(english, 'Not answered within 15 days, by 16 January 2027; answered: none.')
 })
 
-test('an undecided result names what is not recorded, by its name in the language', async (t) => {
+test('an undecided result lists the unrecorded facts by their translated labels', async (t) => {
   t.deepEqual(await sentences({receivedOn: '2027-01-01'}, '2027-02-05'), [
     'ข้อมูลไม่พอวินิจฉัย เพราะยังไม่ได้บันทึก: วันตอบ',
     'There is not enough information to determine a result. Not recorded: day answered.',
@@ -47,13 +47,13 @@ test('an undecided result names the years without a holiday table', async (t) =>
   ])
 })
 
-test('without a version in force it says so', async (t) => {
+test('the result sentence says when no version of the rule was in force', async (t) => {
   const catalogue = catalogueOf([{onDay: 'receivedOn', to: '2026-01-01'}])
   const [, english] = await sentences({receivedOn: '2027-01-01', answeredOn: null}, '2027-02-05', catalogue)
   t.is(english, 'No version of this rule was in force on the relevant date.')
 })
 
-test('flags, numbers and lists are written in words', async (t) => {
+test('booleans, numbers and lists are formatted for reading in a result sentence', async (t) => {
   const text = (names: string) => ({th: names, en: names})
   const requires = {
     any: [
@@ -82,7 +82,7 @@ test('flags, numbers and lists are written in words', async (t) => {
 const breachedSaying = (breached: Json) =>
   catalogueWith({}, {sentences: {...plainSentences.sentences, breached}} as Json)
 
-test('how many days late it was can be named, across a leap day too', async (t) => {
+test('a result sentence can show the number of days late, counting a leap day correctly', async (t) => {
   const catalogue = breachedSaying({th: 'ช้า {{late.answeredOn}} วัน', en: 'Days late: {{late.answeredOn}}.'})
   t.deepEqual(await sentences({receivedOn: '2027-01-01', answeredOn: '2027-01-17'}, '2027-02-05', catalogue), [
     'ช้า 1 วัน (วันตอบ: 17 มกราคม พ.ศ. 2570)',
@@ -94,12 +94,12 @@ test('how many days late it was can be named, across a leap day too', async (t) 
   t.is(none, 'Days late: none.')
 })
 
-test('the date of a late act is not added to a sentence that states it', async (t) => {
+test('the date of a late action is not appended to a sentence that already contains it', async (t) => {
   const [, english] = await sentences({receivedOn: '2027-01-01', answeredOn: '2027-01-17'}, '2027-02-05')
   t.is(english, 'Not answered within 15 days, by 16 January 2027; answered: 17 January 2027.')
 })
 
-test('the first other sentence whose comparisons all came out so is said instead', async (t) => {
+test('the first alternative sentence whose conditions all match replaces the default sentence', async (t) => {
   const came = (holds: boolean) => ({fact: 'receivedOn', operator: 'known', holds})
   const inTime = (holds: boolean) => ({fact: 'answeredOn', operator: 'onOrBefore', holds})
   const said = (en: string, ...when: Json[]) => ({when, th: `ไทย ${en}`, en})
@@ -112,7 +112,7 @@ test('the first other sentence whose comparisons all came out so is said instead
   t.is(await saying(said('one', came(false))), 'plain')
 })
 
-test('a comparison that hangs on what is not recorded chooses no other sentence', async (t) => {
+test('a comparison with an unrecorded fact does not select an alternative sentence', async (t) => {
   const requires = {
     all: [
       {fact: 'answeredOn', operator: 'known', value: true},

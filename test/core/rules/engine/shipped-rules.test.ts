@@ -16,17 +16,17 @@ test('the shipped rules load, in the order of their ids', (t) => {
   t.is(catalogue.subjects.get('official'), official)
 })
 
-test('every shipped rule names its legal fact and its certainty', (t) => {
+test('every shipped rule cites a well-formed legal fact ID', (t) => {
   for (const {id, citation} of loadCatalogue(shipped, subjects).rules.values())
     t.regex([citation.fact].flat().join(' '), /^([A-Z]{2,3}-\d\d|GIAS \d+\.\d)( [A-Z]{2,3}-\d\d)*$/, id)
 })
 
-test('every shipped rule has a summary, with no number written into it', (t) => {
+test('every shipped rule has a summary in both languages, without hard-coded numbers', (t) => {
   for (const {id, summary} of loadCatalogue(shipped, subjects).rules.values())
     for (const lang of ['th', 'en'] as const) t.regex(summary?.[lang] ?? '', /^\D+$/, id)
 })
 
-test('the example in the manual is a sound rule, and its cases come out', async (t) => {
+test('the example rule in docs/developing/rules.md is valid, and its test cases pass', async (t) => {
   const manual = readText(new URL('../../../../docs/developing/rules.md', import.meta.url))
   const [rule = '', cases = ''] = [...manual.matchAll(/```json\n([\s\S]*?)```/g)].map((match) => match[1]!)
   const day = {type: 'date', label: matter.label} as const

@@ -7,7 +7,7 @@ import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
 const parse = async (raw: RawWorkbook, most = {}) => parseSheets(await rawWorkbook(raw), {...limits, ...most})
 const rows = '<row><c><v>1</v></c></row>'
 
-test('sheets come in their order, and tell what is merged or hidden only where something is', async (t) => {
+test('sheets are returned in order, with merge and hidden properties only where they apply', async (t) => {
   const more = {before: '<cols><col min="2" max="3" hidden="1"/></cols>', after: '<mergeCell ref="A1:B2"/>'}
   const read = {rows: [{row: 1, cells: [1]}], from1904: false}
   t.deepEqual(await parse({sheets: [{rows, ...more}, {rows, hidden: true}, {rows}]}), [
@@ -17,7 +17,7 @@ test('sheets come in their order, and tell what is merged or hidden only where s
   ])
 })
 
-test('a row is crossed out by the font of a value or by a part of its text, not by an empty cell', async (t) => {
+test('a row counts as struck through if a value or part of a text is struck through, but not for an empty cell', async (t) => {
   const run = '<r><rPr><strike/></rPr><t>ก</t></r>'
   const cells = [
     '<c s="1"><v>1</v></c>',
@@ -37,7 +37,7 @@ test('a row is crossed out by the font of a value or by a part of its text, not 
   )
 })
 
-test('a percentage is not rounded, and a hair below midnight is the next day', async (t) => {
+test('a percentage is not rounded, and a date within floating-point error of midnight is the next day', async (t) => {
   const cells = [
     [1, 0.07],
     [1, 0.12345],
@@ -49,21 +49,21 @@ test('a percentage is not rounded, and a hair below midnight is the next day', a
   t.deepEqual(sheet?.rows[0]?.cells, ['7%', '12.345%', 40, {date: '1987-01-01'}, {date: '1986-12-31'}])
 })
 
-test('too many sheets are refused, and so is a row that no spreadsheet has', async (t) => {
+test('too many sheets are rejected, and so is a row number beyond Excel’s maximum', async (t) => {
   await t.throwsAsync(parse({sheets: [{rows}, {rows}]}, {sheets: 1}), {message: /tooManySheets/})
   await t.throwsAsync(parse({sheets: [{rows: '<row r="1048577"><c><v>1</v></c></row>'}]}), {message: /corrupt/})
   const {key, values} = limitsMessage(5000)
   t.regex(translator('en')(key, values), /64 MB.*8 MB.*5,000 rows.*200 columns.*200 sheets/)
 })
 
-test('the rows of a large file are counted before a cell is read, and empty ones never', async (t) => {
+test('the row limit of a large file is checked before any cell is read, and ignores empty rows', async (t) => {
   const long = 'x'.repeat(1000)
   const filled = `<row><c><v>1</v></c><c t="str"><v>${long}</v></c></row>`.repeat(2500)
   const empty = '<row><c s="1"/><c t="s"><v>0</v></c><c t="str"><f>A1</f><v></v></c></row>'.repeat(500)
   const before = '<dimension ref="A1:XFD1048576"/>'
   const workbook = await rawWorkbook({sheets: [{before, rows: filled + empty}], strings: '<si><t/></si>'})
   for (const file of [workbook, Buffer.from(`${`1,${long}\n`.repeat(2499)}1,"a\nb"\n${',\n'.repeat(500)}`)]) {
-    // reading would stop at the second cell
+    // If cells were read first, the column limit would fail at the second cell instead.
     await t.throwsAsync(parseSheets(file, {...limits, rows: 2499, columns: 1}), {message: /tooManyRows/})
     t.is((await parseSheets(file, {...limits, rows: 2500}))[0]?.rows.length, 2500)
   }

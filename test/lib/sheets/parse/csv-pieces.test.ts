@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {limits} from '#lib/sheets'
 import {csvSheets} from '#lib/sheets/parse'
 
-test('a file of many pieces gives back its cells, wherever a piece ends in a letter, a line break or quotes', (t) => {
+test('a large CSV file is parsed correctly even when a chunk ends inside a character, a line break or quotes', (t) => {
   const cell = fc.string({unit: fc.constantFrom('ก', 'a', '"', ',', '\n'), maxLength: 30}).map((text) => `ข\n${text}ค`)
   const encoding = fc.constantFrom<BufferEncoding>('utf8', 'utf16le')
   const property = fc.property(cell, encoding, fc.constantFrom('\n', '\r\n'), (text, encoding, lineEnd) => {

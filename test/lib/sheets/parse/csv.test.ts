@@ -7,7 +7,7 @@ import {windows874} from './written-as.ts'
 
 const parse = (bytes: Uint8Array | string, most = {}) => csvSheets(Buffer.from(bytes), {...limits, ...most})[0]!
 
-test('the separator is the one that splits the first lines alike', (t) => {
+test('the CSV separator is detected as the character that splits the first lines consistently', (t) => {
   for (const separator of [',', ';', '\t']) {
     const {rows} = parse(`ชื่อ${separator}นามสกุล\nก,ข;ค${separator}ง\n`)
     t.deepEqual(rows[0]?.cells, ['ชื่อ', 'นามสกุล'])
@@ -15,7 +15,7 @@ test('the separator is the one that splits the first lines alike', (t) => {
   t.deepEqual(parse('"ชื่อ";"นามสกุล, (เดิม)";วันเกิด\na;b;c').rows[1]?.cells, ['a', 'b', 'c'])
 })
 
-test('UTF-8 is read with and without its mark, other bytes as Windows-874', (t) => {
+test('UTF-8 is read with or without a BOM, and other bytes are read as Windows-874', (t) => {
   const text = 'ชื่อ;นามสกุล\r\nน้ำฝน;ใจดี\r\n'
   const expected = ['น้ำฝน', 'ใจดี']
   t.deepEqual(parse(text).rows[1]?.cells, expected)
@@ -32,20 +32,20 @@ test('a row has the number a spreadsheet shows: empty lines count, line breaks i
   ])
 })
 
-test('a quote that is never closed is refused by its row instead of swallowing the rest', (t) => {
+test('an unclosed quote is rejected instead of consuming the rest of the file', (t) => {
   const error = t.throws(() => parse('ชื่อ,นามสกุล\nก,ข\nค,"ง\nจ,ฉ\n'))
   t.is(error?.message, 'invalid: sheet.quoteOpen')
 })
 
-test('limits hold for text too', (t) => {
+test('the row and column limits also apply to CSV files', (t) => {
   t.throws(() => parse('a\nb\nc', {rows: 2, columns: 2}), {message: /tooManyRows/})
   t.throws(() => parse('a,b,c', {rows: 2, columns: 2}), {message: /tooManyColumns/})
   t.is(parse('a,b,,,', {rows: 2, columns: 2}).rows.length, 1)
 })
 
-test('what is written is read back the same, and holds no formula', async (t) => {
+test('a written CSV file reads back unchanged, and cells that look like formulas are escaped', async (t) => {
   const text = fc.oneof(
-    // U+FFFD stands for a damaged byte
+    // U+FFFD is excluded, because the parser treats it as a corrupt byte.
     fc.string({unit: 'grapheme', minLength: 1}).filter((each) => !each.includes('\ufffd')),
     fc.constantFrom('=1+1', "'=1+1", "'", 'a,=b', '+66', '-', '@x', '\ta', '"', 'a\r\nb'),
   )
@@ -65,14 +65,14 @@ test('what is written is read back the same, and holds no formula', async (t) =>
   )
 })
 
-test('numbers and days stand in text as people read them', async (t) => {
+test('a CSV export writes numbers unescaped and dates in the Thai short format', async (t) => {
   const bytes = await writeCsv({headings: ['a'], rows: [[-5, {date: '1988-03-05'}, null, 'x']]})
   t.is(Buffer.from(bytes).toString(), '\ufeffa\r\n-5,5 มี.ค. 2531,,x\r\n')
 })
 
 const cellsOf = (bytes: Uint8Array | string) => parse(bytes).rows.map(({cells}) => cells)
 
-test('a table is read the same with any separator and encoding, under any title', (t) => {
+test('a table is parsed identically with any separator, encoding and title lines above it', (t) => {
   const value = fc.constantFrom('25,470', 'น้ำฝน', 'เธอ', '12 ม.3, ต.มุก, อ.เมือง', 'ก; ข', '11', '123', 'สอง\nบรรทัด')
   const table = fc
     .integer({min: 2, max: 5})
@@ -99,7 +99,7 @@ test('a table is read the same with any separator and encoding, under any title'
   fc.assert(property, {seed: 1, numRuns: 400})
 })
 
-test('one column stays one, with commas in its amounts and sentences', (t) => {
+test('a single-column file is not split at the commas in its amounts and sentences', (t) => {
   for (const lines of [
     ['เงิน', '25,470', '1,250,000.50'],
     ['ชื่อ', 'ก, ข', 'ค, ง'],
@@ -108,12 +108,12 @@ test('one column stays one, with commas in its amounts and sentences', (t) => {
     t.deepEqual(cellsOf(lines.join('\n')).flat(), lines)
 })
 
-test('a first line may name the separator, and a formula that only keeps zeros is its text', (t) => {
+test('a sep= line sets the separator, and a formula such as ="0011" is read as its text', (t) => {
   t.deepEqual(parse('sep=;\r\na,b,c;d').rows, [{row: 1, cells: ['a,b,c', 'd']}])
   t.deepEqual(cellsOf('="0011","=""0012""",="1,5",=A1'), [['0011', '0012', '1,5', '=A1']])
 })
 
-test('a bad byte in UTF-8 spoils its cell and no other', (t) => {
+test('an invalid UTF-8 byte marks only its own cell as bad', (t) => {
   const bytes = Buffer.concat([Buffer.from('ชื่อ,นามสกุล\nสม'), Buffer.from([0xff]), Buffer.from(',ใจดี')])
   t.deepEqual(cellsOf(bytes)[1], [{bad: 'bytes', text: 'สม\ufffd'}, 'ใจดี'])
 })

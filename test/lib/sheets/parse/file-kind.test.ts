@@ -13,13 +13,13 @@ const refusal = async (bytes: Uint8Array) => {
   }
 }
 
-test('a workbook and a text are told by what they hold', async (t) => {
+test('XLSX and CSV files are detected by their content', async (t) => {
   t.is(await sheetKind(await rawWorkbook({sheets: []})), 'xlsx')
   t.is(await sheetKind(Buffer.from('ชื่อ,นามสกุล\n')), 'csv')
   t.is(await sheetKind(Buffer.from([0xaa, 0xd7, 0xe8, 0xcd, 0x2c, 0x0a])), 'csv')
 })
 
-test('whatever its name, another kind of file is refused by a reason that helps', async (t) => {
+test('a file that is not a spreadsheet is rejected with a specific reason', async (t) => {
   const program = Buffer.concat([Buffer.from('MZ'), Buffer.from([0x90, 0, 3, 0, 0, 0]), Buffer.alloc(200)])
   t.is(await refusal(program), 'invalid: sheet.otherKind')
   t.is(await refusal(Buffer.from('%PDF-1.7\n%âãÏÓ\n')), 'invalid: sheet.otherKind')
@@ -31,7 +31,7 @@ test('whatever its name, another kind of file is refused by a reason that helps'
   t.is(await refusal(Buffer.from('\ufeffชื่อ\tนามสกุล', 'utf16le')), 'csv')
 })
 
-test('an old workbook and a locked one look alike, and are told apart', async (t) => {
+test('a legacy .xls file is distinguished from an encrypted workbook, which has the same signature', async (t) => {
   const old = write({SheetNames: ['a'], Sheets: {a: utils.aoa_to_sheet([['x']])}}, {type: 'buffer', bookType: 'biff8'})
   t.is(await refusal(old), 'xls')
   const locked = Buffer.concat([

@@ -1,4 +1,4 @@
-// The runs are so long that these tests would not end if the work grew with the square of their length.
+// The inputs repeat characters so many times that these tests would never finish if parsing took quadratic time.
 
 import {buffer} from 'node:stream/consumers'
 import {utils, write} from '@e965/xlsx'
@@ -28,24 +28,24 @@ const files = {
 }
 
 for (const [place, file] of Object.entries(files))
-  test(`a long run of signs in ${place} does not hold up the reading`, async (t) => {
+  test(`a very long run of characters in ${place} does not slow down parsing`, async (t) => {
     t.is(String((await parseSheet(await file())).rows[0]?.cells), '7')
   })
 
-test('a text longer than any spreadsheet holds is a bad cell', async (t) => {
+test('a cell longer than 32,767 characters is marked as bad', async (t) => {
   const longest = 'ก'.repeat(32_767)
   const [row] = (await parseSheet(Buffer.from(`${longest},${longest}ก,${longest}\ufffd`))).rows
   const bad = {bad: 'error', text: `${'ก'.repeat(20)}…`}
   t.deepEqual(row?.cells, [longest, bad, bad])
 })
 
-test('a name of many lines or commas is taken apart', (t) => {
+test('a name with a huge number of lines or commas is split without hanging', (t) => {
   t.is(nameParts(`มุก ${'a '.repeat(99_000)}${'\nb'.repeat(99_000)}`, '').firstName, 'มุก')
   t.is(titleAndLevel(`นักวิชาการ${run('-')}ก ชำนาญการ`), null)
   t.is(nameParts(`1234567890121 มุก a${run(',')}b`, '').firstName, 'มุก')
 })
 
-test('a cell of more than 1,000 characters is not taken apart', (t) => {
+test('a cell of more than 1,000 characters is not split into fields', (t) => {
   const lengths = new Set<number>()
   const split = (text: string) => {
     lengths.add(text.length)
@@ -59,19 +59,19 @@ test('a cell of more than 1,000 characters is not taken apart', (t) => {
   t.deepEqual([...lengths], [1000])
 })
 
-test('a very long title is not searched for an office', (t) => {
+test('a very long sheet title is not searched for a unit name', (t) => {
   const lines = [[`ก${run('1,')}ข`], ['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ['มุก', 'ดา', 'นิติกร']]
   const sheet = {name: '', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
   t.notThrows(() => readTable([sheet], officialsForm([], today), {today}))
 })
 
-test('a cell of an .xlsb in column four billion is refused without walking there', async (t) => {
+test('an .xlsb cell in column four billion is rejected without iterating over the columns', async (t) => {
   const book = utils.book_new(utils.aoa_to_sheet([[Math.PI]]))
   const zip = await openParts(write(book, {type: 'buffer', bookType: 'xlsb'}), 1e6)
   const parts: Record<string, Buffer> = {}
   for (const name of zip.names) parts[name] = await buffer(zip.read(name))
   const sheet = parts['xl/worksheets/sheet1.bin']!
-  // Column and style stand before the value.
+  // The column and the style occupy the eight bytes before the value.
   sheet.writeUInt32LE(4e9, sheet.indexOf(Buffer.from(Float64Array.of(Math.PI).buffer)) - 8)
   await t.throwsAsync(parseSheet(await zipOf(parts)), {message: 'too-large: sheet.tooManyColumns'})
 })

@@ -20,7 +20,7 @@ const merges = [{top: 1, left: 0, bottom: 2, right: 1}]
 const hiddenSheet = {name: 'ข', rows: [], from1904: false, hidden: true}
 
 for (const kind of ['xls', 'xlsb'] as const) {
-  test(`an .${kind} is read as its .xlsx is`, async (t) => {
+  test(`an .${kind} file is parsed identically to the same workbook as .xlsx`, async (t) => {
     const sheet = () => ({
       ...utils.aoa_to_sheet([
         ['ชื่อ', 'covered', '1/2/30', true, {t: 'e', v: 42}, 25470.5],
@@ -29,7 +29,7 @@ for (const kind of ['xls', 'xlsb'] as const) {
       ]),
       '!merges': [utils.decode_range('A1:B2')],
       '!cols': [{width: 9}, {width: 9, hidden: true}],
-      // the library writes no hidden rows into an .xls
+      // The library cannot write hidden rows to an .xls file.
       '!rows': [{hidden: kind === 'xlsb'}],
     })
     const file = written(sheet(), kind)
@@ -39,7 +39,7 @@ for (const kind of ['xls', 'xlsb'] as const) {
     t.deepEqual(sheets[0]?.rows[1]?.cells, [day, day, '0011', '40%'])
   })
 
-  test(`a date in a format built into Thai Excel is a day in an .${kind}`, async (t) => {
+  test(`a cell with one of Thai Excel's built-in date formats is read as a date in an .${kind} file`, async (t) => {
     const parts = CFB.read(written(utils.aoa_to_sheet([[shown(32207, 'd-mmm-yy')]]), kind), {type: 'buffer'})
     const [part, style] = kind === 'xls' ? ['Workbook', 'e000140000000f'] : ['styles.bin', '2f1000000f']
     const entry = CFB.find(parts, part)
@@ -64,7 +64,7 @@ const cell = (attributes: string, text: string) =>
   `<table:table-cell ${attributes}><text:p>${text}</text:p></table:table-cell>`
 const row = (cells: string, attributes = '') => `<table:table-row ${attributes}>${cells}</table:table-row>`
 
-test('an .ods is read with its days, patterns and errors, and what is merged, hidden or crossed out', async (t) => {
+test('an .ods file is read with its dates, number formats and errors, and its merged, hidden and struck-through cells', async (t) => {
   const styles = `<number:date-style style:name="N1"><number:year number:calendar="buddhist"/></number:date-style>
     <number:text-style style:name="N2"><style:map style:apply-style-name="N1"/></number:text-style>
     <style:style style:name="thai" style:data-style-name="N2"/>
@@ -97,7 +97,7 @@ test('an .ods is read with its days, patterns and errors, and what is merged, hi
   ])
 })
 
-test('repeated values of an .ods count against the limits, and a locked one says so', async (t) => {
+test('repeated rows and columns in an .ods file count against the limits, and an encrypted file is reported as such', async (t) => {
   const parse = async (rows: string, manifest = '') =>
     parseSheets(await ods(`<table:table>${rows}</table:table>`, '', manifest))
   await t.throwsAsync(parse(row(cell('', 'x'), 'table:number-rows-repeated="1048576"')), {message: /tooManyRows/})
@@ -105,7 +105,7 @@ test('repeated values of an .ods count against the limits, and a locked one says
   await t.throwsAsync(parse('', '<manifest:encryption-data/>'), {message: /encrypted/})
 })
 
-test('an XML Spreadsheet 2003 is read as exactly, and only whole', async (t) => {
+test('an XML Spreadsheet 2003 file is read with its types and formatting, and is rejected if truncated', async (t) => {
   const data = (type: string, value: string, attributes = '') =>
     `<Cell ${attributes}><Data ss:Type="${type}">${value}</Data><Comment><ss:Data>note</ss:Data></Comment></Cell>`
   const file = xml2003(`<Style ss:ID="a"><NumberFormat ss:Format="Standard"/><Font ss:StrikeThrough="1"/></Style>
@@ -123,7 +123,7 @@ test('an XML Spreadsheet 2003 is read as exactly, and only whole', async (t) => 
   await t.throwsAsync(parseSheets(file.subarray(0, file.lastIndexOf('<Worksheet '))), {message: /corrupt/})
 })
 
-test('a web table gives its texts as they stand, in either encoding, and is never served as a page', async (t) => {
+test('an HTML table is read as literal text in UTF-8 or Windows-874, and is never served as HTML', async (t) => {
   const page = `<html><title>x</title><style>td {}</style><table><tr><td><TABLE><!-- <tr><td>x -->
     <tr><TH colspan=2 rowspan='2'>ชื่อ <br> สกุล<td>1/2/30<tr style="display: none"><td>0011
     <tr><td rowspan=9><s>ก</s> &amp;lt; &#3586;<td>&nbsp;<td><table><tr><td>1 < 2</table></TABLE></table><p>รวม</p>`
@@ -140,7 +140,7 @@ test('a web table gives its texts as they stand, in either encoding, and is neve
   await t.throwsAsync(parseSheets(Buffer.from('<table><tr><td>25,4')), {message: /corrupt/})
 })
 
-test('any table that another library writes as .ods, XML or web page is read as its .xlsx is', async (t) => {
+test('any table that another library writes as .ods, XML or HTML is parsed identically to its .xlsx version', async (t) => {
   const text = fc.string({unit: fc.constantFrom(...'กำ่a01<>&"\'/-'), minLength: 1})
   const table = fc.array(fc.array(fc.oneof(text, fc.integer(), fc.constant(null)), {maxLength: 5}), {maxLength: 5})
   const property = fc.asyncProperty(table, fc.constantFrom('ods', 'xlml', 'html'), async (rows, kind) => {
@@ -152,7 +152,7 @@ test('any table that another library writes as .ods, XML or web page is read as 
   await fc.assert(property, {seed: 1, numRuns: 60})
 })
 
-test('tags in any order are read or refused', async (t) => {
+test('table tags in any order are either parsed or rejected, without a crash', async (t) => {
   const names = fc.constantFrom(
     ...'table tr td col p s table-row table-cell table-column Worksheet Row Cell Data Column'.split(' '),
   )

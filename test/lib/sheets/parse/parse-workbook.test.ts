@@ -16,7 +16,7 @@ async function cellsOf(rows: string, raw: Omit<RawWorkbook, 'sheets'> = {}): Pro
   return read[0]?.cells ?? []
 }
 
-test('texts come shared, inline, rich and from a formula, with every escape undone', async (t) => {
+test('shared, inline, rich and formula strings are read and unescaped', async (t) => {
   const cells = await cellsOf(
     `<c r="A1" t="s"><v>0</v></c><c r="B1" t="s"><v>1</v></c><c r="C1" t="inlineStr"><is><t>&lt;b&gt; &amp; _x0041__x005F_x0042_</t></is></c>` +
       `<c r="D1" t="str"><f>A1&amp;"x"</f><v>ผล_x000D_</v></c><c r="E1" t="inlineStr"><is><r><t>ก</t></r><r><t>&#3586;</t></r></is></c>` +
@@ -29,7 +29,7 @@ test('texts come shared, inline, rich and from a formula, with every escape undo
   t.deepEqual(cells, [' เว้น ', 'สมชาย', '<b> & A_x0042_', 'ผล\r', 'กข', 'a<b'])
 })
 
-test('numbers, truths and errors keep their kind; an empty cell is none', async (t) => {
+test('numbers, booleans and errors are each recognised, and an empty cell is null', async (t) => {
   const cells = await cellsOf(
     '<c r="A1"><v>9490211126489</v></c><c r="B1"><v>2.5470500000000001E4</v></c><c r="C1" t="b"><v>1</v></c>' +
       '<c r="D1" t="e"><v>#N/A</v></c><c r="E1" s="1"/><c r="F1" t="str"><f>IF(1,"","")</f><v></v></c><c r="G1"><v>1</v></c>',
@@ -37,7 +37,7 @@ test('numbers, truths and errors keep their kind; an empty cell is none', async 
   t.deepEqual(cells, [9490211126489, 25470.5, 'TRUE', {bad: 'error', text: '#N/A'}, null, null, 1])
 })
 
-test('a formula counts as its last value, and is bad when it has none', async (t) => {
+test('a formula is read as its cached value, and is marked as bad if it has none', async (t) => {
   const cells = await cellsOf(
     '<c r="A1"><f>SUM(1,2)</f><v>3</v></c><c r="B1"><f>1+1</f><v></v></c><c r="C1"><f>HYPERLINK("x")</f></c><c r="D1" t="str"><f>A2</f></c>',
   )
@@ -49,7 +49,7 @@ test('a formula counts as its last value, and is bad when it has none', async (t
   ])
 })
 
-test('a number is a day only where its format shows a day', async (t) => {
+test('a number is read as a date only if it has a date format', async (t) => {
   const formats = [
     '[$-107041E]d mmm yyyy;@',
     'd/m/yyyy',
@@ -69,7 +69,7 @@ test('a number is a day only where its format shows a day', async (t) => {
   t.deepEqual(cells, [day, day, 24587.75, 24587.75, day, 24587.75, 24587.75, 24587.75, day])
 })
 
-test('serial 61 is 1 March 1900; the day before never was; 1904 counts from its own beginning', async (t) => {
+test('date serial 61 is 1 March 1900, serial 60 is invalid, and the 1904 date system uses its own epoch', async (t) => {
   const cells = (from1904: string) =>
     cellsOf('<c r="A1" s="1"><v>61</v></c><c r="B1" s="1"><v>60</v></c><c r="C1" s="1"><v>30745</v></c>', {
       formats: ['yyyy-mm-dd'],
@@ -79,7 +79,7 @@ test('serial 61 is 1 March 1900; the day before never was; 1904 counts from its 
   t.deepEqual(await cells('1'), [{date: '1904-03-02'}, {date: '1904-03-01'}, {date: '1988-03-05'}])
 })
 
-test('a day typed with its Buddhist year is kept as that of the year 2531, and is 1988', async (t) => {
+test('a date that Excel stored with the Buddhist year 2531 is read as 1988', async (t) => {
   const serial2531 = 230533
   const cells = await cellsOf(
     `<c r="A1" s="1"><v>${serial2531}</v></c><c r="B1" s="2"><v>${serial2531}</v></c><c r="C1" t="d"><v>2531-03-05T00:00:00</v></c>`,
@@ -88,7 +88,7 @@ test('a day typed with its Buddhist year is kept as that of the year 2531, and i
   t.deepEqual(cells, [{date: '1988-03-05'}, {bad: 'date', text: '5/3/3074'}, {date: '1988-03-05'}])
 })
 
-test('a cell of type d is a day without a format, whatever the time and the time zone of the machine', async (t) => {
+test('an ISO date cell (type d) is read as a date without a format, whatever its time and the machine’s time zone', async (t) => {
   const cells = await cellsOf(
     '<c r="A1" t="d"><v>1988-03-05</v></c><c r="B1" t="d"><v>1988-03-05T23:59:59.999</v></c><c r="C1" t="d"><v>1988-02-30</v></c>',
   )
@@ -103,7 +103,7 @@ test('a number shown with leading zeros or dashes is read as it is shown', async
   t.deepEqual(cells, ['042-000-001', '9-4902-11126-48-9', '00011', -5])
 })
 
-test('the first visible sheet is read; hidden ones and charts are passed over', async (t) => {
+test('the first visible sheet is read, and hidden sheets and chart sheets are skipped', async (t) => {
   const row = (text: string) => `<row r="1"><c r="A1" t="inlineStr"><is><t>${text}</t></is></c></row>`
   const sheet = await parse({
     sheets: [
@@ -118,7 +118,7 @@ test('the first visible sheet is read; hidden ones and charts are passed over', 
   t.is(error?.message, 'invalid: sheet.noVisibleSheet')
 })
 
-test('hidden rows and columns count, empty rows keep their numbers, and a merged cell holds its first value only', async (t) => {
+test('hidden rows are read, empty rows do not shift row numbers, and a merged range keeps only its first value', async (t) => {
   const cell = (reference: string) => `<c r="${reference}" t="inlineStr"><is><t>${reference}</t></is></c>`
   const {rows} = await parse({
     sheets: [
@@ -134,7 +134,7 @@ test('hidden rows and columns count, empty rows keep their numbers, and a merged
   ])
 })
 
-test('rows and cells that do not say where they stand follow one another, under any prefix and quote', async (t) => {
+test('rows and cells without a reference are numbered in sequence, with any namespace prefix and quote style', async (t) => {
   const rows = `<x:row><x:c t='inlineStr'><x:is><x:t>a</x:t></x:is></x:c><x:c\n t = "inlineStr"><x:is><x:t>b</x:t></x:is></x:c></x:row><!-- > --><x:row><x:c r='AB2'><x:v>7</x:v></x:c></x:row>`
   const {rows: read} = await parse({sheets: [{rows}]})
   t.deepEqual(read[0], {row: 1, cells: ['a', 'b']})
@@ -142,7 +142,7 @@ test('rows and cells that do not say where they stand follow one another, under 
   t.is(read[1]?.cells[27], 7)
 })
 
-test('what another library writes is read as it was meant', async (t) => {
+test('a workbook written by another library is read with the same values', async (t) => {
   const cell = fc.oneof(
     fc.string({unit: 'grapheme', maxLength: 20}).filter((text) => text !== ''),
     fc.integer(),
@@ -168,7 +168,7 @@ test('what another library writes is read as it was meant', async (t) => {
   )
 })
 
-test('a bomb is refused while it inflates, whatever size it declares', async (t) => {
+test('a ZIP bomb is rejected during decompression, whatever size it declares', async (t) => {
   const bomb = await rawWorkbook({sheets: [{rows: `<row r="1"><c r="A1"><v>1</v></c></row>${' '.repeat(3_000_000)}`}]})
   t.true(bomb.length < 20_000)
   const error = await t.throwsAsync(parseWorkbook(bomb, {...limits, inflatedBytes: 1_000_000}))
@@ -181,7 +181,7 @@ test('a bomb is refused while it inflates, whatever size it declares', async (t)
   t.is(told?.message, 'too-large: sheet.inflatesTooFar')
 })
 
-slow(test)('one endless text is refused before it fills the memory', async (t) => {
+slow(test)('an extremely long string is rejected before it exhausts the memory', async (t) => {
   const endless = await rawWorkbook({
     sheets: [{rows: `<row r="1"><c r="A1" t="inlineStr"><is><t>${'ก'.repeat(9_000_000)}</t></is></c></row>`}],
   })
@@ -215,7 +215,7 @@ test('a damaged workbook is refused, not half read', async (t) => {
   t.is(await refusedOf(entity), 'invalid: sheet.corrupt')
 })
 
-test('any bytes behind the mark of a zip file are refused or read, never more', async (t) => {
+test('a workbook with any one byte corrupted is either read or rejected, without a crash', async (t) => {
   const whole = await rawWorkbook({sheets: [{rows: '<row r="1"><c r="A1" t="inlineStr"><is><t>ก</t></is></c></row>'}]})
   await fc.assert(
     fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), async (at, byte) => {
@@ -231,7 +231,7 @@ test('any bytes behind the mark of a zip file are refused or read, never more', 
   )
 })
 
-test('a zip file that is no workbook is told from one', async (t) => {
+test('a ZIP file that is not a workbook is rejected with a specific reason', async (t) => {
   const document = await zipOf({'word/document.xml': '<document/>'})
   t.is((await t.throwsAsync(parseWorkbook(document, limits)))?.message, 'invalid: sheet.otherZip')
   const binary = await zipOf({'xl/workbook.bin': 'x'})

@@ -6,7 +6,7 @@ const office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationsh
 const pack = 'http://schemas.openxmlformats.org/package/2006/relationships'
 
 export type RawWorkbook = {
-  /** The XML of each sheet's rows. Anything after `|` goes behind `sheetData`. */
+  /** The sheets. `rows` is the XML inside `sheetData`, and `before` and `after` are the XML around that element. */
   sheets?: {rows: string; before?: string; after?: string; hidden?: boolean; name?: string; kind?: string}[]
   strings?: string
   /** Format codes. Style 1 is the first of them; style 0 is General. */

@@ -3,7 +3,7 @@ import {inWorker, readSheets} from '#lib/sheets'
 import {slow} from '../../../support/marks.ts'
 import {rawWorkbook} from './raw-workbook.ts'
 
-test('a sheet crosses from its thread whole and in order', async (t) => {
+test('a sheet parsed in the worker thread is returned complete and in order', async (t) => {
   const rows = Array.from({length: 2500}, (_, at) => `<row r="${at + 1}"><c r="B${at + 1}"><v>${at}</v></c></row>`)
   const [sheet] = await readSheets(await rawWorkbook({sheets: [{rows: rows.join(''), name: 'ก'}]}))
   t.is(sheet?.name, 'ก')
@@ -11,7 +11,7 @@ test('a sheet crosses from its thread whole and in order', async (t) => {
   t.deepEqual(sheet?.rows[2499], {row: 2500, cells: [null, 2499]})
 })
 
-test('a lower limit of rows holds for all sheets together', async (t) => {
+test('a custom row limit applies to the total of all visible sheets', async (t) => {
   const rows = '<row><c><v>1</v></c></row>'.repeat(2)
   const bytes = await rawWorkbook({sheets: [{rows}, {rows, hidden: true}, {rows}]})
   t.deepEqual(
@@ -21,7 +21,7 @@ test('a lower limit of rows holds for all sheets together', async (t) => {
   t.like(await t.throwsAsync(readSheets(bytes, {rows: 3})), {reason: {key: 'sheet.tooManyRows', values: {rows: 3}}})
 })
 
-test('what the thread refuses arrives as the same refusal', async (t) => {
+test('a rejection in the worker thread reaches the caller with the same reason', async (t) => {
   const error = await t.throwsAsync(readSheets(Buffer.from('%PDF-1.7\n')))
   t.like(error, {kind: 'invalid', reason: {key: 'sheet.otherKind', values: {kind: 'pdf'}}})
 })
@@ -31,7 +31,7 @@ test('a file over 64 MB is refused before it is copied anywhere', async (t) => {
   t.like(error, {kind: 'too-large', reason: {key: 'sheet.fileTooLarge', values: {mb: 64}}})
 })
 
-slow(test)('a task that needs more memory than it may have is refused, and the next one runs', async (t) => {
+slow(test)('a worker task that exceeds the memory limit is rejected, and the next task still runs', async (t) => {
   const greedy = 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0))'
   const module = new URL(`data:text/javascript,${encodeURIComponent(greedy)}`)
   const error = await t.throwsAsync(inWorker(module, null))

@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import {columnName, workbookPieces, writeWorkbook} from '#lib/sheets'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 
-test('texts, numbers and days come back as they were written', async (t) => {
+test('strings, numbers and dates written to a workbook read back unchanged', async (t) => {
   const text = fc
     .oneof(
       fc.string({unit: 'grapheme', minLength: 1}),
@@ -27,7 +27,7 @@ test('texts, numbers and days come back as they were written', async (t) => {
   )
 })
 
-test('another library sees inert text, real days in the Buddhist Era and real numbers', async (t) => {
+test('another library reads formula-like text as plain text, and dates and numbers as native cells with a Buddhist Era date format', async (t) => {
   const bytes = await writeWorkbook({
     sheet: 'บุคลากร: [1/2]',
     headings: ['ก', 'ข'],
@@ -50,7 +50,7 @@ test('another library sees inert text, real days in the Buddhist Era and real nu
   t.is(cells[3]?.z, '[$-107041E]d mmm yyyy;@')
 })
 
-test('many rows are all written, and none makes a workbook too', async (t) => {
+test('all rows of a large table are written, and an empty table gives a valid workbook', async (t) => {
   async function* rows(count: number) {
     for (let at = 0; at < count; at += 1) yield [`แถว ${at}`, at]
   }
@@ -60,7 +60,7 @@ test('many rows are all written, and none makes a workbook too', async (t) => {
   t.is((await parseSheet(await writeWorkbook({sheet: 'a', headings: ['ก'], rows: []}))).rows.length, 1)
 })
 
-test('a workbook is given out while its rows are still to come, and none of its pieces grows with it', async (t) => {
+test('a workbook is streamed in small chunks before all of its rows have been produced', async (t) => {
   let asked = 0
   function* rows() {
     for (let row = 0; row < 20_000; row++) {
@@ -79,7 +79,7 @@ test('a workbook is given out while its rows are still to come, and none of its 
   t.is((await parseSheet(Buffer.concat(bytes))).rows.length, 20_001)
 })
 
-test('what stops the rows stops the workbook, and whoever stops reading it stops the rows', async (t) => {
+test('an error in the row source fails the workbook, and abandoning the stream closes the row source', async (t) => {
   let ended = 0
   async function* rows(most: number) {
     try {
@@ -97,12 +97,12 @@ test('what stops the rows stops the workbook, and whoever stops reading it stops
   t.is(ended, 3)
 })
 
-test('a text longer than a cell can hold is cut with a mark', async (t) => {
+test('a text longer than the cell limit is truncated with an ellipsis', async (t) => {
   const {rows} = await parseSheet(await writeWorkbook({sheet: 'a', headings: ['ก'], rows: [['ก'.repeat(40_000)]]}))
   t.is((rows[1]?.cells[0] as string).length, 32_767)
   t.true((rows[1]?.cells[0] as string).endsWith('…'))
 })
 
-test('columns are named as a spreadsheet names them', (t) => {
+test('column indexes are converted to spreadsheet letters, from A to AAA', (t) => {
   t.deepEqual([0, 25, 26, 51, 52, 701, 702].map(columnName), ['A', 'Z', 'AA', 'AZ', 'BA', 'ZZ', 'AAA'])
 })

@@ -1,7 +1,7 @@
-// Writes small files of the kinds that offices bring beside .xlsx.
+// Builds small test files in the spreadsheet formats that offices use besides .xlsx.
 import {zipOf} from '../../../support/formats/zip.ts'
 
-/** Thai text in the old code page, one byte per letter. */
+/** Encodes Thai text as Windows-874, the legacy code page with one byte per character. */
 export const windows874 = (text: string) =>
   Buffer.from([...text].map((letter) => (letter >= 'ก' ? letter.charCodeAt(0) - 0x0e00 + 0xa0 : letter.charCodeAt(0))))
 

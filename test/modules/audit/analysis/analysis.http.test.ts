@@ -26,7 +26,7 @@ async function sheetAt({client, cookie}: Staff, address: string) {
   return utils.sheet_to_json<(string | number)[]>(book.Sheets[book.SheetNames[0] ?? ''] ?? {}, {header: 1}).slice(1)
 }
 
-test('one click runs the tests that the file allows, shows its progress, and is told in the history', async (t) => {
+test('one click runs all tests that the ledger’s columns allow, shows progress, and is recorded in the history', async (t) => {
   const {deps, auditor, chief, address: path, read} = await ledgerInFieldwork(t, 'payments', payments)
   const tests = `${path}/tests`
   const hits = async () =>
@@ -53,7 +53,7 @@ test('one click runs the tests that the file allows, shows its progress, and is 
   t.regex((await auditor.client.get(`/trail?subject=Ledger`)).text, /ทดสอบชุดข้อมูลเสร็จ/)
 })
 
-test('a run that was stopped stores nothing, and one that failed says so and can be asked for again', async (t) => {
+test('a cancelled ledger test run stores no results, and a failed run is reported and can be restarted', async (t) => {
   const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
   await auditor.client.post(`${path}/tests`)
   const ids = (await resultsOf(deps.db, ledger.id)).map(({id}) => id)
@@ -67,7 +67,7 @@ test('a run that was stopped stores nothing, and one that failed says so and can
   t.is((await auditor.client.post(`${path}/tests`)).status, 303)
 })
 
-test('a run keeps its parameters, and wrong ones are all told at their fields', async (t) => {
+test('a ledger test run stores its parameters, and invalid parameters are all reported at their fields', async (t) => {
   const {auditor, address: path, read, run} = await ledgerInFieldwork(t, 'payments', payments)
   const wrong = await auditor.client.post(`${path}/tests/splitting`, {limit: '100', least: '200', days: 'เจ็ด'})
   t.is(wrong.status, 422)
@@ -85,7 +85,7 @@ test('a run keeps its parameters, and wrong ones are all told at their fields', 
   t.is(again.form.fields.limit.value, '100,000')
 })
 
-test('hits stand largest first with their rows, as text on the page and in the workbook', async (t) => {
+test('flagged items are listed largest first with their rows, and their text is inert in both HTML and Excel', async (t) => {
   const {auditor, read, run} = await ledgerInFieldwork(t, 'payments', payments)
   const result = await run('doubles')
   const {hits} = await read(auditor, result)
@@ -101,7 +101,7 @@ test('hits stand largest first with their rows, as text on the page and in the w
   ])
 })
 
-test('of a test that hits every row the largest are kept, and a job writes all of them', async (t) => {
+test('when a test flags 11,000 rows, the page lists the 5,000 largest and a background job exports them all', async (t) => {
   const rows = Array.from({length: 11_000}, (_, at) => ({day: '2026-03-07', amount: ((at * 7919) % 11_000) + 1}))
   const {deps, auditor, read, run} = await ledgerInFieldwork(t, 'fuel', rows)
   const result = await run('weekends')
@@ -115,7 +115,7 @@ test('of a test that hits every row the largest are kept, and a job writes all o
   t.is(all.find(([number]) => number === 5000)?.[3], 60.01)
 })
 
-test('a sample is drawn again from its seed, and what cannot be drawn is told at the field', async (t) => {
+test('the same seed reproduces a sample, and impossible sampling parameters are reported at their fields', async (t) => {
   const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', payments)
   const draw = (fields: Record<string, string>) =>
     auditor.client.post(`${path}/samples`, {
@@ -139,7 +139,7 @@ test('a sample is drawn again from its seed, and what cannot be drawn is told at
   t.regex((await draw({kind: 'strata', size: '2'})).text, /โปรดระบุอย่างน้อย 5/)
 })
 
-test('a result stands in a paper with its source, and the signature covers it', async (t) => {
+test('a ledger test result added to a working paper shows its source and is covered by the sign-off', async (t) => {
   const {
     auditor,
     chief,
@@ -174,7 +174,7 @@ test('a result stands in a paper with its source, and the signature covers it', 
   t.is(after.signatures[0].content.results[0].title, 'รายการซ้ำ · ทะเบียนคุม')
 })
 
-test('a hit becomes a draft finding in one step, with a paper to rest on, and only once', async (t) => {
+test('a flagged item becomes a draft finding with a supporting working paper in one step, and only once', async (t) => {
   const {deps, auditor, chief, read, run} = await ledgerInFieldwork(t, 'payments', payments)
   const result = await run('doubles')
   const made = await auditor.client.post(`${result}/findings`, {hit: '1'})
@@ -194,7 +194,7 @@ test('a hit becomes a draft finding in one step, with a paper to rest on, and on
   t.is(held.results[0].href, result)
 })
 
-test('whoever reads the ledger reads its results; only the team tests, and only while papers are written', async (t) => {
+test('anyone who can read a ledger can read its results; only the team can run tests, and only while working papers are editable', async (t) => {
   const office = await ledgerInFieldwork(t, 'payments', payments)
   const {deps, auditor, governor, address, engagementId, unit, id, read, run} = office
   const result = await run('doubles')

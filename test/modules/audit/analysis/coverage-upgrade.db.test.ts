@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {coverageOf} from '#modules/audit/analytics/analysis/result.ts'
 import {releasedDatabase, upgraded} from '../../../support/released.ts'
 
-test('the upgrade counts the rows that earlier runs saw, and leaves what they found as it was signed', async (t) => {
+test('the upgrade calculates the row coverage of earlier ledger tests without changing their results', async (t) => {
   const db = await releasedDatabase(t, 2)
   await db.updateTable('ledgerRow').set({day: null}).where('line', '>', 3).execute()
   const before = await db.selectFrom('ledgerResult').select(['hitCount', 'summary', 'hits']).orderBy('id').execute()

@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import {textOf} from '../../../support/answers.ts'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 
-/** As e-GP gives them: only the first three have a day, all of them working days. */
+/** Forty contracts as e-GP exports them. Only the first three have a date, and those dates are working days. */
 const contracts = Array.from({length: 40}, (_, at) => ({
   number: `${at + 1}/2569`,
   day: at < 3 ? `2026-03-1${at}` : null,
@@ -23,7 +23,7 @@ async function allTests({deps, auditor, address: path, read}: Office): Promise<R
   return Object.fromEntries(lines.map((line: Line) => [line.kind, line]))
 }
 
-test('a test says how many rows it saw and why not the others, and is green only if it saw all', async (t) => {
+test('a ledger test reports how many rows it tested and why it skipped the others, and is green only if it tested all', async (t) => {
   const office = await ledgerInFieldwork(t, 'contracts', contracts)
   const lines = await allTests(office)
   for (const kind of ['doubles', 'nearDoubles', 'nearAmounts', 'splitting', 'weekends', 'outsidePeriod', 'outOfOrder'])
@@ -44,7 +44,7 @@ test('a test says how many rows it saw and why not the others, and is green only
   t.regex(history, /จำนวนเงินสูงผิดปกติ ไม่มีแถวที่ทดสอบได้/)
 })
 
-test('rows that a test passes over by its own terms are not counted as tested', async (t) => {
+test('rows that a ledger test excludes by definition are not counted as tested', async (t) => {
   const row = {number: 'PV-1', day: '2026-03-02', party: 'ก', amount: 100_00}
   const rows = [row, {...row, number: 'PV-2', amount: -5_00}, {...row, number: 'X9', day: '1999-03-02', party: null}]
   const lines = await allTests(await ledgerInFieldwork(t, 'payments', rows))
@@ -56,7 +56,7 @@ test('rows that a test passes over by its own terms are not counted as tested', 
   t.like(lines.holidays?.coverage.untested, [{reason: 'noHolidays'}])
 })
 
-test('a voucher line whose money could not be read is not tested for balance', async (t) => {
+test('a voucher line with an unreadable amount is not tested for balance', async (t) => {
   const line = {number: 'JV1', day: '2026-03-02', debit: null, credit: null}
   const rows = [
     {...line, debit: 5_00},
@@ -67,7 +67,7 @@ test('a voucher line whose money could not be read is not tested for balance', a
   t.like(unbalanced, {hits: 0, state: {tone: 'neutral'}, coverage: {tested: 2, untested: [{reason: 'unread'}]}})
 })
 
-test('the result, its workbook, its working paper and its finding say the same', async (t) => {
+test('the result page, Excel export, working paper and finding all state the same row coverage', async (t) => {
   const rows = contracts.with(0, {...contracts[0]!, day: '2026-03-07'})
   const {deps, auditor, address: path, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
   const clean = await run('doubles')
@@ -90,7 +90,7 @@ test('the result, its workbook, its working paper and its finding say the same',
   t.regex(finding.conditionFound ?? '', threeOfForty)
 })
 
-test('a sample by money says which rows it could not draw', async (t) => {
+test('a monetary unit sample reports the rows that could not be selected', async (t) => {
   const rows = [100_00, 200_00, 0, null].map((amount) => ({day: '2026-03-02', amount}))
   const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', rows)
   const draw = async (kind: string) =>
@@ -107,7 +107,7 @@ test('a sample by money says which rows it could not draw', async (t) => {
   t.regex(await textOf(auditor, `${path}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
 })
 
-test('a run whose rows were never counted is not green', async (t) => {
+test('a result with unknown row coverage is not shown as green', async (t) => {
   const {deps, auditor, read, run} = await ledgerInFieldwork(t, 'contracts', contracts)
   const result = await run('unreadCells')
   await deps.db.updateTable('ledgerResult').set({coverage: null}).execute()

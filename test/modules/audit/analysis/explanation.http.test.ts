@@ -15,7 +15,7 @@ import {comeTo} from '../../../support/audit/working-papers.ts'
 import {quick} from '../../../support/marks.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
-/** The 7th is a Saturday. */
+/** Sample payments. 7 March 2026 is a Saturday. */
 const payments = [
   {number: 'PV-1', day: '2026-03-02', party: 'ร้านหนึ่ง', amount: 20_000_00},
   {number: 'PV-2', day: '2026-03-03', party: 'ร้านหนึ่ง', amount: 20_000_00},
@@ -52,7 +52,7 @@ async function officeWith(t: ExecutionContext, rows: PlainRow[] = payments, kind
   return {...office, offered, explain, ranked, sheetOf, page: (path: string) => read(auditor, path)}
 }
 
-test('rows are ranked by open tests, then by amount, and one becomes a finding with all of them', async (t) => {
+test('rows are ranked by the number of unexplained flags and then by amount, and a row’s finding includes all of its flags', async (t) => {
   const {deps, auditor, address, page, run, explain, ranked, sheetOf} = await officeWith(t)
   const ranking = `${address}/ranking`
   t.regex(await textOf(auditor, ranking), /ยังไม่มีผลการทดสอบ/)
@@ -84,7 +84,7 @@ test('rows are ranked by open tests, then by amount, and one becomes a finding w
   t.like(await page(near), {badge: {label: 'อธิบายครบแล้ว'}, papers: {length: 0}})
 })
 
-test('an explanation survives other parameters, unless its group gains a row', async (t) => {
+test('an explanation still applies after a rerun with other parameters, unless its flagged group gains a row', async (t) => {
   const {page, run, explain} = await officeWith(t)
   const within = async (days: string) => page(await run('nearDoubles', {days}))
   await explain((await within('7')).hits[0].explain.href)
@@ -96,7 +96,7 @@ test('an explanation survives other parameters, unless its group gains a row', a
   t.is((await within('31')).explained, 1)
 })
 
-test('counts, workbook and finding respect an explanation until it is revoked', async (t) => {
+test('counts, the Excel export and findings treat a flagged item as explained until the explanation is revoked', async (t) => {
   const {deps, auditor, address, page, run, explain, sheetOf} = await officeWith(t)
   const result = await run('weekends')
   await explain(`${(await page(result)).hits[0].explain.href}&tick=2`)
@@ -123,7 +123,7 @@ test('counts, workbook and finding respect an explanation until it is revoked', 
   t.regex(JSON.stringify((await page(address)).history), /ยกเลิกคำอธิบาย.*ผิดแถว.*มีคำสั่ง/)
 })
 
-test('a signed paper keeps the explanations as they stood, until it is brought up to date', async (t) => {
+test('a signed working paper keeps its snapshot of the explanations until the paper is updated', async (t) => {
   const {deps, auditor, chief, address, page, run, explain, sign, review} = await officeWith(t)
   const result = await run('weekends')
   const put = (paperId: string) =>
@@ -149,7 +149,7 @@ test('a signed paper keeps the explanations as they stood, until it is brought u
   t.is((await review(chief, paper)).status, 303)
 })
 
-test('only the team explains, only open hits of this ledger, and only while papers are written', async (t) => {
+test('only the team can explain flagged items, only unexplained ones of this ledger, and only while working papers are editable', async (t) => {
   const {deps, auditor, governor, address, engagementId, unit, page, read, run, offered} = await officeWith(t)
   const result = await run('weekends')
   const {all, action} = (await page(result)).ticks
@@ -175,7 +175,7 @@ const many = Array.from({length: 5100}, (_, at) => ({
   amount: 700_00 + at,
 }))
 
-test('a hit beyond those that a result shows is ranked, explained and exported', async (t) => {
+test('a flagged item beyond the result page’s limit can still be ranked, explained and exported', async (t) => {
   const {address, page, run, explain, ranked, sheetOf} = await officeWith(t, many)
   const result = await run('weekends')
   await run('roundSums', {unit: '100'})
@@ -190,7 +190,7 @@ test('a hit beyond those that a result shows is ranked, explained and exported',
   t.like(await page(result), {explained: 501, hits: [{place: 501}], toExplained: `${result}?after=4500#hits`})
 })
 
-test('long results of an earlier version are exported as they were found, or say that they cannot be', async (t) => {
+test('a long result from an earlier release is exported with its original items, or with a note that the export is incomplete', async (t) => {
   const {deps, auditor, ledger, address, page, sheetOf} = await officeWith(t, many.slice(0, 2600))
   async function earlier(query: AnalysisQuery, changes = {}) {
     const [outcome] = await outcomesOf(deps.db, ledger, [{...query, isEarlier: true}])
@@ -210,7 +210,7 @@ test('long results of an earlier version are exported as they were found, or say
   t.regex(String(changed[0]?.ที่มาของข้อมูล), /^ไฟล์นี้มีข้อมูลไม่ครบ/)
 })
 
-quick(test)('packed hits come back as they were', async (t) => {
+quick(test)('the row numbers of flagged items are unchanged after packing and unpacking', async (t) => {
   const holds = fc.asyncProperty(
     fc.array(fc.array(fc.integer({min: 1, max: 500_000}), {minLength: 1})),
     async (hits) => {

@@ -22,7 +22,7 @@ async function tested(t: ExecutionContext, rows: PlainRow[]) {
   return {auditor, read, result, drafted}
 }
 
-onceOf(test)('a finding gives the excess of each project in a table, and not the value of the contracts', async (t) => {
+onceOf(test)('a finding tabulates each project’s excess over the reference price, and totals the excess instead of the contract values', async (t) => {
   const {auditor, result, drafted} = await tested(t, [
     contract(1, 190_000_000_00, 189_999_000_00),
     contract(2, 600_000_07, 1_000_000_00),
@@ -37,7 +37,7 @@ onceOf(test)('a finding gives the excess of each project in a table, and not the
   for (const path of [print, result]) t.regex(await textOf(auditor, path), /ส่วนที่สูงกว่าราคากลางรวม 101,000\.07 บาท/)
 })
 
-onceOf(test)('its total has the hits that are not listed or stored, and not those that are explained', async (t) => {
+onceOf(test)('a finding’s total includes flagged items that are not listed or stored, and excludes explained items', async (t) => {
   const rows = Array.from({length: 5101}, (_, at) => contract(at, 110_00, 100_00))
   const {auditor, read, result, drafted} = await tested(t, rows)
   const {hits} = await read(auditor, result)
@@ -49,7 +49,7 @@ onceOf(test)('its total has the hits that are not listed or stored, and not thos
   )
 })
 
-onceOf(test)('a direct purchase is listed by its excess, and named by day, party, subject and buyer', async (t) => {
+onceOf(test)('a direct purchase over the limit is listed with its excess, date, supplier, description and buyer', async (t) => {
   const rows = [{...contract(1, 600_000_00, 600_000_00), method: 'เฉพาะเจาะจง', office: 'กองช่าง'}]
   const {auditor, run} = await ledgerInFieldwork(t, 'contracts', rows)
   const result = await run('methodLimit', {limit: '500,000'})

@@ -3,7 +3,7 @@ import type {Terms} from '#modules/audit/analytics/analysis/analysis.ts'
 import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
 import {firstDigits} from '#modules/audit/analytics/analysis/first-digits.ts'
 
-/** Random amounts that follow the law. */
+/** Generates random amounts that follow Benford's law. */
 function lawful(count: number, seed = 1): number[] {
   let state = seed
   return Array.from({length: count}, () => {
@@ -19,13 +19,13 @@ async function foundIn(amounts: number[]) {
   return {hits: [...found.hits], remarks: found.said?.map(({key}) => key.split('.').at(-1))}
 }
 
-test('chance alone seldom names a pair', async (t) => {
+test('random amounts that follow Benford’s law rarely get a digit pair flagged', async (t) => {
   let alarms = 0
   for (let seed = 1; seed <= 100; seed++) alarms += (await foundIn(lawful(1000, seed))).hits.length
   t.true(alarms <= 3, String(alarms))
 })
 
-test('the rows of a named pair come from where it crowds, not from its largest amounts', async (t) => {
+test('the rows shown for a flagged digit pair come from its densest cluster, not from its largest amounts', async (t) => {
   const amounts = [
     ...lawful(3000),
     ...Array.from({length: 60}, (_, at) => 4_930_00 + at * 100),
@@ -43,13 +43,13 @@ test('the rows of a named pair come from where it crowds, not from its largest a
   t.true([...hits[1]!.lines].every((line) => Math.floor(amounts[line - 1] / 100_00) === 49))
 })
 
-test('a ledger that begins at 500 baht has its digits named, and a hundred rows hit', async (t) => {
+test('a ledger whose amounts start at 500 baht has its frequent digits reported, with only 100 rows flagged', async (t) => {
   const {hits, remarks} = await foundIn(Array.from({length: 6000}, (_, at) => 500_00 + at * 8))
   t.is(hits.flatMap(({lines}) => [...lines]).length, 100)
   t.deepEqual(remarks, ['deviation', 'often', 'deviation', 'oftenPairs', 'mostPairs'])
 })
 
-test('a small ledger gets no verdict that chance could give', async (t) => {
+test('a ledger that is too small for a reliable Benford test gets no verdict', async (t) => {
   t.deepEqual(await foundIn(Array(999).fill(240_00)), {hits: [], remarks: ['tooFew']})
   t.deepEqual((await foundIn(lawful(4999))).remarks, ['deviation', 'noVerdict', 'noPairs'])
 })

@@ -19,7 +19,7 @@ async function missingIn(numbers: string[]) {
 }
 const upTo = (last: number) => Array.from({length: last}, (_, at) => at + 1)
 
-test('whatever lines documents have, only a missing document is a gap', async (t) => {
+test('only a missing document number is a gap, whatever line suffixes the documents have', async (t) => {
   const writing = fc.constantFrom<(document: number, line: number) => string>(
     (document, line) => `${70011200 + document} - ${line}`,
     (document, line) => `${3600012000 + document}/00${line}`,
@@ -35,12 +35,12 @@ test('whatever lines documents have, only a missing document is a gap', async (t
   await fc.assert(holds, {numRuns: 100, seed: 46})
 })
 
-quick(test)('a long document, or the only one with lines, makes no gap', async (t) => {
+quick(test)('line suffixes cause no gap in a document with many lines, or when only one document has lines', async (t) => {
   t.deepEqual(await missingIn(['70011201-0', ...upTo(30).map((n) => `70011202-${n * 2}`), '70011203-1']), [])
   t.deepEqual(await missingIn(['PV-10', 'PV-11', 'PV-12-1', 'PV-12-3', 'PV-13']), [])
 })
 
-quick(test)('years, months and books stay series of their own', async (t) => {
+quick(test)('document numbers of different years, months and books are separate series', async (t) => {
   const writings: ((series: number, n: number) => string)[] = [
     (series, n) => `${2568 + series}-000${n}`,
     (series, n) => `${n}/${2568 + series}`,
@@ -70,7 +70,7 @@ async function hitsIn(t: Parameters<typeof ledgerInFieldwork>[0], rows: PlainRow
   return outcomes.map(({hits}) => hits.map(({lines, note}) => `${lines} ${note?.likeness ?? ''}`.trim()))
 }
 
-test('the lines of one document repeat neither its number nor its invoice', async (t) => {
+test('several lines of one document are not flagged as a repeated number or invoice', async (t) => {
   const rows = [
     {number: '70011201-1', reference: 'A1', amount: 1000},
     {number: '70011201-2', reference: 'A1', amount: 1001},
@@ -80,7 +80,7 @@ test('the lines of one document repeat neither its number nor its invoice', asyn
   t.deepEqual(await hitsIn(t, rows, 'repeatedNumbers', 'sameReference', 'nearAmounts'), [['5,6'], [], []])
 })
 
-test('exact copies stand before larger doubles with different invoices', async (t) => {
+test('exact duplicates are listed before larger duplicates with different invoices', async (t) => {
   const texts = ['1-1', '1-2', '2-1 A1', '3-1 A2', '4-1', '5-1 A3', '6-1 A4', '7-1 A4', '8-1 A5', '8-1 a-05']
   const rows = texts.map((text, at) => ({
     number: `7001120${text.slice(0, 3)}`,

@@ -1,4 +1,4 @@
-// Each test against the plainest reading of what it says it does, over small ledgers full of coincidences.
+// Compares each ledger test with a naive reference implementation, on small random ledgers with many repeated values.
 
 import test from 'ava'
 import fc from 'fast-check'
@@ -48,7 +48,7 @@ const by = (rows: Row[], ...fields: (keyof Row)[]) => [
 const several = (rows: Row[], field: keyof Row) => new Set(rows.flatMap((row) => row[field] ?? [])).size > 1
 const total = (rows: Row[], of: (row: Row) => number) => rows.reduce((sum, row) => sum + of(row), 0)
 
-/** Rows that reach each other by steps that are `near`. */
+/** Groups the rows that are connected, directly or through other rows, by the `near` relation. */
 const linked = (rows: Row[], near: (a: Row, b: Row) => boolean) =>
   rows.reduce<Row[][]>((sets, row) => {
     const reached = sets.filter((set) => set.some((other) => near(row, other)))
@@ -124,7 +124,7 @@ async function reader(t: Parameters<typeof fieldwork>[0]) {
     outcomesOf(deps.db, await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows), asked)
 }
 
-test('every test finds what a plain reading of its sentence finds, and sums each row once', async (t) => {
+test('every ledger test flags the same rows as its reference implementation, and counts each row once in its total', async (t) => {
   const outcomes = await reader(t)
   const hitOnce = new Set<string>()
   const agrees = fc.asyncProperty(fc.array(anyRow, {minLength: 1, maxLength: 70, size: 'max'}), async (given) => {
@@ -150,7 +150,7 @@ test('every test finds what a plain reading of its sentence finds, and sums each
   t.is(hitOnce.size, 24)
 })
 
-quick(test)('lines are sorted by keys of any size and sign, and keep their order among equals', async (t) => {
+quick(test)('ledger rows are sorted stably by keys of any size and sign', async (t) => {
   const key = fc.option(fc.oneof(fc.integer({min: -3, max: 3}), fc.integer({min: -1e14, max: 1e14})), {nil: Number.NaN})
   const sorts = fc.asyncProperty(fc.array(fc.tuple(key, key), {size: 'medium'}), async (rows) => {
     const book = emptyBook(rows.length, ['amount', 'net'])
@@ -162,7 +162,7 @@ quick(test)('lines are sorted by keys of any size and sign, and keep their order
   await fc.assert(sorts, {numRuns: 30, seed: 28})
 })
 
-test('two references with the same hash are no double', async (t) => {
+test('two different references with the same hash are not flagged as duplicates', async (t) => {
   const seen = new Map<number, string>()
   const twins: string[] = []
   for (let n = 1; twins.length === 0; n++) {
@@ -182,7 +182,7 @@ test('two references with the same hash are no double', async (t) => {
   )
 })
 
-quick(test)('the running part of a number is found wherever it stands', (t) => {
+quick(test)('the serial part of a document number is found in any position', (t) => {
   const read = (...numbers: string[]) => {
     const found: string[] = []
     seriesReader()(numbers.map(wordsOf), (_, series, serial) => found.push(`${series}:${serial}`))
@@ -196,7 +196,7 @@ quick(test)('the running part of a number is found wherever it stands', (t) => {
   t.is(read('91000000000000000007', '91000000000000000009'), '0:7 0:9')
 })
 
-test('accumulated depreciation and allowances belong on the credit side', async (t) => {
+test('accumulated depreciation and allowances are expected to have a credit balance', async (t) => {
   const rows = [
     {account: '1206010103', description: 'ค่าเสื่อมราคาสะสม - ครุภัณฑ์สำนักงาน', amount: -900_00},
     {account: '1102050123', description: 'ค่าเผื่อหนี้สงสัยจะสูญ', amount: 50_00},
@@ -215,7 +215,7 @@ test('accumulated depreciation and allowances belong on the credit side', async 
   t.deepEqual(found?.summary.said, [{key: 'analysis.remark.noClass', values: {rows: 1}}])
 })
 
-test('items are aged by the last day of each age', async (t) => {
+test('each ageing bucket includes its last day', async (t) => {
   const rows = [0, 1, 30, 31, 365, 366].map((age) => ({day: addDays('2026-09-30', -age), amount: 100}))
   const [found] = await (await reader(t))('advances', rows, [
     {kind: 'ageing', parameters: {asOf: '2026-09-30', days: 30}},

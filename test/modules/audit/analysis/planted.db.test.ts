@@ -5,7 +5,7 @@ import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 import {plantedLedger} from '../../../support/audit/planted-ledger.ts'
 
-test('among 20,000 payments with 21 kinds of planted error, every test finds exactly its own', async (t) => {
+test('among 20,000 payments with 21 kinds of planted error, every ledger test finds exactly the errors planted for it', async (t) => {
   const {rows, planted} = plantedLedger()
   const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', rows)
   t.is((await auditor.client.post(`${path}/tests`)).status, 303)

@@ -20,7 +20,7 @@ async function tester(t: ExecutionContext) {
   }
 }
 
-test('a project is above its reference price or budget by all its contracts together', async (t) => {
+test('a project is compared with its reference price or budget using the total of all its contracts', async (t) => {
   const run = await tester(t)
   for (const [kind, field] of [
     ['aboveReference', 'referencePrice'],
@@ -45,7 +45,7 @@ test('a project is above its reference price or budget by all its contracts toge
   }
 })
 
-test('only a direct purchase has a limit, and an unknown method is not tested', async (t) => {
+test('the procurement limit applies only to direct purchases, and a row with an unknown method is not tested', async (t) => {
   const method = 'วิธีเฉพาะเจาะจง'
   const rows = [
     {method, amount: 500},
@@ -59,7 +59,7 @@ test('only a direct purchase has a limit, and an unknown method is not tested', 
   t.like(await (await tester(t))('methodLimit', rows), {lines: '2 3+4', untested: [{reason: 'method', rows: 2}]})
 })
 
-test('one subject of one agency is split also over several sellers', async (t) => {
+test('an agency’s purchases of the same goods are flagged as split even when the sellers differ', async (t) => {
   const run = await tester(t)
   const one = {
     office: 'ก',
@@ -94,7 +94,7 @@ test('one subject of one agency is split also over several sellers', async (t) =
   )
 })
 
-test('a seller’s share is of what one agency bought', async (t) => {
+test('a seller’s share is calculated within each agency’s purchases', async (t) => {
   const run = await tester(t)
   const sales = (last: number) =>
     [100, 200, 400, 150, last].map((amount, at) => ({office: 'ก', party: `ร้าน ${at || 1}`, amount}))
@@ -107,7 +107,7 @@ test('a seller’s share is of what one agency bought', async (t) => {
   t.is((await run('sellerShare', sales(151))).lines, '')
 })
 
-test('a file of two agencies has the hits that each has alone', async (t) => {
+test('a ledger with two agencies flags the same rows as testing each agency separately', async (t) => {
   const run = await tester(t)
   const row = fc.record({
     office: fc.constantFrom('ก', 'ข'),
@@ -141,26 +141,26 @@ test('a file of two agencies has the hits that each has alone', async (t) => {
   await fc.assert(holds, {seed: 2569, numRuns: 4})
 })
 
-test('the hits of an earlier version are found again as they were', async (t) => {
+test('rerunning a result from an earlier release flags the rows that the earlier release flagged', async (t) => {
   const rows = ['ก', 'ข'].map((office) => ({office, party: 'ร้าน', day: '2026-03-02', amount: 300}))
   t.is((await (await tester(t))('splitting', rows, true)).lines, '1+2')
 })
 
-test('agencies number apart, and divisions share a register', async (t) => {
+test('gap detection treats offices with overlapping numbers as separate series, and offices with interleaved numbers as one', async (t) => {
   const run = await tester(t)
   const rows = (text: string) => text.split(' ').map((each) => ({office: each[0]!, number: `${each[1]}/2569`}))
   t.is((await run('gaps', rows('ก1 ก2 ก4 ข1 ข2 ข3 ข4'))).lines, '2+3')
   t.is((await run('gaps', rows('ก1 ข2 ก3 ข4 ก6 ข7'))).lines, '4+5')
 })
 
-test('the contracts of one project are no invoice that was paid twice', async (t) => {
+test('several contracts of one project are not flagged as an invoice paid twice', async (t) => {
   const run = await tester(t)
   const rows = (...numbers: string[]) => numbers.map((number) => ({number, party: 'ร้าน', reference: '681', amount: 5}))
   t.is((await run('sameReference', rows('1/2569', '2/2569'))).lines, '')
   t.is((await run('sameReference', rows('1/2569', '1/2569'))).lines, '1+2')
 })
 
-test('an ended contract does not age', async (t) => {
+test('a completed or cancelled contract is excluded from the ageing test', async (t) => {
   const open = ['ระหว่างดำเนินการ', 'ยังไม่สิ้นสุดสัญญา', 'อยู่ระหว่างระยะสัญญา', null]
   const over = ['สิ้นสุดสัญญา', 'สิ้นสุดระยะสัญญา', 'ส่งงานครบถ้วน', 'ส่งงานล่าช้ากว่ากำหนด', 'ยกเลิกสัญญา']
   const rows = [...open, ...over].map((status) => ({status, dueOn: '2026-01-01', amount: 5}))

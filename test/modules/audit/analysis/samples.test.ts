@@ -1,4 +1,4 @@
-// Samples from a ledger against docs/reference/sampling.md, read anew.
+// Checks ledger sampling against an independent implementation of docs/reference/sampling.md.
 import {createHash} from 'node:crypto'
 import test from 'ava'
 import fc from 'fast-check'
@@ -20,7 +20,7 @@ const amounts = fc.array(fc.oneof(fc.integer({min: -5000, max: 5000}), fc.intege
 })
 const drawing = {size: fc.integer({min: 3, max: 12}), seed: fc.string()}
 
-test('a sample by money value takes the rows of evenly spaced satang, however large the total', (t) => {
+test('a monetary unit sample selects rows at evenly spaced amounts, however large the total', (t) => {
   const agrees = fc.property(amounts, fc.record(drawing), (given, {size, seed}) => {
     const all = [...given, 2 ** 33]
     const ends = all.map((_, at) => all.slice(0, at + 1).reduce((sum, amount) => sum + BigInt(Math.abs(amount)), 0n))
@@ -37,7 +37,7 @@ test('a sample by money value takes the rows of evenly spaced satang, however la
   fc.assert(agrees, {numRuns: 60, seed: 28})
 })
 
-test('a sample by strata has its size, something of each stratum, and in each a plain random sample', (t) => {
+test('a stratified sample has the requested size, covers every stratum, and is a simple random sample within each', (t) => {
   const bounds = [1000, 5000]
   const agrees = fc.property(amounts, fc.record(drawing), (all, {size, seed}) => {
     const {hits, parts} = drawn(all, 'strata', {size, seed, bounds})
@@ -57,7 +57,7 @@ test('a sample by strata has its size, something of each stratum, and in each a 
   fc.assert(agrees, {numRuns: 60, seed: 28})
 })
 
-test('strata share a sample by their money', (t) => {
+test('a stratified sample is allocated in proportion to each stratum’s total amount', (t) => {
   const all = [...Array(100).fill(10), ...Array(40).fill(100), ...Array(2).fill(5000)]
   const {parts} = drawn(all, 'strata', {size: 12, seed: '1', bounds: [10, 100]})
   t.deepEqual(
@@ -66,7 +66,7 @@ test('strata share a sample by their money', (t) => {
   )
 })
 
-test('a sample without a side has the rows that earlier versions drew', (t) => {
+test('without the `side` option, a seed selects the same rows as in earlier releases', (t) => {
   const all = Array.from({length: 40}, (_, at) => (at % 7 === 3 ? -1 : 1) * at ** 3 * 100).with(20, 500_000_00)
   const lines = (kind: SampleKind) =>
     drawn(all, kind, {size: 8, seed: '2569', bounds: [100_00, 5000_00]}).hits.map(({line}) => line)
@@ -76,7 +76,7 @@ test('a sample without a side has the rows that earlier versions drew', (t) => {
   )
 })
 
-test('each stratum gets two items, and none of them is negative', (t) => {
+test('a stratified sample of positive amounts has at least two rows per stratum and no negative row', (t) => {
   const all = [-1e9, 5, 50, 500, 1e9].flatMap((amount) => Array(100).fill(amount))
   const {parts, hits} = drawn(all, 'strata', {size: 60, seed: '1', bounds: [10, 100, 1000], side: 'positive'})
   t.deepEqual(
@@ -86,7 +86,7 @@ test('each stratum gets two items, and none of them is negative', (t) => {
   t.true(hits.every(({line}) => line > 100))
 })
 
-test('a sample by money value has its size in rows of one sign, among them all that reach the interval', (t) => {
+test('a one-sided monetary unit sample has the requested number of rows, including every row at or above the sampling interval', (t) => {
   const sides = fc.constantFrom('positive' as const, 'negative' as const)
   const holds = fc.property(amounts, fc.record(drawing), sides, (all, {size, seed}, side) => {
     const own = all.map((amount) => Math.max(side === 'positive' ? amount : -amount, 0))

@@ -16,7 +16,7 @@ import {everyRow} from '../../../support/privacy/remains.ts'
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 const going = belongings.map(({table}) => inSql(table))
 
-onceOf(test)('every table that points into an engagement goes with it, or is known to stay', async (t) => {
+onceOf(test)('every table that references an engagement’s records is either destroyed with the engagement or listed as kept', async (t) => {
   const {db} = await testDeps(t)
   const short = ['paper', 'procedure', 'case', 'row', 'result', 'response', 'step', 'objective']
   const points = new RegExp(`(^|_)(${['engagement', ...going, ...short].join('|')})_id$`)
@@ -24,7 +24,7 @@ onceOf(test)('every table that points into an engagement goes with it, or is kno
     .map((line) => line.split(' '))
     .filter(([table = '']) => !going.includes(table))
     .flatMap(([table, ...columns]) => columns.filter((name) => points.test(name)).map((name) => `${table}.${name}`))
-  // these point to a yearly duty's evidence and to a result's follow-up
+  // Despite their names, these columns refer to a yearly duty's evidence and to a compliance result's follow-up.
   const namesakes = ['disclosure.evidence_id', 'result_exception.follow_up_id']
   t.deepEqual(
     staying.filter((column) => !namesakes.includes(column)),
@@ -32,7 +32,7 @@ onceOf(test)('every table that points into an engagement goes with it, or is kno
   )
 })
 
-test('the engagements of the example go one without the other, and then all; what is left is true', async (t) => {
+test('the example’s engagements can be destroyed singly and then all together, and the remaining data stays consistent', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps

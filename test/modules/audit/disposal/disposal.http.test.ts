@@ -25,7 +25,7 @@ const word = 'ควายเผือก'
 const closed = {state: 'closed', closedOn: '2027-01-15'} as const
 const gone = /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580/
 
-/** What people write on the usual course of an audit. */
+/** Texts that users enter during the standard test audit. */
 const typed = [
   'ซื้อซ้ำ',
   'ตรวจรับครบถ้วน',
@@ -40,7 +40,7 @@ const typed = [
   'หัวหน้ากลุ่มงานบัญชี',
 ]
 
-test('an audit goes with all that was written in it, also what was deleted by hand, and nothing reaches it', async (t) => {
+test('destroying an audit removes all of its text, including manually deleted records, and leaves no way to reach it', async (t) => {
   t.timeout(60_000)
   const office = await engagementOffice(t)
   const {deps, people, engagement, made} = office
@@ -141,7 +141,7 @@ test('an audit goes with all that was written in it, also what was deleted by ha
     )
 })
 
-test('a cancelled audit ends with the last of its findings and tort cases', async (t) => {
+test('a cancelled audit’s retention period starts when its last finding or tort case ends', async (t) => {
   const office = await auditedAgency(t)
   const {deps, chief, engagementId, issued, bring} = office
   const {on, offered, approved} = await listsOf(t, office)
@@ -166,7 +166,7 @@ test('a cancelled audit ends with the last of its findings and tort cases', asyn
   t.is((await chief.client.get(finding)).status, 200)
 })
 
-test('an audit is held by its number, its kind, and anybody who is named in it or worked on it', async (t) => {
+test('a legal hold protects an audit by its number, its record type, or any person who is named in it or worked on it', async (t) => {
   const office = await audited(t)
   const {deps, chief, auditor, staff, unit, engagementId, add, bring} = office
   const {on, offered, hold} = await listsOf(t, office)
@@ -199,7 +199,7 @@ test('an audit is held by its number, its kind, and anybody who is named in it o
   t.deepEqual((await asked('1/2570')).text, (await asked('9/2570')).text)
 })
 
-test('the Chief, who is audited, neither signs nor sees the lists and holds of audits', async (t) => {
+test('the Chief of the Provincial Office, as an auditee, cannot see or sign the disposal lists and legal holds of audits', async (t) => {
   const office = await audited(t)
   const {chief, governor, bring} = office
   const {on, listed, hold, head} = await listsOf(t, office)
@@ -212,7 +212,7 @@ test('the Chief, who is audited, neither signs nor sees the lists and holds of a
   t.is(await list.sign(head, {outcome: 'agree'}), 404)
 })
 
-test('an audit stays until the one that holds its file as evidence is gone', async (t) => {
+test('an audit cannot be destroyed while another audit uses one of its attachments as evidence', async (t) => {
   const office = await auditedAgency(t)
   const {deps, unit, agency, chief, contact, address: path, engagementId, bring} = office
   const {on, offered, destroyed} = await listsOf(t, office)
@@ -230,7 +230,7 @@ test('an audit stays until the one that holds its file as evidence is gone', asy
   t.deepEqual([await offered(), await destroyed(), await files()], [[engagementId], ['destroyed'], []])
 })
 
-test('advice stays while an audit is under way whose independence it bears on', async (t) => {
+test('a consulting engagement cannot be destroyed while it affects the independence of an audit in progress', async (t) => {
   const office = await audited(t, {kind: 'consulting', ...closed})
   const {deps, unit, agency, engagementId} = office
   const {on, offered} = await listsOf(t, office)
@@ -244,7 +244,7 @@ test('advice stays while an audit is under way whose independence it bears on', 
   t.deepEqual(await offered(), [engagementId])
 })
 
-test('a deleted paper whose audit no event names goes with the last that it may have belonged to', async (t) => {
+test('a deleted working paper whose audit is unknown is purged with the last audit that it could have belonged to', async (t) => {
   const office = await audited(t, closed)
   const {deps, unit, agency, chief} = office
   const {on, destroyed} = await listsOf(t, office)
@@ -259,7 +259,7 @@ test('a deleted paper whose audit no event names goes with the last that it may 
   t.deepEqual(await tablesWith(deps, word), [])
 })
 
-test('what assessors are looking into stays, and what was destroyed is not sampled', async (t) => {
+test('engagements sampled by an open quality assessment cannot be destroyed, and destroyed engagements cannot be sampled', async (t) => {
   const office = await invited(t)
   const {deps, chief, assessment, sampled, others} = office
   const {on, offered, destroyed} = await listsOf(t, office)

@@ -9,7 +9,7 @@ import {onServer} from '../../../support/database.ts'
 import {withMail} from '../../../support/services/smtp.ts'
 
 onServer(test)(
-  'an audit’s mail and search entries go, also when people send and read as it is destroyed',
+  'destroying an audit removes its emails and search entries, even if users send and read its documents at the same time',
   async (t) => {
     t.timeout(60_000)
     const office = await engagementOffice(t)

@@ -8,7 +8,7 @@ import {answered} from '../../../support/audit/reports.ts'
 import {step, upload, versionAt} from '../../../support/others.ts'
 import {alertTexts} from '../../../support/services/alerts.ts'
 
-/** An answered finding that is due on 31 March, with 100,000 baht of damage to return. */
+/** Sets up a finding with a response, a due date of 31 March, and 100,000 baht of damage to repay. */
 async function owing(t: ExecutionContext) {
   const office = await answered(t)
   const {deps, chief, governor, finding} = office
@@ -47,7 +47,7 @@ async function owing(t: ExecutionContext) {
   }
 }
 
-test('a finding counts as corrected from the verified day, however late it is typed and closed', async (t) => {
+test('a finding counts as corrected from its verification date, however late the verification and closure are entered', async (t) => {
   const {governor, turnTo, verify, close, judged, annual, period} = await owing(t)
   turnTo('2027-10-12')
   await judged('breached')
@@ -60,7 +60,7 @@ test('a finding counts as corrected from the verified day, however late it is ty
   t.regex(await period('1/10/2569', '30/9/2570'), /ณ วันที่ 30 กันยายน.*อยู่ระหว่างติดตาม 1 ข้อ ในจำนวนนี้เกินกำหนด 0/)
 })
 
-test('a completion that waits for the auditors is overdue nowhere, until they reject it', async (t) => {
+test('a finding whose completion awaits verification is not counted as overdue, unless the auditors reject the completion', async (t) => {
   const {chief, turnTo, reportDone, verify, judged, figure, period} = await owing(t)
   await reportDone()
   turnTo('2027-04-20')
@@ -79,7 +79,7 @@ test('a completion that waits for the auditors is overdue nowhere, until they re
   await judged('breached')
 })
 
-test('a period’s report has its own repayments and no later ones', async (t) => {
+test('a period’s follow-up report includes that period’s repayments and no later ones', async (t) => {
   const {turnTo, repay, verify, close, period} = await owing(t)
   await repay('60,000')
   await verify('15/1/2570')
@@ -90,7 +90,7 @@ test('a period’s report has its own repayments and no later ones', async (t) =
   t.regex(await period('1/10/2569', '30/9/2570'), /เรียกคืนได้แล้ว 60,000.*รวมเงินค้างส่งคืน 40,000/)
 })
 
-test('the balances of a finding and its tort case are reconciled, but not for the agency', async (t) => {
+test('a finding’s balance is reconciled with its tort case, and the tort case is hidden from the auditee', async (t) => {
   const {chief, address, finding, repay, take, figure, period, agencyText, turnTo} = await owing(t)
   await repay('10,000')
   t.deepEqual(await figure('tortOwed'), [100_000])
@@ -126,7 +126,7 @@ test('a debt that arises after the closure is explained and raises an alert', as
   t.notRegex(await agencyText(), /ละเมิด|นาย ก|ไม่ได้บันทึกเหตุผล/)
 })
 
-test('the annual report counts an ordered last day apart from the two months, and a cancellation is told', async (t) => {
+test('the annual report tracks an ordered due date separately from the two-month limit, and a cancellation raises an alert', async (t) => {
   const {deps, chief, governor, address, bring} = await answered(t, {specialDueOn: '2027-01-31'})
   deps.clock.today = () => '2027-10-12'
   const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})

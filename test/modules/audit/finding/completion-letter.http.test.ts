@@ -52,7 +52,7 @@ test('a timely completion letter that is entered after the verification meets th
   t.like(await result(), {outcome: 'breached', isLate: true})
 })
 
-test('a completion letter that is older than a failed verification does not date the completion', async (t) => {
+test('a completion letter dated before a failed verification is rejected', async (t) => {
   const {record, refused, letterPath, verify, result, row} = await overdueFinding(t)
   await verify('not-verified', '5/9/2569')
   t.regex(await refused(letterPath, letterOf('31/8/2569')), /5 ก.ย. 2569/)

@@ -25,7 +25,10 @@ async function twoFindings(t: ExecutionContext) {
     propose,
     turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
     days: () => Promise.all([office.finding, second].map(async (each) => (await office.rowOf(each)).dueOn)),
-    /** Proposes 29 January and 30 June. @returns the address of the paper */
+    /**
+     * Submits the report with proposed orders due on 29 January and 30 June, and returns the path of the approval
+     * request.
+     */
     async proposeOrders() {
       const {form} = await read(chief, `${address}/reporting`)
       const [one = '', two = ''] = Object.keys(form.fields).filter((name) => name.includes('byWhen'))
@@ -43,7 +46,7 @@ async function twoFindings(t: ExecutionContext) {
 
 const ofAgency = (finding: string) => `/audits/findings/${idIn(finding)}`
 
-test('the governor’s order sets the deadline on both sides’ pages, the board and the rules', async (t) => {
+test('the governor’s order sets a finding’s deadline on the auditors’ and auditee’s pages, in the findings list and in the rules', async (t) => {
   const {deps, chief, governor, head, finding, report, proposeOrders, days, turnTo} = await twoFindings(t)
   const paper = await proposeOrders()
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
@@ -62,7 +65,7 @@ test('the governor’s order sets the deadline on both sides’ pages, the board
   t.like(items, [{missed: true}, undefined])
 })
 
-test('an order that is only noted, or recorded wrongly from paper, moves no deadline', async (t) => {
+test('a proposed order does not change a deadline if the governor only takes note, or if its paper signature is withdrawn', async (t) => {
   const {chief, governor, proposeOrders, days} = await twoFindings(t)
   const paper = await proposeOrders()
   const pen = penOf(t, chief.client, paper, governor.accountId)
@@ -73,7 +76,7 @@ test('an order that is only noted, or recorded wrongly from paper, moves no dead
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
 })
 
-test('an amended report moves or lifts its orders, and leaves an extension of a repeated one', async (t) => {
+test('an amended report changes or cancels the deadlines of its orders, but keeps an extension if the order is unchanged', async (t) => {
   const {chief, governor, head, finding, second, report, proposeOrders, propose, days, id} = await twoFindings(t)
   await send(t, governor, `${await proposeOrders()}/signature`, ordered)
   await send(t, head, `${ofAgency(finding)}/extension`, {newDueOn: '15/2/2570', words: 'รอเอกสาร'})
@@ -96,7 +99,7 @@ test('an amended report moves or lifts its orders, and leaves an extension of a 
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
 })
 
-test('money that is owed at the closure needs a reason, and stays in the reports until it is back', async (t) => {
+test('closing a finding with money outstanding requires a reason, and the debt stays in the reports until it is repaid', async (t) => {
   const {chief, governor, head, second, address, turnTo, proposeOrders} = await twoFindings(t)
   await send(t, governor, `${await proposeOrders()}/signature`, ordered)
   const signed = await pageText(chief.client, `${address}/report/print`)
@@ -129,7 +132,7 @@ test('money that is owed at the closure needs a reason, and stays in the reports
   t.is(await pageText(chief.client, `${address}/report/print`), signed)
 })
 
-test('the Auditor General’s demand owes a report every 60 days and its end within 240', async (t) => {
+test('a demand of the Auditor General requires a progress report every 60 days and completion within 240 days', async (t) => {
   const {deps, chief, governor, agency, rowOf} = await answered(t)
   const demand = letter(agency, {source: 'auditor-general', replyDueOn: '', dueOn: '3/7/2570'})
   for (const wrong of [{receivedOn: ''}, {dueOn: '4/7/2570'}, {replyDueOn: '5/1/2570'}])

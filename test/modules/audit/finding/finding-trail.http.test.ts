@@ -1,12 +1,14 @@
 import test from 'ava'
 import {audited, finding} from '../../../support/audit/findings.ts'
 
-/** Not columns of the finding, or with a record of their own. */
+/**
+ * Form fields that are excluded, because they are not columns of the finding or their changes are recorded separately.
+ */
 const apart = ['papers', 'agencyId']
 
 const amounts = {damage: '9,999', wronglyPaid: '8,888', toReturn: '7,777', returned: '6,666'}
 
-test('every field of a finding that changes is in its history, with what stood there before', async (t) => {
+test('every changed field of a finding appears in its history with the previous value', async (t) => {
   const {deps, auditor, agency, add} = await audited(t)
   const path = await add()
   const {list} = (await auditor.client.getJson(`${path}/edit`)).json().form
@@ -22,7 +24,7 @@ test('every field of a finding that changes is in its history, with what stood t
     .executeTakeFirstOrThrow()
   const {before, after} = JSON.parse(body) as Record<'before' | 'after', Record<string, unknown>>
   const told = Object.keys(after).map((name) => name.replace(/Amount$/, ''))
-  // it was not serious before, and is not now
+  // `seriousNotedOn` does not change, because the finding is not serious before or after the edit.
   t.deepEqual(told.sort(), typed.filter((name) => name !== 'seriousNotedOn').sort())
   t.deepEqual(Object.keys(before).sort(), Object.keys(after).sort())
 })

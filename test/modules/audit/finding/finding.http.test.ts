@@ -6,7 +6,7 @@ import {read, send} from '../../../support/audit/audit-plans.ts'
 import {audited, finding, paperOf} from '../../../support/audit/findings.ts'
 import {quick} from '../../../support/marks.ts'
 
-test('a draft finding may lack parts, which are shown; complete and issued it changes no more', async (t) => {
+test('a draft finding may be incomplete and lists its missing parts; an issued finding can no longer be edited', async (t) => {
   const {deps, auditor, chief, address: path, agency, add, rowOf, engagement} = await audited(t)
   const whole = await add()
   const part = await add({title: 'ยังไม่ครบ', cause: '', owner: '', dueOn: ''})
@@ -34,7 +34,7 @@ test('a draft finding may lack parts, which are shown; complete and issued it ch
   t.regex(JSON.stringify(page.history), /ไม่มีหลักฐานเพียงพอ/)
 })
 
-test('an answered finding is to be remedied once the governor has decided; others wait', async (t) => {
+test('after the governor’s decision, findings with a response move to in progress, and the others stay issued', async (t) => {
   const {deps, chief, add, rowOf, engagementId} = await audited(t)
   const answered = await add()
   const silent = await add()
@@ -45,7 +45,7 @@ test('an answered finding is to be remedied once the governor has decided; other
   t.deepEqual([(await rowOf(answered)).state, (await rowOf(silent)).state], ['in-progress', 'issued'])
 })
 
-test('of two who change one finding, the second sees both texts and nothing typed is lost', async (t) => {
+test('when two users edit one finding, the second gets a conflict that shows both texts', async (t) => {
   const {chief, auditor, agency, add, rowOf} = await audited(t)
   const made = await add()
   await send(t, chief, made, finding(agency, {condition: '', conditionFound: 'ข้อความของหัวหน้า', version: '1'}))
@@ -57,7 +57,7 @@ test('of two who change one finding, the second sees both texts and nothing type
   t.is((await rowOf(made)).conditionFound, 'ข้อความของหัวหน้า')
 })
 
-test('everything wrong in a finding is told at once, at its field', async (t) => {
+test('all validation errors of a finding are reported together, each at its field', async (t) => {
   const {auditor, chief, address: path, agency, id, merge} = await audited(t)
   const wrong = finding(agency, {
     title: '',
@@ -83,8 +83,8 @@ test('everything wrong in a finding is told at once, at its field', async (t) =>
     t.regex(second.text, new RegExp(`f-${field}(-0)?-error`), field)
 })
 
-test('a serious finding starts the clock; the governor is told by letter within a working day', async (t) => {
-  // a Friday, so one working day later is Monday
+test('a serious finding must be reported to the governor by letter within one working day', async (t) => {
+  // 15 January 2027 is a Friday, so the next working day is Monday.
   const {auditor, chief, governor, agency, add, rowOf} = await audited(t, {today: '2027-01-15'})
   const made = await add({severity: 'ร้ายแรง'})
   t.is((await rowOf(made)).seriousNotedOn, '2027-01-15')
@@ -118,7 +118,7 @@ test('a serious finding starts the clock; the governor is told by letter within 
   t.is((await rowOf(made)).seriousNotedOn, '2027-01-15', 'what was reported stays on record')
 })
 
-test('told too late, a serious finding says so for ever', async (t) => {
+test('a serious finding that was reported late stays marked as late', async (t) => {
   const {auditor, chief, add} = await audited(t, {today: '2027-01-15'})
   const made = await add({severity: 'ร้ายแรง', seriousNotedOn: '4/1/2570'})
   t.is((await read(auditor, made)).urgent.tone, 'danger')
@@ -141,7 +141,7 @@ test('a finding cites working papers of its engagement, and no others', async (t
   t.is(strange.status, 422)
 })
 
-test('only the team drafts; findings belong to fieldwork, and consulting has none', async (t) => {
+test('only the engagement team can draft findings, not before fieldwork, and never in a consulting engagement', async (t) => {
   const {staff, id, address: path, agency, add, bring, auditor} = await audited(t)
   const stranger = await staff('auditor', 'ผู้ตรวจอีกคน', {unitId: id('จังหวัดมุกดาหาร')})
   const made = await add()
@@ -156,7 +156,7 @@ test('only the team drafts; findings belong to fieldwork, and consulting has non
   t.is((await auditor.client.post(`${path}/findings`, finding(agency))).status, 409)
 })
 
-test('a file belongs to a finding, and nobody else reads it', async (t) => {
+test('an auditor can add and remove a draft finding’s attachment, and the auditee cannot download it', async (t) => {
   const {auditor, staff, id, add} = await audited(t)
   const made = await add()
   const pdf = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
@@ -172,7 +172,7 @@ test('a file belongs to a finding, and nobody else reads it', async (t) => {
 })
 
 quick(test)(
-  'what the audit unit drafts is nobody else’s: no page, no list, no trail, before issue and after',
+  'the auditors’ pages, lists and events of a finding are hidden from other roles, both before and after it is issued',
   async (t) => {
     const {deps, chief, governor, staff, id, add, address: path, engagement} = await audited(t)
     const made = await add({severity: 'ร้ายแรง'})

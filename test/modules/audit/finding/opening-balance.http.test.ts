@@ -10,7 +10,10 @@ import {letter} from '../../../support/others.ts'
 
 const nextPeriod = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
 
-/** Both reports of 2570 were sent with two open findings and 1,000 baht. A third finding was closed. */
+/**
+ * Sets up fiscal year 2570, whose annual and follow-up reports were submitted with two open findings and 1,000 baht
+ * outstanding. A third finding is closed.
+ */
 async function reportedYear(t: ExecutionContext, sentOn = '2027-10-01') {
   const {deps, chief, id} = await auditOffice(t)
   const form = (path: string) => formAt(t, chief.client, path)
@@ -40,7 +43,7 @@ async function reportedYear(t: ExecutionContext, sentOn = '2027-10-01') {
   return {...findings, client: chief.client, annual, copies, form, add, close, readNext}
 }
 
-test('the movements of a period leave its opening balance equal to the last closing balance', async (t) => {
+test('changes during a period leave its opening balance equal to the previous closing balance', async (t) => {
   const {owing, open, closed, form, add, close, readNext} = await reportedYear(t)
   await close(open)
   await form(`${closed}/reopening`).send({words: 'เกิดซ้ำ'})
@@ -53,7 +56,7 @@ test('the movements of a period leave its opening balance equal to the last clos
   }
 })
 
-test('the next reports explain a withdrawal, a late repayment and late findings', async (t) => {
+test('the next reports explain an opening balance changed by a withdrawal, a backdated repayment or backdated findings', async (t) => {
   const {owing, open, form, add, readNext, client, annual} = await reportedYear(t)
   await form(`${open}/mistake`).send({reason: 'บันทึกซ้ำ'})
   await form(`${owing}/follow-ups`).send({words: 'ใบเสร็จ', returned: '300', onDay: '30/9/2570'})
@@ -66,13 +69,13 @@ test('the next reports explain a withdrawal, a late repayment and late findings'
   t.regex(await pageText(client, `${annual}/print`), /คงเหลือยกไป 2 ข้อ/)
 })
 
-test('the next reports explain the days after a report that was sent before its period ended', async (t) => {
+test('if a report was submitted before its period ended, the next reports explain the changes in the remaining days', async (t) => {
   const {add, readNext} = await reportedYear(t, '2027-09-20')
   await add('เงินยืม', {issuedOn: '25/9/2570'})
   for (const text of await readNext()) t.regex(text, /เนื่องจากมีความเคลื่อนไหว.*จาก 2 ข้อ เป็น 3 ข้อ/)
 })
 
-test('the balance of a signed copy can be corrected, and a request without its fields keeps it', async (t) => {
+test('a signed copy’s closing balance can be corrected, and is kept when a request omits the balance fields', async (t) => {
   const {client, copies, form} = await reportedYear(t)
   await form(`${copies}/1`).send({closingCount: '5', reason: 'ตามฉบับลงนาม'})
   const correction = {letter: 'มห 902', signedOn: '1/10/2570', reason: 'พิมพ์ผิด', version: '2'}

@@ -8,7 +8,7 @@ import {previewAfter} from '../../../support/services/sent-tables.ts'
 
 const others = '/audit/findings/others'
 
-test('a letter stands on the board with its number, its money and the reply that is overdue', async (t) => {
+test('the findings list shows an external finding’s letter number, amounts and overdue reply', async (t) => {
   const {auditor, governor, head, agency} = await auditedAgency(t)
   const finding = (await upload(auditor, others, letter(agency, {toReturn: '40,000'}), 'หนังสือ.txt')).location ?? ''
   await send(t, auditor, `${finding}/follow-ups`, {onDay: '5/1/2570', words: 'ก', returned: '1,500', version: '1'})
@@ -38,7 +38,7 @@ test('a letter stands on the board with its number, its money and the reply that
   )
 })
 
-test('a further finding of a letter shows its scan, and one of another letter does not', async (t) => {
+test('findings from the same external letter share its scan, and a finding from another letter does not', async (t) => {
   const {auditor, agency} = await auditedAgency(t)
   await upload(auditor, others, letter(agency), 'หนังสือ.txt')
   const second = await send(t, auditor, others, letter(agency, {title: 'ข้อสอง'}))
@@ -47,7 +47,7 @@ test('a further finding of a letter shows its scan, and one of another letter do
   t.deepEqual((await read(auditor, foreign)).files, [])
 })
 
-test('one reply answers the findings of a letter, may leave another owed, and can be withdrawn', async (t) => {
+test('one reply can cover several findings of an external letter, set the next reply’s due date, and be withdrawn', async (t) => {
   const {auditor, governor, agency, rowOf, issued} = await auditedAgency(t)
   const first = await send(t, auditor, others, letter(agency))
   const typed = (await read(auditor, `${others}/new?letterOf=${idIn(first)}`)).form.fields
@@ -76,7 +76,7 @@ test('one reply answers the findings of a letter, may leave another owed, and ca
   t.is((await auditor.client.get('/audit/findings/export.xlsx')).status, 200)
 })
 
-test('a reply is still owed when its finding is closed', async (t) => {
+test('a reply to the external body is still due after the finding is closed', async (t) => {
   const {auditor, agency} = await auditedAgency(t)
   const finding = await send(t, auditor, others, letter(agency, {damage: ''}))
   await upload(
@@ -91,7 +91,7 @@ test('a reply is still owed when its finding is closed', async (t) => {
   t.deepEqual((await read(auditor, '/audit/findings?what=reply')).items, [])
 })
 
-test('a finding of others names a subject of its own agency, and days that can be', async (t) => {
+test('an external finding must refer to an auditable area of its own agency, and must have consistent dates', async (t) => {
   const {auditor, agency, id, rowOf} = await auditedAgency(t)
   const subject = idIn(
     await send(t, auditor, '/audit/universe', {year: '2570', agencyId: agency, kind: 'vehicles', name: 'ถนน'}),
@@ -106,7 +106,7 @@ test('a finding of others names a subject of its own agency, and days that can b
   t.like(await rowOf(finding), {auditableId: subject, receivedOn: '2026-11-05'})
 })
 
-test('on paper a finding of others names its letter and its replies, and the governor reads whose it is', async (t) => {
+test('a printed external finding shows its letter and replies, and the follow-up report names its source', async (t) => {
   const {auditor, governor, agency} = await auditedAgency(t)
   const finding = await send(t, auditor, others, letter(agency))
   const reply = {letter: 'มห 0017.6/9', sentOn: '20/12/2569', nextDueOn: '10/1/2570', version: '1'}
@@ -120,7 +120,7 @@ test('on paper a finding of others names its letter and its replies, and the gov
   )
 })
 
-test('the export of findings is read again, and findings of letters and engagements are known', async (t) => {
+test('importing the findings export recognises both external and internal findings as already existing', async (t) => {
   const {auditor, agency, issued} = await auditedAgency(t)
   await send(t, auditor, others, letter(agency))
   await issued()

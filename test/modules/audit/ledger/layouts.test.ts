@@ -31,7 +31,7 @@ function read(lines: Line[], {kind = 'contracts', merges = [], answers = {}, mor
 
 const contract = egpRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300, project: 700, ceiling: 800}, 0)
 
-test('e-GP is read without a question in both years, also where its cells stand under the wrong headings', (t) => {
+test('the e-GP layouts of 2568 and 2569 are imported without questions, even when cells are shifted from their headings', (t) => {
   const files = [
     [egp2569, contract],
     [egp2568, contract],
@@ -48,13 +48,13 @@ test('e-GP is read without a question in both years, also where its cells stand 
   }
 })
 
-test('a known list that was sent as payments is read as contracts, and says so', (t) => {
+test('a known procurement layout that is uploaded as payments is read as contracts, with a warning', (t) => {
   const {kind, remarks} = read([egp2569, contract], {kind: 'payments'})
   t.is(kind, 'contracts')
   t.regex(remarks, /egp2569.*asContracts/)
 })
 
-test('the list of the ITA is a ledger without days; its total is no row, and what was cancelled is one', (t) => {
+test('the ITA procurement list is read as a ledger without dates, skipping its total row and keeping cancelled purchases', (t) => {
   const {brief, remarks} = read(
     [
       'ที่|ปีงบประมาณ|ชื่อหน่วยงาน|ประเภทหน่วยงาน|ชื่อรายการของงานที่ซื้อหรือจ้าง|วงเงินงบประมาณที่ได้รับจัดสรร (บาท)|แหล่งที่มาของงบประมาณ|สถานะการจัดซื้อจัดจ้าง|วิธีการจัดซื้อจัดจ้าง|ราคากลาง (บาท)|ราคาที่ตกลงซื้อหรือจ้าง (บาท)|รายชื่อผู้ประกอบการที่ได้รับการคัดเลือก|เลขที่โครงการในระบบ e-GP',
@@ -78,7 +78,7 @@ test('the list of the ITA is a ledger without days; its total is no row, and wha
   t.regex(remarks, /layout\.ita.*noDays/)
 })
 
-test('days under an unknown heading are asked about, and may be left unread', (t) => {
+test('a date column with an unknown heading causes a question, and can be mapped or ignored', (t) => {
   const lines = ['เมื่อ|ผู้ขาย|จำนวนเงิน', '5/10/2569|ก|7']
   const [{id = ''} = {}] = read(lines).open
   t.deepEqual(read(lines, {answers: {[id]: 'day'}}).brief, ['|2026-10-05|ก|700'])
@@ -110,7 +110,7 @@ const bought = '1|ซื้อโต๊ะ|2,000|2,000|เฉพาะเจา�
 const inOneRow = `${bought}|ร้าน ก\n๑,๔๘๐.๐๐ บาท|ต่ำสุด|เลขที่ ๗/๒๕๖๙ ลว. ๓ พ.ย. ๖๘`
 const expected = '7/2569|2025-11-03|ร้าน ก|148000'
 
-test('สขร.1 gives the same row however its cells are laid out', (t) => {
+test('the monthly procurement form สขร.1 gives the same row in all of its cell layouts', (t) => {
   const inColumns = `${bought}|ร้าน ก|1480|ต่ำสุด|7/2569|3/11/2568`
   const files = [
     [monthly, inOneRow],
@@ -140,7 +140,7 @@ test('สขร.1 gives the same row however its cells are laid out', (t) => {
   t.deepEqual(read([monthly, inOneRow, '|||||ร้าน ค 1,950 บาท'], {merges}).brief, [expected])
 })
 
-test('a year of สขร.1 has a sheet a month, with pages, totals, signatures and months without a purchase', (t) => {
+test('a สขร.1 workbook with monthly sheets is read without its page headers, totals, signatures and empty months', (t) => {
   const foot = [
     '|รวมทั้งสิ้น|4,000||||2,960 บาท',
     '|ลงชื่อ.......|||||ลงชื่อ.......',
@@ -157,7 +157,7 @@ test('a year of สขร.1 has a sheet a month, with pages, totals, signatures 
   t.deepEqual(brief, [expected, expected, expected])
 })
 
-test('several winners become a row each, and what cannot be told for sure stays unread', (t) => {
+test('a cell with several winning bidders gives one row for each, and ambiguous values are marked as unread', (t) => {
   const {brief} = read([
     monthly,
     `${bought}|1. ร้าน ก 1,480 บาท\n2. สมใจ 300 บาท|ต่ำสุด|7/2569 ลว 3/11/68\n8/2569 ลว 4/11/68`,
@@ -174,7 +174,7 @@ test('several winners become a row each, and what cannot be told for sure stays 
 
 const digits = fc.constantFrom(thaiDigits, (text: string) => text)
 
-test('winner and price come apart however they are joined', (t) => {
+test('a winning bidder and a price in one cell are split, whatever separates them', (t) => {
   const names = fc.constantFrom(
     'ร้านริมโขง',
     'บริษัท มุก (2018) จำกัด',
@@ -202,7 +202,7 @@ test('winner and price come apart however they are joined', (t) => {
   t.deepEqual(awardsIn('ร้าน ก 1,480\nร้าน ข 300', null), [{party: 'ร้าน ก', amount: null}])
 })
 
-test('number and day come apart however they are joined', (t) => {
+test('a contract number and a date in one cell are split, whatever separates them', (t) => {
   const numbers = fc.constantFrom('1/2569', '12/69', 'ใบสั่งจ้าง 3/2569', 'CNTR-00012/69', 'มห 0017.3/45', '681114000123')
   const joints = fc.constantFrom(' ', '\n', ' ลงวันที่ ', ' ลว.', 'ลว ', '\nวันที่ ', ', ', ' / ')
   const forms = fc.constantFrom('short', 'long', 'numeric')
@@ -224,7 +224,7 @@ test('number and day come apart however they are joined', (t) => {
   t.deepEqual(contractsIn('1/11/68 ลว. 3/11/68'), [{number: '1/11/68', day: '2025-11-03'}])
 })
 
-test('a joint cell of more than 2,000 characters is not read', (t) => {
+test('a combined cell of more than 2,000 characters is not parsed', (t) => {
   const award = 'ร้าน ก 1,480.00 บาท'
   t.deepEqual(awardsIn(award.padEnd(2000), null), [{party: 'ร้าน ก', amount: 1480_00}])
   t.deepEqual(awardsIn(award.padEnd(2001), null), [{party: null, amount: null}])
@@ -233,7 +233,7 @@ test('a joint cell of more than 2,000 characters is not read', (t) => {
   t.deepEqual(contractsIn(contract.padEnd(2001)), [{number: null, day: null}])
 })
 
-test('what was remembered of other tables does not overrule a known layout', (t) => {
+test('saved column choices from other imports do not override a known layout', (t) => {
   const answers = {'column:ledger:contracts:วันที่ประกาศ': 'day', 'column:ledger:contracts:ลำดับ': 'number'}
   t.deepEqual(read([egp2568, contract], {answers}).brief, ['1/2569|2025-11-03|ร้าน ก|30000'])
   t.deepEqual(read(['ลำดับ|วันที่ประกาศ|ผู้ขาย|จำนวนเงิน', '9|5/10/2569|ก|7'], {answers}).brief, ['9|2026-10-05|ก|700'])

@@ -41,7 +41,7 @@ async function desk(t: ExecutionContext) {
   return {...office, ledgers, client, page, upload, send, tie, stored}
 }
 
-test.serial('a workbook becomes a ledger that is tied to its control total and then stays as it is', async (t) => {
+test.serial('an uploaded workbook becomes a ledger, which can no longer change once it is reconciled with its control total', async (t) => {
   const {deps, client, page, send, tie, ledgers} = await desk(t)
   const bytes = fileIn(payments(2100), 'title', 'repeated', 'total')
   const path = await send(bytes)
@@ -68,7 +68,7 @@ test.serial('a workbook becomes a ledger that is tied to its control total and t
   t.deepEqual(await deps.db.selectFrom('file').select('expiresAt').execute(), [{expiresAt: null}])
 })
 
-test.serial('a ledger waits for its answers, is read again with them, and can be deleted whole', async (t) => {
+test.serial('a ledger import waits for answers about unknown columns, is reread with them, and can be deleted completely', async (t) => {
   const {deps, client, page, send, stored} = await desk(t)
   const path = await send(fileIn(reworded(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
   t.like(await page(path), {state: 'reading', tie: null, progress: null})
@@ -94,7 +94,7 @@ test.serial('a ledger waits for its answers, is read again with them, and can be
   t.deepEqual([await stored(), await deps.db.selectFrom('file').select('id').execute()], [0, []])
 })
 
-once('a ledger that does not agree is confirmed with its reason, and says so', async (t) => {
+once('a ledger that differs from its control total can be confirmed with a reason, and shows the difference', async (t) => {
   const {page, send, tie} = await desk(t)
   const {headings, rows} = payments(3)
   const path = await send(fileIn({headings, rows: [...rows, ['ฎ.4', 'ต.ค.', 'ร้าน', 4]]}))
@@ -105,7 +105,7 @@ once('a ledger that does not agree is confirmed with its reason, and says so', a
   t.like(unread.items, [{line: 4, cells: [{text: '5'}, {text: 'ฎ.4'}, {text: 'อ่านไม่ได้: ต.ค.'}]}])
 })
 
-once('what is no ledger is refused with its reason', async (t) => {
+once('a missing, corrupt, empty or non-spreadsheet ledger file is rejected with a reason', async (t) => {
   const {client, ledgers, page, upload, send} = await desk(t)
   const nothing = await client.post(`${ledgers}/new`, {kind: 'other', title: ''})
   t.is(nothing.status, 422)
@@ -115,7 +115,7 @@ once('what is no ledger is refused with its reason', async (t) => {
   t.regex((await page(await send(fileIn(payments(0))))).failed.text, /ไม่มี/)
 })
 
-once('a peer reads the ledgers of his engagement only, and nobody sends one after fieldwork', async (t) => {
+once('a peer reviewer reads only the assigned engagement’s ledgers, and no ledger can be uploaded in the follow-up stage', async (t) => {
   const {deps, unit, id, engagementId, client, send, upload} = await desk(t)
   const path = await send(fileIn(payments(3)))
   const file = `/files/${path.split('/').at(-1)}`
@@ -131,7 +131,7 @@ once('a peer reads the ledgers of his engagement only, and nobody sends one afte
   t.is((await upload(fileIn(payments(3)))).status, 409)
 })
 
-once('a row of e-GP has the best day that it names, whatever was answered about another file', async (t) => {
+once('each e-GP row uses its best available date column, regardless of saved choices for another file', async (t) => {
   const {deps, client, page, send, tie} = await desk(t)
   const row = (at: number) => egpRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300_000}, at)
   const [announced, entered, signed] = [8, 13, 24]

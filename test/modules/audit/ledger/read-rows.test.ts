@@ -11,7 +11,10 @@ import {formatBaht, readBookAmount, thaiDigits} from '#thai'
 
 const read = (kind: LedgerKind, ...lines: Cell[][]) => readMerged(kind, [], lines)
 
-/** Two rows of headings: the one at `left` stands over two columns, and all others over both rows. */
+/**
+ * Reads a ledger with two header rows. The heading at column `left` spans two columns, and every other heading spans
+ * both rows.
+ */
 function readGrouped(kind: LedgerKind, left: number, ...lines: Cell[][]) {
   const merges = [...(lines[0] ?? []).keys()]
     .filter((at) => at !== left + 1)
@@ -29,7 +32,7 @@ function readMerged(kind: LedgerKind, merges: Merge[], lines: Cell[][]) {
   return {rows, remarks, carried, asked: openQuestions(all.reading), ...tallied.figures()}
 }
 
-test('an amount is the same however a book writes it', (t) => {
+test('an amount is parsed identically in all accounting notations', (t) => {
   fc.assert(
     fc.property(fc.integer({min: 1, max: 99_999_999_999_999}), (satang) => {
       const text = formatBaht(satang)
@@ -44,7 +47,7 @@ test('an amount is the same however a book writes it', (t) => {
   for (const written of ['1.250', '12,34', 'ห้าร้อย', '--5', '(5', '()', 1e12]) t.is(readBookAmount(written), null)
 })
 
-test('a trial balance is read with its credits in brackets, beneath its titles and above its total', (t) => {
+test('a trial balance with bracketed credits is read without its title and total rows', (t) => {
   const {rows, total, remarks, asked} = read(
     'trialBalance',
     ['รายงานงบทดลองหน่วยเบิกจ่ายรายเดือน'],
@@ -60,7 +63,7 @@ test('a trial balance is read with its credits in brackets, beneath its titles a
   t.deepEqual([rows.length, total, remarks, asked], [2, 70_000, ['ledger.remark.turned.credit'], []])
 })
 
-test('balances in a column for each side become one, and uneven sides are told', (t) => {
+test('separate debit and credit balance columns are combined, and unequal totals cause a warning', (t) => {
   const {rows, remarks, fields} = read(
     'trialBalance',
     ['รหัสบัญชี', 'ชื่อบัญชี', 'ยอดยกมา', null, 'ระหว่างงวด', null, 'ยอดยกไป', null],
@@ -76,7 +79,7 @@ test('balances in a column for each side become one, and uneven sides are told',
   t.deepEqual(remarks, ['ledger.remark.uneven'])
 })
 
-test('each kind of book is read under its everyday headings', (t) => {
+test('each type of ledger is recognised by its usual column headings', (t) => {
   const first = (kind: LedgerKind, ...lines: Cell[][]) => read(kind, ...lines).rows[0]
   t.like(
     first(
@@ -115,7 +118,7 @@ test('each kind of book is read under its everyday headings', (t) => {
 
 const head = ['เลขที่เอกสาร', 'วันที่', 'ผู้ขาย', 'จำนวนเงิน']
 
-test('a row with a cell that cannot be read stays in the population, with what stood there', (t) => {
+test('a row with an unreadable cell stays in the population and keeps the cell’s original text', (t) => {
   const {rows, total, unreadCount} = read(
     'payments',
     head,
@@ -131,7 +134,7 @@ test('a row with a cell that cannot be read stays in the population, with what s
   t.deepEqual([total, unreadCount], [30_000, 3])
 })
 
-test('one payee has one number in all writings of its name', (t) => {
+test('all spellings of a payee’s name get the same party number', (t) => {
   const names = ['หจก. ริมโขง การค้า', 'ห้างหุ้นส่วนจำกัด ริมโขงการค้า', 'บริษัท มุกดา จำกัด', 'บจก.มุกดา', 'มุกดาวัสดุ']
   const {rows} = read('payments', head, ...names.map((name, at) => [at, '5/10/2569', name, 100]))
   t.deepEqual(
@@ -140,14 +143,14 @@ test('one payee has one number in all writings of its name', (t) => {
   )
 })
 
-test('payments are turned when all are negative, and not when some are', (t) => {
+test('the signs of payments are reversed only if no payment is positive', (t) => {
   const amounts = (...all: number[]) =>
     read('payments', head, ...all.map((amount, at) => [at, '5/10/2569', 'ก', amount])).rows.map(({amount}) => amount)
   t.deepEqual(amounts(-5, 0, -7), [500, 0, 700])
   t.deepEqual(amounts(-5, 7), [-500, 700])
 })
 
-test('the further lines of a voucher, which repeat neither number nor day, belong to it', (t) => {
+test('a voucher’s continuation lines without a number and date inherit both from the first line', (t) => {
   for (const code of ['1101010101', null]) {
     const {rows, remarks, carried} = read(
       'vouchers',
@@ -166,7 +169,7 @@ test('the further lines of a voucher, which repeat neither number nor day, belon
   }
 })
 
-test('sums by month or class are no rows, and money without day, number or payee is one', (t) => {
+test('subtotal rows are skipped, but an ordinary amount without a date, number or payee is kept as a row', (t) => {
   const payments = read(
     'payments',
     ['วันที่', 'เลขที่', 'ผู้รับเงิน', 'รายการ', 'จำนวนเงิน'],
@@ -190,7 +193,7 @@ test('sums by month or class are no rows, and money without day, number or payee
   t.deepEqual([balances.rowCount, balances.total], [2, 500_00])
 })
 
-test('the day of an advance is not the day beneath the heading of its repayment', (t) => {
+test('an advance’s date is not taken from the date column under the repayment heading', (t) => {
   const {rows, asked} = readGrouped(
     'advances',
     4,
@@ -202,7 +205,7 @@ test('the day of an advance is not the day beneath the heading of its repayment'
   t.deepEqual(asked, [])
 })
 
-test('a fuel slip is known by its book and its number', (t) => {
+test('a fuel slip’s number combines its book number and its slip number', (t) => {
   const {rows, asked} = readGrouped(
     'fuel',
     1,
@@ -214,11 +217,11 @@ test('a fuel slip is known by its book and its number', (t) => {
   t.deepEqual([rows.map(({number}) => number), asked], [['12/1', '13/1'], []])
 })
 
-test('accumulated depreciation lessens an asset wherever its abbreviation stands', (t) => {
+test('an account is treated as accumulated depreciation wherever the abbreviation appears in its name', (t) => {
   for (const name of ['คสส-ครุภัณฑ์', 'อาคารพักอาศัย-คสส.', 'คตส-โปรแกรมคอมพิวเตอร์']) t.is(sideOf('1205010103', name), -1)
   t.is(sideOf('1205010101', 'อาคารพักอาศัย'), 1)
 })
 
-test('an advance that was repaid may leave what is owed empty', (t) => {
+test('the outstanding amount is not required in an advances ledger, because a repaid advance has none', (t) => {
   t.deepEqual(filledFields({kind: 'advances', fields: ['day', 'party', 'amount']}), ['day', 'party'])
 })

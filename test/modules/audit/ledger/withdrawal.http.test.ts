@@ -8,7 +8,7 @@ import {comeTo} from '../../../support/audit/working-papers.ts'
 const rows = [1, 2].map((at) => ({number: `PV-${at}`, day: '2026-03-02', party: 'ร้าน', amount: 100_00}))
 const reason = 'ไฟล์ของ <b>ปีก่อน</b>'
 
-test('a ledger is withdrawn with its results and samples, which stay and say so', async (t) => {
+test('a withdrawn ledger’s results and samples stay readable and are marked as withdrawn', async (t) => {
   const {deps, auditor, address: path, ledger, read, run} = await ledgerInFieldwork(t, 'payments', rows)
   const {client} = auditor
   const result = await run('doubles')
@@ -38,11 +38,11 @@ test('a ledger is withdrawn with its results and samples, which stay and say so'
   t.is((await draw()).status, 409)
   for (const act of ['tests', 'removal', 'withdrawal', 'confirmation'])
     t.is((await client.post(`${path}/${act}`, {reason, differenceReason: reason, version: '2'})).status, 409, act)
-  // a request that loaded the ledger before it was withdrawn
+  // Simulates a request that loaded the ledger before it was withdrawn.
   await t.throwsAsync(transact(deps, auditor.caller, (tx) => askAllTests(tx, ledger)))
 })
 
-test('only the team withdraws, only what was confirmed, and only while papers are written', async (t) => {
+test('only the team can withdraw a ledger, only a confirmed one, and only while working papers are editable', async (t) => {
   const {deps, auditor, staff, address: path, engagementId} = await ledgerInFieldwork(t, 'payments', rows)
   const withdraw = async ({client} = auditor) => (await client.post(`${path}/withdrawal`, {reason})).status
   t.is(await withdraw(await staff('auditor', 'นอกทีม')), 403)
@@ -53,7 +53,7 @@ test('only the team withdraws, only what was confirmed, and only while papers ar
   t.is(await withdraw(), 409)
 })
 
-test('an impaired auditor withdraws no ledger, even as head of the unit', async (t) => {
+test('an impaired auditor cannot withdraw a ledger, even as chief audit executive', async (t) => {
   const {deps, auditor, chief, address: path} = await ledgerInFieldwork(t, 'payments', rows)
   const {agencyId} = await deps.db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
   const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId}

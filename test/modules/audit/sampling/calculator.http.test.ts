@@ -2,7 +2,7 @@
 import test from 'ava'
 import {auditOffice} from '../../../support/audit/audit-office.ts'
 
-test('the calculator gives the published sizes and bounds', async (t) => {
+test('the sampling calculator reproduces published sample sizes and upper error limits', async (t) => {
   const {client} = (await auditOffice(t)).auditor
   const ask = async (query: string) => (await client.getJson(`/audit/sampling/${query}`)).json()
   // AICPA, Audit Sampling (2017), tables A-1, C-1 and A-3
@@ -18,7 +18,7 @@ test('the calculator gives the published sizes and bounds', async (t) => {
   t.is((await ask('size')).answer, null)
 })
 
-test('what cannot be calculated is refused at its fields, and stays as it was typed', async (t) => {
+test('invalid calculator input is rejected at its fields and is preserved', async (t) => {
   const {client} = (await auditOffice(t)).auditor
   const refusals = {
     'size?method=x&confidence=100&tolerable=5&expected=5': ['method', 'confidence', 'expected'],

@@ -7,7 +7,7 @@ import type {DrawnSample, Examination, Item, Mark, TickSheet} from '#modules/aud
 
 type Row = Partial<Item> & {error?: number; mark?: Mark | null}
 
-/** Unless a row says otherwise, it is worth 1,000 and correct. */
+/** Builds a tested sample with its test sheet. By default each row has a book value of 1,000 and no error. */
 function examined(
   kind: DrawnSample['kind'],
   strata: DrawnSample['strata'],
@@ -45,7 +45,7 @@ test('a sample of the planned size with the expected deviations is accepted', (t
   fc.assert(holds, {numRuns: 40, seed: 46})
 })
 
-test('a decimal is read as it is written, and no other text is one', (t) => {
+test('a decimal number is parsed exactly, and any other text gives NaN', (t) => {
   fc.assert(
     fc.property(fc.integer(), (value) => readDecimal(String(value / 1000)) === value / 1000),
     {seed: 46},
@@ -54,7 +54,7 @@ test('a decimal is read as it is written, and no other text is one', (t) => {
   for (const text of ['', '0x10', 'Infinity', '1,5', '1.2.3']) t.is(readDecimal(text), Number.NaN)
 })
 
-test('the verdict turns from accepted to inconclusive to material, and only examined items count', (t) => {
+test('as deviations increase, the verdict goes from accepted to inconclusive to material, and only tested items count', (t) => {
   const among60 = (count: number, mark: Mark | null) =>
     examined('random', million, [...times(count, {mark}), ...times(60 - count)], {measure: 'attribute'})
   t.deepEqual(
@@ -66,7 +66,7 @@ test('the verdict turns from accepted to inconclusive to material, and only exam
   t.is(obstacleOf(among60(60, 'na')), 'noneApplies')
 })
 
-test('errors of items examined in full count as found, and understatements lower nothing', (t) => {
+test('errors in items selected with certainty are not extrapolated, and understatements do not offset overstatements', (t) => {
   const rows = [{book: 500_000, error: 7000, stratum: null}, {error: 250}, {error: -500}, ...times(48)]
   const [none = 0, one = 0] = [0, 1].map((k) => upperRates.binomial(95, 50, k))
   t.like(evaluate(examined('monetary', million, rows)), {
@@ -85,25 +85,25 @@ test('an item that was drawn three times counts three times', (t) => {
   )
 })
 
-test('strata are projected each by itself, and one with a single item gives no bound', (t) => {
+test('each stratum’s error is projected separately, and a stratum sampled with a single item gives no upper limit', (t) => {
   const strata = [...million, {count: 10, amount: 10_000}, {count: 1, amount: 1000}]
   const rows = [{error: 10}, {}, {stratum: 1, error: 100}, {stratum: 2, error: 7}]
   t.is(evaluate(examined('strata', strata, [...rows, {stratum: 1}]))?.projected, 5507)
   t.like(evaluate(examined('strata', strata, rows)), {upper: null, verdict: 'unbounded'})
 })
 
-test('a few correct amounts prove little, all of them everything', (t) => {
+test('a small error-free sample is inconclusive, but an error-free test of the whole population is accepted', (t) => {
   t.is(evaluate(examined('random', million, times(5)))?.verdict, 'inconclusive')
   t.like(evaluate(examined('random', [{count: 5, amount: 5000}], times(5))), {upper: 0, verdict: 'accept'})
   t.is(obstacleOf(examined('random', [{count: 9, amount: null}], times(5), {bookValue: 4999})), 'bookValue')
 })
 
-test('a random sample sized for a small population accepts correct amounts too', (t) => {
+test('an error-free random sample sized for a small population is also accepted in a monetary evaluation', (t) => {
   const n = sampleSize('attribute', {confidence: 95, tolerable: 5, expected: 0, population: 200})!
   t.is(evaluate(examined('random', [{count: 200, amount: 200_000}], times(n)))?.verdict, 'accept')
 })
 
-test('a bound in money is never below the projection, nor that below what was found', (t) => {
+test('the upper error limit is at least the projected error, which is at least the error found', (t) => {
   const errors = fc.array(fc.record({error: fc.integer({min: -1000, max: 1000})}), {minLength: 2, maxLength: 40})
   const holds = fc.property(fc.constantFrom('random', 'monetary'), errors, (kind, rows) => {
     const {found, projected, upper} = evaluate(examined(kind, million, rows))!

@@ -7,7 +7,7 @@ import {comeTo, fieldwork, peer, written} from '../../../support/audit/working-p
 const ok = {rest: 'yes'}
 const failed = {...ok, check2: 'fail', note: 'ไม่มี  ใบเสร็จ $&'}
 
-test('a sample without a size takes it from the plan and the population', async (t) => {
+test('without a size, the sample size is calculated from the confidence level, tolerable rate and population', async (t) => {
   const {auditor, paper, read} = await fieldwork(t)
   const path = await paper()
   const fields = {population: 'numbers', count: '500', method: 'random', version: '1'}
@@ -19,7 +19,7 @@ test('a sample without a size takes it from the plan and the population', async 
   t.is((await read(auditor, `${path}/ticks/own/setup`)).form.fields.tolerable.value, '8')
 })
 
-test('negative rows are sampled apart, but the seed of an earlier sample draws as it did', async (t) => {
+test('negative amounts are sampled separately, but an earlier sample’s seed still selects the same rows', async (t) => {
   const {auditor, address, read} = await ledgerInFieldwork(t, 'payments', payments)
   const draw = async (fields: Record<string, string>) => {
     const sent = await auditor.client.post(`${address}/samples`, {
@@ -47,7 +47,7 @@ test('negative rows are sampled apart, but the seed of an earlier sample draws a
 })
 
 for (const source of ['paper', 'ledger'] as const)
-  test(`a sample drawn in a ${source} concludes once all is ticked, into its paper and a finding`, async (t) => {
+  test(`a sample drawn in a ${source} is evaluated once all items are tested, and its conclusion goes into the working paper and a finding`, async (t) => {
     const {auditor, paper, path, send, sheet, tick, read, sign} = await tickSheet(t, source)
     await tick(failed, ok, ok, ok, {check1: 'pass'})
     t.is((await sheet()).evaluation, null)
@@ -69,7 +69,7 @@ for (const source of ['paper', 'ledger'] as const)
     t.is((await sheet()).warnings.length, 2)
   })
 
-test('a changed tick ends the signature, and nobody signs until the conclusion is replaced', async (t) => {
+test('changing a sample item’s result invalidates the sign-off, and blocks signing until the conclusion is updated', async (t) => {
   const {auditor, paper, path, send, tick, read, sign} = await tickSheet(t, 'paper')
   await tick(failed, ok, ok, ok, ok)
   await send(`${path}/conclusion`)
@@ -85,7 +85,7 @@ test('a changed tick ends the signature, and nobody signs until the conclusion i
   t.is((await send(`${path}/finding`)).status, 409, 'nothing is wrong')
 })
 
-test('paper vouchers conclude in money from typed amounts', async (t) => {
+test('a sample of paper vouchers is evaluated in money from manually entered amounts', async (t) => {
   const {path, send, sheet, tick} = await tickSheet(t, 'paper', {measure: 'monetary', bookValue: '200,000'})
   const wrong = await tick({book: 'พัน', check1: 'x'}, {audited: '-5'})
   t.is(wrong.text.match(/class="field-error"/g)?.length, 3)
@@ -97,7 +97,7 @@ test('paper vouchers conclude in money from typed amounts', async (t) => {
   t.regex((await send(`${path}/setup`, {...setup, measure: 'monetary'})).text, /href="#f-bookValue"/)
 })
 
-test('ticks follow their check, and a new check inherits none', async (t) => {
+test('recorded results stay with their attribute when attributes are reordered or reworded, and a new attribute starts empty', async (t) => {
   const {path, send, sheet, tick} = await tickSheet(t, 'paper', {checks: 'ก\nข'})
   await tick(failed)
   const marksAfter = async (checks: string, changedChecks = '') => {
@@ -112,7 +112,7 @@ test('ticks follow their check, and a new check inherits none', async (t) => {
   t.deepEqual(await marksAfter('จก', 'replaced'), [null, 'pass'])
 })
 
-test('a ticked sample can grow, and is exchanged only after its sheet was discarded with a reason', async (t) => {
+test('a tested sample can be enlarged, but can be redrawn only after its test sheet is discarded with a reason', async (t) => {
   const {auditor, paper, path, send, draw, sheet, tick, read} = await tickSheet(t, 'paper')
   await tick(failed, ok, ok, ok, ok)
   await send(`${path}/conclusion`)
@@ -129,7 +129,7 @@ test('a ticked sample can grow, and is exchanged only after its sheet was discar
   t.is((await draw({seed: '2'})).status, 303)
 })
 
-test('a larger sample of the same ledger begins with the ticks of the first', async (t) => {
+test('a larger sample of the same ledger inherits the results recorded for the first sample', async (t) => {
   const {auditor, paper, path, send, draw, tick, read} = await tickSheet(t, 'ledger')
   await tick(failed)
   t.is((await send(`${paper}/results/${path.slice(-26)}/removal`)).status, 409)
@@ -138,14 +138,14 @@ test('a larger sample of the same ledger begins with the ticks of the first', as
   t.regex((await read(auditor, location ?? '')).lead, /ตรวจแล้ว 1 จาก 9/)
 })
 
-test('the sample of a withdrawn ledger concludes nothing', async (t) => {
+test('no conclusion can be recorded for a sample of a withdrawn ledger', async (t) => {
   const {address, path, send, tick} = await tickSheet(t, 'ledger')
   await tick(failed, ok, ok, ok, ok)
   t.is((await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})).status, 303)
   t.is((await send(`${path}/conclusion`)).status, 409)
 })
 
-test('a concluded sample whose ledger is withdrawn gives no finding and leaves the report', async (t) => {
+test('once its ledger is withdrawn, a concluded sample cannot produce a finding and is left out of the report', async (t) => {
   const {deps, engagementId, address, path, send, tick} = await tickSheet(t, 'ledger')
   await tick(failed, ok, ok, ok, ok)
   t.is((await send(`${path}/conclusion`)).status, 303)
@@ -161,7 +161,7 @@ for (const [source, population] of [
   ['paper', /"200"/],
   ['ledger', /"199"/],
 ] as const)
-  test(`the report has the population of a sample from a ${source}, and its conclusion while that holds`, async (t) => {
+  test(`the report shows the population of a sample from a ${source}, and its conclusion as long as that is up to date`, async (t) => {
     const {deps, engagementId, path, send, tick} = await tickSheet(t, source)
     const reported = async () => JSON.stringify(await sampleBlocks(deps.db, engagementId))
     await tick(failed, ok, ok, ok, ok)
@@ -173,7 +173,7 @@ for (const [source, population] of [
     t.notRegex(await reported(), /ข้อสรุป/)
   })
 
-test('a reviewer only reads, and nothing is ticked from a stale page or after the report', async (t) => {
+test('the test sheet is read-only for a peer reviewer, and rejects results from a stale page or after the report', async (t) => {
   const {deps, auditor, engagementId, path, send, tick, read} = await tickSheet(t, 'ledger')
   const reviewer = await peer(deps, engagementId, auditor.client)
   t.like(await read(reviewer, path), {tick: null, upload: null})

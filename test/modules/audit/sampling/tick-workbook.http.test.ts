@@ -18,7 +18,7 @@ async function exported(t: ExecutionContext, source: 'paper' | 'ledger', more = 
   return {...office, rows: utils.sheet_to_json<Row>(sheet, {defval: ''}), upload}
 }
 
-test('a workbook names each file, and comes back filled in and sorted', async (t) => {
+test('the exported test sheet identifies each sampled document, and can be imported after it is filled in and re-sorted', async (t) => {
   const {rows, upload, sheet, path} = await exported(t, 'ledger', {measure: 'monetary'})
   for (const text of ['ฎ.1/2569', 'หจก. มุกดาการค้า']) t.true(Object.values(rows[0]!).includes(text))
   const filled = rows.map((row, at) => ({
@@ -31,7 +31,7 @@ test('a workbook names each file, and comes back filled in and sorted', async (t
   t.like(await sheet(), {evaluation: {found: 900_000_00}, items: [{marks: [{mark: 'pass'}, {mark: 'fail'}]}]})
 })
 
-test('an empty cell neither passes nor erases, and an old file undoes nothing', async (t) => {
+test('importing a test sheet ignores empty cells, and an outdated file cannot overwrite newer results', async (t) => {
   const {rows, upload, sheet, tick, path} = await exported(t, 'paper')
   await tick({check2: 'fail'})
   t.is((await upload(rows.map((row, at) => (at < 2 ? {...row, [first]: 'ผ่าน'} : row)))).location, path)
@@ -39,7 +39,7 @@ test('an empty cell neither passes nor erases, and an old file undoes nothing', 
   t.regex((await upload(rows.map((row) => ({...row, [second]: 'ผ่าน'})))).text, /บันทึกผลที่ต่างออกไปในระบบหลังจากส่งออก/)
 })
 
-test('an unknown mark, a repeated row or the file of other checks saves nothing', async (t) => {
+test('a test sheet import saves nothing if it has an unknown mark, a duplicate row or different attributes', async (t) => {
   const {rows, upload, sheet, send, path} = await exported(t, 'paper')
   const filled = rows.map((row, at) => ({...row, [first]: at ? 'ผ่าน' : 'อาจจะ', [second]: 'ผ่าน'}))
   const {text} = await upload([...filled, filled[1]!])

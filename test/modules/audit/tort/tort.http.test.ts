@@ -10,7 +10,7 @@ import {isStoredPlain} from '../../../support/services/stored-files.ts'
 
 const persons = 'นายสมมุติ ต้องชดใช้'
 
-/** Damage that the State Audit Office found, and a second auditor. */
+/** Sets up a State Audit Office finding that involves damage, and a second auditor. */
 async function damaged(t: ExecutionContext) {
   const office = await auditedAgency(t)
   const {deps, unit, staff, auditor, agency} = office
@@ -28,7 +28,7 @@ async function damaged(t: ExecutionContext) {
 
 const idOf = (who: Staff) => who.caller.actor.officialId ?? ''
 
-test('damage is followed from its report to the last payment', async (t) => {
+test('a tort case is tracked from the damage report to the last payment', async (t) => {
   const {auditor, governor, tort, take, ruled} = await damaged(t)
   t.like((await read(governor, '/audit/torts')).items, [
     {href: tort, next: 'report', day: '2026-11-12', amount: 100_000_00},
@@ -60,7 +60,7 @@ test('damage is followed from its report to the last payment', async (t) => {
   for (const lang of ['th', 'en']) t.is((await auditor.client.get(`${tort}?lang=${lang}`)).status, 200)
 })
 
-test('who may be liable is seen by the governor, the head and the auditor in charge, and by nobody else', async (t) => {
+test('only the governor, the chief auditor and the auditor in charge see who may be liable', async (t) => {
   const {auditor, second, chief, governor, head, contact, staff, deps, finding, tort, ruled} = await damaged(t)
   await ruled()
   const form = `${tort}/steps/new/sent`
@@ -111,7 +111,7 @@ test('who may be liable is seen by the governor, the head and the auditor in cha
   t.is((await second.client.get(`/audit/torts/${id}`)).location, tort)
 })
 
-test('an auditor with a relative at the agency neither begins its case nor is given it', async (t) => {
+test('an auditor with a relative at the agency can neither open its tort case nor take it over', async (t) => {
   const {second, chief, agency, tort, take} = await damaged(t)
   await send(t, second, `/audit/auditors/${idOf(second)}/kin`, {
     relation: 'spouse',
@@ -125,7 +125,7 @@ test('an auditor with a relative at the agency neither begins its case nor is gi
   t.regex(problemsOf(refused.text), /บั่นทอนความเป็นอิสระ/)
 })
 
-test('a step that cannot be right is refused with all its faults, and leaves nothing', async (t) => {
+test('an invalid step is rejected with all its errors, and nothing is stored', async (t) => {
   const {auditor, deps, tort, take} = await damaged(t)
   const wrong = async (kind: string, form: Record<string, string>) => {
     const path = `${tort}/steps/new/${kind}`
@@ -161,7 +161,7 @@ test('a step that cannot be right is refused with all its faults, and leaves not
   t.deepEqual(await wrong('ruling', {onDay: '7/11/2569', outcome: 'not-liable', amount: '5'}), ['amount'])
 })
 
-test('of two who begin at once the second is told, and keeps what he typed', async (t) => {
+test('when two auditors open the same case at once, the second gets a conflict and keeps the input', async (t) => {
   const {second, tort, take} = await damaged(t)
   await take('reported', {onDay: '6/11/2569', amount: '100,000'})
   const late = await second.client.post(`${tort}/steps/new/reported`, {
@@ -196,7 +196,7 @@ test('a mistyped step is corrected or withdrawn with a reason, and the history k
   t.like(await read(auditor, tort), {amount: 0, outstanding: 0, next: {stage: 'closing'}})
 })
 
-test('only the head closes a case early, and withdrawing the closing opens it again', async (t) => {
+test('only the chief auditor closes a case early, and withdrawing the closure reopens the case', async (t) => {
   const {auditor, chief, tort, take} = await damaged(t)
   const closing = {onDay: '1/12/2569', words: 'ไม่ได้เกิดจากเจ้าหน้าที่'}
   t.is((await auditor.client.post(`${tort}/steps/new/closed`, {...closing, version: '0'})).status, 403)
@@ -206,7 +206,7 @@ test('only the head closes a case early, and withdrawing the closing opens it ag
   t.like((await read(chief, '/audit/torts')).items, [{next: 'report'}])
 })
 
-test("time limits are the office's own, and the page says so", async (t) => {
+test('time limits come from the office’s settings, and the page states this', async (t) => {
   const {auditor, staff, tort, ruled} = await damaged(t)
   await ruled()
   t.like((await read(auditor, tort)).next, {dueOn: '2026-12-11', why: 'ระยะเวลา 7 วัน ตามที่สำนักงานกำหนดเอง'})
@@ -219,7 +219,7 @@ test("time limits are the office's own, and the page says so", async (t) => {
   t.regex(JSON.stringify((await read(auditor, '/')).days), /23 มกราคม[^\]]*ส่งสำนวนให้กระทรวงการคลัง/)
 })
 
-test("damage in the unit's own finding is followed from its issue, also when the finding is closed", async (t) => {
+test('damage in the audit unit’s own finding is tracked once the finding is issued, even after it is closed', async (t) => {
   const {auditor, add, issued, answered, rowOf} = await auditedAgency(t)
   const listed = async () => (await read(auditor, '/audit/torts')).items.map(({href}: {href: string}) => href)
   const harmless = await add()
@@ -245,7 +245,7 @@ test("damage in the unit's own finding is followed from its issue, also when the
   await step(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
 })
 
-test('the case of an auditor who has left waits for the head, who alone passes it', async (t) => {
+test('the case of an auditor who has left becomes a task for the chief auditor, who alone can reassign it', async (t) => {
   const {deps, auditor, second, chief, tort, ruled} = await damaged(t)
   await ruled()
   await retires(deps, auditor, '2027-01-15')

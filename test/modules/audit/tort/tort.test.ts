@@ -31,7 +31,7 @@ const inquired = [
 const liable = at('ruling', '2024-02-29', {outcome: 'liable', amount: 600})
 const ordered = [...inquired, liable, at('sent', '2024-03-01'), at('order', '2024-04-01', {amount: 500})]
 
-test('each step says what is next, by the setting that belongs to it', (t) => {
+test('each step determines the next stage, whose due date follows that stage’s setting', (t) => {
   const opinion = at('opinion', '2024-03-20', {outcome: 'liable', amount: 500})
   const all = [...ordered.slice(0, 5), opinion, ...ordered.slice(5), at('payment', '2024-04-02', {amount: 500})]
   t.deepEqual(
@@ -53,14 +53,14 @@ test('each step says what is next, by the setting that belongs to it', (t) => {
   )
 })
 
-test('a day that a letter sets goes before the setting, and a part payment alone does not move it', (t) => {
+test('a due date set by a letter overrides the setting, and a partial payment alone does not move the due date', (t) => {
   t.deepEqual(standing(at('reported', '2024-01-10', {nextDueOn: '2024-03-01'})).due, {on: '2024-03-01', by: null})
   const part = at('payment', '2024-05-01', {amount: 100})
   t.is(standing(...ordered, part).due?.on, '2024-04-09')
   t.is(standing(...ordered, {...part, nextDueOn: '2024-06-01'}).due?.on, '2024-06-01')
 })
 
-test('nothing is due after a limitation period ends, and an order stops them', (t) => {
+test('no due date falls after the end of a limitation period, and an order to pay stops all limitation periods', (t) => {
   t.deepEqual(standing(...inquired, liable, at('sent', '2025-06-01')).due, {on: '2026-02-28', by: 'rulingYears'})
   t.deepEqual(standing(at('reported', '2024-01-10', {occurredOn: '2014-01-11'})).due, {
     on: '2024-01-11',
@@ -75,18 +75,18 @@ test('nothing is due after a limitation period ends, and an order stops them', (
   t.deepEqual(standing(...ordered).limitations, [])
 })
 
-test('an opinion that comes after the order asks for a new one only when it differs', (t) => {
+test('an opinion received after the order to pay requires a new order only if the amount differs', (t) => {
   const opinion = (amount: number) => at('opinion', '2024-09-01', {outcome: 'liable', amount})
   t.like(standing(...ordered, opinion(500)), {next: 'payment', amount: 500})
   t.like(standing(...ordered, opinion(700)), {next: 'order', amount: 500})
 })
 
-test('a case that ends early leaves unpaid only what somebody was found to owe', (t) => {
+test('a case closed early has an outstanding amount only if someone was ruled liable', (t) => {
   t.like(standing(...inquired, at('closed', '2024-09-01')), {amount: 0, outstanding: 0})
   t.like(standing(...inquired, liable, at('closed', '2024-09-01')), {amount: 600, outstanding: 600})
 })
 
-test('whatever way a case takes, its next step can be recorded and its money adds up', (t) => {
+test('after any sequence of steps, the next step can be recorded and the amounts add up', (t) => {
   const choices = fc.array(fc.tuple(fc.nat(), fc.integer({min: 1, max: 2000})), {maxLength: 16})
   fc.assert(
     fc.property(choices, (chosen) => {

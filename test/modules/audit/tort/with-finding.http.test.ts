@@ -4,7 +4,7 @@ import {read, send} from '../../../support/audit/audit-plans.ts'
 import {auditedAgency} from '../../../support/audit/follow-up.ts'
 import {letter, step} from '../../../support/others.ts'
 
-test('what was returned and what was paid in a tort case make one sum, on the board and for the governor', async (t) => {
+test('refunds and tort payments are added together in the findings list and in the governor’s report', async (t) => {
   const {auditor, governor, agency} = await auditedAgency(t)
   const finding = await send(t, auditor, '/audit/findings/others', letter(agency, {toReturn: '100,000'}))
   const take = (kind: string, form: Record<string, string>) => step(t, auditor, finding, kind, form)
@@ -26,7 +26,7 @@ test('what was returned and what was paid in a tort case make one sum, on the bo
   )
 })
 
-test('the yearly report counts what was paid in a tort case as returned', async (t) => {
+test('the annual report counts tort payments as money returned', async (t) => {
   const {auditor, issued} = await hearing(t)
   const finding = `/audit/findings/${await issued({damage: '5,000'})}`
   await step(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
@@ -39,7 +39,7 @@ for (const [how, payload] of [
   ['withdraws', /มีการถอนข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้แล้ว/],
   ['amends', /ข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้ได้รับการแก้ไข และไม่ได้ระบุความเสียหาย/],
 ] as const)
-  test(`a case says that its ground is gone when the unit ${how} the finding`, async (t) => {
+  test(`a tort case warns that it has lost its basis when the audit unit ${how} the finding`, async (t) => {
     const office = await hearing(t)
     const {auditor, chief, governor} = office
     const id = await office.issued({damage: '5,000'})
@@ -54,7 +54,7 @@ for (const [how, payload] of [
     t.like(await read(governor, `${finding}/tort`), {outstanding: 0, groundless: {text: null}})
   })
 
-test('an auditor who turns out impaired no longer keeps his case, and the head is told to hand it over', async (t) => {
+test('an auditor who becomes impaired can no longer work on their case, and the chief auditor is prompted to reassign it', async (t) => {
   const {auditor, chief, agency} = await auditedAgency(t)
   const finding = await send(t, auditor, '/audit/findings/others', letter(agency))
   const tort = `${finding}/tort`

@@ -7,7 +7,7 @@ import {twoYears} from '#modules/duties/pmqa/pmqa.store.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
 import {linesOf} from '../../../support/services/live.ts'
 
-test('the example published all of last year, and its audit results name no agency', async (t) => {
+test('the example province has published all of last year’s items, and its audit results name no agency', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const province = (await provinceUnit(deps.db)) ?? ''
   t.deepEqual(await opennessFacts(deps.db, province, 2569), {
@@ -23,7 +23,7 @@ test('the example published all of last year, and its audit results name no agen
   t.notRegex(results, /สำนักงาน|ที่ทำการ/)
 })
 
-test('the example’s agreement has last year’s score of PMQA, and takes this year’s in the last quarter', async (t) => {
+test('the example province’s performance agreement has last year’s PMQA score, and accepts this year’s only in the last quarter', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const [now, last] = await twoYears(deps.db, (await provinceUnit(deps.db)) ?? '', 2570)
   if (!now || !last) return t.fail('two years')

@@ -4,7 +4,7 @@ import {centreOffice} from '../../../support/damrongtham/centre.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {linesOf, recordsBegin} from '../../../support/services/live.ts'
 
-test('structure, plan and report count the staff of their year, and name nobody', async (t) => {
+test('the structure, HR plan and HR report pages count the staff of their year and name no one', async (t) => {
   const office = await docketOffice(t)
   await office.colleague('มาใหม่ ปีนี้', [], {enteredOn: '2026-11-02', birthDate: '1967-03-01'})
   const treasury = async (year: number) =>
@@ -23,7 +23,7 @@ test('structure, plan and report count the staff of their year, and name nobody'
   t.is(await linesOf(office, 'audit-results', 2570), null)
 })
 
-test("the way of a complaint has the law's days, and the page for complaints only while it is open", async (t) => {
+test('the complaint procedure page states the legal deadline, and the channel page links to the public form only while it is enabled', async (t) => {
   const office = await docketOffice(t)
   t.regex(String(await linesOf(office, 'complaint-procedure', 2570)), /แจ้งผู้ร้องภายใน 15 วัน/)
   t.notRegex(String(await linesOf(office, 'complaint-channel', 2570)), /\/report/)
@@ -33,7 +33,7 @@ test("the way of a complaint has the law's days, and the page for complaints onl
   t.regex(String(await linesOf(office, 'complaint-channel', 2570)), /\/report/)
 })
 
-test("the centre's times are medians of ended matters, without small numbers", async (t) => {
+test('the centre’s handling times are medians of closed matters, and are withheld for small counts', async (t) => {
   const office = await centreOffice(t)
   const ended = async (closedOn: string) =>
     (await office.matter({receivedOn: '2026-10-01'})).put({state: 'closed', toldOn: '2026-10-03', closedOn})

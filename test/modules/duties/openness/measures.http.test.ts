@@ -5,7 +5,7 @@ import {linesOf} from '../../../support/services/live.ts'
 
 const done = {result: 'อบรมแล้ว 84 คน', spent: '40,500.50', doneOn: '10/1/2570'}
 
-test('measures make a plan and, with their results, its report', async (t) => {
+test('measures generate the anti-corruption plan page, and their results generate its report page', async (t) => {
   const office = await dutyOffice(t)
   const {hr, head} = office
   t.is(await linesOf(office, 'anti-corruption-plan', 2570), null)
@@ -29,14 +29,14 @@ test('measures make a plan and, with their results, its report', async (t) => {
   t.is((await hr.postJson(`${row.href}/remove`, {version: 2})).json().plans[0].rows.length, 1)
 })
 
-test('all errors of a measure are told at once', async (t) => {
+test('all validation errors of a measure are returned at once', async (t) => {
   const {hr} = await dutyOffice(t)
   const answer = await addMeasure(hr, {title: '', budget: '-1', dueOn: '1/10/2570', doneOn: '16/1/2570'})
   t.deepEqual(Object.keys(answer.json().error.fields).sort(), ['budget', 'doneOn', 'dueOn', 'result', 'title'])
   for (const year of ['x', '2572', '1e9']) t.is((await hr.get(`/duties/measures?year=${year}`)).status, 404)
 })
 
-test("last year's ITA result stands before the measures that answer it", async (t) => {
+test('the integrity measures page shows last year’s ITA result before the measures that address it', async (t) => {
   const office = await dutyOffice(t)
   const send = (fields: object) =>
     office.hr.postJson('/duties/measures/result?year=2569', {

@@ -24,7 +24,7 @@ async function opened(t: ExecutionContext, items?: object[]) {
   return {...office, open: year, publish, withdrawal, facts: () => opennessFacts(deps.db, province, 2570)}
 }
 
-test('all that is ready is published in one step, and anybody reads it', async (t) => {
+test('all ready items are published in one step, and anyone can read them', async (t) => {
   const {hr, head, nobody, open, facts} = await opened(t)
   t.like((await nobody.getJson('/open')).json(), {items: [], year: null})
   t.notRegex((await nobody.get('/sign-in')).text, /href="\/open"/)
@@ -51,7 +51,7 @@ test('all that is ready is published in one step, and anybody reads it', async (
     t.is((await nobody.get(path)).status, 404, path)
 })
 
-test('the public reads a kept copy until a new edition replaces it at the same address', async (t) => {
+test('the public sees a stored snapshot until a new version replaces it at the same URL', async (t) => {
   const {hr, nobody, open, publish} = await opened(t)
   await addMeasure(hr, {title: '<b>มาตรการแรก</b>'})
   const stale = await open.item('O23')
@@ -67,7 +67,7 @@ test('the public reads a kept copy until a new edition replaces it at the same a
   t.is((await nobody.get(earlier)).status, 303)
 })
 
-test('nothing goes out that the preview did not show', async (t) => {
+test('publishing gets a conflict if the content has changed since the preview', async (t) => {
   const {hr, nobody, open} = await opened(t)
   const {address: path, version} = await open.item('O23')
   const seenIn = ({text}: Answer) => /name="seen" value="([^"]+)"/.exec(text)?.[1] ?? ''
@@ -89,7 +89,7 @@ test('nothing goes out that the preview did not show', async (t) => {
   t.regex((await nobody.get('/open/2570/O23')).text, /มาตรการที่เพิ่ม 1/)
 })
 
-test('what is withdrawn leaves the public page at once, also in a closed year; earlier years stay', async (t) => {
+test('a withdrawn item leaves the public page at once, even in a closed year, and earlier years stay public', async (t) => {
   const items = ['A', 'B'].map((code) => ({code, title: 'ช่องทาง', due: '04-30', page: 'complaint-channel'}))
   const {hr, head, nobody, open, publish, withdrawal, facts, year} = await opened(t, items)
   await publishReady(hr, (await year('openness', 2569)).address, ['O17'])
@@ -109,7 +109,7 @@ test('what is withdrawn leaves the public page at once, also in a closed year; e
   t.like((await nobody.getJson('/open')).json(), {year: 2569, items: [{code: 'O17'}]})
 })
 
-test('a link is published with its picture, which stays inside', async (t) => {
+test('publishing a link requires a screenshot, which is not made public', async (t) => {
   const {hr, nobody, open} = await opened(t)
   const {address: path, version} = await open.item('O3')
   t.deepEqual(refusedAt(await hr.postJson(`${path}/disclosure/link`, {version, url: 'javascript:x'})), ['url', 'files'])
@@ -127,7 +127,7 @@ test('a link is published with its picture, which stays inside', async (t) => {
   t.regex((await hr.get(path)).text, /ยังแสดงต่อสาธารณะ/)
 })
 
-test('the report of gifts counts as published while its item stands', async (t) => {
+test('the gift report counts as published until its item is withdrawn', async (t) => {
   const {hr, open, facts, withdrawal, deps, province} = await opened(t)
   await publishLinkOf(hr, (await open.item('O20')).address)
   t.like(await facts(), {giftReportPublishedOn: '2027-01-15'})
@@ -152,7 +152,7 @@ quick(test)("the assessor's score is explained and made final, and the public se
   t.notRegex((await nobody.getJson('/open/2570/O1')).text, /ตารางแรก|score/)
 })
 
-test('more published items take no more queries', async (t) => {
+test('the query count does not grow with the number of published items', async (t) => {
   const {hr, open, deps} = await opened(t)
   const queries = countQueries(deps)
   const client = (await serve(t, deps)).as(hr.cookie)
@@ -168,7 +168,7 @@ test('more published items take no more queries', async (t) => {
   t.is(await asked(), few)
 })
 
-test('an edition keeps its title when the list gives its code to something else', async (t) => {
+test('a published version keeps its title when the checklist reassigns its code', async (t) => {
   const {hr, nobody, open, list, publish} = await opened(t, [
     {code: 'O1', title: 'โครงสร้าง', due: '04-30', page: 'structure'},
   ])
@@ -185,7 +185,7 @@ test('an edition keeps its title when the list gives its code to something else'
   t.deepEqual(await titles(), ['แผนบุคลากร', 'O1 แผนบุคลากร'])
 })
 
-test('wherever demands or check points are ticked, a list that was not read in its source says so', async (t) => {
+test('every page for ticking requirements or check points warns if the checklist was not verified against its source', async (t) => {
   const {hr, open, year, list} = await opened(t)
   const item = (await open.item('O1')).address
   const pmqa = await year('pmqa')

@@ -35,7 +35,7 @@ test('of all generated pages, an office without records can publish only those t
   t.is((await publishGifts()).status, 200)
 })
 
-test('a further page without records is left out of its item, and the form says so', async (t) => {
+test('an additional generated page without records is omitted from its item, and the form says so', async (t) => {
   const {hr, nobody, list, year} = await dutyOffice(t)
   list('openness', 2570, [
     {code: 'O1', title: 'โครงสร้าง', due: '04-30', page: 'structure', more: {also: [{page: 'gift-report'}]}},
@@ -46,7 +46,7 @@ test('a further page without records is left out of its item, and the form says 
   t.is((await nobody.getJson('/open/2570/O1')).json().parts.length, 1)
 })
 
-test('two complaints are not ready for publication, and four are published as yearly totals', async (t) => {
+test('statistics of two complaints cannot be published, and four complaints are published as annual totals', async (t) => {
   const {officer, docket} = await docketOffice(t)
   const {location} = await officer.post('/duties/years/new', {kind: 'openness', fiscalYear: '2570'})
   const address = location?.split('?')[0] ?? ''

@@ -13,7 +13,7 @@ import {countQueries} from '../../../support/queries.ts'
 
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
-test('HR sees which office is behind with what, and reminds those the forms wait for', async (t) => {
+test('HR sees each office’s overdue appraisal steps and can remind the people responsible', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, head, official, clerk} = office
   const round = await openRound(t, office)
@@ -49,7 +49,7 @@ test('HR sees which office is behind with what, and reminds those the forms wait
   t.regex((await hr.get('/appraisal/progress')).text, /เตือนครั้งล่าสุด/)
 })
 
-test('a result on which the screening committee differs is told only when that was decided', async (t) => {
+test('a result that the screening committee disputes is released only after the dispute is decided', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, head, official, colleague, governor} = office
   const round = await openRound(t, office)
@@ -96,7 +96,7 @@ test('a result on which the screening committee differs is told only when that w
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('told results stand in the files, and the names of the upper levels are published to everybody', async (t) => {
+test('released results appear in personnel files, and the names with top ratings are published to everyone', async (t) => {
   const office = await appraisalOffice(t)
   const {hr, official, colleague, otherHead, head} = office
   const round = await openRound(t, office)
@@ -126,7 +126,7 @@ test('told results stand in the files, and the names of the upper levels are pub
   t.notRegex((await otherHead.client.get(`${round}/honours/print`)).text, /มานะ อดทน/)
 })
 
-test('names are published without percentages; those that a program sends are shown and can be taken out', async (t) => {
+test('top ratings are published without percentages, but percentages sent through the API are shown and can be removed', async (t) => {
   const office = await appraisalOffice(t)
   const {hr, official} = office
   const round = await openRound(t, office)
@@ -145,7 +145,7 @@ test('names are published without percentages; those that a program sends are sh
   t.deepEqual(await percents(), [])
 })
 
-test('the pages over a round are for whoever needs them, valid, and cost the same however many forms there are', async (t) => {
+test('a round’s overview pages enforce permissions, are valid HTML and run a constant number of queries', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, governor, admin, official, head, clerk, somebody} = office
   const round = await openRound(t, office)
@@ -197,7 +197,7 @@ test('the pages over a round are for whoever needs them, valid, and cost the sam
   t.is((await clerk.get(`/appraisal/scores/export.xlsx?${query}`)).status, 403)
 })
 
-test('progress opens on the round of the province, although an agency opened one later', async (t) => {
+test('the progress page defaults to the province’s round, even if an agency opened a round later', async (t) => {
   const office = await appraisalOffice(t)
   const {db} = office.deps
   const id = idOf(await openRound(t, office))
@@ -210,7 +210,7 @@ test('progress opens on the round of the province, although an agency opened one
   t.is((await office.hr.getJson('/appraisal/progress')).json().tiles[0].value, '4')
 })
 
-test('the published names cite no number that the register gave to another paper, and one far ahead is asked back', async (t) => {
+test('the announcement of top ratings cannot use a number issued to another document, and a number far ahead requires confirmation', async (t) => {
   const office = await appraisalOffice(t)
   const {hr, official} = office
   const round = await openRound(t, office)

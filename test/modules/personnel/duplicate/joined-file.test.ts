@@ -16,7 +16,7 @@ function fileOf(id: string, pays: Pay[], more: Partial<OfficialRow> = {}): File 
   return {row: {id, ...person} as OfficialRow, rows: {posting: [], status: [], salary}}
 }
 
-test('on any day the pay is the latest that either file knew, and on a tie that of the file that stays', (t) => {
+test('a merged file has the latest salary of either file, and the surviving file wins when the dates are equal', (t) => {
   const days = fc.uniqueArray(fc.integer({min: 0, max: 12}))
   const paysOf = (offsets: number[], base: number): Pay[] => [
     [null, base],
@@ -32,7 +32,7 @@ test('on any day the pay is the latest that either file knew, and on a tie that 
   fc.assert(property, {seed: 48, numRuns: 100})
 })
 
-test('on one day an order holds against what was typed, and a known pay against none', (t) => {
+test('for salaries with the same date, an order wins over a manual entry, and a known salary wins over an empty one', (t) => {
   const paid = (kept: Pay, other: Pay, ordered: string[] = []) =>
     joinFiles(fileOf('a', [kept]), fileOf('b', [other]), new Set(ordered), times).next.salary
   t.is(paid(['2026-10-01', 1], ['2026-10-01', 2], ['b0']), 2)
@@ -40,7 +40,7 @@ test('on one day an order holds against what was typed, and a known pay against 
   t.is(paid([null, null], [null, 2]), 2)
 })
 
-test('time as another kind of staff does not move the day of entry', (t) => {
+test('earlier service in another staff category does not change the merged file’s date of first appointment', (t) => {
   const earlier = (personnelType: OfficialRow['personnelType']) =>
     fileOf('a', [], {status: 'พ้นจากราชการ', enteredOn: '2010-01-01', personnelType})
   const later = fileOf('b', [], {personnelType: 'ข้าราชการ'})
@@ -50,7 +50,7 @@ test('time as another kind of staff does not move the day of entry', (t) => {
   t.deepEqual(conflicts, [])
 })
 
-test('somebody who left by an order on the day of his return is in service', (t) => {
+test('an official who left by order and returned on the same date is in service after the merger', (t) => {
   const withStatus = (file: File, validFrom: string | null, status: OfficialRow['status']): File => {
     const dated = {id: file.row.id, officialId: file.row.id, pending: 0, recordedAt: times.now, supersededAt: null}
     return {row: {...file.row, status}, rows: {...file.rows, status: [{...dated, validFrom, status}]}}

@@ -28,7 +28,7 @@ async function confirm(hr: Client, path: string) {
   return hr.post(path, {reason, version: String(version)})
 }
 
-/** The columns in which an official is still named. */
+/** Lists the columns, as `table.column`, that still reference the official. */
 async function naming({db}: Deps, id: string): Promise<string[]> {
   const found = []
   for (const {table, column} of references) {
@@ -38,7 +38,7 @@ async function naming({db}: Deps, id: string): Promise<string[]> {
   return found
 }
 
-test('two files become one: history, order, document and account follow, and the old address leads there', async (t) => {
+test('merging two personnel files moves history, orders, documents and the account, and redirects the old URL', async (t) => {
   const {deps, hr, as, treasury, official, page, inForce, file} = await hrDesk(t)
   await correct(hr, official.id, {phone: ''})
   const other = await officialIn(deps, 2, treasury, {phone: '042-222-222', positionSince: '1/10/2560'})
@@ -82,7 +82,7 @@ test('two files become one: history, order, document and account follow, and the
   t.is((await hr.get(`${officials}/${other.id}`)).location, `${officials}/${third.id}`)
 })
 
-test('the two files of somebody who returned give two periods of service, whichever stays', async (t) => {
+test('merging the two files of a returning official gives two periods of service, whichever file survives', async (t) => {
   const {deps, hr, treasury, file} = await hrDesk(t)
   for (const number of [2, 4]) {
     const old = await officialIn(deps, number, treasury, {positionSince: '1/10/2555', salary: '18,000'})
@@ -97,7 +97,7 @@ test('the two files of somebody who returned give two periods of service, whiche
   }
 })
 
-test('a merger is refused, with what to do, where the files cannot be one', async (t) => {
+test('a merger of incompatible files is rejected with advice on what to do', async (t) => {
   const {deps, hr, as, treasury, official, page, file} = await hrDesk(t)
   await as({officialId: official.id})
   const withAccount = await officialIn(deps, 2, treasury)
@@ -125,7 +125,7 @@ test('a merger is refused, with what to do, where the files cannot be one', asyn
   t.is((await confirm(hr, merger(auditor.id, official.id))).status, 303)
 })
 
-test('only the head of HR merges and voids, not his own file, and not one that changed since the preview', async (t) => {
+test('only the head of HR can merge or void files, but not their own file or a file changed since the preview', async (t) => {
   const {deps, hr, as, named, treasury, official, page, file} = await hrDesk(t)
   const other = await officialIn(deps, 2, treasury)
   const paths = [merger(official.id, other.id), merger(other.id, official.id), voiding(other.id)]
@@ -146,7 +146,7 @@ test('only the head of HR merges and voids, not his own file, and not one that c
   t.truthy(await file())
 })
 
-test('of two lines of one order that of the file that stays is kept, and the preview says so', async (t) => {
+test('when both files appear in one order, the surviving file’s entry is kept, and the preview says so', async (t) => {
   const {deps, hr, treasury, official, page, draft, enforce, file} = await hrDesk(t)
   const other = await officialIn(deps, 2, treasury)
   const order = await draft({}, {toSalary: '26,000'})
@@ -158,7 +158,7 @@ test('of two lines of one order that of the file that stays is kept, and the pre
   t.is((await file())?.salary, 2_600_000)
 })
 
-test('an order that went out before a merger still shows its pay to HR', async (t) => {
+test('an order issued before a merger still shows its salary to HR', async (t) => {
   const {deps, hr, as, treasury, official, page} = await hrDesk(t)
   const other = await officialIn(deps, 2, treasury)
   const order = (await hr.post('/personnel/orders', {kind: 'salary', subject: 'เลื่อน', effectiveOn: '10/1/2570'}))
@@ -175,7 +175,7 @@ test('an order that went out before a merger still shows its pay to HR', async (
   t.regex((await page(`${order}/print`)).opening, /26,000/)
 })
 
-test('an unscored appraisal gives way to the other file’s, and two scored ones refuse the merger', async (t) => {
+test('a merger drops an unscored appraisal in favour of the other file’s, and is rejected if both are scored', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, official} = office
   const {unitId} = await deps.db
@@ -198,7 +198,7 @@ test('an unscored appraisal gives way to the other file’s, and two scored ones
   t.is((await hr.get(round)).status, 200)
 })
 
-test('a docket follows in silence: the pages are the same without it, and whom it now accuses loses it', async (t) => {
+test('a merger updates a docket without revealing that it exists, and the newly accused case officer loses access', async (t) => {
   const {deps, treasury, head, officer, docket} = await docketOffice(t)
   const other = await namedOfficial(deps, treasury, {firstName: 'อุทัย', surname: 'รับเรื่อง'})
   const path = merger(officer.officialId, other)
@@ -222,7 +222,7 @@ test('a docket follows in silence: the pages are the same without it, and whom i
     t.false((await head.get(page)).text.includes(id))
 })
 
-test('a merger that shows the accused to be the kin of whoever sees the docket bars him at once', async (t) => {
+test('a case officer loses access to a docket immediately when a merger shows the accused to be their relative', async (t) => {
   const {deps, treasury, head, officer, docket} = await docketOffice(t)
   const kept = await namedOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
   const other = await namedOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
@@ -234,7 +234,7 @@ test('a merger that shows the accused to be the kin of whoever sees the docket b
   t.is((await officer.get(address)).status, 404)
 })
 
-test('a voided file is gone with its documents, its id is free, and its address says why', async (t) => {
+test('voiding a file deletes it with its documents, frees its national ID, and redirects its URL to the reason', async (t) => {
   const {deps, hr, as, treasury, official, file} = await hrDesk(t)
   await hr.upload(`${officials}/${official.id}/documents`, {}, scan)
   const licence = await hr.upload(`${officials}/${official.id}/entries/licence`, {licence: 'ใบขับขี่'}, scan)
@@ -252,7 +252,7 @@ test('a voided file is gone with its documents, its id is free, and its address 
   t.is((await hr.post(officials, filledForm(1, treasury))).status, 303)
 })
 
-test('a file that an order or an account names is not voided', async (t) => {
+test('a file that an order or an account references cannot be voided', async (t) => {
   const {deps, hr, official, draft, file} = await hrDesk(t)
   await draft({}, {toSalary: '26,000'})
   await person(deps, {officialId: official.id})
@@ -262,7 +262,7 @@ test('a file that an order or an account names is not voided', async (t) => {
   t.truthy(await file())
 })
 
-test('a docket does not prevent voiding, and goes on with the name', async (t) => {
+test('a docket does not prevent voiding the accused’s file, and keeps the accused’s name', async (t) => {
   const {deps, treasury, head, officer, docket} = await docketOffice(t)
   const id = await namedOfficial(deps, treasury, {firstName: 'ไม่มี', surname: 'ตัวตน'})
   const {address} = await docket({}, [{officialId: id}])
@@ -272,7 +272,7 @@ test('a docket does not prevent voiding, and goes on with the name', async (t) =
 })
 
 onceOf(test)(
-  'everybody of the example who has an account, a seat or a docket can be merged into a new file',
+  'officials of the example province who have an account, a committee seat or a docket can be merged into a new file',
   async (t) => {
     const deps = await seeded(t, exampleProvince)
     const hr = await signedIn(deps, await serve(t, deps), 'hr-head')

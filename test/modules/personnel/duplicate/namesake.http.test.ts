@@ -16,12 +16,12 @@ const left = {status: 'พ้นจากราชการ', firstName: 'กล
 
 const fromPage = (...args: Parameters<typeof filledForm>) => ({...filledForm(...args), submission: newId()})
 
-test('a program that adds a namesake is not asked', async (t) => {
+test('an API client can add an official with an existing name and birth date without confirmation', async (t) => {
   const {hr, treasury} = await hrDesk(t)
   t.is((await hr.post(officials, filledForm(2, treasury))).status, 303)
 })
 
-test('the same name and birthday under another id is asked back once, with a link to the file', async (t) => {
+test('an existing name and birth date under another national ID needs one confirmation, which links to the existing file', async (t) => {
   const {hr, treasury, official} = await hrDesk(t)
   const asked = await hr.post(officials, fromPage(2, treasury, {title: 'ว่าที่ร้อยตรี'}))
   t.is(asked.status, 422)
@@ -44,7 +44,7 @@ test('the same name and birthday under another id is asked back once, with a lin
   )
 })
 
-test('a clerk is asked back about a file of another agency, and learns nothing of it', async (t) => {
+test('a clerk is warned of a duplicate in another agency without seeing any details of that file', async (t) => {
   const {deps, as, named, treasury} = await hrDesk(t)
   const {id} = await officialIn(deps, 2, named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id, left)
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
@@ -56,7 +56,7 @@ test('a clerk is asked back about a file of another agency, and learns nothing o
   }
 })
 
-test('somebody who returns is offered his old file and an order, which says บรรจุกลับ and brings him back', async (t) => {
+test('adding a former official offers their old file and a reinstatement order (บรรจุกลับ), which returns them to service', async (t) => {
   const {deps, hr, treasury, page, inForce, file} = await hrDesk(t)
   const {id} = await officialIn(deps, 2, treasury, left)
   const start = `/personnel/orders/new?kind=instate&official=${id}`
@@ -81,7 +81,7 @@ test('somebody who returns is offered his old file and an order, which says บ�
   t.false(await offers(id))
 })
 
-test('an order for somebody who returns is called บรรจุกลับ on its page, in the lists and in his file', async (t) => {
+test('an order for a returning official is labelled as a reinstatement (บรรจุกลับ) on its page, in lists and in the personnel file', async (t) => {
   const {deps, hr, treasury, page, inForce} = await hrDesk(t)
   const {id} = await officialIn(deps, 2, treasury, left)
   const order = await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
@@ -92,7 +92,7 @@ test('an order for somebody who returns is called บรรจุกลับ on
   for (const each of shown) t.regex(JSON.stringify(each), /บรรจุกลับเข้ารับราชการ/)
 })
 
-test('the memorandum says บรรจุกลับ of those who return, unless it went up in other words', async (t) => {
+test('an order’s memorandum says reinstatement (บรรจุกลับ) for returning officials, unless it was submitted with older wording', async (t) => {
   const {deps, hr, treasury, official, draft} = await hrDesk(t)
   const {id} = await officialIn(deps, 2, treasury, left)
   const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury})
@@ -109,7 +109,7 @@ test('the memorandum says บรรจุกลับ of those who return, unles
   t.is(dashesIn(await memo({warnings: '', undone: ''})), null)
 })
 
-test('a workbook warns of a namesake in the register or in itself, and of a return without an order', async (t) => {
+test('an import warns of a namesake in the register or in the workbook, and of a return to service without an order', async (t) => {
   const {deps, treasury} = await hrDesk(t)
   await officialIn(deps, 2, treasury, left)
   const twin = {firstName: 'ฝาแฝด', surname: 'ใจดี'}

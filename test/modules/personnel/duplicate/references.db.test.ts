@@ -37,7 +37,7 @@ once('every column that is named after an official, or refers to one, is listed 
   t.deepEqual([...new Set(stuck).intersection(new Set(referring))], [], 'their foreign key would stop a merger')
 })
 
-once('a table with one row for an official and something says what happens if both files have it', async (t) => {
+once('every table with a unique index on an official declares `onePer`, so that a merger can resolve duplicate rows', async (t) => {
   const {rows} = await sql<{table: string; columns: string}>`select t.name as "table", group_concat(c.name) as columns
     from sqlite_schema t, pragma_index_list(t.name) i, pragma_index_info(i.name) c
     where t.type = 'table' and i."unique" group by t.name, i.name`.execute(await freshDatabase(t))
@@ -52,7 +52,7 @@ once('a table with one row for an official and something says what happens if bo
   t.deepEqual(wrong, [], 'give them `onePer`')
 })
 
-once('no column of the example province holds the id of an official without being listed', async (t) => {
+once('every column that contains an official’s id in the example province is listed for mergers', async (t) => {
   const {db} = await seeded(t, exampleProvince)
   const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
   const holding = []

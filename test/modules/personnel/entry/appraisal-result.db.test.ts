@@ -8,7 +8,7 @@ import {officialIn} from '../../../support/personnel/official-form.ts'
 import {office} from '../../../support/personnel/personnel-file.ts'
 import {province} from '../../../support/personnel/province.ts'
 
-test('the results of a round stand in the files once, and what a grievance changed is put right there', async (t) => {
+test('a round’s results are recorded in personnel files only once, and a result changed by a grievance corrects the entry', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const unitId = id(office)

@@ -53,10 +53,16 @@ const bodyOf = (kind: KindName, from: Day, to: Day | null, word: number): Record
 })
 const thai = (iso: Day) => `${Number(iso.slice(8))}/${Number(iso.slice(5, 7))}/${Number(iso.slice(0, 4)) + 543}`
 
-/** What a person would note by hand: each statement with the days on which it was known. */
+/**
+ * One version of an entry in the reference model, with the dates on which it was recorded (`known`) and superseded
+ * (`until`).
+ */
 type EntryPayload = {id: string; kind: KindName; from: Day; to: Day | null; word: number; known: Day; until: Day | null}
 
-/** Of several statements on one day, only the last one counts. */
+/**
+ * Lists the reference model's entries as of `asOf`, as known on `knownOn`. Of several versions recorded on one day,
+ * only the last counts.
+ */
 const plainly = (ledger: EntryPayload[], kind: KindName, asOf: Day, knownOn: Day) =>
   ledger
     .filter(
@@ -67,7 +73,7 @@ const plainly = (ledger: EntryPayload[], kind: KindName, asOf: Day, knownOn: Day
     .map(({id, word, from}) => `${id} ${from} คำ${word}`)
     .sort()
 
-test('any sequence of entries, corrections, ends and removals, on any pair of days, equals a plain replay', async (t) => {
+test('after any sequence of adding, correcting, ending and removing entries, as-of and known-on queries match a reference model', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const caller = await consoleCaller(deps)
@@ -76,7 +82,7 @@ test('any sequence of entries, corrections, ends and removals, on any pair of da
     fc.asyncProperty(fc.array(deed, {minLength: 1, maxLength: 14}), async (deeds) => {
       number += 1
       let now = testDay
-      // noon in Thailand, one second later for each action
+      // The clock starts at noon in Thailand and advances one second for each action.
       let second = 0
       const setClock = () => {
         deps.clock = {...clockOn(now), now: () => `${now}T05:00:${String(second++ % 60).padStart(2, '0')}.000Z`}
@@ -158,11 +164,12 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
     if (each.do === 'correct') ledger.push({...target, from, to, word: each.word, known: now(), until: null})
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    // an end before the beginning, an entry without an end, or a correction that changes nothing
+    // Expected rejections: an end date before the start date, ending an entry that has no end, or a correction that
+    // changes nothing.
     t.true(['invalid', 'not-found'].includes(error.kind), error.message)
   }
 }
 
-quick(test)('what was recorded in the evening of a day in Thailand was known on that day', (t) => {
+quick(test)('the end of a day is midnight in Thailand, so that evening entries count as known on that day', (t) => {
   t.is(endOfDay('2027-01-15'), '2027-01-15T17:00:00.000Z')
 })

@@ -31,7 +31,7 @@ const change = {
   validFrom: '1/2/2566',
 }
 
-test('a change of name names the official today, and his former name is found by the search', async (t) => {
+test('a name-change entry updates the official’s current name, and search still finds the former name', async (t) => {
   const {as, base, deps, official} = await register(t)
   const hr = await as('hr-head')
   t.is((await hr.post(`${base}/entries/name`, change)).status, 303)
@@ -51,7 +51,7 @@ test('a change of name names the official today, and his former name is found by
   t.is(row.sortKey, official.sortKey)
 })
 
-test('an entry is corrected with a reason, ended, and taken out; what stood there stays to be read', async (t) => {
+test('an entry can be corrected with a reason, ended and removed, and its earlier values remain readable', async (t) => {
   const {as, base} = await register(t)
   const hr = await as('hr-head')
   const path = `${base}/entries/licence`
@@ -93,7 +93,7 @@ test('contracts are for government employees, follow one another and never overl
   t.is((await hr.post(path, {...contract, validTo: '1/10/2566'})).status, 422, 'backward')
 })
 
-/** The kinds without pay, appraisals and penalties. */
+/** The entry types that are not restricted and reveal no salary, appraisal or penalty. */
 const withoutPay = entryKinds
   .filter(({narrow, reads}) => !narrow && !['salary', 'appraisals', 'penalties'].includes(reads))
   .map(({name}) => name)
@@ -112,7 +112,7 @@ const readers: [role: Role | 'himself', kinds: string[]][] = [
   ['administrator', []],
 ]
 
-test('each role reads the kinds it needs: family and wages above all', async (t) => {
+test('each role can read only its permitted entry types, with family and salary entries the most restricted', async (t) => {
   const {as, base, official, deps} = await register(t)
   const at = deps.clock.now()
   const labels = Object.fromEntries(entryKinds.map(({name}) => [name, `คำลับ${name}`]))
@@ -164,7 +164,7 @@ test('each role reads the kinds it needs: family and wages above all', async (t)
   t.is(viewed.length, 1, 'the look of the head of HR, not his own')
 })
 
-test('the list as of a day holds its filters as of that day, keeps its queries, and goes back', async (t) => {
+test('the officials list as of a date filters by that date, keeps the date in its links, and offers a link back to today', async (t) => {
   const {as, deps, official, unitId} = await register(t)
   const hr = await as('hr-head')
   await officialIn(deps, 2, unitId, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})

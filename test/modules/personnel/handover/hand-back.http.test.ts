@@ -15,7 +15,10 @@ async function choices(who: Pick<Staff, 'client'>, path: string, outcome: string
   return Object.fromEntries(names.filter((name) => name.startsWith('outcome')).map((name) => [name, outcome]))
 }
 
-/** A secretary's role and seat were passed from 1 March, and then her transfer was cancelled. */
+/**
+ * Sets up a committee secretary whose role and seat were handed over from 1 March, and whose transfer was then
+ * cancelled.
+ */
 async function cancelled(t: ExecutionContext) {
   const {deps, id, staff, governor} = await auditOffice(t, {today: '2027-01-15'})
   const home = id('สำนักงานจังหวัดมุกดาหาร')
@@ -54,7 +57,7 @@ async function cancelled(t: ExecutionContext) {
 }
 
 for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
-  test(`a role and a seat are a task until those who may assign them give them back, on ${today}`, async (t) => {
+  test(`after a cancelled transfer, a task remains until authorised users return the handed-over role and seat, on ${today}`, async (t) => {
     const {deps, secretary, admin, hr, officialId, committee, path, confirm} = await cancelled(t)
     deps.clock.today = () => today
     await planJob(deps.db, {kind: 'personnel.hand-over'})
@@ -84,7 +87,7 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
   })
 
 for (const outcome of ['keep', 'returned'])
-  test(`other work that was passed in vain is a task until it is noted as ${outcome}`, async (t) => {
+  test(`other work handed over under a cancelled order remains a task until it is marked as ${outcome}`, async (t) => {
     const o = await handoverOffice(t, {team: {dated: true}})
     const at = await o.order({kind: 'resign'})
     await o.send(o.chief, {successor: 'มานะ ใจดี'})
@@ -106,7 +109,7 @@ for (const outcome of ['keep', 'returned'])
     t.is(history[0]?.type === 'personnel.succession.upheld', outcome === 'keep')
   })
 
-test('the first day of a seat by post is told as the post’s, not its holder’s', async (t) => {
+test('the start date of an ex officio seat is labelled as belonging to the position, not to its holder', async (t) => {
   const {secretary, committee} = await cancelled(t)
   t.notRegex((await secretary.client.get(committee)).text, /เป็นกรรมการโดยตำแหน่ง/)
   await send(t, secretary, `${committee}/members`, {

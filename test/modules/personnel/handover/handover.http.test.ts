@@ -11,7 +11,7 @@ const th = translator('th')
 const successor = 'มานะ ใจดี'
 const resigns = {kind: 'resign'}
 
-test('HR proposes, the chief confirms, and what has no days of its own passes in the night of the day', async (t) => {
+test('HR proposes a handover, the chief auditor confirms it, and the nightly job transfers undated items on the handover date', async (t) => {
   const o = await handoverOffice(t, {task: {}, team: {dated: true}})
   const {hr, chief, path} = o
   const own = await o.as(null, o.desk.official.id)
@@ -43,7 +43,7 @@ test('HR proposes, the chief confirms, and what has no days of its own passes in
   t.is((await chief.get(path)).status, 404)
 })
 
-test('the file leads to the handover, which opens for a head and for no bystander', async (t) => {
+test('the personnel file links to the handover page, which a unit head can open and unrelated users cannot', async (t) => {
   const o = await handoverOffice(t, {task: {}, mandate: {pass: undefined}})
   t.true((await o.hr.get(o.path.replace('/handover', ''))).text.includes(o.path))
   t.is((await (await o.as('unit-head')).get(o.path)).status, 200)
@@ -53,7 +53,7 @@ test('the file leads to the handover, which opens for a head and for no bystande
   t.like((await o.rows(o.chief))[1], {href: '/mandate', way: null, to: null})
 })
 
-test('all refusals stand at their rows and nothing is written, whether the day has come or not', async (t) => {
+test('handover errors are all shown at their rows and nothing is saved, for both immediate and future handovers', async (t) => {
   const o = await handoverOffice(t, {task: {}, team: {dated: true}, seat: {mayLapse: true}, role: {dated: true}})
   const [, task, team, seat] = (await o.rows(o.chief)).map(({key}) => key)
   o.barred.add('task').add('team')
@@ -75,7 +75,7 @@ test('all refusals stand at their rows and nothing is written, whether the day h
   t.deepEqual([await o.heldBy(o.heir.id), await o.heldBy(o.desk.official.id)], [['role', 'task'], ['team']])
 })
 
-test('a successor is one other official who serves on that day', async (t) => {
+test('the successor must match exactly one other official, who is in service on the handover date', async (t) => {
   const o = await handoverOffice(t)
   await officialIn(o.deps, 3, o.desk.treasury, {firstName: 'มานะ'})
   await officialIn(o.deps, 4, o.desk.treasury, {firstName: 'ปิติ', status: 'พ้นจากราชการ'})
@@ -94,7 +94,7 @@ test('a successor is one other official who serves on that day', async (t) => {
   t.deepEqual(await o.heldBy(o.heir.id), ['task'])
 })
 
-test('the leaver hands over to somebody who arrives only on the day', async (t) => {
+test('a departing official can hand over to a successor who joins the unit only on the handover date', async (t) => {
   const o = await handoverOffice(t, {task: {}, team: {dated: true}})
   const leaver = await o.as('chief-auditor', o.desk.official.id)
   const {id} = await officialIn(o.deps, 3, o.elsewhere, {firstName: 'ปิติ'})
@@ -109,7 +109,7 @@ test('the leaver hands over to somebody who arrives only on the day', async (t) 
 })
 
 for (const problem of ['improvement.problem.over', 'succession.problem.powerless'])
-  test(`what fails on its day returns to Today: ${problem}`, async (t) => {
+  test(`a scheduled handover that fails on its date reappears on the Today page: ${problem}`, async (t) => {
     const o = await handoverOffice(t)
     await o.send(o.chief, {successor, fromDay: '1/3/2570'})
     if (problem.endsWith('over')) o.barred.add('task')
@@ -124,7 +124,7 @@ for (const problem of ['improvement.problem.over', 'succession.problem.powerless
     t.deepEqual([await o.step(next), await o.heldBy(o.heir.id)], [undefined, ['task']])
   })
 
-test('what was agreed is withdrawn only by somebody who could agree, and who has seen it', async (t) => {
+test('a confirmed handover can be withdrawn only by a user who may confirm it, and not from a stale form', async (t) => {
   const o = await handoverOffice(t)
   const leave = {[`way-${(await o.rows(o.hr))[0]?.key}`]: 'leave'}
   const stale = asShown((await o.page(o.chief)).form)
@@ -137,7 +137,7 @@ test('what was agreed is withdrawn only by somebody who could agree, and who has
   t.deepEqual(await o.heldBy(o.heir.id), [])
 })
 
-test('a cancelled order stops what waits, and warns of what has passed', async (t) => {
+test('cancelling the order stops pending handovers, and warns about items already handed over', async (t) => {
   const o = await handoverOffice(t, {task: {}, team: {dated: true}})
   const at = await o.order(resigns)
   await o.send(o.chief, {successor})
@@ -148,7 +148,7 @@ test('a cancelled order stops what waits, and warns of what has passed', async (
   t.deepEqual(await o.heldBy(o.heir.id), ['team'])
 })
 
-test('a secret changes nothing that others see', async (t) => {
+test('handing over a confidential item changes nothing on the pages of users who may not see it', async (t) => {
   const o = await handoverOffice(t, {secret: {}})
   await o.order(resigns)
   const seen = async () => {
@@ -168,7 +168,7 @@ test('a secret changes nothing that others see', async (t) => {
   t.deepEqual(await o.heldBy(o.heir.id), ['secret'])
 })
 
-test('a retirement is announced 60 days ahead, and for as long as something is left', async (t) => {
+test('the handover task for a retirement appears 60 days ahead, and stays while any item remains', async (t) => {
   const o = await handoverOffice(t)
   await o.give('task', (await officialIn(o.deps, 3, o.desk.treasury, {birthDate: '5/3/2510'})).id)
   for (const [day, step] of [['2027-08-01'], ['2027-08-02', 'arrange'], ['2028-06-01', 'arrange']]) {
@@ -177,7 +177,7 @@ test('a retirement is announced 60 days ahead, and for as long as something is l
   }
 })
 
-test('somebody who moves within the province can keep a thing, and his new work is not asked for', async (t) => {
+test('an official who moves within the province can keep an item, and work assigned after the move needs no handover', async (t) => {
   const o = await handoverOffice(t)
   await o.order({kind: 'relocate'}, {toUnitId: o.elsewhere})
   const [old] = await o.rows(o.chief)
@@ -190,7 +190,7 @@ test('somebody who moves within the province can keep a thing, and his new work 
   t.is(await o.step(o.hr), undefined)
 })
 
-test('somebody who moves out keeps nothing, is no successor while away, and hands nothing over on his return', async (t) => {
+test('an official who leaves the province keeps no items, cannot be a successor while away, and needs no handover on returning', async (t) => {
   const o = await handoverOffice(t)
   const own = await o.as(null, o.desk.official.id)
   await o.order({kind: 'move-out'}, {otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
@@ -213,7 +213,7 @@ test('somebody who moves out keeps nothing, is no successor while away, and hand
   t.is((await o.hr.post(path, {...form, fromDay: '1/4/2570'})).status, 303)
 })
 
-test('neither a draft nor a secret order is announced before the file shows it', async (t) => {
+test('neither a draft order nor a secret order creates a handover task before it takes effect in the personnel file', async (t) => {
   const o = await handoverOffice(t)
   const at = await o.desk.draft({...resigns, effectiveOn: '1/3/2570'})
   await o.night('2027-01-15')
@@ -226,7 +226,7 @@ test('neither a draft nor a secret order is announced before the file shows it',
   t.is(await o.step(o.hr), 'arrange')
 })
 
-test('somebody past retirement age is a successor only once a later day of leaving is recorded', async (t) => {
+test('an official past retirement age can be a successor only once a later departure date is recorded', async (t) => {
   const o = await handoverOffice(t)
   const {id} = await officialIn(o.deps, 3, o.desk.treasury, {firstName: 'ปิติ', birthDate: '5/3/2509'})
   t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี'})).status, 422)
@@ -234,7 +234,7 @@ test('somebody past retirement age is a successor only once a later day of leavi
   t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี'})).status, 303)
 })
 
-test('a year after its day the memorandum only counts what has passed', async (t) => {
+test('a year after a handover, its memorandum shows only the number of items instead of their names', async (t) => {
   const o = await handoverOffice(t)
   await o.send(o.chief, {successor})
   const paper = async () => (await o.chief.getJson(`${o.path}/print`)).text
@@ -248,7 +248,7 @@ test('a year after its day the memorandum only counts what has passed', async (t
   t.regex((await o.hr.get((await o.page(o.hr)).history)).text, /ลบชื่อรายการ/)
 })
 
-test('work that was not handed over is still asked for after a return', async (t) => {
+test('work that was not handed over remains a task after the official returns to the province', async (t) => {
   const o = await handoverOffice(t)
   await o.order({kind: 'move-out'}, {otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
   await o.night('2027-03-01')
@@ -264,7 +264,7 @@ test('work that was not handed over is still asked for after a return', async (t
   t.is(await o.step(o.chief), undefined)
 })
 
-test('the reason of a failure is cleared after a year, that of a secret unseen', async (t) => {
+test('the reason for a failed handover is cleared after a year, with no visible history event for a confidential item', async (t) => {
   const o = await handoverOffice(t, {task: {}, secret: {}})
   await o.send(o.chief, {successor, fromDay: '1/3/2570'})
   o.barred.add('task').add('secret')
@@ -276,7 +276,7 @@ test('the reason of a failure is cleared after a year, that of a secret unseen',
   t.is(history.filter(({type}) => type.endsWith('label-cleared')).length, 1)
 })
 
-test('a task that is out of date until the night opens a page that shows nothing', async (t) => {
+test('a user who has lost their role gets an empty handover page until the nightly job removes their task', async (t) => {
   const o = await handoverOffice(t)
   await o.order(resigns)
   t.regex((await o.chief.get(o.path)).text, /thing-task/)
@@ -286,7 +286,7 @@ test('a task that is out of date until the night opens a page that shows nothing
   t.is((await o.chief.get(o.path)).status, 404)
 })
 
-test('a row is refused at once if what was confirmed earlier will stand in its way', async (t) => {
+test('a handover row is rejected immediately if it would conflict with a row that was confirmed earlier', async (t) => {
   const onlyOne: ResponsibilityKind['pass'] = async ({db}, {id, to}) => {
     const location = `task ${to?.officialId}`
     if (await db.selectFrom('submission').select('id').where('location', '=', location).executeTakeFirst())

@@ -4,7 +4,7 @@ import {modules} from '#app/modules.ts'
 import {snakeCase} from '#core/db/camel-case.ts'
 import {references} from '#modules/personnel/duplicate/references.ts'
 
-/** Columns whose person has nothing to hand over, and why. `*` stands for all tables, or all columns of one. */
+/** Maps each reason why no handover is needed to the columns that it covers. `*` matches any table or any column. */
 const reasons: Record<string, string> = {
   'names the author of a past act':
     '*.recorded_by *.confirmed_by *.created_by *.approved_by *.ordered_by *.set_by alert.caused_by ' +

@@ -1,4 +1,4 @@
-// The leave of a half-year that counts against the salary increase.
+// Tests which leave in a half-year counts against the salary increase.
 import test from 'ava'
 import fc from 'fast-check'
 import {fromRecords, halfYearLeave} from '#modules/personnel/leave/half-year.store.ts'
@@ -9,7 +9,7 @@ import {calendar, leave, total} from '../../../support/personnel/leave-rows.ts'
 const half = {from: '2026-10-01', to: '2027-03-31'}
 const counted = (...leaves: LeaveTable[]) => fromRecords(leaves, calendar, half)
 
-test('sick and personal leave count within the half-year, and adjoining forms are one time', (t) => {
+test('sick and personal leave count only within the half-year, and adjoining leave counts as one occasion', (t) => {
   const figures = counted(
     leave('study', '2026-09-01', '2026-10-10'),
     leave('sick', '2027-03-04', '2027-03-05'),
@@ -20,7 +20,7 @@ test('sick and personal leave count within the half-year, and adjoining forms ar
   t.deepEqual(figures, {isCountable: true, days: 3.5, times: 2, away: 10})
 })
 
-test('long treatment counts beyond 60 working days in all its forms together', (t) => {
+test('long-illness leave counts only beyond 60 working days, summed over all its leave forms', (t) => {
   const tenWeeks = leave('long-illness', '2026-10-05', '2026-12-11')
   t.is(counted(tenWeeks, leave('long-illness', '2027-03-01', '2027-03-12')).days, 0)
   t.is(
@@ -54,13 +54,13 @@ test('maternity leave counts beyond 90 days of one birth, wherever it is split i
   )
 })
 
-test('a half-year without forms is zero only if the agency has stated that its record is complete', (t) => {
+test('a half-year without leave forms counts as zero leave only if the agency has declared its records complete', (t) => {
   const figures = (isComplete: boolean) => halfYearLeave({leaves: [], total: undefined, isComplete}, calendar, half)
   t.deepEqual(figures(false), {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0})
   t.deepEqual(figures(true), {leaveDays: 0, leaveTimes: 0, lateTimes: 0, unexcusedDays: 0, daysAway: 0})
 })
 
-test('a total may exceed the forms, and is questioned if it is lower or older than the forms', (t) => {
+test('an agency’s half-year total may exceed the leave forms, but is flagged if it is lower than or predates them', (t) => {
   const leaves = [leave('sick', '2027-03-01', '2027-03-03')]
   const figures = (sent: Partial<LeaveTotalTable>) =>
     halfYearLeave({leaves, total: total(half.from, sent), isComplete: false}, calendar, half)

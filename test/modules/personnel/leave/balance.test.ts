@@ -48,7 +48,7 @@ test('without records of the previous year, the balance holds only the days that
   t.deepEqual(balanceOf(since('2020-01-01'), 'vacation', 2570, law), {days: 10, used: 0, left: 10, isWhole: false})
 })
 
-test('the lower of what the agency sent and what the forms leave is carried over', (t) => {
+test('the vacation carried over is the lower of the agency’s reported balance and the balance from the leave forms', (t) => {
   const leaves = [leave('vacation', '2026-06-01', '2026-06-04')]
   const withSent = (days: number) =>
     since('2025-10-01', {leaves, totals: [total('2026-04-01', {vacationLeftHalves: days * 2})]})
@@ -56,7 +56,7 @@ test('the lower of what the agency sent and what the forms leave is carried over
   t.is(vacationDays(withSent(2.5)), 12.5)
 })
 
-test('vacation that is both in a form and in a total is used once', (t) => {
+test('vacation recorded both on a leave form and in a half-year total is deducted only once', (t) => {
   const leaves = [leave('vacation', '2027-03-01', '2027-03-03')]
   const used = (vacationHalves: number) =>
     balanceOf(since('2020-01-01', {leaves, totals: [total('2026-10-01', {vacationHalves})]}), 'vacation', 2570, law)
@@ -64,7 +64,7 @@ test('vacation that is both in a form and in a total is used once', (t) => {
   t.deepEqual([2, 6, 9].map(used), [3, 3, 4.5])
 })
 
-test('the vacation of a whole career agrees with an account that is kept year by year', (t) => {
+test('vacation balances over a whole career match a year-by-year reference calculation', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(26), {minLength: 12, maxLength: 15}), (halvesByYear) => {
       const totals = halvesByYear.flatMap((vacationHalves, at) => [
@@ -87,7 +87,7 @@ test('the vacation of a whole career agrees with an account that is kept year by
   )
 })
 
-test('sick leave and long treatment within the year use the paid days, and an injury on duty does not', (t) => {
+test('sick and long-illness leave within the year use up paid sick days, and leave for an injury on duty does not', (t) => {
   const leaves = [
     leave('sick', '2026-09-28', '2026-10-02'),
     leave('long-illness', '2027-03-01', '2027-03-12', {endsAtNoon: 1}),
@@ -102,14 +102,14 @@ test('personal leave has fewer paid days in the fiscal year of entry', (t) => {
   t.is(balanceOf(since('2026-09-30'), 'personal', 2570, law).days, 45)
 })
 
-test('leave of one kind on both sides of a weekend is one run', (t) => {
+test('leave of one type on both sides of a weekend counts as consecutive days', (t) => {
   const person = since('2020-01-01', {leaves: [leave('sick', '2027-03-04', '2027-03-05')]})
   t.is(daysInRun(person, leave('sick', '2027-03-08', '2027-03-08'), law), 5)
   t.is(daysInRun(person, leave('sick', '2027-03-08', '2027-03-08', {startsAtNoon: 1}), law), 0.5)
   t.is(daysInRun(person, leave('personal', '2027-03-08', '2027-03-08'), law), 1)
 })
 
-test('a government employee is paid for 45 days of one birth, in however many forms', (t) => {
+test('a government employee gets 45 paid days of maternity leave per birth, however many leave forms cover it', (t) => {
   const whole = leave('maternity', '2027-03-01', '2027-05-29')
   const leaves = [leave('maternity', '2025-03-01', '2025-05-29'), leave('maternity', '2027-03-01', '2027-03-31')]
   t.is(unpaidFromOf(since('2020-01-01'), whole, law), null)

@@ -4,7 +4,8 @@ import {daysCounted, daysInARow, overlaps} from '#modules/personnel/leave/days.t
 import {leaveKinds} from '#modules/personnel/leave/leave.ts'
 import {calendarOf} from '#thai'
 
-// A count written apart: it walks the days with the language's own dates, and takes the noons off afterwards.
+// The helpers below count days independently of the code under test: they iterate with `Date`, then subtract the half
+// days.
 const dateAt = (offset: number) => new Date(Date.UTC(2026, 8, 1 + offset))
 const dayAt = (offset: number) => dateAt(offset).toISOString().slice(0, 10)
 const byCalendar = [
@@ -38,7 +39,7 @@ function walked({start, length, late, early}: Drawn, counts: (offset: number) =>
   return days
 }
 
-test('both counts agree with a walk through the days, and the parts on both sides of a day add up', (t) => {
+test('`daysCounted` and `daysInARow` match a day-by-day count, and the parts of a leave split at any date add up', (t) => {
   const drawn = [spans, fc.constantFrom(...leaveKinds), fc.array(fc.nat(730), {size: 'large'}), fc.nat(730)] as const
   fc.assert(
     fc.property(...drawn, (span, kind, holidays, cut) => {

@@ -8,7 +8,7 @@ import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
 
 const rule = 'interior/leave-within-delegation'
 
-test('leave that a head signed beyond his power is a breach even when it is over', async (t) => {
+test('leave that a unit head approved beyond their delegated authority remains a breach after the leave ends', async (t) => {
   const {deps, id, clerk} = await leaveOffice(t)
   const leave = {kind: 'personal', from: '2/11/2569', to: '4/12/2569'}
   const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง จังหวัด', signedAs: 'head'}
@@ -25,7 +25,7 @@ test('leave that a head signed beyond his power is a breach even when it is over
   t.deepEqual(await outcomesOn(deps, rule, '2026-11-02', '2027-06-01'), ['met'])
 })
 
-test('a signer whose capacity is not recorded leaves it undecided; on screen it is known', async (t) => {
+test('the delegation rule is undecided if the signer’s capacity is not recorded, and an on-screen approval records the capacity', async (t) => {
   const {deps, id, clerk, head} = await leaveOffice(t)
   const path = leavePath(await leaveIn(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}))
   t.like(await storedResult(deps, clerk, rule), {outcome: 'undecided', mend: `${path}/correction`})

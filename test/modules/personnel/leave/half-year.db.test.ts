@@ -17,14 +17,14 @@ async function office(t: ExecutionContext) {
   return {deps, id, named, held, took}
 }
 
-test('sick from 29 March to noon of 2 April is 3 days against one increase and 1.5 against the next', async (t) => {
+test('sick leave from 29 March to noon on 2 April counts 3 days in one half-year and 1.5 in the next', async (t) => {
   const {held, took} = await office(t)
   await took(['sick', '2027-03-29', '2027-04-02'], {endsAtNoon: 1})
   t.deepEqual(await held(), {...unknown, leaveDays: 3, leaveTimes: 1})
   t.deepEqual(await held(summer), {...unknown, leaveDays: 1.5, leaveTimes: 1})
 })
 
-test('maternity, vacation, injury on duty and what is not approved do not count against the increase', async (t) => {
+test('maternity, vacation, duty-injury and unapproved leave do not count against the salary increase', async (t) => {
   const {held, took} = await office(t)
   await took(['maternity', '2027-01-11', '2027-04-10'])
   await took(['vacation', '2026-11-02', '2026-11-06'])
@@ -36,19 +36,19 @@ test('maternity, vacation, injury on duty and what is not approved do not count 
   t.like(await held(), {leaveDays: 1, leaveTimes: 1})
 })
 
-test('a maternity form of the previous half-year uses up the 90 days that do not count', async (t) => {
+test('maternity leave in the previous half-year uses up the 90 days that do not count against the salary increase', async (t) => {
   const {held, took} = await office(t)
   await took(['maternity', '2027-01-01', '2027-03-31'])
   await took(['maternity', '2027-04-01', '2027-04-08'])
   t.like(await held(summer), {leaveDays: 8, leaveTimes: 1})
 })
 
-test('unpaid days count, and long treatment beyond 60 working days', async (t) => {
+test('unpaid days, and long-illness leave beyond 60 working days, count against the salary increase', async (t) => {
   const {held, took} = await office(t)
   await took(['paternity', '2026-11-02', '2026-11-06'], {unpaidFrom: '2026-11-05'})
   await took(['ordination', '2027-02-01', '2027-02-10'])
   t.like(await held(), {leaveDays: 2, leaveTimes: 1})
-  // 20 working days in each of three runs of four weeks without a holiday, and one more
+  // The first four leaves add up to 60 working days, and the fifth adds one more.
   await took(['long-illness', '2027-06-07', '2027-07-02'])
   await took(['long-illness', '2027-08-16', '2027-09-10'])
   await took(['long-illness', '2027-09-13', '2027-09-30'])
@@ -58,7 +58,7 @@ test('unpaid days count, and long treatment beyond 60 working days', async (t) =
   t.like(await held(summer), {leaveDays: 1})
 })
 
-test('leave with only a weekend between is one time, and study is time away', async (t) => {
+test('leave separated only by a weekend counts as one occasion, and study leave counts as days away', async (t) => {
   const {held, took} = await office(t)
   await took(['sick', '2026-11-06', '2026-11-06'])
   await took(['personal', '2026-11-09', '2026-11-09'], {endsAtNoon: 1})
@@ -67,7 +67,7 @@ test('leave with only a weekend between is one time, and study is time away', as
   t.like(await held(), {leaveDays: 2.5, leaveTimes: 2, daysAway: 31})
 })
 
-test('nothing is zero until totals are sent or the agency says that its record is complete; higher totals win', async (t) => {
+test('leave figures are unknown until the agency sends totals or declares its records complete, and a higher total overrides the leave forms', async (t) => {
   const {deps, id, named, held, took} = await office(t)
   const unitId = named('กลุ่มงานอำนวยการ').id
   const other = {id: await officialIn(deps, unitId), unitId}

@@ -11,7 +11,7 @@ async function learns(client: Client, at: string): Promise<boolean> {
   return pages.some(({text}) => /ไข้เลือดออก|หอผู้ป่วยใน/.test(text))
 }
 
-test('an illness is known to the head who decided, not to a deputy governor or the next head', async (t) => {
+test('the reason for sick leave is visible to the head who decided it, but not to a deputy governor or a later head', async (t) => {
   const {deps, as, province, self, head, clerk} = await leaveOffice(t)
   const at = (await self.post('/personnel/leave/new', flu)).location ?? ''
   const deputy = await as({roles: ['deputy-governor'], unitId: province})
@@ -27,7 +27,7 @@ test('an illness is known to the head who decided, not to a deputy governor or t
   }
 })
 
-test('whoever signed sick leave on paper reads its reason; the next head only why it is to be cancelled', async (t) => {
+test('the head who signed sick leave on paper sees its reason, and a later head sees only the reason for cancelling it', async (t) => {
   const {deps, as, id, head} = await leaveOffice(t)
   const more = {reason: flu.reason, decidedByName: 'นางคลัง จังหวัด', cancelFrom: '2027-01-12', remark: 'กลับมาก่อน'}
   const at = `/personnel/leave/${await leaveIn(deps, id, ['sick', '2027-01-11', '2027-01-12'], more)}`

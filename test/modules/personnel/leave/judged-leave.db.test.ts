@@ -5,7 +5,7 @@ import {addDays} from '#thai'
 import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
 import {officialIn} from '../../../support/personnel/officials.ts'
 
-test('a scan in batches finds the same finished leave as judging every leave does', async (t) => {
+test('scanning finished leave in batches returns the same records as loading rule facts for every leave by id', async (t) => {
   const {deps, treasury} = await leaveOffice(t)
   const ids = []
   for (const personnelType of ['ข้าราชการ', 'พนักงานราชการ'] as const)

@@ -27,7 +27,7 @@ async function office(t: ExecutionContext) {
   }
 }
 
-test('a statement covers its maker only when a second person makes it too', async (t) => {
+test('a declaration that leave records are complete covers its author only when a second person also makes it', async (t) => {
   const {deps, as, clerk, treasury: unitId} = await office(t)
   const id = await officialIn(deps, unitId, {firstName: 'อารี'})
   const figures = async () => (await model(clerk, leaveOfPath(id))).halfYears[0].figures
@@ -43,7 +43,7 @@ test('a statement covers its maker only when a second person makes it too', asyn
   }
 })
 
-test('the salary line of whoever made the statement asks for his leave', async (t) => {
+test('the salary line of the clerk who declared the leave records complete still requires their leave days', async (t) => {
   const {as, id, answered, save} = await salaryOffice(t)
   const unitId = id(energy)
   const maker = await as({roles: ['agency-hr-clerk'], unitId, name: 'เอก ทดสอบ'})
@@ -65,7 +65,7 @@ test('an empty cell keeps the stored figure, and the preview shows what is repla
   t.regex(preview.html, /มาสาย 1 → 2/)
 })
 
-test('the preview names its half-year, what becomes of people left out, and doubtful totals', async (t) => {
+test('the totals preview states the half-year, the effect on omitted officials, and any implausible totals', async (t) => {
   const {clerk, paper} = await office(t)
   await paper('sick', '2/11/2569')
   const html = async (days: number) =>
@@ -76,7 +76,7 @@ test('the preview names its half-year, what becomes of people left out, and doub
   t.regex(await html(180), /180 วัน ซึ่งมากกว่าวันทำการ/)
 })
 
-test('later forms that could pass the limit hold up the line until the total is saved again', async (t) => {
+test('later leave forms that could exceed the limit block the salary line until the total is saved again', async (t) => {
   const {deps, hr, people, answered, save} = await salaryOffice(t)
   const {id} = people.เอก
   const total = leaveTotalOfPath(winter, id)
@@ -98,7 +98,7 @@ test('later forms that could pass the limit hold up the line until the total is 
   t.is(await verdict(), 'eligible')
 })
 
-test('days without times, and times without days, leave the other not recorded under a statement', async (t) => {
+test('a total with only days or only occasions leaves the other figure unknown, even if the records are declared complete', async (t) => {
   const {clerk, treasury, total, figures} = await office(t)
   await send(t, clerk, statementOf(), {unitId: treasury})
   await total({leaveDays: '0'})
@@ -109,7 +109,7 @@ test('days without times, and times without days, leave the other not recorded u
   t.like(await figures(), {leaveDays: null})
 })
 
-test('vacation in a total is not carried, and a total that is silent about it leaves the carry open', async (t) => {
+test('vacation days in a total reduce the carry-over, and a total that omits vacation makes the carry-over unknown', async (t) => {
   const {clerk, treasury, total, year} = await office(t)
   for (const half of ['2025-10-01', lastSummer]) await send(t, clerk, statementOf(half), {unitId: treasury})
   await total({vacationLeft: '0'}, '2025-04-01')
@@ -123,7 +123,7 @@ test('vacation in a total is not carried, and a total that is silent about it le
   t.like((await year()).balances[0], {used: 4, left: 9})
 })
 
-test('a decided form prints as signed after earlier forms and the carry are recorded', async (t) => {
+test('a decided leave form still prints as signed after earlier leave and the carry-over are recorded', async (t) => {
   const {deps, id, clerk, head, paper, total} = await office(t)
   const sick = leavePath(await leaveIn(deps, id, ['sick', '2026-12-02', '2026-12-02'], {state: 'waiting'}))
   await send(t, head, `${sick}/decision`, {outcome: 'approve', version: '1'})
@@ -148,7 +148,7 @@ test('a decided form prints as signed after earlier forms and the carry are reco
   })
 })
 
-test('an agency sends the totals of somebody who has moved since, but only of its own half-year', async (t) => {
+test('an agency can send totals for an official who has since moved, but only for a half-year spent in that agency', async (t) => {
   const {deps, id, clerk, named} = await office(t)
   const other = named('กลุ่มงานปกครอง').id
   await officialIn(deps, other, {firstName: 'อารี'})

@@ -23,7 +23,7 @@ async function ask(t: ExecutionContext, client: Client, fields: object, path = `
   return answer.location ?? ''
 }
 
-/** Sends a form of a leave with the version that the leave has now. */
+/** Submits one of a leave's forms, using the leave's current version. */
 const send = async (client: Client, at: string, form: string, fields: object) =>
   post(client, `${at}/${form}`, {version: (await read(client, at)).version, ...fields})
 
@@ -36,7 +36,7 @@ async function refused(t: ExecutionContext, sent: ReturnType<typeof post>, field
 const balance = async (client: Client, id: string, kind: string, year = 2570) =>
   (await read(client, `${base}/officials/${id}?year=${year}`)).balances.find((it: {kind: string}) => it.kind === kind)
 
-test('days are counted against the limit and in a row, as in the worked examples', async (t) => {
+test('days counted against the limit and consecutive days match the worked examples', async (t) => {
   const {self} = await leaveOffice(t)
   async function count(query: string) {
     const {daysCounted, daysInARow} = await read(self, `${base}/count?kind=${query}`)
@@ -62,14 +62,14 @@ test('days are counted against the limit and in a row, as in the worked examples
   }
 })
 
-test('the count shows balance and approver only to those who may read his leave', async (t) => {
+test('the day count shows the balance and approver only to users who may read the official’s leave', async (t) => {
   const {self, as, id} = await leaveOffice(t)
   const path = `${base}/count?kind=vacation&from=2027-04-09&to=2027-04-19&official=${id}`
   t.regex(JSON.stringify((await read(self, path)).count), /จะเหลือวันลาพักผ่อน 6 วันทำการ ไม่รวมวันสะสม.*คลังจังหวัด/)
   t.is((await read(await as({roles: ['auditor']}), path)).count.items, null)
 })
 
-test('of 14 days left, 6 years of service make 20, 12 years 24, and a government employee 15', async (t) => {
+test('with 14 days carried over, vacation is 20 days after 6 years of service, 24 after 12 years, and 15 for a government employee', async (t) => {
   const {deps, clerk, treasury} = await leaveOffice(t)
   for (const [own, days] of [
     [{enteredOn: '2020-10-01'}, 20],
@@ -87,7 +87,7 @@ test('of 14 days left, 6 years of service make 20, 12 years 24, and a government
   }
 })
 
-test('vacation beyond the balance is refused, and what is left goes into the next year', async (t) => {
+test('vacation beyond the balance is rejected, and unused days carry over to the next year', async (t) => {
   const {self, head, clerk, id} = await leaveOffice(t)
   t.like(await balance(self, id, 'vacation'), {days: 10, isWhole: false})
   const twelve = {kind: 'vacation', from: '1/2/2570', to: '16/2/2570'}
@@ -102,7 +102,7 @@ test('vacation beyond the balance is refused, and what is left goes into the nex
   t.like(await balance(self, id, 'vacation', 2572), {days: 10, isWhole: false})
 })
 
-test('who entered on 2 November has no vacation on 30 April, and 9 days left after 3 May', async (t) => {
+test('an official appointed on 2 November cannot take vacation on 30 April, and has 9 days left after taking 3 May', async (t) => {
   const {self, id} = await leaveOffice(t, {enteredOn: '2026-11-02'})
   await refused(t, post(self, `${base}/new`, {kind: 'vacation', from: '30/4/2570'}), 'to', /ไม่ครบ 6 เดือน/)
   await ask(t, self, {kind: 'vacation', from: '3/5/2570'})
@@ -111,7 +111,7 @@ test('who entered on 2 November has no vacation on 30 April, and 9 days left aft
   await refused(t, post(self, `${base}/new`, {...flu, from: '30/10/2569', to: ''}), 'from', /ต้องไม่อยู่ก่อนวันบรรจุ/)
 })
 
-test('4.5 days of illness leave 55.5 paid, and maternity from 11 January ends on 10 April', async (t) => {
+test('4.5 days of sick leave reduce the paid days to 55.5, and maternity leave from 11 January must end by 10 April', async (t) => {
   const {self, id} = await leaveOffice(t)
   const maternity = {kind: 'maternity', from: '11/1/2570', to: '11/4/2570'}
   await refused(t, post(self, `${base}/new`, maternity), 'to', /91 วัน เกิน 90/)
@@ -122,7 +122,7 @@ test('4.5 days of illness leave 55.5 paid, and maternity from 11 January ends on
   t.like(await balance(self, id, 'sick'), {used: 4.5, left: 55.5})
 })
 
-test('overlapping leave is refused, also when sent at once; the other half of a day is free', async (t) => {
+test('overlapping leave is rejected, even when submitted concurrently, but the other half of a day can be requested', async (t) => {
   const {self} = await leaveOffice(t)
   const both = await Promise.all([1, 2].map(() => post(self, `${base}/new`, {...flu, endsAtNoon: true})))
   t.deepEqual(both.map(({status}) => status).sort(), [201, 422])
@@ -131,7 +131,7 @@ test('overlapping leave is refused, also when sent at once; the other half of a 
   await ask(t, self, {...next, startsAtNoon: true})
 })
 
-test('a request that cannot be is refused at its field, and what was typed comes back', async (t) => {
+test('an invalid leave request is rejected at the relevant field, and the form keeps the input', async (t) => {
   const {self, as, deps, treasury} = await leaveOffice(t)
   for (const [fields, field, words] of [
     [{...flu, reason: ''}, 'reason', /./],
@@ -149,7 +149,7 @@ test('a request that cannot be is refused at its field, and what was typed comes
   t.true([401, 409].includes((await post(gone, `${base}/new`, flu)).status))
 })
 
-test('the day on which pay ends follows from the birth, the years of service and the kind of staff', async (t) => {
+test('the first unpaid day of leave depends on the child’s birth date, the years of service and the staff category', async (t) => {
   const {deps, clerk, treasury} = await leaveOffice(t)
   const employee = {personnelType: 'พนักงานราชการ', enteredOn: '2024-10-01'} as const
   const ordination = {kind: 'ordination', from: '1/3/2570', to: '29/6/2570'}
@@ -168,7 +168,7 @@ test('the day on which pay ends follows from the birth, the years of service and
   }
 })
 
-test('the head approves up to his days in a row, the governor more, and nobody his own', async (t) => {
+test('a unit head approves leave up to a limit of consecutive days, the governor approves longer leave, and no one approves their own', async (t) => {
   const {deps, as, self, head, clerk, treasury, province} = await leaveOffice(t)
   const governor = await as({roles: ['governor'], unitId: province})
   const approve = {outcome: 'approve'}
@@ -199,7 +199,7 @@ test('the head approves up to his days in a row, the governor more, and nobody h
   t.is((await post(both, `${base}/officials/${ownId}/paper`, {...flu, ...signed})).status, 403)
 })
 
-test('the head of a district office approves less, and the office can set the numbers', async (t) => {
+test('the head of a district-level office has a lower approval limit, which the office can configure', async (t) => {
   const {deps, as, named, treasury, province} = await leaveOffice(t)
   const office = named('ที่ทำการปกครองอำเภอดอนตาล').id
   const id = await officialIn(deps, office)
@@ -220,7 +220,7 @@ test('the head of a district office approves less, and the office can set the nu
   t.regex(await now('2027-02-16'), /เกษตรอำเภอ/)
 })
 
-test('the reason is seen by the person, his approver and HR; the leave by nobody outside', async (t) => {
+test('a leave’s reason is visible only to the official, the approver and HR, and the leave is hidden from unrelated users', async (t) => {
   const {deps, as, named, province} = await leaveOffice(t)
   const group = named('กลุ่มงานปกครอง').id
   const agency = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
@@ -251,12 +251,12 @@ test('the reason is seen by the person, his approver and HR; the leave by nobody
     for (const path of [at, `${base}/officials/${id}`]) t.is((await client.get(path)).status, 404)
   }
   t.is((await self.post(`${at}/cancellation`, {remark: 'กลายเป็นปอดอักเสบ', version: '1'})).status, 303)
-  // it was withdrawn before the head decided it
+  // The head cannot see the remark, because the leave was withdrawn before the head decided it.
   for (const client of knowing) t.is((await client.get(at)).text.includes('ปอดอักเสบ'), client !== knowing[1])
   t.notRegex((await superior.get(at)).text, /ปอดอักเสบ/)
 })
 
-test('approved leave holds until its shortening or cancellation is approved', async (t) => {
+test('approved leave stays in force until its shortening or cancellation is approved', async (t) => {
   const {self, head, id} = await leaveOffice(t)
   const at = await ask(t, self, songkran)
   await send(head, at, 'decision', {outcome: 'approve'})
@@ -278,7 +278,7 @@ test('approved leave holds until its shortening or cancellation is approved', as
   t.like(await balance(self, id, 'vacation'), {used: 0})
 })
 
-test('a holiday that is announced inside approved leave gives its day back, and the leave says so', async (t) => {
+test('a holiday announced during approved leave is credited back, with a notice on the leave’s page', async (t) => {
   const {as, self, head, id, province} = await leaveOffice(t)
   const at = await ask(t, self, songkran)
   await send(head, at, 'decision', {outcome: 'approve'})
@@ -311,7 +311,7 @@ test('the clerk records a paper form, corrects it, and undoes a mistake', async 
   t.is((await self.get(at)).status, 404)
 })
 
-test('the two forms print with the days taken before, in Word too', async (t) => {
+test('the sick-leave and vacation forms print with the days already taken, also as Word documents', async (t) => {
   const {deps, self, clerk, id} = await leaveOffice(t)
   await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-04'])
   const sick = await ask(t, self, flu)
@@ -328,7 +328,7 @@ test('the two forms print with the days taken before, in Word too', async (t) =>
   t.is((await self.get(`${await ask(t, self, {kind: 'study', from: '1/6/2570'})}/print`)).status, 404)
 })
 
-test('the yearly table has approved days, and tells none from not recorded', async (t) => {
+test('the yearly leave table counts only approved days, and distinguishes zero from not recorded', async (t) => {
   const {deps, head, id, treasury, named} = await leaveOffice(t)
   await officialIn(deps, treasury, {firstName: 'อารี'})
   await officialIn(deps, named('กลุ่มงานปกครอง').id)
@@ -343,7 +343,7 @@ test('the yearly table has approved days, and tells none from not recorded', asy
   t.regex(JSON.stringify(await parseSheet(await book.bytes())), /สมชาย.*อารี/)
 })
 
-test('the checks keep the breach of a finished leave, and store nothing for other finished leave', async (t) => {
+test('compliance checks store results for finished leave only if it breaches a rule', async (t) => {
   const {deps, id} = await leaveOffice(t)
   const lawful = await leaveIn(deps, id, ['personal', '2026-12-01', '2026-12-01'])
   const finished = await leaveIn(deps, id, ['sick', '2026-10-01', '2026-11-23'])
@@ -370,7 +370,7 @@ test('a decided form keeps its addressee when the head’s post falls vacant', a
   t.regex((await self.getJson(`${location}/print`)).json().to, /^ผู้อำนวยการ/)
 })
 
-test('the form of a waiting request prints the warnings of its page and the approver’s post', async (t) => {
+test('the printed form of a pending request includes the warnings from its page and the approver’s position', async (t) => {
   const {deps, self, id, as, province} = await leaveOffice(t)
   await as({roles: ['governor'], unitId: province})
   await leaveIn(deps, id, ['sick', '2026-10-01', '2027-01-08'])

@@ -43,7 +43,7 @@ async function office(t: ExecutionContext, own?: Parameters<typeof leaveOffice>[
   }
 }
 
-test('forms beyond the total hold up the salary line until the total is corrected', async (t) => {
+test('leave forms that exceed the half-year total block the salary line until the total is corrected', async (t) => {
   const {deps, hr, people, answered, save} = await salaryOffice(t)
   const {id} = people.เอก
   const total = leaveTotalOfPath(winter, id)
@@ -66,7 +66,7 @@ test('forms beyond the total hold up the salary line until the total is correcte
   t.like(await row('เอก'), {verdict: 'not-eligible'})
 })
 
-test('one late form does not replace the 30 days that HR filled in on the salary line', async (t) => {
+test('a leave form recorded later does not silently replace the 30 days that HR entered on the salary line', async (t) => {
   const {deps, people, answered, save} = await salaryOffice(t)
   const {round, row} = await answered(() => deps.db.deleteFrom('leaveStatement').execute())
   const answers = `${(await row('เอก')).href}/answers`
@@ -78,7 +78,7 @@ test('one late form does not replace the 30 days that HR filled in on the salary
   t.like(await row('เอก'), {verdict: 'eligible'})
 })
 
-test('a merger counts the same form once, keeps every figure, and waits where the files differ', async (t) => {
+test('merging personnel files counts identical leave once, keeps all totals, and is rejected while their leave data conflict', async (t) => {
   const {deps, treasury, id, hr, paper, total, year, merge} = await office(t)
   const other = await officialIn(deps, treasury)
   await paper('sick', '2/11/2569', '18/11/2569')
@@ -94,7 +94,7 @@ test('a merger counts the same form once, keeps every figure, and waits where th
   t.deepEqual([carried, balances[1].used, items.length], [7, 13, 2])
 })
 
-test('a form of vacation says nothing of illness, and a total without forms is shown as such', async (t) => {
+test('a vacation form leaves sick days as not recorded, and a total without leave forms is shown separately', async (t) => {
   const {hr, paper, year, total, typing} = await office(t)
   await paper('vacation', '2/11/2569', '3/11/2569')
   t.like((await model(hr, leaveYearPath)).items[0].figures, {vacation: 2, sick: null})
@@ -107,7 +107,7 @@ test('a form of vacation says nothing of illness, and a total without forms is s
   t.like((await model(hr, location ?? '')).law[0], {outcome: 'undecided'})
 })
 
-test('a year without leave carries its vacation once both halves are stated complete, also after a transfer', async (t) => {
+test('a year without leave carries over its vacation once both half-years are declared complete, even after a transfer', async (t) => {
   const {deps, id, named, hr, treasury, year} = await office(t, {enteredOn: '2020-10-01'})
   const senior = await officialIn(deps, treasury)
   for (const half of ['2025-10-01', lastSummer]) {
@@ -119,7 +119,7 @@ test('a year without leave carries its vacation once both halves are stated comp
   t.like((await year(2570, senior)).balances[0], {days: 20, isWhole: false})
 })
 
-test('taking days that next year has booked is asked back, and that year is checked again', async (t) => {
+test('using vacation days that next year’s leave relies on needs confirmation, and triggers a new check of that year', async (t) => {
   const {deps, hr, paper, total, typing} = await office(t)
   await total(lastSummer, {vacationLeft: '0'})
   await paper('vacation', '2/11/2569', '2/11/2569')
@@ -144,7 +144,7 @@ test('taking days that next year has booked is asked back, and that year is chec
   t.deepEqual(await breaches(), [])
 })
 
-test('days left that were sent give way to forms that leave fewer', async (t) => {
+test('a reported vacation balance is overridden when the leave forms give a lower balance', async (t) => {
   const {paper, total, year} = await office(t, {enteredOn: '2025-10-01'})
   await total(lastSummer, {vacationLeft: '9'})
   await paper('vacation', '7/9/2569', '11/9/2569')
@@ -153,7 +153,7 @@ test('days left that were sent give way to forms that leave fewer', async (t) =>
   t.regex(notice.items[0].text, /9 วัน.*5 วัน/)
 })
 
-test('one birth has one limit, in however many forms', async (t) => {
+test('maternity and paternity limits apply per birth, however many leave forms cover it', async (t) => {
   const {paper} = await office(t)
   t.is((await paper('paternity', '16/11/2569', '27/11/2569', {birthOn: '1/11/2569'})).status, 303)
   for (const birthOn of ['1/11/2569', '31/10/2569'])
@@ -180,7 +180,7 @@ test('leave after leaving the service or retiring is neither recorded nor approv
   await send(t, head, `${waiting}/decision`, {...approve, outcome: 'refuse', remark: 'ลาออกแล้ว'})
 })
 
-test('a form prints as it was signed after a transfer, and the former head may have signed a late one', async (t) => {
+test('after a transfer, a leave form still prints as signed, and earlier leave signed by the former head can be recorded', async (t) => {
   const {deps, id, hr, named, paper} = await office(t)
   const {location} = await paper('vacation', '1/12/2569', '2/12/2569')
   const before = await model(hr, `${location}/print`)
@@ -190,7 +190,7 @@ test('a form prints as it was signed after a transfer, and the former head may h
   t.is((await paper('sick', '28/10/2569', '29/10/2569')).status, 303)
 })
 
-test('whoever acts for the head in all matters decides, within that office and its days', async (t) => {
+test('an official acting for the head in all matters can decide leave, only within that office and the acting period', async (t) => {
   const {deps, self, treasury, province, named} = await office(t)
   const at = await send(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
   async function acting(unitId: string, more = {}) {
@@ -216,7 +216,7 @@ test('whoever acts for the head in all matters decides, within that office and i
   t.regex((await self.get(`${at}/print`)).text, /นักวิชาการคลัง รักษาราชการแทน<br>หัวหน้า/)
 })
 
-test('a refusal is on Today until the official has opened it', async (t) => {
+test('a rejected leave request stays on the official’s Today page until they open it', async (t) => {
   const {self, head} = await office(t)
   const at = await send(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
   await send(t, head, `${at}/decision`, {...approve, outcome: 'refuse', remark: 'งานเร่ง'})
@@ -226,7 +226,7 @@ test('a refusal is on Today until the official has opened it', async (t) => {
   t.notRegex((await self.get('/')).text, /ใบลาของท่านไม่ได้รับอนุญาต/)
 })
 
-test('approved illness splits a vacation, which is whole again if that is undone', async (t) => {
+test('approved sick leave splits a vacation, and withdrawing the sick leave restores the vacation', async (t) => {
   const {self, head, hr, paper, year} = await office(t)
   const vacation = (await paper('vacation', '11/1/2570', '22/1/2570')).location ?? ''
   const used = async () => (await year()).balances[0].used
@@ -242,14 +242,14 @@ test('approved illness splits a vacation, which is whole again if that is undone
   t.is(await used(), 10)
 })
 
-test('unpaid days are said while typing', async (t) => {
+test('the live day count on the leave form warns of unpaid days', async (t) => {
   const {typing} = await office(t, {personnelType: 'พนักงานราชการ'})
   t.regex(await typing('paternity&from=2027-02-01&to=2027-02-05&birthOn=2027-01-04'), /ระหว่างลา 2 วัน ตั้งแต่ 4 ก.พ./)
   t.regex(await typing('personal&from=2027-02-01&to=2027-02-16'), /ไม่ได้รับเงินระหว่างลา 2 วันทำการ/)
   t.notRegex(await typing('personal&from=2027-02-01&to=2027-02-12'), /ไม่ได้รับเงิน/)
 })
 
-test('balances and days carried are the same in any order of arrival, in one file or in two that are merged', async (t) => {
+test('balances and carry-over do not depend on the order of recording, or on whether two files were merged', async (t) => {
   const {deps, treasury, paper, total, year, merge} = await office(t)
   const weekday = fc.integer({min: 2, max: 6})
   const span = fc.tuple(weekday, weekday).map((days) => ({from: Math.min(...days), to: Math.max(...days)}))

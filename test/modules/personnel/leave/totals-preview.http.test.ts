@@ -10,7 +10,7 @@ const winter = leaveTotalsPath('2026-10-01')
 const path = `${winter}/import`
 const figures = async (client: Client) => (await client.getJson(winter)).json().items[0].figures
 
-test('the preview of totals names unread columns, unmatched people and known rows, and saves nothing', async (t) => {
+test('the totals preview lists ignored columns, unmatched people and unchanged rows, and saves nothing', async (t) => {
   const {deps, clerk, treasury} = await leaveOffice(t)
   for (const _ of [1, 2]) await officialIn(deps, treasury, {firstName: 'อารี'})
   const lines = ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาบวช', 'นาย สมชาย  ใจดี,20 วัน,6½,3', 'นายไม่มี ตัวตน,1,1,0', 'อารี ใจดี,1,1,0']
@@ -37,7 +37,7 @@ test('a preview is shown again when an answer or the records have changed it', a
   t.like(await figures(clerk), {leaveDays: 4})
 })
 
-test('times and days of sick and personal leave are added up, and half a sum is refused', async (t) => {
+test('the occasions and days of sick and personal leave are summed, and a table with only one of the two types is rejected', async (t) => {
   const {clerk} = await leaveOffice(t)
   for (const [leaveDays, ...lines] of [
     [7, 'ชื่อ-สกุล,ลาป่วย,,ลากิจ,', ',ครั้ง,วัน,ครั้ง,วัน', 'สมชาย ใจดี,2,5,1,2'],
@@ -52,7 +52,7 @@ test('times and days of sick and personal leave are added up, and half a sum is 
   t.is((await withSum(3)).status, 303)
 })
 
-test('the table of a program is taken in one step, and the answer says what was not read', async (t) => {
+test('a table uploaded by an API client is imported without a preview, and the response lists the ignored columns', async (t) => {
   const {deps, clerk, treasury} = await leaveOffice(t)
   const {cookie} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
   function send(name: string) {

@@ -14,7 +14,7 @@ const upload = (client: Client, ...rows: string[]) =>
   client.upload(`${winter}/import`, {}, {field: 'file', name: 'วันลา.csv', bytes: Buffer.from(rows.join('\n'))})
 const headings = 'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันลาป่วยและลากิจ,จำนวนครั้งที่ลา,มาสาย,ขาดราชการ'
 
-test('an agency sends its totals by national id or name; sent again, a missing column stays', async (t) => {
+test('uploaded totals are matched by national ID or name, and a later upload keeps the figures of columns that it omits', async (t) => {
   const {deps, clerk, head, treasury} = await leaveOffice(t, {nationalId: idOf(7)})
   await officialIn(deps, treasury, {firstName: 'อารี'})
   const sent = await upload(clerk, headings, `${idOf(7)},,23.5,4,0,0`, ',นายอารี ใจดี,0,0,,1')
@@ -53,7 +53,7 @@ test('a workbook with wrong rows records nothing, and names each of them', async
   t.deepEqual(await figures(clerk), [unknown, unknown, unknown])
 })
 
-test('totals are typed, refused when somebody else was first, and taken back', async (t) => {
+test('totals can be entered manually and cleared, and a stale form is rejected', async (t) => {
   const {deps, as, clerk, head, id, named} = await leaveOffice(t)
   await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-03'])
   const path = `${winter}/officials/${id}`
@@ -70,7 +70,7 @@ test('totals are typed, refused when somebody else was first, and taken back', a
   for (const half of ['2026-10-02', '9999-10-01', 'x']) t.is((await clerk.get(leaveTotalsPath(half))).status, 404)
 })
 
-test('an agency states that its record is complete once nothing waits, and can take that back', async (t) => {
+test('an agency can declare its leave records complete once no request is pending, and can withdraw the declaration', async (t) => {
   const {deps, clerk, head, id, treasury, province} = await leaveOffice(t)
   const state = (fields = {}, path = winter) => clerk.post(`${path}/statement`, {unitId: treasury, ...fields})
   const waiting = await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-03'], {state: 'waiting'})
@@ -87,7 +87,7 @@ test('an agency states that its record is complete once nothing waits, and can t
   t.like((await figures(clerk))[0], {lateTimes: null})
 })
 
-test('one statement covers all agencies within reach, and no others', async (t) => {
+test('declaring the leave records of all agencies complete covers only those in the user’s scope', async (t) => {
   const {deps, clerk, as, treasury, province} = await leaveOffice(t)
   const hr = await as({roles: ['hr-head'], unitId: province})
   const stated = async () =>
@@ -102,7 +102,7 @@ test('one statement covers all agencies within reach, and no others', async (t) 
   t.is((await stated()).length, all.length - 1)
 })
 
-test('the last half-year of a closed agency can be stated complete, but no later one', async (t) => {
+test('a closed agency’s leave records can be declared complete for its last half-year, but not for later ones', async (t) => {
   const {deps, as, treasury, province} = await leaveOffice(t)
   const hr = await as({roles: ['hr-head'], unitId: province})
   await deps.db.updateTable('unit').set({closedOn: '2026-10-01'}).where('id', '=', treasury).execute()

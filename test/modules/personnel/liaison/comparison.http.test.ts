@@ -8,7 +8,7 @@ import {retype} from '../../../support/retype.ts'
 const comparisons = '/personnel/liaison/comparisons'
 const toKey = '/personnel/liaison/keying/differences'
 
-/** As DPIS names and writes the official of `hrDesk`. */
+/** A row of a DPIS export that matches the official created by `hrDesk`. */
 const same = {
   per_cardno: idOf(1),
   prename_th: 'นาย',
@@ -41,7 +41,7 @@ async function desk(t: ExecutionContext) {
   return {...it, compare, items, shown, decide}
 }
 
-test('an export is compared field by field, and names who is only here or only there', async (t) => {
+test('a DPIS export is compared with the register field by field, and people found in only one of them are listed', async (t) => {
   const {deps, treasury, province, compare, shown, page, file} = await desk(t)
   t.deepEqual(await shown(await compare([same])), [])
   await officialIn(deps, 2, treasury)
@@ -83,7 +83,7 @@ test('a cell that cannot be read is named, and the rest of its row is compared',
   t.deepEqual(await shown(await compare([same, same], {covers: 'all'})), [], 'who stands twice is not missing')
 })
 
-test('where theirs is right the file is corrected, from a day if it changed then', async (t) => {
+test('accepting the DPIS value corrects the personnel file, or changes it from a given date', async (t) => {
   const {deps, hr, compare, decide, shown, file, official} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม', levelname_th: 'ชำนาญการพิเศษ', per_salary: '26000'}])
   t.is((await decide(`${at}?about=salary`, {right: 'theirs', since: '1/10/2569'})).status, 303)
@@ -100,7 +100,7 @@ test('where theirs is right the file is corrected, from a day if it changed then
   t.is((await hr.post(`${at}/removal`)).status, 409)
 })
 
-test('where ours is right it waits to be keyed there, and a second tab is told', async (t) => {
+test('keeping the register’s value queues the difference for entry in DPIS, and a stale tab gets a conflict', async (t) => {
   const {hr, compare, items, shown, decide, file} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม', per_salary: '26000'}])
   const ids = (await items(at)).map(({id}) => id)
@@ -116,7 +116,7 @@ test('where ours is right it waits to be keyed there, and a second tab is told',
   t.is((await shown(toKey)).length, 2)
 })
 
-test('nothing is corrected while one of the ticked files refuses it, or has changed since', async (t) => {
+test('nothing is corrected if any selected difference is invalid or its file has changed since the comparison', async (t) => {
   const {deps, hr, treasury, compare, decide, file, official} = await desk(t)
   const other = await officialIn(deps, 2, treasury)
   const at = await compare([
@@ -132,7 +132,7 @@ test('nothing is corrected while one of the ticked files refuses it, or has chan
   t.is((await file())?.surname, official.surname)
 })
 
-test('who is only there is added, and who is only here leaves on the day given', async (t) => {
+test('accepting DPIS adds people who are only in the export, and ends the service of those only in the register on the given date', async (t) => {
   const {deps, compare, decide, file} = await desk(t)
   const at = await compare([{...same, per_cardno: idOf(9), per_name: 'สมศักดิ์', pos_no: '77'}], {covers: 'all'})
   t.is((await decide(at, {right: 'theirs'})).status, 422)
@@ -142,7 +142,7 @@ test('who is only there is added, and who is only here leaves on the day given',
   t.like(added, {positionType: 'วิชาการ', positionNumber: '77', salary: 2_547_000, birthDate: '1988-03-05'})
 })
 
-test('a clerk learns nothing of other offices, and nobody decides of himself', async (t) => {
+test('a comparison reveals nothing about other offices to a clerk, and no one can decide differences in their own record', async (t) => {
   const {as, named, compare, items, official} = await desk(t)
   const at = await compare([{...same, per_salary: '26000'}])
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: named('สำนักงานจังหวัดมุกดาหาร').id})
@@ -154,7 +154,7 @@ test('a clerk learns nothing of other offices, and nobody decides of himself', a
   t.is((await himself.post(at, {right: 'ours', ids: (await items(at)).map(({id}) => id)})).status, 409)
 })
 
-onceOf(test)('a word of DPIS is asked about once, and a file sent by mistake is deleted', async (t) => {
+onceOf(test)('an unknown DPIS value raises one question, and a comparison uploaded by mistake can be deleted', async (t) => {
   const {deps, hr, compare, page, shown} = await desk(t)
   const at = await compare([{...same, per_status: '2'}])
   const {action, form, questions} = (await page(at)).reading
@@ -164,7 +164,7 @@ onceOf(test)('a word of DPIS is asked about once, and a file sent by mistake is 
   t.deepEqual(await deps.db.selectFrom('difference').select('id').execute(), [])
 })
 
-test('a comparison that was decided wrongly is withdrawn with what waits to be keyed', async (t) => {
+test('withdrawing a comparison also removes its differences that await entry in DPIS', async (t) => {
   const {hr, compare, shown, decide} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม'}])
   await decide(at, {right: 'ours'})

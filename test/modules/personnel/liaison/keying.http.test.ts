@@ -4,7 +4,7 @@ import {hrDesk} from '../../../support/personnel/hr-desk.ts'
 const keying = '/personnel/liaison/keying'
 const letters = '/personnel/liaison/letters'
 
-test('an order that took effect waits to be keyed, and again when it is corrected or cancelled', async (t) => {
+test('an order is queued for entry in DPIS when it takes effect, and again when it is corrected or cancelled', async (t) => {
   const {hr, page, send, draft, enforce, inForce, record} = await hrDesk(t)
   await inForce({number: '78', effectiveOn: '1/4/2570'}, {toSalary: '28,000'})
   const at = await draft({}, {toSalary: '26,000'})
@@ -34,7 +34,7 @@ test('an order that took effect waits to be keyed, and again when it is correcte
   t.deepEqual((await page(keying)).items, [])
 })
 
-test('a letter stands in the work of HR until somebody has answered it', async (t) => {
+test('an OCSC letter stays in HR’s task list until it is answered', async (t) => {
   const {hr, as, page, send} = await hrDesk(t)
   const letter = {number: 'ว 2', title: 'สำรวจกำลังคน', datedOn: '5/1/2570'}
   t.regex((await send(`${letters}/new`, {...letter, title: '', dueOn: '4/1/2570'})).text, /#f-title.*#f-dueOn/s)
@@ -53,7 +53,7 @@ test('a letter stands in the work of HR until somebody has answered it', async (
   t.notRegex((await hr.get('/')).text, /สำรวจกำลังคน/)
 })
 
-test('a letter is entered once, from however many tabs and in whichever digits', async (t) => {
+test('an OCSC letter is registered only once, even if submitted concurrently or with Thai digits', async (t) => {
   const {hr} = await hrDesk(t)
   const enter = async (number: string) =>
     (await hr.post(`${letters}/new`, {number, title: 'สำรวจกำลังคน', datedOn: '5/1/2570'})).status

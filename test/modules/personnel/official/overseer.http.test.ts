@@ -36,7 +36,7 @@ async function withdrawLatest({db}: Deps, hr: Client, table: 'officialStatus' | 
 }
 
 for (const table of ['officialStatus', 'officialPosting'] as const)
-  test(`an ${table} removes the Chief only with its order and an alert, and its withdrawal restores him`, async (t) => {
+  test(`an ${table} change that ends the role of the Chief of the Provincial Office needs an order number and raises an alert, and withdrawing it restores the role`, async (t) => {
     const {deps, hr, official, top, chiefs, alerts} = await office(t)
     t.is((await correct(hr, official.id, {phone: '042-611-111', orderNumber: ''})).status, 303)
     t.deepEqual(await alerts(), [])
@@ -51,7 +51,7 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
     t.is(await chiefs(), 1)
   })
 
-test('an order warns that it removes the Chief, its typist cannot dismiss the alert, and cancelling restores him', async (t) => {
+test('an order that removes the Chief of the Provincial Office raises an alert that its author cannot dismiss, and cancelling it restores the role', async (t) => {
   const {hr, draft, record, enforce, chiefs} = await office(t)
   const at = await draft({kind: 'resign'})
   t.regex((await hr.get(at)).text, /รายการนี้มีผลต่อผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด/)
@@ -71,7 +71,7 @@ test('an order warns that it removes the Chief, its typist cannot dismiss the al
   t.is(await chiefs(), 1)
 })
 
-test('no withdrawal restores a role that the administrator revoked', async (t) => {
+test('withdrawing a departure does not restore a role that the administrator revoked', async (t) => {
   const {deps, as, hr, official, chiefs} = await office(t)
   const {id} = await deps.db
     .selectFrom('roleGrant')
@@ -85,7 +85,7 @@ test('no withdrawal restores a role that the administrator revoked', async (t) =
   t.is(await chiefs(), 0)
 })
 
-test('making or removing a governor without an account is told, by whichever form', async (t) => {
+test('adding or removing a governor who has no account raises an alert, whichever form is used', async (t) => {
   const {deps, hr, top, alerts, send} = await office(t)
   const {id} = await officialIn(deps, 2, top)
   await officialIn(deps, 3, top)
@@ -106,7 +106,7 @@ test('making or removing a governor without an account is told, by whichever for
   }
 })
 
-test('a merger of files removes no overseer', async (t) => {
+test('a merger of personnel files is rejected if it would remove an oversight officer', async (t) => {
   const {deps, hr, official, treasury, chiefs, send} = await office(t)
   const twin = await officialIn(deps, 2, treasury, {positionNumber: '1001'})
   await correct(hr, twin.id, left)
@@ -116,7 +116,7 @@ test('a merger of files removes no overseer', async (t) => {
   t.deepEqual([(await merge()).status, await chiefs()], [303, 1])
 })
 
-test('the first import is silent, and a later one neither removes a governor nor adds one unseen', async (t) => {
+test('the first import raises no alert, while a later import cannot remove a governor and raises an alert when it adds one', async (t) => {
   const deps = await testDeps(t)
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const auditor = (await serve(t, deps)).as((await person(deps, {roles: ['chief-auditor'], unitId})).cookie)
@@ -138,7 +138,7 @@ test('the first import is silent, and a later one neither removes a governor nor
   t.is((await alertTexts(auditor)).length, 1)
 })
 
-test('a case against the head of HR returns to the Chief whom she marked as having left', async (t) => {
+test('a case against the head of HR returns to the Chief of the Provincial Office once the Chief’s recorded departure is withdrawn', async (t) => {
   const {deps, docket, head, chief, nobody} = await docketOffice(t)
   const {address} = await docket({}, [head])
   const desk = async () => (await deps.db.selectFrom('docket').select('desk').executeTakeFirstOrThrow()).desk
@@ -149,7 +149,7 @@ test('a case against the head of HR returns to the Chief whom she marked as havi
   t.is((await (await signedIn(deps, nobody, chief.accountId.toLowerCase())).get(address)).status, 200)
 })
 
-test('an account that is tied to no file cannot change the file that bears its name', async (t) => {
+test('an account with no linked official cannot change a personnel file that has the account holder’s name', async (t) => {
   const {deps, hr, official, as} = await hrDesk(t)
   const {firstName, surname} = await deps.db
     .selectFrom('official')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {postName} from '#modules/personnel'
 
-test('a line of work and its level are one word, an office held and its level two', (t) => {
+test('the level is appended directly to an occupational title, but after a space to the title of a head', (t) => {
   const named = (positionTitle: string, positionType: string | null, positionLevel: string | null) =>
     postName({positionTitle, positionType, positionLevel})
   t.is(named('เจ้าพนักงานธุรการ', 'ทั่วไป', 'ชำนาญงาน'), 'เจ้าพนักงานธุรการชำนาญงาน')

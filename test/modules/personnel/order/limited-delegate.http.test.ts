@@ -5,7 +5,7 @@ import {lastLines, paperOffice, read, recordPen, sign} from '../../../support/se
 const name = 'นายวีระ รับมอบ'
 type Line = Record<string, string>
 
-/** The governor has delegated the personnel orders of the Provincial Office. */
+/** Sets up a delegate to whom the governor has delegated the personnel orders of the Provincial Office. */
 async function withDelegate(t: ExecutionContext) {
   const office = await paperOffice(t)
   const {deps, home} = office
@@ -80,7 +80,7 @@ test('a recorded order that a delegate signed comes into force only within the d
   }
 })
 
-test('the list of mandates does not deny the orders that its reader may not see', async (t) => {
+test('an empty mandate list does not claim that no orders exist when the reader may not see them', async (t) => {
   const {hr, delegate} = await withDelegate(t)
   t.like(await read(hr, '/mandates'), {total: 0, empty: {why: 'ไม่มีคำสั่งที่ท่านมีสิทธิ์ดูในหน้านี้'}})
   t.is((await read(delegate, '/mandates')).total, 1)

@@ -23,7 +23,7 @@ async function house(t: ExecutionContext) {
 
 const draft = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '10/1/2570'}
 
-test('an order that raises pay shows what is paid now beside what will be', async (t) => {
+test('a salary order shows the current salary beside the new salary', async (t) => {
   const {hr, official} = await house(t)
   const {location: order = ''} = await hr.post('/personnel/orders', {...draft, kind: 'salary', subject: 'เลื่อนเงินเดือน'})
   t.is((await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})).status, 303)
@@ -32,7 +32,7 @@ test('an order that raises pay shows what is paid now beside what will be', asyn
   t.regex(line.after, /เงินเดือน 41,230 บาท/)
 })
 
-test('a new salary below the present one is warned of at its line, but may be proposed', async (t) => {
+test('a new salary below the current one shows a warning at its line, but the order can still be submitted', async (t) => {
   const {hr, official} = await house(t)
   const warned = async (heading: object) => {
     const {location} = await hr.post('/personnel/orders', {...draft, kind: 'salary', ...heading})
@@ -50,7 +50,7 @@ test('a new salary below the present one is warned of at its line, but may be pr
   t.is((await hr.post(`${order}/proposal`, {route: 'governor'})).status, 303)
 })
 
-test('HR with a file of their own find whom to put into an order, but not themselves', async (t) => {
+test('the search for officials to add to an order excludes the HR officer’s own record', async (t) => {
   const {deps, hr, official, id} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', draft)
   const own = await officialIn(deps, 2, id(office), {firstName: 'สมชายชาญ'})
@@ -108,7 +108,7 @@ quick(test)('an order of the province is drafted, decided, numbered and applied'
   t.is((await hr.getJson(`/personnel/orders?official=${official.id}&state=applied`)).json().items.length, 1)
 })
 
-quick(test)('what is secret is read by HR and the governor alone; a draft by HR', async (t) => {
+quick(test)('only HR and the governor can read a secret order, and only HR can read a draft', async (t) => {
   const {deps, hr, governor, deputy, as} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', {...draft, secret: 'yes'})
   for (const reader of [governor, deputy]) t.is((await reader.get(order ?? '')).status, 404)
@@ -118,7 +118,7 @@ quick(test)('what is secret is read by HR and the governor alone; a draft by HR'
   t.is((await (await as('auditor')).get('/personnel/orders')).status, 403)
 })
 
-test('a day that is none and a correction of nothing are refused in the form, which keeps what was typed', async (t) => {
+test('the order form rejects an invalid date and a cancellation without a target order, and keeps the input', async (t) => {
   const {hr} = await house(t)
   for (const effectiveOn of ['31 เม.ย. 2570', '29 ก.พ. 2570', '29/2/2570']) {
     const sent = await hr.post('/personnel/orders', {...draft, kind: 'cancel', effectiveOn})
@@ -141,7 +141,7 @@ const paper = {
   signedByPost: 'อธิบดีกรมบัญชีกลาง',
 }
 
-test('what waits for its day stands in the file as such, not struck through', async (t) => {
+test('future changes appear in the file’s timeline as pending, not struck through', async (t) => {
   const {deps, hr, official, id} = await house(t)
   const inForce = async (head: object, line: object) => {
     const {location} = await hr.post('/personnel/orders/recorded', {...paper, ...head})
@@ -159,7 +159,7 @@ test('what waits for its day stands in the file as such, not struck through', as
   t.regex(items[1].note, /^ยังไม่มีผล · /)
 })
 
-test('a recorded order that lacks something comes back with the problem when it is put in force', async (t) => {
+test('putting an empty or invalid recorded order in force redisplays its page with the error', async (t) => {
   const {hr, official, id} = await house(t)
   const {location} = await hr.post('/personnel/orders/recorded', paper)
   const order = location?.split('?')[0] ?? ''
@@ -181,7 +181,7 @@ test('a number copied in Thai digits is found in either kind of digits', async (
     t.is((await hr.getJson(`/personnel/orders?q=${encodeURIComponent(q)}`)).json().items.length, 1, q)
 })
 
-test('a returned order says why, to whoever may read its approval, until it is proposed again', async (t) => {
+test('a returned order shows the reason to readers of its approval request, until it is resubmitted', async (t) => {
   const {hr, governor, official, as} = await house(t)
   const order = (await hr.post('/personnel/orders', {...draft, kind: 'salary'})).location ?? ''
   await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})

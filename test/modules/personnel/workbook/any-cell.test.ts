@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import type {Cell} from '#lib/sheets'
 import {goodOfficial, goodRow, readSheetOf, refusedOf, sheetOf} from './one-row.ts'
 
-/** All ways to write each cell of the same official. */
+/** For each column heading, equivalent ways to write the cell of one official. */
 const styles: Record<string, Cell[]> = {
   เลขประจำตัวประชาชน: [
     '9490211126489',
@@ -37,7 +37,7 @@ const styles: Record<string, Cell[]> = {
   สถานะ: ['ปฏิบัติราชการ', null, 'ปฏิบัติ ราชการ'],
 }
 
-test('however one official is written, he is read the same', (t) => {
+test('every combination of equivalent cell formats is read as the same official', (t) => {
   const written = fc.record(
     Object.fromEntries(Object.entries(styles).map(([heading, cells]) => [heading, fc.constantFrom(...cells)])),
   )
@@ -79,7 +79,7 @@ const anyCell: fc.Arbitrary<Cell> = fc.oneof(
   fc.record({bad: fc.constantFrom('error' as const, 'formula' as const, 'date' as const), text: anyText}),
 )
 
-test('whatever stands in the cells, each row is an official or is refused with a reason', (t) => {
+test('for arbitrary cell contents, each row is either read as an official or rejected with a reason', (t) => {
   const row = fc.dictionary(fc.constantFrom(...Object.keys(goodRow)), anyCell, {minKeys: 1})
   fc.assert(
     fc.property(fc.array(row, {minLength: 1, maxLength: 4}), (changes) => {
@@ -100,7 +100,7 @@ test('whatever stands in the cells, each row is an official or is refused with a
   )
 })
 
-test('whatever stands in the cells, the refused rows come back as text that is read the same', async (t) => {
+test('for arbitrary text in cells, the workbook of rejected rows reproduces that text exactly', async (t) => {
   const row = fc.dictionary(fc.constantFrom('ชื่อ', 'นามสกุล', 'ตำแหน่ง', 'วุฒิการศึกษา'), anyText, {minKeys: 1})
   await fc.assert(
     fc.asyncProperty(row, async (changes) => {

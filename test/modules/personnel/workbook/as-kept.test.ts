@@ -1,4 +1,4 @@
-// The personnel workbook in the forms in which offices keep it.
+// Tests reading the personnel workbook in the varied layouts that offices really use.
 import assert from 'node:assert/strict'
 import test from 'ava'
 import * as fc from 'fast-check'
@@ -34,7 +34,7 @@ const one = (number: number, ...more: Cell[]) => [
 ]
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
-test('an office that stands only in the title or the name of the sheet holds for all, and is asked for where these differ', (t) => {
+test('an office named only in the title or sheet name applies to all rows, and raises a question if the two differ', (t) => {
   for (const title of [
     `บัญชีรายชื่อข้าราชการ${treasury} ปี 2570`,
     'หน่วยงาน: สนง.คลัง จ.มุกดาหาร',
@@ -48,7 +48,7 @@ test('an office that stands only in the title or the name of the sheet holds for
   t.deepEqual(unitsOf(read(unsure, {[asked(read(unsure))[0]!]: treasury})), ['treasury'])
 })
 
-test('lines between give office, group and kind of staff; under an unknown one nobody joins the office above', (t) => {
+test('section rows set the office, group and staff category, and rows under an unknown section do not inherit the previous office', (t) => {
   const lines = [
     ['1. สำนักงานจังหวัด (2 คน)'],
     one(1),
@@ -66,7 +66,7 @@ test('lines between give office, group and kind of staff; under an unknown one n
   }
 })
 
-test('a kind of staff from a line between does not pass on to the next office', (t) => {
+test('a staff category from a section row does not carry over to the next office', (t) => {
   const {rows} = read(sheet([head, [treasury], ['พนักงานราชการ'], one(1), ['สำนักงานจังหวัด'], one(2)]))
   t.deepEqual(
     rows.map(({present}) => present.includes('personnelType')),
@@ -74,7 +74,7 @@ test('a kind of staff from a line between does not pass on to the next office', 
   )
 })
 
-test('a signature before the next printed page is no office', (t) => {
+test('a signature block between printed pages is not read as an office', (t) => {
   const foot = [
     [null, null, null, 'ลงชื่อ ........'],
     [null, null, null, 'หัวหน้าสำนักงานจังหวัดมุกดาหาร'],
@@ -85,7 +85,7 @@ test('a signature before the next printed page is no office', (t) => {
   ])
 })
 
-test('vacant posts, subtotals and signatures are counted, not refused; somebody called รวมพร is read', (t) => {
+test('vacancy, subtotal and signature rows are skipped with a remark, but a name starting with รวม (total) is read as a person', (t) => {
   const rows = [
     one(1, 'นิติกร'),
     [2, '- ว่าง -', null, null, null, 'นิติกร'],
@@ -120,7 +120,7 @@ test('a second table on the sheet has its own order of columns and its own title
   )
 })
 
-test('a name under one merged heading and a day in three columns are joined, also where a text file has no merged cells', (t) => {
+test('names and dates split across several columns are joined, with or without merged heading cells', (t) => {
   const rows = [
     ['เลขบัตรประชาชน', 'ชื่อ - สกุล', null, null, 'วันเกิด', null, null, 'วันบรรจุ', 'สังกัด'],
     [null, null, null, null, 'วัน', 'เดือน', 'ปี'],
@@ -141,7 +141,7 @@ test('a name under one merged heading and a day in three columns are joined, als
     })
 })
 
-test('a needed column is known by its values; an optional one is asked about, and that of somebody else is not', (t) => {
+test('an unknown heading is inferred from its values if required, raises a question if optional, and is ignored if it concerns a spouse', (t) => {
   const table = sheet([
     ['ที่', 'บุคคล', 'รหัส', 'วันเกิด', 'วันบรรจุ', 'อยู่ที่', 'ติดต่อ', 'โทรศัพท์ (คู่สมรส)'],
     one(1, treasury, '0812345671', '0812345672'),
@@ -153,25 +153,25 @@ test('a needed column is known by its values; an optional one is asked about, an
   t.false(JSON.stringify(reading.table).includes(idOf(1)), 'the page shows no whole id')
 })
 
-test('a heading with two meanings has that of its words, and none if they belie it', (t) => {
+test('an ambiguous heading is resolved by its cell values, and ignored if they fit no meaning', (t) => {
   t.is(officialOf({ประเภทบุคลากร: undefined, ประเภท: 'ลูกจ้างประจำ'}).personnelType, 'ลูกจ้างประจำ')
   t.is(officialOf({ประเภทตำแหน่ง: undefined, ระดับ: 'สูง', ประเภท: 'อำนวยการ'}).positionType, 'อำนวยการ')
   t.is(officialOf({สถานะ: undefined, สถานภาพ: 'โสด'}).status, 'ปฏิบัติราชการ')
 })
 
-test('a table without headings loses no row', (t) => {
+test('all rows of a table without headings are read once its date columns are identified', (t) => {
   const table = sheet([one(1, treasury), one(2, treasury)])
   t.deepEqual(asked(read(table)), ['column:officials:@D', 'column:officials:@E'])
   t.is(read(table, {'column:officials:@D': 'birthDate', 'column:officials:@E': 'enteredOn'}).rows.length, 2)
 })
 
-test('empty cells beneath an office are asked about once', (t) => {
+test('empty cells below an office name raise one question about repeating the value above', (t) => {
   const table = sheet([[...head, 'สังกัด'], one(1, treasury), one(2), one(3)])
   t.like(openQuestions(read(table).table), [{id: 'above:unit', rows: 2}])
   t.is(read(table, {'above:unit': 'asAbove'}).rows.length, 3)
 })
 
-test('a sheet that is not read is named, and one can be left out', (t) => {
+test('incomplete and hidden sheets are reported as not read, and the user can skip a sheet', (t) => {
   const whole = (name: string) => sheet([[...head, 'สังกัด'], one(1, treasury)], name)
   const lacking = sheet(
     [
@@ -189,18 +189,18 @@ test('a sheet that is not read is named, and one can be left out', (t) => {
 
 const born = (...cells: Cell[]) => sheetOf(...cells.map((วันเกิด) => ({วันเกิด, วันที่ดำรงตำแหน่งปัจจุบัน: undefined})))
 
-test('days that prove both orders are never read as a mixture', (t) => {
+test('a column with both day-first and month-first dates raises a question instead of mixing the formats', (t) => {
   const table = born('25/7/1984', '7/25/1984', '3/5/1990')
   t.deepEqual([births(read(table)), asked(read(table))], [[], ['order:birthDate']])
   t.deepEqual(births(read(table, {'order:birthDate': 'monthFirst'})), ['1984-07-25', '1990-03-05'])
 })
 
-test('one Buddhist day with the month first does not turn the other columns', (t) => {
+test('a single month-first Buddhist-era date raises a question instead of switching other columns to month-first', (t) => {
   t.deepEqual(asked(read(born('5/13/2531'))), [])
   t.deepEqual(asked(readSheetOf({วันเกิด: '5/13/2531'})), ['order:positionSince'])
 })
 
-test('what a spreadsheet with American settings made of typed days is asked about', (t) => {
+test('dates that a spreadsheet with US settings may have misread need an answer before they are imported', (t) => {
   const swapped = born('25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'})
   t.deepEqual(births(read(swapped)), ['1984-07-25'])
   t.deepEqual(births(read(swapped, {'swapped:birthDate': 'swapped'})), ['1984-07-25', '1990-03-05', '1975-12-06'])
@@ -209,7 +209,7 @@ test('what a spreadsheet with American settings made of typed days is asked abou
   t.deepEqual(births(read(early, {'typedBuddhist:birthDate': 'typedBuddhist'})), ['1987-01-01', '1975-12-26'])
 })
 
-test('errors and dates are no titles in a text file either', (t) => {
+test('error values, dates and corrupt text are rejected as position titles, even when stored as plain text', (t) => {
   for (const ตำแหน่ง of [
     '#N/A',
     'Err:502',
@@ -222,7 +222,7 @@ test('errors and dates are no titles in a text file either', (t) => {
     t.like(readSheetOf({ตำแหน่ง}).problems, [{column: 'ตำแหน่ง'}])
 })
 
-test('a level is taken off a title only where it is one', (t) => {
+test('a level is split off the end of a position title only if it really is a level', (t) => {
   const lacking = {ประเภทตำแหน่ง: undefined, ระดับ: undefined}
   for (const ตำแหน่ง of [
     'นิติกรชำนาญการพิเศษ',
@@ -237,13 +237,13 @@ test('a level is taken off a title only where it is one', (t) => {
   t.like(readSheetOf({ตำแหน่ง: 'นิติกรปฏิบัติการ'}).warnings, [{problem: {key: 'workbook.positionTitle.otherLevel'}}])
 })
 
-test('an office beyond the reach of the sender is not called missing, and not asked about', (t) => {
+test('an office outside the uploader’s scope is reported as out of scope rather than unknown, and raises no question', (t) => {
   const own = units.map((unit) => (unit.id === 'treasury' ? unit : {...unit, barred: 'outOfReach' as const}))
   const reading = readOfficials([sheetOf({})], {units: own, today})
   t.deepEqual([reading.problems.map(({problem}) => problem.key), asked(reading)], [['listed.unit.outOfReach'], []])
 })
 
-test('a long file asks no more than a short one, the nearest choice first', (t) => {
+test('a repeated unknown value raises one question with the closest match first, and questions are capped at 50', (t) => {
   const questions = (length: number, office: (at: number) => string) =>
     openQuestions(read(sheet([[...head, 'สังกัด'], ...Array.from({length}, (_, at) => one(at, office(at)))])).table)
   for (const rows of [10, 3000]) {
@@ -253,7 +253,7 @@ test('a long file asks no more than a short one, the nearest choice first', (t) 
   t.is(questions(600, (at) => `ด่าน ${at}`).length, 50)
 })
 
-test('swapped days in one column put the others in doubt, and so does the month first in a column that is not read', (t) => {
+test('swapped day and month in one column, or month-first dates in an ignored column, raise questions about the other date columns', (t) => {
   const entered = {วันบรรจุ: {date: '2012-01-10'}, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
   const cells: Cell[] = ['25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'}]
   t.deepEqual(asked(readSheetOf(...cells.map((วันเกิด) => ({...entered, วันเกิด})))), [
@@ -265,7 +265,7 @@ test('swapped days in one column put the others in doubt, and so does the month 
   ])
 })
 
-test('a title that goes on in the next row is not cut', (t) => {
+test('a position title that continues in the next row is not silently truncated', (t) => {
   const table = sheet([
     [treasury],
     [...head, 'ตำแหน่ง'],
@@ -278,7 +278,7 @@ test('a title that goes on in the next row is not cut', (t) => {
   t.deepEqual(['joined', 'apart'].map(level), ['ชำนาญการพิเศษ', 'ชำนาญการ'])
 })
 
-test('a post or a note after a name is no part of the surname', (t) => {
+test('a position or note after a name is not included in the surname', (t) => {
   const named = (ชื่อ: string) => readSheetOf({คำนำหน้า: undefined, นามสกุล: undefined, ตำแหน่ง: undefined, ชื่อ})
   t.like(named('นายสมชาย ใจดี\nนิติกร').rows[0]?.official, {surname: 'ใจดี', positionTitle: 'นิติกร'})
   t.is(named('นายสมชาย\nใจดี\nณ นคร').rows[0]?.official.surname, 'ใจดี ณ นคร')
@@ -286,7 +286,7 @@ test('a post or a note after a name is no part of the surname', (t) => {
     t.like(named(`นายสมชาย ใจดี${note}`), {rows: [{official: {surname: 'ใจดี'}}], warnings: [{column: 'นามสกุล'}]})
 })
 
-test('an office between the rows may be marked or counted; one that a note or a sender line mentions is none', (t) => {
+test('a section row names an office even with markers or a headcount, but a footnote or prepared-by line does not', (t) => {
   const under = (line: Cell[]) => unitsOf(read(sheet([head, ['สำนักงานจังหวัด'], one(1), line, one(2)])))[1]
   for (const line of [
     [`* ${treasury}`],
@@ -299,12 +299,12 @@ test('an office between the rows may be marked or counted; one that a note or a 
   t.is(read(sheet([[`จัดทำโดย ${treasury}`], head, one(1)])).read, 0)
 })
 
-test('a heading with more words in brackets yields to a plain one', (t) => {
+test('a plain heading takes precedence over a heading with a qualifier in brackets', (t) => {
   const seconded = {หน่วยงาน: undefined, กลุ่มงาน: undefined, 'หน่วยงาน (ที่ไปช่วยราชการ)': 'สำนักงานจังหวัด', สังกัด: treasury}
   t.is(officialOf(seconded).unitId, 'treasury')
 })
 
-test('a title tells the kind of staff, and that amounts are not in baht', (t) => {
+test('the staff category, and a currency unit other than baht, are recognised from the sheet’s title rows', (t) => {
   const reading = read(sheet([[`รายชื่อพนักงานราชการ ${treasury}`], ['หน่วย : พันบาท'], [...head, 'เงินเดือน'], one(1, 18.5)]))
   t.like(reading.rows[0]?.official, {personnelType: 'พนักงานราชการ', salary: null})
   t.true(remarked(reading).includes('remark.notBaht'))
@@ -364,7 +364,7 @@ const days: Record<string, (day: string) => Cell> = {
   shortChristian: (day) => formatDay(day, 'en', 'short').replace(/\d\d(\d\d)$/, '$1'),
 }
 
-test('a table in any mixture of forms gives what the clean one gives, or asks', async (t) => {
+test('any combination of layouts and cell formats gives the same officials as the clean table, after any date questions are answered', async (t) => {
   const clean = await cleanTable(formFile('00-base.xlsx'))
   const options = {units: exampleUnits(), today}
   const officials = ({rows}: WorkbookReading) => rows.map(({official}) => official)
@@ -383,7 +383,8 @@ test('a table in any mixture of forms gives what the clean one gives, or asks', 
         layout,
       )
       const first = readOfficials(sheets, options)
-      // only a sheet whose own days prove no order leaves anything to ask
+      // The only permitted question is about date order, for a sheet whose dates do not show whether day or month comes
+      // first.
       assert.deepEqual(
         asked(first).filter((id) => day !== 'monthFirst' || !id.startsWith('order:')),
         [],

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Cell} from '#lib/sheets'
 import {hintsOf, officialOf, read, refusalsOf, sheetOf} from './one-row.ts'
 
-test('a day is read in every way it is written, the day always before the month', (t) => {
+test('a date is parsed from every supported format, with the day before the month in numeric dates', (t) => {
   const written: Cell[] = [
     '5/3/2531',
     '05-03-2531',
@@ -29,7 +29,7 @@ test('a day is read in every way it is written, the day always before the month'
   for (const each of written) t.is(officialOf({วันเกิด: each}).birthDate, '1988-03-05', String(each))
 })
 
-test('what is ambiguous or no day is refused', (t) => {
+test('ambiguous and invalid dates are rejected', (t) => {
   const refused: Record<string, string> = {
     '13/2/45': 'date.twoDigitYearReadings',
     '31 เม.ย. 2518': 'date.noSuchDayIn.4',
@@ -46,20 +46,20 @@ test('what is ambiguous or no day is refused', (t) => {
   t.deepEqual(refusalsOf({วันเกิด: null}), [['วันเกิด', 'workbook.cell.missing']])
 })
 
-test('a number that is no likely day is refused, the hint naming the day it would be', (t) => {
+test('a number that is implausible as a date serial is rejected, with a hint showing the date that it would mean', (t) => {
   t.deepEqual(refusalsOf({วันเกิด: 45000}), [['วันเกิด', 'workbook.day.number']])
   t.true(hintsOf({วันเกิด: 45000})[0]?.includes('15 มีนาคม พ.ศ. 2566'))
   t.false(hintsOf({วันเกิด: 19880305})[0]?.includes('พ.ศ.'))
   t.is(read({...sheetOf({วันเกิด: 30745}), from1904: true}).rows[0]?.official.birthDate, '1988-03-05')
 })
 
-test('nobody is born after today or more than 100 years ago', (t) => {
+test('a birth date in the future or more than 100 years ago is rejected', (t) => {
   t.deepEqual(refusalsOf({วันเกิด: '16/1/2570'})[0], ['วันเกิด', 'workbook.day.birthAhead'])
   t.deepEqual(refusalsOf({วันเกิด: '14/1/2470'}), [['วันเกิด', 'workbook.day.birthTooLong']])
   t.is(officialOf({วันเกิด: '15/1/2470'}).birthDate, '1927-01-15')
 })
 
-test('nobody enters before the 15th birthday, or more than one year ahead', (t) => {
+test('a first appointment before the 15th birthday, or more than one year in the future, is rejected', (t) => {
   const born = {วันเกิด: '5/3/2531'}
   t.is(officialOf({...born, วันบรรจุ: '5/3/2546'}).enteredOn, '2003-03-05')
   t.deepEqual(refusalsOf({...born, วันบรรจุ: '4/3/2546'}), [['วันบรรจุ', 'workbook.day.entryTooYoung']])
@@ -67,7 +67,7 @@ test('nobody enters before the 15th birthday, or more than one year ahead', (t) 
   t.deepEqual(refusalsOf({วันบรรจุ: '16/1/2571'}), [['วันบรรจุ', 'workbook.day.entryAhead']])
 })
 
-test('a bad day in an optional column refuses the row too', (t) => {
+test('an invalid date in an optional column also rejects the row', (t) => {
   t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: '31/6/2568'})[0]?.[0], 'วันที่ดำรงตำแหน่งปัจจุบัน')
   t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: 2565}), [['วันที่ดำรงตำแหน่งปัจจุบัน', 'workbook.day.number']])
 })

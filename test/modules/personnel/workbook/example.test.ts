@@ -15,7 +15,7 @@ const units = exampleUnits()
 const file = () => readFileSync('src/example/data/officials-mukdahan.xlsx')
 const options = {units, today: generatedToday}
 
-test('the example workbook gives 420 officials, of whom 30 are refused at the cells they are bad at', async (t) => {
+test('the example workbook has 420 rows, of which 30 are rejected at the expected cells', async (t) => {
   const {read, rows, refused, problems} = await readOfficialsFile(file(), options)
   t.deepEqual([read, rows.length, refused.length, problems.length], [420, 390, 30, 30])
   const at = new Map(problems.map(({row, column}) => [row, column]))
@@ -32,7 +32,7 @@ test('the example workbook gives 420 officials, of whom 30 are refused at the ce
     for (const row of numbers) t.is(at.get(row), column, `row ${row}`)
 })
 
-test('the good rows of the example are the officials it describes', async (t) => {
+test('the valid rows of the example workbook have the expected staff categories and levels', async (t) => {
   const {rows, table} = await readOfficialsFile(file(), options)
   const count = (of: (official: (typeof rows)[number]['official']) => string) => {
     const counts: Record<string, number> = {}
@@ -66,7 +66,7 @@ test('the good rows of the example are the officials it describes', async (t) =>
   )
 })
 
-test('the same officials written as text with columns are read the same', async (t) => {
+test('a CSV file gives the same officials as the equivalent workbook', async (t) => {
   const count = 300
   const fromWorkbook = await readOfficialsFile(await officialsWorkbook(count), options)
   const csv = await writeCsv({headings: generatedHeadings, rows: generateOfficials(count, units)})
@@ -75,13 +75,13 @@ test('the same officials written as text with columns are read the same', async 
   t.deepEqual(fromText.rows, fromWorkbook.rows)
 })
 
-test('the cells of a row can be had once more', async (t) => {
+test('the original cells of selected rows can be read again from the file', async (t) => {
   const {cells, headings} = await cellsOfRows({...options, bytes: file(), rows: [2, 91]})
   t.deepEqual([...cells.keys()], [2, 91])
   t.is(cells.get(91)?.[headings.indexOf('วันเกิด')], '25 เม.ย. 2510')
 })
 
-test('a workbook with nothing in it is refused by its headings', async (t) => {
+test('an empty file is rejected with an error for each required heading', async (t) => {
   const {read, problems} = await readOfficialsFile(Buffer.from('\n'), options)
   t.is(read, 0)
   t.is(problems.length, 7)

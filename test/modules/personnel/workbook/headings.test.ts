@@ -4,7 +4,7 @@ import {goodRow, read, readSheetOf, sheetOf} from './one-row.ts'
 const withHeadings = (headings: (string | null)[], ...rows: {row: number; cells: (string | null)[]}[]) =>
   read({name: '', rows: [{row: 1, cells: headings}, ...rows], from1904: false})
 
-test('the columns may stand in any order', (t) => {
+test('the columns may appear in any order', (t) => {
   const headings = Object.keys(goodRow).toReversed()
   const {rows} = withHeadings(headings, {row: 2, cells: headings.map((heading) => String(goodRow[heading]))})
   t.is(rows[0]?.official.surname, 'ใจดี')
@@ -21,7 +21,7 @@ test('spaces, line breaks, stars and brackets in a heading are ignored', (t) => 
   t.deepEqual(table.remarks, [])
 })
 
-test('other names are not guessed but named in a warning, and a column without a heading by its letter', (t) => {
+test('extra headings are reported in a warning rather than guessed, and a column without a heading is named by its letter', (t) => {
   const {rows, table} = readSheetOf({'ชื่อ-สกุล': 'x', ลำดับ: 1, ' ': 'ไม่มีหัว'})
   t.is(rows.length, 1)
   t.deepEqual(
@@ -34,7 +34,7 @@ test('other names are not guessed but named in a warning, and a column without a
   )
 })
 
-test('a required heading that is missing refuses the whole file before anything is read', (t) => {
+test('a missing required heading rejects the whole file before any row is read', (t) => {
   const reading = readSheetOf({วันเกิด: undefined}, {วันเกิด: undefined, เงินเดือน: 'x'})
   t.is(reading.read, 0)
   t.deepEqual(reading.rows, [])
@@ -43,19 +43,19 @@ test('a required heading that is missing refuses the whole file before anything 
   t.is(reading.problems.length, 1)
 })
 
-test('a heading that stands twice refuses the whole file', (t) => {
+test('a duplicate recognised heading rejects the whole file', (t) => {
   const reading = readSheetOf({'ชื่อ *': 'ก'})
   t.is(reading.read, 0)
   t.like(reading.problems, [{row: 1, column: 'ชื่อ', value: 'ชื่อ *', problem: {key: 'workbook.heading.twice'}}])
   t.is(reading.problems.length, 1)
 })
 
-test('an extra heading may stand twice', (t) => {
+test('an unrecognised heading may appear twice', (t) => {
   const sheet = sheetOf({หมายเหตุ: 'ก', 'หมายเหตุ ': 'ข'})
   t.is(read(sheet).rows.length, 1)
 })
 
-test('every missing heading is told', (t) => {
+test('every missing required heading is reported', (t) => {
   t.deepEqual(
     withHeadings(['บัญชีรายชื่อข้าราชการ']).problems.map(({column}) => column),
     ['เลขประจำตัวประชาชน', 'คำนำหน้า', 'ชื่อ', 'นามสกุล', 'วันเกิด', 'วันบรรจุ', 'หน่วยงาน'],

@@ -78,7 +78,7 @@ export const goodOfficial: OfficialRead = {
   status: 'ปฏิบัติราชการ',
 }
 
-/** Five ids with valid check digits. */
+/** Five national IDs with valid check digits. */
 export const ids = ['9490211126489', '9490311205674', '9490411284860', '9490613106237', '9490513581375']
 
 export type Changes = Record<string, Cell | undefined>
@@ -115,7 +115,7 @@ export function read(sheets: Sheet | Sheet[], answers: Answers = {}): WorkbookRe
   return reading
 }
 
-/** The workbook of its refused rows, read back. */
+/** Builds the downloadable workbook of a sheet's rejected rows, and parses it back into a sheet. */
 export async function refusedOf(sheet: Sheet, lang: Lang = 'th'): Promise<Sheet> {
   const {refused} = read(sheet)
   const table = officialsTable([sheet], {units, today}).plain(refused.map(({row}) => row))
@@ -127,17 +127,17 @@ function sayIn(message: Message): void {
   for (const lang of langs) translator(lang)(message.key, message.values)
 }
 
-/** The official in the only row, which must be valid. */
+/** Applies `changes` to the valid row and returns the official read from it. Throws if the row is rejected. */
 export function officialOf(changes: Changes): OfficialRead {
   const {rows, problems} = readSheetOf(changes)
   if (!rows[0]) throw new Error(`refused: ${JSON.stringify(problems)}`)
   return rows[0].official
 }
 
-/** The problems of the only row: `[column, problem key]` of each bad cell. */
+/** Applies `changes` to the valid row and returns `[column, problem key]` for each invalid cell. */
 export const refusalsOf = (changes: Changes): [string, string][] =>
   readSheetOf(changes).problems.map(({column, problem}) => [column, problem.key])
 
-/** The hints for the only row, in Thai. */
+/** Applies `changes` to the valid row and returns the Thai hint for each invalid cell. */
 export const hintsOf = (changes: Changes): string[] =>
   readSheetOf(changes).problems.map(({hint}) => (hint ? translator('th')(hint.key, hint.values) : ''))

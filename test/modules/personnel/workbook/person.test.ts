@@ -3,7 +3,7 @@ import {goodOfficial, hintsOf, officialOf, refusalsOf} from './one-row.ts'
 
 const id = 'เลขประจำตัวประชาชน'
 
-test('an id may hold spaces, every kind of dash, an apostrophe and Thai digits, or be a number', (t) => {
+test('a national ID may contain spaces, any kind of dash, an apostrophe or Thai digits, or be a numeric cell', (t) => {
   for (const written of [
     '9-4902-11126-48-9',
     '9‐4902‑11126‒48–9',
@@ -19,7 +19,7 @@ test('an id may hold spaces, every kind of dash, an apostrophe and Thai digits, 
     t.is(officialOf({[id]: written}).nationalId, '9490211126489')
 })
 
-test('an id needs 13 digits and the right last one', (t) => {
+test('a national ID needs 13 digits and a valid check digit', (t) => {
   t.deepEqual(refusalsOf({[id]: '9490211126488'}), [[id, 'person.nationalId.checkDigit']])
   t.deepEqual(refusalsOf({[id]: '949021112648'}), [[id, 'person.nationalId.length']])
   t.deepEqual(refusalsOf({[id]: 'ไม่มี'}), [[id, 'person.nationalId.notDigits']])
@@ -27,7 +27,7 @@ test('an id needs 13 digits and the right last one', (t) => {
   t.true(hintsOf({[id]: 490211126489})[0]?.includes('ตัดเลข 0'))
 })
 
-test('titles have one stored form', (t) => {
+test('abbreviated and full forms of a personal title are normalised to one stored form', (t) => {
   const forms: Record<string, string[]> = {
     นางสาว: ['น.ส.', 'นส.', 'น.ส', 'นางสาว ', 'น. ส.'],
     ว่าที่ร้อยตรี: ['ว่าที่ ร.ต.', 'ว่าที่ร.ต.', 'ว่าที่ร้อยตรี'],
@@ -40,12 +40,12 @@ test('titles have one stored form', (t) => {
     for (const each of written) t.is(officialOf({คำนำหน้า: each}).title, title)
 })
 
-test('titles that are not on the list are refused with it', (t) => {
+test('a personal title that is not on the supported list is rejected', (t) => {
   for (const other of ['ดร.', 'ผศ.', 'คุณ', 'Dr.', 'นาวสาว', 'นายนาย'])
     t.is(refusalsOf({คำนำหน้า: other})[0]?.[0], 'คำนำหน้า')
 })
 
-test('a title joined to the first name is taken apart where its own cell is empty', (t) => {
+test('a title attached to the first name is split off when the title cell is empty', (t) => {
   for (const written of ['นางสาวสมหญิง', 'น.ส. สมหญิง'])
     t.like(officialOf({คำนำหน้า: null, ชื่อ: written}), {title: 'นางสาว', firstName: 'สมหญิง'})
   for (const written of ['นพ.สมชาย', 'นายแพทย์สมชาย'])
@@ -53,20 +53,20 @@ test('a title joined to the first name is taken apart where its own cell is empt
   t.deepEqual(refusalsOf({คำนำหน้า: null}), [['คำนำหน้า', 'workbook.cell.missing']])
 })
 
-test('a title written once more before the first name is left out, a name that only begins like one stays', (t) => {
+test('a title repeated before the first name is removed, but a name that merely starts like a title is unchanged', (t) => {
   t.is(officialOf({คำนำหน้า: 'น.ส.', ชื่อ: 'นางสาวสมหญิง'}).firstName, 'สมหญิง')
   t.is(officialOf({คำนำหน้า: 'นาย', ชื่อ: 'นาย สมชาย'}).firstName, 'สมชาย')
   t.is(officialOf({คำนำหน้า: 'นางสาว', ชื่อ: 'นางนวล'}).firstName, 'นางนวล')
 })
 
-test('names are cleaned and keep what belongs to names of any script', (t) => {
+test('names are normalised but keep the letters and punctuation of any script', (t) => {
   t.is(officialOf({ชื่อ: ' สม\u200bชาย\u00a0 '}).firstName, 'สมชาย')
   t.is(officialOf({นามสกุล: 'ณ  อยุธยา'}).surname, 'ณ อยุธยา')
   t.is(officialOf({ชื่อ: 'น\u0e4d\u0e49\u0e32ฝน'}).firstName, 'น้ำฝน')
   for (const name of ["O'Brien-Müller", 'Wei (伟)', 'ศรี.', 'José']) t.is(officialOf({นามสกุล: name}).surname, name)
 })
 
-test('tags, formulas, emoji and digits are no names', (t) => {
+test('names containing tags, formulas, emoji or digits are rejected', (t) => {
   for (const bad of ['<b>ก</b>', '=1+1', 'ก😀', 'ก2', 'ก๒', '+ก', '@ก', '-', 'ก'.repeat(256)]) {
     t.is(refusalsOf({ชื่อ: bad})[0]?.[0], 'ชื่อ', bad)
     t.is(refusalsOf({นามสกุล: bad})[0]?.[0], 'นามสกุล', bad)

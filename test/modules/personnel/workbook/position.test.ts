@@ -1,7 +1,7 @@
 import test from 'ava'
 import {hintsOf, officialOf, readSheetOf, refusalsOf} from './one-row.ts'
 
-test('codes of the general and knowledge types give type and level, in any case and with spaces', (t) => {
+test('the codes O1–O4 and K1–K5 give the position type and level, ignoring letter case and spaces', (t) => {
   const levels: Record<string, [string, string]> = {
     O1: ['ทั่วไป', 'ปฏิบัติงาน'],
     'o 2': ['ทั่วไป', 'ชำนาญงาน'],
@@ -20,7 +20,7 @@ test('codes of the general and knowledge types give type and level, in any case 
   }
 })
 
-test('the words for type and level before the word are dropped', (t) => {
+test('the prefixes ประเภท (type) and ระดับ (level) are removed from cell values', (t) => {
   t.like(officialOf({ประเภทตำแหน่ง: 'ประเภทวิชาการ', ระดับ: 'ระดับ ชำนาญการพิเศษ'}), {
     positionType: 'วิชาการ',
     positionLevel: 'ชำนาญการพิเศษ',
@@ -28,7 +28,7 @@ test('the words for type and level before the word are dropped', (t) => {
   t.like(officialOf({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: 'ระดับต้น'}), {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
 })
 
-test('M, S and D codes mean different things in different systems and are refused with the choices', (t) => {
+test('the ambiguous level codes M, S and D are rejected, with a hint listing the possible meanings', (t) => {
   for (const code of ['M1', 's 2', 'D1', 'M', 'ระดับ S1']) {
     t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code}), [['ระดับ', 'workbook.positionLevel.ambiguous']])
     const [hint = ''] = hintsOf({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code})
@@ -38,7 +38,7 @@ test('M, S and D codes mean different things in different systems and are refuse
   t.false(hintsOf({ระดับ: 'M1'})[0]?.includes('สูง'))
 })
 
-test('a level of another type is refused at the level, naming those of the type', (t) => {
+test('a level from another position type is rejected, with a hint listing the valid levels', (t) => {
   t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'}), [['ระดับ', 'workbook.positionLevel.otherType']])
   t.true(hintsOf({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'})[0]?.includes('ปฏิบัติงาน, ชำนาญงาน, อาวุโส, ทักษะพิเศษ'))
   t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'วิชาการ', ระดับ: 'O1'}), [['ระดับ', 'workbook.positionLevel.otherType']])
@@ -51,7 +51,7 @@ test('a level of another type is refused at the level, naming those of the type'
   ])
 })
 
-test('type and level of one who is no civil servant are ignored with a warning', (t) => {
+test('position type and level are ignored with a warning for staff who are not civil servants', (t) => {
   const {rows, warnings} = readSheetOf({ประเภทบุคลากร: 'พนักงานราชการ', ระดับ: 'M1'})
   t.like(rows[0]?.official, {
     personnelType: 'พนักงานราชการ',
@@ -69,7 +69,7 @@ test('type and level of one who is no civil servant are ignored with a warning',
   t.deepEqual(readSheetOf({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: '-'}).warnings, [])
 })
 
-test('kinds of staff have other names, and nothing stands for a civil servant', (t) => {
+test('alternative names of staff categories are accepted, and an empty cell means civil servant', (t) => {
   const names: Record<string, string> = {
     ข้าราชการพลเรือนสามัญ: 'ข้าราชการ',
     'ข้าราชการ พลเรือน': 'ข้าราชการ',
@@ -92,7 +92,7 @@ test('a civil servant needs post number, position, type and level', (t) => {
   )
 })
 
-test('where the file does not say who is a civil servant, what is missing is told and not refused', (t) => {
+test('without a staff category column, missing position fields are listed as unfilled instead of rejecting the row', (t) => {
   const {rows} = readSheetOf({ประเภทบุคลากร: undefined, ตำแหน่ง: undefined, ระดับ: null})
   t.deepEqual(rows[0]?.unfilled, ['positionTitle', 'positionLevel'])
   t.false(rows[0]?.present.includes('personnelType'))
@@ -100,7 +100,7 @@ test('where the file does not say who is a civil servant, what is missing is tol
   t.deepEqual(readSheetOf({}).rows[0]?.unfilled, [])
 })
 
-test('without a column for the type, a level that only one type has gives it', (t) => {
+test('without a position type column, the type is inferred from a level that only one type has', (t) => {
   const {rows} = readSheetOf({ประเภทตำแหน่ง: undefined})
   t.is(rows[0]?.official.positionType, 'วิชาการ')
   t.true(rows[0]?.present.includes('positionType'))
@@ -110,7 +110,7 @@ test('without a column for the type, a level that only one type has gives it', (
   t.deepEqual(director?.unfilled, ['positionType'])
 })
 
-test('pay is read in baht to the satang', (t) => {
+test('salaries in various baht formats are converted to satang', (t) => {
   const pay: [string | number, number | null][] = [
     ['25,470', 2_547_000],
     ['25470.00', 2_547_000],
@@ -124,7 +124,7 @@ test('pay is read in baht to the satang', (t) => {
   for (const [written, satang] of pay) t.is(officialOf({เงินเดือน: written}).salary, satang, String(written))
 })
 
-test('pay that cannot be one is refused', (t) => {
+test('a malformed, zero or negative salary is rejected', (t) => {
   const refused: [string | number, string][] = [
     ['2,5470', 'money.commas'],
     [0, 'money.zero'],
@@ -139,7 +139,7 @@ test('pay that cannot be one is refused', (t) => {
   t.is(refusalsOf({เงินเดือน: {bad: 'error', text: '#REF!'}})[0]?.[1], 'workbook.cell.error')
 })
 
-test('pay above the ceiling of the level is taken over with a warning, pay at it without', (t) => {
+test('a salary above the level’s ceiling is accepted with a warning, and one at the ceiling without a warning', (t) => {
   t.deepEqual(readSheetOf({เงินเดือน: '58,390'}).warnings, [])
   const {rows, warnings} = readSheetOf({เงินเดือน: '58,390.01'})
   t.is(rows.length, 1)
@@ -147,7 +147,7 @@ test('pay above the ceiling of the level is taken over with a warning, pay at it
   t.deepEqual(readSheetOf({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: null, เงินเดือน: '99,999'}).warnings, [])
 })
 
-test('a status is one of five, and at work where nothing is said', (t) => {
+test('known statuses are accepted, an unknown status is rejected, and a missing status defaults to at work', (t) => {
   for (const status of ['ปฏิบัติราชการ', 'ช่วยราชการ', 'ลาศึกษาต่อ', 'พักราชการ', 'พ้นจากราชการ'] as const)
     t.is(officialOf({สถานะ: status}).status, status)
   t.is(officialOf({สถานะ: null}).status, 'ปฏิบัติราชการ')

@@ -4,7 +4,7 @@ import {goodOfficial, ids, read, readSheetOf, refusedOf, sheetOf} from './one-ro
 
 const bad = {เงินเดือน: 'ตามวุฒิ', วันเกิด: '13/2/45', ชื่อ: '<b>=1+1</b>', โทรศัพท์: '=1+1', หมายเหตุ: 'ของเดิม'}
 
-/** Changes cells in a row below the headings, like somebody who corrects it. */
+/** Returns the sheet with some cells of one data row replaced, as when a user corrects the row. */
 function mended({rows, ...sheet}: Sheet, row: number, changes: Record<string, Cell>): Sheet {
   const headings = rows[0]!.cells
   return {
@@ -17,7 +17,7 @@ function mended({rows, ...sheet}: Sheet, row: number, changes: Record<string, Ce
   }
 }
 
-test('the reasons stand beside their cells, under the headings of the file', async (t) => {
+test('the rejected-rows workbook keeps the original headings and adds a reason column beside each invalid cell', async (t) => {
   const {rows} = await refusedOf(sheetOf({}, bad))
   const headings = rows[0]!.cells.map(String)
   t.is(headings[headings.indexOf('วันเกิด') + 1], 'เหตุผล – วันเกิด')
@@ -33,7 +33,7 @@ test('the reasons stand beside their cells, under the headings of the file', asy
   t.is(cells.at(-1), 3)
 })
 
-test('sent again as it is, it is refused for the same reasons; corrected, it is taken over', async (t) => {
+test('an unchanged rejected-rows workbook is rejected for the same reasons, and a corrected one is accepted', async (t) => {
   const reading = readSheetOf({}, bad)
   const sheet = await refusedOf(sheetOf({}, bad))
   const again = read(sheet)
@@ -48,7 +48,7 @@ test('sent again as it is, it is refused for the same reasons; corrected, it is 
   t.true(corrected.table.remarks.every(({problem}) => problem.key === 'workbook.heading.extra'))
 })
 
-test('a second round does not pile up reasons, and English has its own', async (t) => {
+test('a second rejection replaces the earlier reason columns, even when the language changes', async (t) => {
   const first = await refusedOf(sheetOf(bad))
   const second = await refusedOf(first, 'en')
   const headings = second.rows[0]!.cells.map(String)
@@ -57,14 +57,14 @@ test('a second round does not pile up reasons, and English has its own', async (
   t.is(headings.at(-1), 'Row in the original file')
 })
 
-test('days and numbers come back as text that is read the same', async (t) => {
+test('dates and numbers keep their values through the rejected-rows workbook', async (t) => {
   const sent = sheetOf({วันเกิด: {date: '1988-03-05'}, เลขที่ตำแหน่ง: 1109, เงินเดือน: 'x'})
   const sheet = await refusedOf(sent)
   const corrected = read(mended(sheet, 2, {เงินเดือน: '25,470'}))
   t.like(corrected.rows[0]?.official, {birthDate: '1988-03-05', positionNumber: '1109'})
 })
 
-test('a file in which four rows of ten are bad loses none of the others', async (t) => {
+test('with two of five rows invalid, the other three are read and only the two go into the rejected-rows workbook', async (t) => {
   const changes = Array.from({length: 5}, (_, at) => (at % 5 < 2 ? {เงินเดือน: 'x'} : {}))
   const reading = readSheetOf(...changes)
   t.deepEqual([reading.read, reading.rows.length, reading.refused.length], [5, 3, 2])
@@ -73,7 +73,7 @@ test('a file in which four rows of ten are bad loses none of the others', async 
   t.is(sheetOf(...changes).rows.length, 6)
 })
 
-test('a refused row takes with it what the rest of the file settled: the order of its days, and its office', async (t) => {
+test('a rejected row keeps the date format and the office that were inferred from the rest of the file', async (t) => {
   const lacking = {หน่วยงาน: undefined, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
   const sheet = sheetOf({...lacking, วันเกิด: '3/5/1988', เงินเดือน: 'x'}, {วันเกิด: '7/25/1984'})
   const back = await refusedOf({...sheet, name: 'สนจ.'})

@@ -2,14 +2,14 @@ import test from 'ava'
 import type {Cell} from '#lib/sheets'
 import {goodOfficial, officialOf, read, readSheetOf, refusalsOf, sheetOf} from './one-row.ts'
 
-test('a good row is the official it describes', (t) => {
+test('a valid row is read as the expected official, without errors or warnings', (t) => {
   const {read, rows, refused, problems, warnings} = readSheetOf({})
   t.is(read, 1)
   t.deepEqual(rows[0]?.official, goodOfficial)
   t.deepEqual([refused, problems, warnings], [[], [], []])
 })
 
-test('rows of spaces are no officials; a total or a note is passed over with a warning', (t) => {
+test('blank rows are ignored, and a total row is skipped with a warning', (t) => {
   const sheet = sheetOf({})
   const width = sheet.rows[0]!.cells.length
   const blank = (changes: Record<number, Cell>) => Array.from({length: width}, (_, at) => changes[at] ?? null)
@@ -30,7 +30,7 @@ test('rows of spaces are no officials; a total or a note is passed over with a w
   t.deepEqual([...new Set(reading.problems.map(({row}) => row))], [9])
 })
 
-test('every bad cell of a row has its entry, with what stands in it', (t) => {
+test('every invalid cell of a row gets its own error, with the cell’s value', (t) => {
   const {problems, refused} = readSheetOf({เงินเดือน: 'ตามวุฒิ', วันเกิด: '31 เม.ย. 2518', นามสกุล: null, อีเมล: 'ไม่มี'})
   t.deepEqual(
     problems.map(({row, column, value}) => [row, column, value]),
@@ -45,13 +45,13 @@ test('every bad cell of a row has its entry, with what stands in it', (t) => {
   t.is(refused[0]?.problems.length, 4)
 })
 
-test('one bad cell refuses its row, never the file', (t) => {
+test('an invalid cell rejects only its row, not the file', (t) => {
   const {read, rows, refused} = readSheetOf({}, {เงินเดือน: '-5'}, {})
   t.deepEqual([read, rows.length, refused.length], [3, 2, 1])
   t.is(refused[0]?.row, 3)
 })
 
-test('two rows with one id are both refused, however it is written, also when one is bad already', (t) => {
+test('all rows with the same national ID are rejected, in any notation and even if one has other errors', (t) => {
   const {rows, problems} = readSheetOf(
     {},
     {เลขประจำตัวประชาชน: '9-4902-11126-48-9', เงินเดือน: 'x'},
@@ -73,7 +73,7 @@ test('two rows with one id are both refused, however it is written, also when on
   )
 })
 
-test('an error value, a formula without a result and a date that is no day refuse their cell', (t) => {
+test('a cell with an error value, an uncalculated formula or an invalid date is rejected', (t) => {
   const cells: [Cell, string][] = [
     [{bad: 'error', text: '#N/A'}, 'workbook.cell.error'],
     [{bad: 'formula', text: '=A1'}, 'workbook.cell.formula'],
@@ -113,7 +113,7 @@ test('an optional cell may be empty, or hold a lone dash', (t) => {
   }
 })
 
-test('a column that is not there leaves the stored value; an empty cell in one that is there clears it', (t) => {
+test('a missing column keeps the stored value, and an empty cell clears it', (t) => {
   const {rows} = readSheetOf({โทรศัพท์: undefined, วุฒิการศึกษา: null})
   t.false(rows[0]?.present.includes('phone'))
   t.true(rows[0]?.present.includes('education'))
@@ -121,13 +121,13 @@ test('a column that is not there leaves the stored value; an empty cell in one t
   t.is(rows[0]?.official.education, null)
 })
 
-test('without the column of groups the official stays in his group of the office', (t) => {
+test('without a group column, an official keeps their current group within the office', (t) => {
   t.true(readSheetOf({กลุ่มงาน: undefined}).rows[0]?.groupOpen)
   t.false(readSheetOf({กลุ่มงาน: null}).rows[0]?.groupOpen)
   t.false(readSheetOf({กลุ่มงาน: undefined, หน่วยงาน: 'หน่วยงานตรวจสอบภายใน'}).rows[0]?.groupOpen)
 })
 
-test('numbers where text belongs are read as shown, dates are refused there', (t) => {
+test('in a text column, numbers are read as text and dates are rejected', (t) => {
   t.like(officialOf({เลขที่ตำแหน่ง: 1109, โทรศัพท์: 42000001, ตำแหน่ง: 1e21}), {
     positionNumber: '1109',
     phone: '042000001',
@@ -141,7 +141,7 @@ test('a text longer than 255 characters is refused, one of 255 is not', (t) => {
   t.deepEqual(refusalsOf({ตำแหน่ง: 'ก'.repeat(256)}), [['ตำแหน่ง', 'workbook.cell.tooLong']])
 })
 
-test('an e-mail without an @ refuses the row; telephones are text', (t) => {
+test('a malformed email address rejects the row, and telephone numbers are kept as text', (t) => {
   t.is(officialOf({อีเมล: ' a.b@c.example '}).email, 'a.b@c.example')
   t.is(officialOf({อีเมล: 'สมชาย ใจดี <a.b@c.example>'}).email, 'a.b@c.example')
   for (const bad of ['ไม่มี', 'a.b.example', '@c', 'a@', 'a@b, c@d'])

@@ -20,7 +20,7 @@ test('a unit is found by name, abbreviation and everyday abbreviations, whatever
   t.is(unitOf('จ.มห'), 'province')
 })
 
-test('typing errors and halves of names are refused with the nearest names', (t) => {
+test('a mistyped or incomplete unit name is rejected, with the closest names as a hint', (t) => {
   for (const written of ['สำนักงานคลังจังหวัดมุกดาหร', 'สำนักงานคลัง', 'สำนักงานคลังมุกดาหาร']) {
     t.deepEqual(refusalsOf({หน่วยงาน: written, กลุ่มงาน: null}), [['หน่วยงาน', 'workbook.unit.unknown']])
     t.true(hintsOf({หน่วยงาน: written, กลุ่มงาน: null})[0]?.startsWith('ชื่อที่ใกล้เคียง: สำนักงานคลังจังหวัดมุกดาหาร'))
@@ -29,14 +29,14 @@ test('typing errors and halves of names are refused with the nearest names', (t)
   t.deepEqual(refusalsOf({หน่วยงาน: null}), [['หน่วยงาน', 'workbook.cell.missing']])
 })
 
-test('a group stands beside its office, by name or abbreviation', (t) => {
+test('a group is found by name or abbreviation within the row’s office', (t) => {
   t.is(unitOf('สำนักงานสาธารณสุขจังหวัดมุกดาหาร', 'ฝ่ายบริหารทั่วไป'), 'health-general')
   t.is(unitOf('สำนักงานเกษตรจังหวัดมุกดาหาร', 'ฝ่าย บริหารทั่วไป'), 'farming-general')
   t.is(unitOf('สนจ.มห', 'ตภจ.มห'), 'audit')
   t.is(unitOf('สำนักงานคลังจังหวัดมุกดาหาร', null), 'treasury')
 })
 
-test('a group whose name is unique may stand for its office too', (t) => {
+test('a group with a unique name may be entered in the office column', (t) => {
   t.is(unitOf('กลุ่มงานบริหารทรัพยากรบุคคล'), 'hr')
   t.is(unitOf('กลุ่มงานบริหารทรัพยากรบุคคล', 'กลุ่มงานบริหารทรัพยากรบุคคล'), 'hr')
   t.deepEqual(refusalsOf({หน่วยงาน: 'กลุ่มงานบริหารทรัพยากรบุคคล', กลุ่มงาน: 'หน่วยงานตรวจสอบภายใน'}), [
@@ -44,25 +44,25 @@ test('a group whose name is unique may stand for its office too', (t) => {
   ])
 })
 
-test('a name that several units have is refused, naming their offices', (t) => {
+test('a unit name that matches several units is rejected, and the error lists their offices', (t) => {
   t.deepEqual(refusalsOf({หน่วยงาน: 'ฝ่ายบริหารทั่วไป', กลุ่มงาน: null}), [['หน่วยงาน', 'workbook.unit.several']])
   const {problem} = readSheetOf({หน่วยงาน: 'ฝ่ายบริหารทั่วไป', กลุ่มงาน: null}).problems[0]!
   t.is(problem.values?.offices, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร, สำนักงานเกษตรจังหวัดมุกดาหาร')
 })
 
-test('a group of another office is refused at the group, naming the office', (t) => {
+test('a group of another office is rejected at the group column, and the error names that office', (t) => {
   const changes = {หน่วยงาน: 'สำนักงานคลังจังหวัดมุกดาหาร', กลุ่มงาน: 'กลุ่มงานบริหารทรัพยากรบุคคล'}
   t.deepEqual(refusalsOf(changes), [['กลุ่มงาน', 'workbook.group.elsewhere']])
   t.is(readSheetOf(changes).problems[0]?.problem.values?.offices, 'สำนักงานจังหวัดมุกดาหาร')
 })
 
-test('an unknown group refuses the row, with the nearest groups of the office', (t) => {
+test('an unknown group rejects the row, with the office’s closest group names as a hint', (t) => {
   const changes = {กลุ่มงาน: 'กลุ่มงานบริหารทรัพยากร'}
   t.deepEqual(refusalsOf(changes), [['กลุ่มงาน', 'workbook.group.unknown']])
   t.true(hintsOf(changes)[0]?.includes('กลุ่มงานบริหารทรัพยากรบุคคล'))
   t.deepEqual(refusalsOf({กลุ่มงาน: 'สำนักงานคลังจังหวัดมุกดาหาร'}), [['กลุ่มงาน', 'workbook.group.unknown']])
 })
 
-test('where the office is unknown, its group is not judged', (t) => {
+test('the group is not validated when the office is unknown', (t) => {
   t.deepEqual(refusalsOf({หน่วยงาน: 'ไม่มี', กลุ่มงาน: 'ไม่มี'}), [['หน่วยงาน', 'workbook.unit.unknown']])
 })

@@ -12,13 +12,13 @@ import {codeOf, factorOffice, holding, isIn, password, withPassword} from '../..
 
 const once = onceOf(test)
 
-quick(once)('the codes are those of RFC 6238', (t) => {
+quick(once)('authenticator codes match the test vectors of RFC 6238', (t) => {
   const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'
   t.is(stepOf(key, '287082', '1970-01-01T00:00:59Z'), 1)
   t.is(stepOf(key, '005924', '2009-02-13T23:31:30Z'), 0x273ef07)
 })
 
-test('an app counts from its first right code, and then the password leads only to the gate', async (t) => {
+test('an authenticator app is activated by its first correct code, after which a password alone leads only to the second-factor prompt', async (t) => {
   const {deps, signIn, addApp, wait} = await factorOffice(t)
   const who = await withPassword(deps)
   const client = await signIn(who)
@@ -45,7 +45,7 @@ test('an app counts from its first right code, and then the password leads only 
   for (const secret of [key, ...app.codes]) t.false(stored.includes(secret.replace(/[ -]/g, '')))
 })
 
-once('a session at the gate opens no page and changes no factor; it signs out, or ends by itself', async (t) => {
+once('a session awaiting the second factor cannot open pages or change factors, and can only sign out or expire', async (t) => {
   const {deps, owner, signIn, wait} = await factorOffice(t)
   const who = await owner(['administrator', 'governor'])
   const atGate = await signIn(who)
@@ -67,7 +67,7 @@ once('a session at the gate opens no page and changes no factor; it signs out, o
   t.is((await late.postJson('/sign-in/factor', {code: who.codes[0]})).status, 401)
 })
 
-test('a code works once, also when sent twice at once, from a clock half a minute off', async (t) => {
+test('a code works only once, even if sent twice concurrently, and 30 seconds of clock drift are tolerated', async (t) => {
   const {deps, owner, pass, signIn, wait} = await factorOffice(t)
   const who = await owner()
   const code = (seconds: number) => codeOf(who.key, deps.clock.now(), seconds)
@@ -82,7 +82,7 @@ test('a code works once, also when sent twice at once, from a clock half a minut
   }
 })
 
-test('wrong codes cause a wait that a new sign-in does not end, and that keeps no recovery code out', async (t) => {
+test('wrong codes trigger a delay that survives a new sign-in but does not block recovery codes', async (t) => {
   const {deps, owner, pass, wait} = await factorOffice(t)
   const who = await owner()
   const code = (seconds: number) => codeOf(who.key, deps.clock.now(), seconds)
@@ -94,7 +94,7 @@ test('wrong codes cause a wait that a new sign-in does not end, and that keeps n
   t.true(await isIn((await pass(who, code(30))).client))
 })
 
-test('factors are changed only after a fresh proof: by password at first, then by the factor', async (t) => {
+test('changing second factors needs recent reauthentication: by password for the first factor, and by a factor afterwards', async (t) => {
   const {deps, nobody, addApp, pass, signIn, wait} = await factorOffice(t)
   const who = await withPassword(deps)
   const client = nobody.as(who.cookie)
@@ -125,7 +125,7 @@ test('factors are changed only after a fresh proof: by password at first, then b
   t.true(await isIn(await signIn(who)))
 })
 
-test('the office demands it by role, from the next sign-in', async (t) => {
+test('an office can require a second factor by role, starting from the next sign-in', async (t) => {
   const {deps, nobody, asAdmin, demand, signIn, addApp} = await factorOffice(t)
   const auditor = await withPassword(deps, ['auditor'])
   const clerk = await withPassword(deps, ['front-office'])
@@ -147,7 +147,7 @@ test('the office demands it by role, from the next sign-in', async (t) => {
   t.is((await client.post(`/account/factor/${id}/removal`)).status, 303)
 })
 
-test('a one-time link leads to the gate; the click of the demo does not', async (t) => {
+test('signing in by password link still requires the second factor, but demo sign-in does not', async (t) => {
   const {nobody, asAdmin, owner} = await factorOffice(t, {demo: true})
   const who = await owner()
   const {pathname} = new URL((await asAdmin.postJson(`/accounts/${who.accountId}/links`)).json().link)
@@ -156,7 +156,7 @@ test('a one-time link leads to the gate; the click of the demo does not', async 
   t.true(await isIn(holding(nobody, await nobody.post('/demo/sign-in', {account: who.accountName}))))
 })
 
-once('a page asks no more of the database for somebody with a factor', async (t) => {
+once('a page runs no extra queries for a user who has a second factor', async (t) => {
   const {deps, owner, signIn} = await factorOffice(t)
   const clients = [(await owner()).client, await signIn(await withPassword(deps))]
   const queries = countQueries(deps)
@@ -170,7 +170,7 @@ once('a page asks no more of the database for somebody with a factor', async (t)
   t.is(counts[0], counts[1] ?? 0)
 })
 
-test('recovery codes outlive the keys of the installation', async (t) => {
+test('recovery codes still work after the installation’s keys are replaced', async (t) => {
   const {deps, owner, pass} = await factorOffice(t)
   const who = await owner()
   Object.assign(deps.keys, {field: randomBytes(32), index: randomBytes(32)})
@@ -179,7 +179,7 @@ test('recovery codes outlive the keys of the installation', async (t) => {
 })
 
 quick(once)(
-  'passkeys are offered only at addresses where browsers have them, and each proof has its challenge',
+  'passkeys are offered only on origins where browsers support them, and each authentication has its own challenge',
   (t) => {
     const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
     const session = {id: 'a', accountId: 'b', createdAt: '', awaitsSecond: 0, provenAt: null, appVersion: null}

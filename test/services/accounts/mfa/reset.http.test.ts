@@ -9,7 +9,7 @@ import {giveAddress, withMail} from '../../../support/services/smtp.ts'
 
 const reason = 'โทรศัพท์ตกน้ำ'
 
-test('the administrator resets a factor, and its owner is told before he goes on', async (t) => {
+test('the administrator resets a second factor, and the owner is notified by email and at the next sign-in', async (t) => {
   const {deps, nobody, admin, asAdmin, owner, signIn} = await factorOffice(t)
   const smtp = await withMail(t, deps)
   const who = await owner()
@@ -30,7 +30,7 @@ test('the administrator resets a factor, and its owner is told before he goes on
   t.true((await (await signIn(who)).get('/account/factor')).text.includes(reason))
 })
 
-test('for a powerful role a second person decides, within three days', async (t) => {
+test('a second-factor reset for a privileged role must be confirmed by a second person within three days', async (t) => {
   const {deps, nobody, admin, asAdmin, owner, signIn, pass, wait} = await factorOffice(t)
   const who = await owner(['auditor'])
   const as = async (...roles: ('governor' | 'hr-officer' | 'administrator')[]) =>
@@ -66,7 +66,7 @@ test('for a powerful role a second person decides, within three days', async (t)
   t.regex((await (await signIn(who)).get('/sign-in/factor')).text, /ยืนยันโดย ผู้ยืนยัน/)
 })
 
-test('the command line frees an administrator, and is no second person', async (t) => {
+test('the command line resets an administrator’s second factor immediately, but does not replace the second person for a privileged role', async (t) => {
   const {deps, owner, signIn, demand, addApp} = await factorOffice(t)
   const admin = await owner(['administrator'])
   const auditor = await owner(['auditor'])
@@ -79,7 +79,7 @@ test('the command line frees an administrator, and is no second person', async (
   t.true(await isIn(auditor.client))
 })
 
-test('a token or a feed is made only once a factor that is due was given, and the token ends with a reset', async (t) => {
+test('an API token or calendar feed cannot be created until a required second factor is set up, and a reset revokes the token', async (t) => {
   const {deps, nobody, asAdmin, demand, addApp} = await factorOffice(t)
   const who = await person(deps, {roles: ['agency-hr-clerk']})
   const client = nobody.as(who.cookie)

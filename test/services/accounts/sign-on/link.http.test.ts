@@ -12,7 +12,7 @@ import {office, owner, password} from './office.ts'
 const proof = '/sign-on/proof'
 const nobodyFound = /ไม่พบบัญชีที่ใช้งานอยู่/
 
-test('the first time the national id finds the account, afterwards the subject does, and neither is stored', async (t) => {
+test('the first sign-on finds the account by national ID and later ones by OIDC subject, and neither is stored in plain text', async (t) => {
   const {deps, provider, pid, browser, links} = await office(t)
   const first = await browser().signOn(pid, '/sign-on?to=/account')
   t.is(first.at.pathname, '/account')
@@ -27,7 +27,7 @@ test('the first time the national id finds the account, afterwards the subject d
   t.false(JSON.stringify([await links(), told]).includes(pid))
 })
 
-test('an address finds an account only when both sides have confirmed it; a name never does', async (t) => {
+test('an email address matches an account only if both Mukda and the provider have verified it, and a name never matches', async (t) => {
   const {deps, provider, unitId, browser, pid, links} = await office(t)
   await giveAddress(deps, (await owner(deps, unitId, 'malee', null)).accountId, 'malee@office.example')
   const email = 'Malee@office.example'
@@ -49,7 +49,7 @@ test('an address finds an account only when both sides have confirmed it; a name
   t.regex((await browser().signOn('malee', '/sign-on?to=/account')).text, /เชื่อมบัญชีเมื่อ .* โดยใช้อีเมลที่ยืนยันแล้ว/)
 })
 
-test('whoever has the national id of the governor’s file gets in only with the governor’s password, asked once', async (t) => {
+test('the first sign-on to the governor’s account by national ID also requires that account’s password', async (t) => {
   const {pid, browser, links} = await office(t, ['governor'])
   const his = browser()
   t.is((await his.signOn(pid, '/sign-on?to=/account')).at.pathname, proof)
@@ -61,7 +61,7 @@ test('whoever has the national id of the governor’s file gets in only with the
   t.is((await browser().signOn(pid)).at.pathname, '/')
 })
 
-test('a link made without the password ends with its sessions and tokens once the account gets a role', async (t) => {
+test('an identity linked without the password loses its link, sessions and tokens when the account gets a role', async (t) => {
   const {deps, client, provider, pid, unitId, browser, somchai, admin} = await office(t)
   const his = browser()
   await his.signOn(pid)
@@ -74,7 +74,7 @@ test('a link made without the password ends with its sessions and tokens once th
     toDay: null,
     reason: 'ย้าย',
   } as const
-  // as by a command that knows of no provider
+  // Assigns the role as a console command would, with no identity provider configured.
   deps.config.provider = null
   await transact(deps, admin.caller, (tx) => grantRole(tx, somchai.accountId, grant))
   deps.config.provider = provider.config
@@ -83,7 +83,7 @@ test('a link made without the password ends with its sessions and tokens once th
   t.is((await browser().signOn(pid)).at.pathname, proof)
 })
 
-test('whoever came in by a file is out once the account is tied to another', async (t) => {
+test('a session opened through a personnel file’s national ID ends when the account is unlinked from that file', async (t) => {
   const {deps, pid, browser, somchai, admin} = await office(t)
   const his = browser()
   await his.signOn(pid)
@@ -91,7 +91,7 @@ test('whoever came in by a file is out once the account is tied to another', asy
   t.is((await his.go('/account')).at.pathname, '/sign-in')
 })
 
-test('the provider leads only to the gate of the second factor, the first time and again', async (t) => {
+test('signing on through the provider still requires the second factor, the first time and afterwards', async (t) => {
   const {deps, client, pid, browser, somchai} = await office(t, ['hr-head'])
   const own = client.as(somchai.cookie)
   const gate = '/sign-in/factor'
@@ -110,7 +110,7 @@ test('the provider leads only to the gate of the second factor, the first time a
   }
 })
 
-test('a second person with the id of a linked account, and the first after he ended his link, need the password', async (t) => {
+test('the password is required for a second identity with a linked account’s national ID, and for relinking after unlinking', async (t) => {
   const {deps, provider, pid, browser} = await office(t)
   const here = browser()
   const there = browser()
@@ -131,7 +131,7 @@ test('a second person with the id of a linked account, and the first after he en
   t.false(late.isIn())
 })
 
-test('a reset of the password ends the link, and a closed account lets nobody in', async (t) => {
+test('a password reset removes the linked identity, and a closed account cannot sign on', async (t) => {
   const {deps, client, pid, browser, somchai, admin} = await office(t)
   await browser().signOn(pid)
   const {token} = await transact(deps, admin.caller, (tx) => linkFor(tx, somchai.accountId))
@@ -143,7 +143,7 @@ test('a reset of the password ends the link, and a closed account lets nobody in
   t.regex((await browser().signOn(pid)).text, nobodyFound)
 })
 
-test('with passwords off, administrators and outsiders still use theirs, and all do once they are on again', async (t) => {
+test('with password sign-in switched off, only administrators and external users can use passwords, until it is switched on again', async (t) => {
   const {deps, client, unitId, admin, provider} = await office(t)
   await owner(deps, unitId, 'outsider', null, ['external-assessor'])
   const set = (value: string, version: string) =>
@@ -160,7 +160,7 @@ test('with passwords off, administrators and outsiders still use theirs, and all
   t.deepEqual(provider.asked, [])
 })
 
-test('an official in the register needs no invitation, unless he has left or his account was closed', async (t) => {
+test('an official in the register gets an account at first sign-on, unless they have left service or their account was closed', async (t) => {
   const {deps, provider, unitId, browser, pid, somchai} = await office(t)
   const [serving, left] = [idOf(7001), idOf(7002)]
   const officialId = await officialIn(deps, unitId, {nationalId: serving, firstName: 'มาใหม่'})
@@ -173,7 +173,7 @@ test('an official in the register needs no invitation, unless he has left or his
   t.deepEqual(made, [{officialId}])
 })
 
-test('Entra verifies an address by xms_edov, which never overrules email_verified', async (t) => {
+test('Microsoft Entra’s `xms_edov` claim verifies an email address, but never overrides `email_verified`', async (t) => {
   const {deps, provider, somchai, admin, browser} = await office(t)
   const email = 'somchai@office.example'
   await giveAddress(deps, somchai.accountId, email)
@@ -190,7 +190,7 @@ test('Entra verifies an address by xms_edov, which never overrules email_verifie
 
 const linking = '/account/sign-on'
 
-test('somebody of whom the provider tells nothing links it himself, with his password', async (t) => {
+test('a user whose provider sends no identifying claims can link the identity manually with their password', async (t) => {
   const {somchai, browser, links} = await office(t, ['hr-head'])
   t.is((await browser().signOn('him')).status, 403)
   const his = browser(somchai.cookie)
@@ -204,7 +204,7 @@ test('somebody of whom the provider tells nothing links it himself, with his pas
   t.is((await his.go(linking)).at.pathname, '/account', 'a link is ended before another is made')
 })
 
-test('nobody links a person who belongs to another account, or after signing out', async (t) => {
+test('an identity cannot be linked if it belongs to another account, or after the user has signed out', async (t) => {
   const {deps, pid, somchai, admin, browser, links} = await office(t)
   const refusal = async (subject: string) => {
     const {status, text} = await browser(admin.cookie).signOn(subject, linking)

@@ -12,7 +12,10 @@ import {visitor, withProvider} from '../../../support/services/provider.ts'
 export const password = 'ข้าวเหนียวริมโขง 2570'
 const passwordHash = once(() => hashPassword(password))
 
-/** An account with a password, tied to a file with this national id unless that is null. */
+/**
+ * Creates an account with a password. Unless `pid` is null, the account is linked to a new personnel file with that
+ * national ID.
+ */
 export async function owner(deps: Deps, unitId: string, accountName: string, pid: string | null, roles: Role[] = []) {
   const officialId = pid === null ? null : await officialIn(deps, unitId, {nationalId: pid})
   const made = await person(deps, {officialId, roles, unitId, name: `ผู้ใช้ ${accountName}`})
@@ -21,7 +24,10 @@ export async function owner(deps: Deps, unitId: string, accountName: string, pid
   return {...made, officialId}
 }
 
-/** An office with a provider, at which `somchai` has his national id for a subject, as at ThaiD. */
+/**
+ * Sets up an office with a test identity provider. The OIDC subject of the user `somchai` is the national ID, as it is
+ * at ThaiD.
+ */
 export async function office(t: ExecutionContext, roles: Role[] = []) {
   const deps = await testDeps(t)
   const client = await serve(t, deps)

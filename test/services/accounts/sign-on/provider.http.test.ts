@@ -12,7 +12,7 @@ const minutes = (count: number) => Math.floor(Date.now() / 1000) + count * 60
 
 type Fault = [how: Partial<TestProvider>, told: string, why: string]
 
-once('a provider that lies or fails lets nobody in: people read what to do, the administrator why', async (t) => {
+once('an invalid or failed provider response signs no one in, and users see advice while the administrator sees the cause', async (t) => {
   const {provider, pid, browser, admin, links} = await office(t)
   const faults: Fault[] = [
     [{lie: 'forged'}, 'untrusted', 'signature'],
@@ -43,7 +43,7 @@ once('a provider that lies or fails lets nobody in: people read what to do, the 
   t.is((await browser().signOn(pid)).at.pathname, '/')
 })
 
-once('a provider that hangs is given up, and the sign-in page never asks it', async (t) => {
+once('a request to an unresponsive provider times out, and the sign-in page never contacts the provider', async (t) => {
   const {client, provider, browser} = await office(t)
   provider.trouble = {at: '/', how: 'hangs'}
   provider.config.patience = 1
@@ -52,7 +52,7 @@ once('a provider that hangs is given up, and the sign-in page never asks it', as
   t.true((await browser().go('/sign-on')).text.includes(textOf('fault.down')))
 })
 
-test('an answer counts once and only in the browser that asked, even where the provider takes a code twice', async (t) => {
+test('a provider callback works once and only in the browser that started it, even if the provider accepts the code twice', async (t) => {
   const {client, provider, pid, browser} = await office(t)
   const his = browser()
   const other = browser()
@@ -72,7 +72,7 @@ test('an answer counts once and only in the browser that asked, even where the p
   t.true((await browser().signOn('')).text.includes(textOf('fault.denied')))
 })
 
-test('the trial shows each step, signs nobody in and shows neither secret nor national id', async (t) => {
+test('the trial sign-on shows each step, signs no one in, and reveals neither the client secret nor the national ID', async (t) => {
   const {deps, provider, pid, browser, admin, somchai, links} = await office(t)
   const his = browser(admin.cookie)
   const {text} = await his.signOn(pid, '/sign-on/trial')
@@ -88,7 +88,7 @@ test('the trial shows each step, signs nobody in and shows neither secret nor na
   t.notRegex((await browser().go('/sign-on')).text, /ThaiD/)
 })
 
-quick(once)('ThaiD is known by its name or address, and wrong variables are named without their values', (t) => {
+quick(once)('ThaiD is recognised by name or issuer URL, and configuration errors name the variables without their values', (t) => {
   const read = (OIDC_ISSUER: string) => readConfig({OIDC_ISSUER, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider
   t.like(read('ThaiD'), {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid', trialOnly: false})
   t.deepEqual(read(read('thaid')?.issuer ?? ''), read('thaid'))
@@ -106,7 +106,7 @@ quick(once)('ThaiD is known by its name or address, and wrong variables are name
   }
 })
 
-once('the next person at a shared PC is asked who he is, unless the office has switched that off', async (t) => {
+once('after sign-out, the provider asks the next user of the browser to authenticate, unless the prompt is switched off', async (t) => {
   const {provider, pid, browser} = await office(t)
   const shared = browser()
   await shared.signOn(pid)
@@ -118,7 +118,7 @@ once('the next person at a shared PC is asked who he is, unless the office has s
   t.true(shared.isIn())
 })
 
-quick(once)('Google is asked for its choice of accounts, and a mistyped prompt is named', (t) => {
+quick(once)('the prompt defaults to `select_account` for Google, and an invalid `OIDC_PROMPT` is reported', (t) => {
   const read = (OIDC_ISSUER: string, OIDC_PROMPT = '') =>
     readConfig({OIDC_ISSUER, OIDC_PROMPT, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider?.prompt
   t.deepEqual(
@@ -128,7 +128,7 @@ quick(once)('Google is asked for its choice of accounts, and a mistyped prompt i
   t.throws(() => read('thaid', 'none'), {message: /^OIDC_PROMPT/})
 })
 
-once('the trial says that a national id which did not come must be granted at registration', async (t) => {
+once('when no national ID is received, the trial sign-on explains that it must be granted at registration with the provider', async (t) => {
   const {browser, admin} = await office(t)
   t.regex((await browser(admin.cookie).signOn('him', '/sign-on/trial')).text, /pid .*ลงทะเบียน/)
 })

@@ -1,4 +1,5 @@
-// The released conditions of the audit plan's rules, for input that does not state the date of the act as `doneOn`.
+// The conditions that earlier releases used for the audit plan rules. They apply to input that does not state the date
+// of the act as `doneOn`.
 const known = (fact: string, value = true) => ({fact, operator: 'known', value})
 const within = (fact: string, params: object) => ({fact, operator: 'onOrBefore', value: {fact: 'later', params}})
 

@@ -1,4 +1,5 @@
-// The released conditions of the rules on the Damrongtham centre and on data breaches, before they read each act's date.
+// The conditions that earlier releases used for the Damrongtham centre and data breach rules, before those rules
+// checked the date of each act.
 
 const compare = <Value>(fact: string, operator: string, value: Value) => ({fact, operator, value})
 const known = (fact: string, value = true) => compare(fact, 'known', value)

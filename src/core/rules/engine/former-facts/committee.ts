@@ -1,7 +1,7 @@
 // The conditions by which earlier releases judged the facts of committees and meetings.
 
 export const formerCommitteeFacts = {
-  // A committee had one result, for its oldest vacancy and its slowest appointment.
+  // In earlier releases, a committee had a single result, based on its oldest vacancy and its slowest appointment.
   'civil-service/vacancy-filled-in-30-days': [
     {
       subject: 'committee',
@@ -53,7 +53,7 @@ export const formerCommitteeFacts = {
       },
     },
   ],
-  // Complete minutes met the rule, whenever they were completed.
+  // In earlier releases, complete minutes met the rule regardless of when they were completed.
   'prime-minister/minutes-form-11': [
     {
       subject: 'meeting',

@@ -1,6 +1,9 @@
 const deadline = {than: 'objectionReceivedOn', days: 'days'}
 
-/** Earlier releases asked only whether the member was out, and not when or why the member left. */
+/**
+ * The former conditions of the rule on objections to an inquiry committee member. They checked only whether the member
+ * had left, not when or why.
+ */
 export const formerIntegrityFacts = {
   'civil-service/objection-decided': [
     {

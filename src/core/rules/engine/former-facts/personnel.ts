@@ -1,4 +1,7 @@
-/** Probation was judged by the number of evaluations, before each stage got a date and a result of its own. */
+/**
+ * The former conditions of the probation rule. They counted evaluations, whereas each stage now has its own date and
+ * result.
+ */
 export const formerPersonnelFacts = {
   'civil-service/probation-evaluated': [
     {

@@ -1,4 +1,4 @@
-// The released conditions of recurring audit duties, from before each year or cycle got a result of its own.
+// The conditions that earlier releases used for recurring audit duties, before each year or cycle had its own result.
 const known = (fact: string, value = true) => ({fact, operator: 'known', value})
 const yearsAfter = (than: string) => ({than, years: 'years'})
 const withinYearsOf = (fact: string) => ({

@@ -1,6 +1,6 @@
 import type {RowTexts} from '#modules/audit/fieldwork/matrix/tables.ts'
 
-/** The wording that the auditor types over the library's starting rows, by the id of the row. */
+/** The English wording that replaces the Thai starter entries of the risk and control library, by entry ID. */
 const startingRows: Record<string, Partial<RowTexts>> = {
   'procurement-1': {
     subject: 'Procurement',

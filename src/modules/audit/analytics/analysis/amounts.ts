@@ -1,4 +1,4 @@
-// Tests of the amounts of rows.
+// Ledger tests that examine the amounts of rows.
 import {type Book, isRare, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
 import {isPaid, unpaid} from './doubles.ts'
 
@@ -13,7 +13,7 @@ export const roundSums: LedgerTest = {
   find: (book, {unit}) => amountsWhere(book, (amount) => amount > 0 && amount % unit === 0),
 }
 
-/** The limit itself is still within it. */
+/** Flags amounts just under the procurement limit, including amounts equal to the limit. */
 export const underLimit: LedgerTest = {
   kinds: purchases,
   reads: ['amount'],
@@ -23,13 +23,13 @@ export const underLimit: LedgerTest = {
 }
 
 export const notPositive: LedgerTest = {
-  // half the rows of vouchers are credits
+  // Voucher ledgers are excluded, because half of their rows are credits.
   kinds: transactions.filter((kind) => kind !== 'vouchers'),
   reads: ['amount'],
   find: (book) => amountsWhere(book, (amount) => amount <= 0),
 }
 
-/** With fewer payments, nothing is usual for a party. */
+/** The minimum number of payments to a party needed to establish a typical amount. */
 const fewestForUsual = 5
 
 export const unusual: LedgerTest = {

@@ -26,8 +26,9 @@ import {analysisQueryOf, nameOf, outcomeText, sentenceOf, storedOutcome} from '.
 const th = translator('th')
 
 /**
- * The ledger's engagement, locked, for somebody who may test it: of the team, not impaired, while papers are written.
- * @throws Refusal not-found, forbidden; conflict: too early or too late
+ * Locks and returns a ledger's engagement, after checking that the user may test the ledger: the user is on the team,
+ * has no impairment, and working papers can still be written.
+ * @throws Refusal not-found, forbidden; conflict if it is too early or too late to test
  */
 export async function testedEngagement(tx: Tx, ledger: LedgerTable): Promise<EngagementTable> {
   const engagement = await writtenEngagement(tx, ledger.engagementId, 'work')
@@ -63,7 +64,10 @@ export async function askTests(
   return ids
 }
 
-/** Asks for every test that the ledger allows, with its defaults. @throws Refusal conflict: tests are running */
+/**
+ * Queues every test that applies to the ledger, with default parameters.
+ * @throws Refusal conflict if tests are already running
+ */
 export async function askAllTests(tx: Tx, ledger: LedgerTable): Promise<string[]> {
   await testedEngagement(tx, ledger)
   const waiting = (await resultsOf(tx.db, ledger.id)).find(({hitCount}) => hitCount === null)
@@ -77,7 +81,7 @@ export async function askAllTests(tx: Tx, ledger: LedgerTable): Promise<string[]
   return askTests(tx, ledger, all)
 }
 
-/** Runs the tests that were asked for together. Their results are stored at once, or not at all. */
+/** The job that runs a batch of queued ledger tests. All results are stored in one transaction. */
 export const testLedger: JobRunner = async (deps, {payload, caller, progress, conclude, signal}) => {
   const ledger = orNotFound(await ledgers.one(deps.db, caller.ability, String(payload.ledgerId)))
   const rows = await resultsById(deps.db, payload.ids as string[])
@@ -104,8 +108,9 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
 }
 
 /**
- * Draws a sample and keeps it. The ledger is read before the transaction begins, so that nobody waits to write.
- * @returns its address @throws Refusal as `testedEngagement`; invalid: the ledger allows no such sample
+ * Draws and stores a sample. The ledger is read before the transaction begins, so that other writers are not blocked.
+ * @returns the path of the result page
+ * @throws Refusal as `lockTestableEngagement` does; invalid if the ledger does not allow such a sample
  */
 export async function sampleLedger(
   deps: Deps,
@@ -117,7 +122,11 @@ export async function sampleLedger(
   return transact(deps, caller, async (tx) => resultPath(ledger, await saveResult(tx, ledger, params, outcome)))
 }
 
-/** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */
+/**
+ * Stores a test or sample result that was calculated without a background job.
+ * @returns the result's id
+ * @throws Refusal as `lockTestableEngagement` does
+ */
 export async function saveResult(
   tx: Tx,
   ledger: LedgerTable,

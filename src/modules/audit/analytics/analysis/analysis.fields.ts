@@ -12,7 +12,9 @@ const day = field.omissible(field.date())
 const money = field.omissible(field.money({}))
 const whole = (min: number, max: number) => field.omissible(field.integer(min, max))
 
-/** A test has only those for which it has a default. */
+/**
+ * The fields for all ledger test parameters. A test's form shows only the parameters for which the test has a default.
+ */
 export const termFields = {
   from: day,
   to: day,
@@ -57,14 +59,17 @@ export type SampleInput = Input<typeof sampleFields>
 
 const mostBounds = 9
 
-/** Amounts, one on each line, in ascending order; null if they cannot be amounts. */
+/**
+ * Parses stratum boundaries, one amount per line, and sorts them in ascending order. Returns null if a line is not an
+ * amount, or if there are none or too many.
+ */
 export function boundsIn(text: string | null): number[] | null {
   const amounts = (text ?? '').split('\n').map((line) => readBaht(line))
   const bounds = [...new Set(amounts.flatMap((each) => (each.ok ? (each.satang ?? []) : [])))].sort((a, b) => a - b)
   return amounts.every(({ok}) => ok) && bounds.length > 0 && bounds.length <= mostBounds ? bounds : null
 }
 
-/** `count`: the rows of the ledger. */
+/** Validates the sample form. `count` is the number of rows in the ledger. */
 export const checkSample = ({kind, bounds = null, ...plan}: Partial<SampleInput>, count: number): Problem[] => [
   ...checkPlan(plan),
   ...((plan.size ?? 0) > count ? [problemAt('size', 'paper.problem.sampleTooLarge', {count})] : []),

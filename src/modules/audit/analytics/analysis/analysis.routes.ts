@@ -85,7 +85,7 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireTestable,
     fields: sampleFields,
     async widgets(data, t, ctx, {values}) {
-      // the earlier method is only for drawing one of its own samples again
+      // The earlier method (`side: 'all'`) is offered only when redrawing a sample that used it.
       const like = await likeOf(ctx, deps, data)
       if (values ? values.side === 'all' : like && isSample(like.kind) && !like.parameters.side) return {}
       return {side: {options: ['positive', 'negative'].map((value) => ({value, label: t(`sampling.side.${value}`)}))}}
@@ -118,12 +118,12 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
   resultRoutes(router, deps)
 }
 
-/** The test named by the address, with its defaults. `first` is what its form begins with. */
+/** Loads the ledger test named in the URL, with its defaults. `first` holds the form's initial parameters. */
 async function loadTest(ctx: Ctx, deps: Deps) {
   const data = await loadForTester(ctx, deps)
   const kind = offeredTests(shapeOf(data.ledger)).find((each) => each === ctx.params.kind)
   if (!kind) {
-    // a ledger that is still being read offers no tests yet
+    // A ledger that is still being imported offers no tests yet, so report that instead of 'not found'.
     requireTestable(data)
     throw notFound()
   }
@@ -143,7 +143,7 @@ async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/analysis/tests', testsPage(data, {ended, usual, progress}, translatorFor(ctx)))
 }
 
-/** The earlier result whose parameters a form begins with. */
+/** Returns the parameters of the earlier result named by `?like=`, to prefill a form. */
 async function likeOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   const {like} = queryOf(ctx)
   const found = like && (await resultsOf(deps.db, ledger.id)).find(({id}) => id === like)

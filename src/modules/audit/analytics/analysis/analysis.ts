@@ -3,7 +3,10 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 
-/** In the order in which they are shown. Words `analysis.group.<group>` and `analysis.kind.<kind>`. */
+/**
+ * The ledger tests by group, in display order. The labels are the messages `analysis.group.<group>` and
+ * `analysis.kind.<kind>`.
+ */
 export const testGroups = {
   procurement: ['aboveReference', 'aboveBudget', 'methodLimit', 'splitSubject', 'sellerShare'],
   doubles: ['doubles', 'nearDoubles', 'nearAmounts', 'sameReference', 'otherParty'],
@@ -24,7 +27,7 @@ export type ResultKind = TestKind | SampleKind
 
 export const isSample = (kind: ResultKind): kind is SampleKind => sampleKinds.some((each) => each === kind)
 
-/** All that a test or sample depends on beside the rows; each has only some of them. Money is in satang. */
+/** All parameters of ledger tests and samples; each test or sample uses only some of them. Money is in satang. */
 export type Terms = {
   days: number
   percent: number
@@ -38,44 +41,47 @@ export type Terms = {
   from: Day
   to: Day
   asOf: Day
-  /** The office's holidays as they were when the test was asked for, and the years that had a table. */
+  /** The office's holidays when the test was requested. `years` lists the years that had a holiday table. */
   holidays: Record<Day, string>
   years: number[]
   size: number
   seed: string
   bounds: number[]
-  /** The rows from which a sample is drawn; all of them if it has none. */
+  /** Limits a sample to positive or negative amounts. If omitted, the sample is drawn from all rows. */
   side?: 'positive' | 'negative'
   confidence: number
   tolerable: number
   expected: number
 }
 
-/** `isEarlier`: the ledger is read as by the versions that knew neither lines of documents nor `consults`. */
+/**
+ * A test or sample with its parameters. `isEarlier` reproduces earlier releases, which ignored line suffixes in
+ * document numbers and a test's `consults` columns.
+ */
 export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>; isEarlier?: boolean}
 
 /**
- * One row, or rows that belong together, by their lines. `note` fills the message `analysis.kind.<kind>.note`. Hits of a
- * lower `grade` stand first, whatever their amount.
+ * A row or group of rows flagged by a test, identified by line numbers. `note` holds the values for the message
+ * `analysis.kind.<kind>.note`. Hits with a lower `grade` are listed first, regardless of amount.
  */
 export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>; grade?: number}
 
-/** A line of a result's own table: a first digit, an age or a stratum. */
+/** One row of a result's breakdown table: the totals for a first digit, an age band or a stratum. */
 export type Part = {count: number; amount: number; drawn?: number}
 
 export type Summary = {
   said?: Message[]
-  /** Of all hits, also those that are not stored. */
+  /** The total amount in question over all hits, including hits that are not stored. */
   atIssue?: number
   parts?: Part[]
   /** How many amounts begin with 10, 11 and so on. */
   pairs?: number[]
   population?: Part
-  /** A sample has taken every row from this amount on. */
+  /** The amount at or above which the sample includes every row. */
   fullFrom?: number
 }
 
-/** Why a row was passed over: the field that it lacks, or words under `analysis.coverage.reason`. */
+/** Why a test skipped a row: the name of a missing field, or a message key under `analysis.coverage.reason`. */
 export type Reason =
   | LedgerField
   | 'unread'
@@ -91,13 +97,13 @@ export type Reason =
   | 'fewOfOffice'
   | 'aloneInSeries'
 
-/** The rows that a test judged or a sample could draw, and the others by their reason. */
+/** The number of rows that a test examined or a sample could draw from, and the number of skipped rows by reason. */
 export type Coverage = {tested: number; untested: {reason: Reason; rows: number}[]}
 
-/** Its hits come one by one, so that none has to be kept. */
+/** The output of a ledger test. `hits` is lazy, so that the hits need not all be held in memory. */
 export type Found = Summary & {hits: Iterable<Hit>}
 
-/** A hit as it is stored: `count` and `amount` are of all its rows, `lines` may be only the first. */
+/** A stored hit. `count` and `amount` cover all its rows, while `lines` may be truncated. */
 export type StoredHit = Pick<Hit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
 
 type OfLedger = {engagementId: string; id: string}

@@ -1,7 +1,11 @@
-// The part of a hit's money that is in question: a contract above its reference price is so only by the excess.
+// Calculates how much of a flagged amount is in question. For a contract above its reference price, for example, only
+// the excess is.
 import type {ResultKind, StoredHit} from './analysis.ts'
 
-/** Words `analysis.atIssue.<measure>`. The other tests put whole rows in question. */
+/**
+ * How each test measures the amount in question, labelled by `analysis.atIssue.<measure>`. For tests not listed, the
+ * rows' full amounts are in question.
+ */
 export const measures: Partial<Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>> = {
   aboveReference: 'reference',
   aboveBudget: 'budget',
@@ -15,6 +19,9 @@ export const measures: Partial<Record<ResultKind, 'reference' | 'budget' | 'limi
   unbalanced: 'difference',
 }
 
-/** Of equal payments, one was owed. */
+/**
+ * Returns a hit's amount in question: the excess or difference, or for duplicate payments all but one payment, because
+ * one was owed.
+ */
 export const amountAtIssue = (kind: ResultKind, {note, amount, count}: Omit<StoredHit, 'lines'>): number =>
   measures[kind] === 'repeated' ? amount - amount / count : Math.abs(Number(note?.over ?? note?.difference ?? 0))

@@ -2,13 +2,19 @@
 import {arabicDigits} from '#thai'
 import {countWhere, type LedgerTest, remarkOn, rowsWhere, runs} from './book.ts'
 
-/** Assets and expenses stand on the debit side; liabilities, equity and revenue on the credit side. */
+/**
+ * The normal balance side by account class: 1 (debit) for assets and expenses, and -1 (credit) for liabilities, equity
+ * and revenue.
+ */
 const sides: Record<string, number> = {1: 1, 2: -1, 3: -1, 4: -1, 5: 1}
 
-/** Accounts that lessen an asset. */
+/** Matches the names of contra-asset accounts, such as allowances and accumulated depreciation. */
 const contra = /ค่าเผื่อ|(ค่าเสื่อม|ค่าตัดจำหน่าย|ด้อยค่า).*สะสม|คสส|คตส|คส\.?สะสม/
 
-/** The side of an account's balance by the first digit of its code; NaN if that names no class. */
+/**
+ * Returns an account's normal balance side (1 for debit, -1 for credit) from the first digit of its code, or NaN if the
+ * digit is not an account class.
+ */
 export function sideOf(account: string, name: string): number {
   const kind = arabicDigits(account).charAt(0)
   return kind === '1' && contra.test(name) ? -1 : (sides[kind] ?? Number.NaN)

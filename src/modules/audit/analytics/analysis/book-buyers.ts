@@ -1,9 +1,9 @@
-// The columns of a book that say who bought what, and how.
+// Encodes a ledger's procurement columns (buying office, project, subject, method and status) as numbers.
 import {wordKey} from '#lib/tables'
 import {methodOf, namesProject, statusOf, subjectOf} from '../ledger/procurement.ts'
 import {type Book, runsOfBuyer} from './book.ts'
 
-/** 48 bits, so that among 500,000 texts hardly ever two share them and none has to stay in memory. */
+/** Hashes a text to 48 bits. Collisions are very unlikely among 500,000 texts, so the texts need not stay in memory. */
 function keyOf(text: string): number {
   let high = 0x811c9dc5
   let low = 0x9e3779b9
@@ -19,7 +19,7 @@ type Row = Record<'office' | 'project' | 'place' | 'description' | 'method' | 's
 
 const maxCached = 5000
 
-/** The same few words stand in thousands of rows. */
+/** Memoises a text conversion, because the same few values occur in thousands of rows. */
 function cached(read: (text: string) => number) {
   const known = new Map<Value, number>()
   const compute = (value: Value) => read(String(value ?? ''))
@@ -43,14 +43,14 @@ export function buyerReaders() {
     subject: (row: Row) => subject(row.description),
     method: (row: Row) => method(row.method),
     status: (row: Row) => status(row.status),
-    // the winners of one cell share their place in the file
+    // Without a project number, use the row's position in the file, which all winning bidders from one cell share.
     project: ({project, place}: Row) => (namesProject(String(project)) ? keyOf(String(project)) : Number(place)),
   }
 }
 
 /**
- * Agencies number their documents apart, while the divisions of one agency share a register. Gives each office its own
- * series, unless more numbers follow each other when all are taken together.
+ * Gives each office its own document number series, unless the numbers are more consecutive when all offices are
+ * combined. Agencies number their documents separately, while the divisions of one agency share a register.
  */
 export async function partSeries(book: Book): Promise<void> {
   const {office, series, serial} = book

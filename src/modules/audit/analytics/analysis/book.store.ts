@@ -1,4 +1,4 @@
-// Reads a ledger into numbers, in one pass and a range of lines at a time. No row is kept.
+// Loads a ledger into numeric column arrays, in one batched pass that keeps no row objects.
 import {type Reader, rawQuery, yieldToEventLoop} from '#core'
 import {dayNumber} from '#thai'
 import {fieldsIn, priceFields} from '../ledger/ledger.ts'
@@ -29,7 +29,7 @@ const net = 'coalesce(debit, 0) - coalesce(credit, 0)'
 const isRead = (field: string) => `coalesce(unread, '') not like '%"${field}":%'`
 const isEmpty = (field: string) => `(${field} is null and ${isRead(field)})`
 
-/** What the database works out for each column. */
+/** Returns the SQL select expression for each column. */
 const selections = (shape: Shape): Record<Column, string> => ({
   amount: `${amountField(shape)} as amount`,
   day: 'day',
@@ -50,7 +50,7 @@ const selections = (shape: Shape): Record<Column, string> => ({
   subject: 'description',
   method: 'method',
   status: 'status',
-  // a zero stands for a price that was not set
+  // A price of zero means that no price was set.
   budget: 'case when budget > 0 then budget end as budget',
   referencePrice: 'case when reference_price > 0 then reference_price end as referencePrice',
   projectPrice: 'project_price as projectPrice',
@@ -63,7 +63,10 @@ const hasColumn = ({kind, fields}: Shape, column: Column): boolean =>
 
 type Row = Record<Column | 'account' | 'description' | 'place', string | number | null>
 
-/** `step` hears which share has been read; it may throw to stop. */
+/**
+ * Loads the requested columns of a ledger as numeric arrays. `onProgress` receives the fraction read so far, and may
+ * throw to cancel.
+ */
 export async function readBook(
   db: Reader,
   ledger: LedgerTable,
@@ -89,7 +92,7 @@ export async function readBook(
   return book
 }
 
-/** Puts the rows from the line `first` on into the book. */
+/** Creates a function that encodes a batch of rows into the column arrays, starting at line `first`. */
 function keeper(book: Book, reads: readonly Column[], knowsLines: boolean) {
   const readSeries = seriesReader(knowsLines)
   const readers = buyerReaders()
@@ -119,7 +122,10 @@ function keeper(book: Book, reads: readonly Column[], knowsLines: boolean) {
 
 const textsATime = 500
 
-/** Replaces each hash by the first line whose text means the same. Only rows that share a hash are read again. */
+/**
+ * Resolves hash collisions by replacing each hash with the number of the first line that has an equivalent text. Only
+ * rows that share a hash are read again.
+ */
 async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number' | 'reference'): Promise<void> {
   const hashes = book[column]
   const firsts = new Map<string, number>()
@@ -147,7 +153,10 @@ async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number
   if (waiting.length > 0) await settle()
 }
 
-/** The list is filled up, so that the statement is always the same. */
+/**
+ * Loads one column's text for the given lines. The list of lines is padded to a fixed length, so that the SQL statement
+ * is always the same.
+ */
 async function textsAt(db: Reader, ledgerId: string, column: 'number' | 'reference', lines: readonly number[]) {
   const text = `select line, ${column} as cell from ledger_row where ledger_id = ? and line in (?${', ?'.repeat(textsATime - 1)})`
   const filled = Array.from({length: textsATime}, (_, place) => lines[place] ?? 0)

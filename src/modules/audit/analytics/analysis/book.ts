@@ -1,4 +1,4 @@
-// A ledger as numbers: a few bytes for each row, instead of the rows.
+// A ledger held in memory as numeric column arrays (a 'book'), which needs only a few bytes per row.
 
 import type {Message} from '#lib'
 import {release} from '#lib'
@@ -7,8 +7,9 @@ import type {Found, Hit, Reason, Terms} from './analysis.ts'
 import {type Numbers, type Sorted, sorter} from './sorter.ts'
 
 /**
- * Only contracts have these. `project` and `subject` are equal for the same; a row that names no project is its own.
- * `method` and `status` are as in `procurement.ts` of ledgers.
+ * The columns that only contract ledgers have. `project` and `subject` are keys that are equal for the same project or
+ * subject; a row without a project is its own project. `method` and `status` use the codes in the ledger's
+ * `procurement.ts`.
  */
 export const procurementColumns = ['project', 'subject', 'method', 'status', ...priceFields] as const
 
@@ -39,26 +40,32 @@ const columns = [
 ] as const
 export type Column = (typeof columns)[number]
 
-/** Columns that were not asked for are empty. */
+/** A ledger as numeric arrays indexed by line number. Columns that were not requested are empty. */
 export type Book = Record<Column, Numbers> & {count: number; sorted: Sorted}
 
 export type Shape = {kind: LedgerKind; fields: readonly LedgerField[]}
 
-/** What parameters begin with: the office's limit, the ledger's fiscal year and day, the office's holidays. */
+/**
+ * The values from which default test parameters are taken: the office's procurement limit and holidays, and the
+ * ledger's fiscal year and date.
+ */
 export type Usual = Pick<Terms, 'limit' | 'from' | 'to' | 'asOf' | 'holidays' | 'years'>
 
 export type Skip = {reason: Reason; applies(line: number): boolean}
 
 export type LedgerTest = {
-  /** The kinds of ledger in which it makes sense. */
+  /** The ledger types to which the test applies. */
   kinds: readonly LedgerKind[]
   reads: readonly Column[]
-  /** Columns that sharpen it where the file has them. They are empty when an earlier version's hits are found again. */
+  /**
+   * Optional columns that refine the test if the file has them. They are left empty when an earlier release's result is
+   * reproduced.
+   */
   consults?: readonly Column[]
   defaults?(usual: Usual): Partial<Terms>
-  /** Its rows only show where something is wrong, so their sum would mean nothing. */
+  /** Set if the flagged rows only locate a problem, so that summing their amounts would be meaningless. */
   unsummed?: true
-  /** The rows that it cannot judge although they have all that it reads. */
+  /** Returns rules for rows that the test cannot evaluate although they have all required columns. */
   skips?(book: Book, terms: Terms): Skip[]
   find(book: Book, terms: Terms): Promise<Found> | Found
 }
@@ -66,7 +73,10 @@ export type LedgerTest = {
 export const purchases = ['payments', 'contracts', 'vouchers'] as const
 export const transactions = [...purchases, 'fuel', 'advances'] as const
 
-/** The field that tests and samples take for a row's amount. A voucher has its money on both sides, and counts once. */
+/**
+ * Returns the field that tests and samples use as a row's amount. Vouchers use the debit only, so that money on both
+ * sides is counted once.
+ */
 export const amountField = ({kind, fields}: Shape): 'amount' | 'debit' =>
   kind === 'vouchers' && fields.includes('debit') ? 'debit' : 'amount'
 
@@ -86,7 +96,10 @@ export function fieldsFor(column: Column, shape: Shape): LedgerField[] {
   return column === 'empty' || column === 'unread' ? [] : [column]
 }
 
-/** Four bytes hold whole numbers up to 16 million exactly; money and running numbers need eight. */
+/**
+ * The columns stored as 64-bit floats. 32-bit floats hold integers exactly only up to 16 million, which is too little
+ * for money and serial numbers.
+ */
 const wide: readonly Column[] = ['amount', 'serial', 'difference', 'net', 'project', 'subject', ...priceFields]
 
 export function emptyBook(count: number, reads: readonly Column[]): Book {
@@ -102,7 +115,7 @@ export function emptyBook(count: number, reads: readonly Column[]): Book {
   return {...numbers, count, sorted: sorter(count)}
 }
 
-/** Frees its columns at once, so that the next book does not stand beside them. */
+/** Frees a numeric ledger's memory immediately, so that it is not still allocated when the next ledger is loaded. */
 export function releaseBook(book: Book): void {
   release(new Uint8Array(book.amount.buffer))
 }
@@ -110,7 +123,10 @@ export function releaseBook(book: Book): void {
 /** A row's amount without its sign; 0 if it has none. */
 export const sizeOf = ({amount}: Book, line: number): number => Math.abs(amount[line]!) || 0
 
-/** Stretches of at least `fewest` lines, each of which belongs `together` with the one before it. */
+/**
+ * Splits sorted lines into runs in which `together` is true for each adjacent pair, and yields the runs with at least
+ * `minLength` lines.
+ */
 export function* runs(lines: Int32Array, together: (before: number, line: number) => boolean, fewest = 2) {
   for (let start = 0, end = 1; end <= lines.length; end++) {
     if (end < lines.length && together(lines[end - 1]!, lines[end]!)) continue
@@ -119,7 +135,10 @@ export function* runs(lines: Int32Array, together: (before: number, line: number
   }
 }
 
-/** As `runs`, for lines that were sorted by office first: two agencies are not one buyer. */
+/**
+ * Like `groupAdjacentLines`, but never groups rows of different offices, which are separate buyers. The lines must be
+ * sorted by office first.
+ */
 export const runsOfBuyer = (
   {office}: Book,
   lines: Int32Array,
@@ -127,16 +146,16 @@ export const runsOfBuyer = (
   fewest = 2,
 ) => runs(lines, (a, b) => office[a] === office[b] && together(a, b), fewest)
 
-/** Each of these stretches as a hit. */
+/** Converts each group of lines to a hit. */
 export const groups = (found: IteratorObject<Int32Array>): Found => ({hits: found.map((lines) => ({lines}))})
 
-/** Whether the rows have more than one value, where they have any. */
+/** Returns whether the rows have at least two different values in a column, ignoring missing values. */
 export function differ(lines: Int32Array, key: Numbers): boolean {
   const first = key[lines.find((line) => !Number.isNaN(key[line])) ?? 0]!
   return lines.some((line) => Math.abs(key[line]! - first) > 0)
 }
 
-/** Whether all the rows have a value, and the same. */
+/** Returns whether all rows have the same value in a column, with none missing. */
 export const agree = (lines: Int32Array, key: Numbers): boolean =>
   lines.every((line) => key[line]! - key[lines[0]!]! === 0)
 
@@ -149,7 +168,7 @@ export const repeats = (lines: Int32Array, of: (line: number) => number): boolea
         .sort()
         .some((value, at, all) => value === all[at + 1])
 
-/** Each row for which `is` holds, as a hit of its own. */
+/** Yields one hit for each row that satisfies the predicate. */
 export function* rowsWhere(
   {count}: Book,
   is: (line: number) => boolean,
@@ -165,18 +184,24 @@ export function countWhere({count}: Book, is: (line: number) => boolean): number
   return found
 }
 
-/** Whether fewer than `fewest` of the `counted` rows share a row's key, which is a small whole number. */
+/**
+ * Creates a predicate for rows whose key occurs in fewer than `minLength` of the `counted` rows. Keys must be small
+ * integers.
+ */
 export function isRare(book: Book, key: Numbers, fewest: number, counted: (line: number) => boolean = () => true) {
   const counts = new Int32Array(book.count + 1)
   for (let line = 1; line <= book.count; line++) if (key[line]! >= 0 && counted(line)) counts[key[line]!]! += 1
   return (line: number): boolean => counts[key[line]!]! < fewest
 }
 
-/** What a result says about rows that a test could not judge; nothing if there are none. */
+/** Builds a result's remark about rows that the test could not evaluate, or no remark if `rows` is 0. */
 export const remarkOn = (name: string, rows: number): Message[] =>
   rows > 0 ? [{key: `analysis.remark.${name}`, values: {rows}}] : []
 
-/** The count and the sum of the rows in each of `count` parts. A row whose part is -1 is in none. */
+/**
+ * Counts and sums the rows in each of `count` categories. `partOf` returns a row's category index, or -1 to exclude the
+ * row.
+ */
 export function partsOf(book: Book, count: number, partOf: (line: number) => number) {
   const parts = Array.from({length: count}, () => ({count: 0, amount: 0}))
   for (let line = 1; line <= book.count; line++) {

@@ -1,4 +1,4 @@
-// Tests for rows that other tests cannot judge.
+// Ledger tests that flag rows with empty or unreadable cells, which other tests cannot evaluate.
 import {type LedgerField, ledgerKinds} from '../ledger/ledger.ts'
 import {type LedgerTest, rowsWhere, type Shape} from './book.ts'
 

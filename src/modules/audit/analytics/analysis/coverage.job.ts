@@ -7,7 +7,10 @@ import {bookFor} from './outcome.ts'
 import {results, resultsById, uncountedResults} from './result.store.ts'
 import {analysisQueryOf} from './result.ts'
 
-/** Counts the rows that earlier versions' results cover. Neither rows nor parameters change, so the count is exact. */
+/**
+ * Backfills the tested and skipped row counts of results from earlier releases. Ledger rows and test parameters never
+ * change, so the counts are exact.
+ */
 export const countCoverage: JobRunner = async (deps, {caller, signal}) => {
   const uncounted = await uncountedResults(deps.db)
   for (const [ledgerId, own] of Map.groupBy(uncounted, ({ledgerId}) => ledgerId)) {

@@ -1,10 +1,10 @@
-// Counts the rows that a test could judge or a sample could draw, and why not the others.
+// Counts the rows that a test examined or a sample could draw from, and why the other rows were skipped.
 import {type AnalysisQuery, type Coverage, isSample, type Reason, type Terms} from './analysis.ts'
 import {type Book, type Column, fieldsFor, type Shape, type Skip} from './book.ts'
 import {ledgerTests} from './ledger-tests.ts'
 import {isApart} from './samples.ts'
 
-/** A row counts under the first reason that applies to it. */
+/** Counts the tested and skipped rows. A skipped row is counted under the first reason that applies. */
 export function coverageIn(book: Book, shape: Shape, params: AnalysisQuery): Coverage {
   const skips = skipsOf(book, shape, params)
   const counts = new Map(skips.map(({reason}) => [reason, 0]))
@@ -31,7 +31,7 @@ function skipsOf(book: Book, shape: Shape, {kind, parameters}: AnalysisQuery): S
     return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}, apart]
   if (isSample(kind)) return [apart]
   const {reads, skips} = ledgerTests[kind]
-  // these two only mark rows, so a row without a mark was tested as well
+  // The `empty` and `unread` columns are flags, so a row without a value in them still counts as tested.
   const needed = reads.filter((column) => column !== 'empty' && column !== 'unread')
   return [...needed.map(lacking), ...(skips?.(book, parameters as Terms) ?? [])]
 }

@@ -1,4 +1,4 @@
-// Tests of the days of rows.
+// Ledger tests that examine the dates of rows.
 import {dayFrom, dayNumber, weekdayOfNumber} from '#thai'
 import {statuses} from '../ledger/procurement.ts'
 import {type Book, countWhere, type LedgerTest, partsOf, remarkOn, rowsWhere, transactions} from './book.ts'
@@ -70,7 +70,7 @@ export const paidLate: LedgerTest = {
   },
 }
 
-/** The last day of each age but the oldest. */
+/** The upper limit in days of each ageing band. The oldest band has no limit. */
 export const ages = [0, 30, 60, 90, 180, 365] as const
 
 export const ageing: LedgerTest = {

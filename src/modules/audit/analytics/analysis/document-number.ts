@@ -1,9 +1,12 @@
-// Reads the numbers of documents: which of them mean the same, and which part of them runs.
+// Parses a ledger's document numbers, to find equivalent numbers and to identify their serial part.
 import {arabicDigits} from '#thai'
 
 const isDigits = (word: string): boolean => word.charCodeAt(0) <= 57
 
-/** Its letters and its digits, without case, punctuation and leading zeros. None for a text without a digit. */
+/**
+ * Splits a document number into groups of letters and digits, ignoring case, punctuation and leading zeros. Returns no
+ * tokens if the text has no digit.
+ */
 export function wordsOf(text: string): string[] {
   const words = arabicDigits(text)
     .toUpperCase()
@@ -11,7 +14,9 @@ export function wordsOf(text: string): string[] {
   return words?.some(isDigits) ? words : []
 }
 
-/** 24 bits of FNV-1a. Equal hashes are only candidates: the texts decide. */
+/**
+ * Hashes tokens to 24 bits with FNV-1a. Hashes can collide, so equal hashes must be confirmed by comparing the texts.
+ */
 export function hashOf(words: readonly string[]): number {
   let hash = 0x811c9dc5
   for (const word of words)
@@ -20,9 +25,12 @@ export function hashOf(words: readonly string[]): number {
   return (hash ^ (hash >>> 24)) & 0xffffff
 }
 
-/** A book with more has no series: its numbers are random codes. */
+/** The maximum number of series. A ledger with more uses random codes instead of serial numbers. */
 const mostSeries = 20_000
-/** Digits before these belong to the series, because no double holds more. */
+/**
+ * The maximum digits of a serial number, which is what a double holds exactly. Any further leading digits count as part
+ * of the series.
+ */
 const mostDigits = 15
 
 const patternOf = (words: readonly string[]): string => {
@@ -32,8 +40,8 @@ const patternOf = (words: readonly string[]): string => {
 }
 
 /**
- * The place of the running number among the words of numbers of one pattern: the one that takes the most values, so
- * that `12/2569` and `2569/12` both run in 12. Among equals it is the last that is no Buddhist year.
+ * Returns the index of the serial token among document numbers of one pattern. It is the token with the most distinct
+ * values, so 12 in both `12/2569` and `2569/12`. Ties go to the last token that is not a Buddhist year.
  */
 function runningPlace(numbers: readonly (readonly string[])[]): number {
   const scores = (numbers[0] ?? []).map((word, place) =>
@@ -46,16 +54,19 @@ type Words = readonly string[]
 
 const most = <T>(all: readonly T[], is: (each: T) => boolean): boolean => all.filter(is).length * 2 > all.length
 
-/** Lines are counted from 0, 1 or 10, which tells them from years. */
+/** A document's line numbers start at 0, 1 or 10, which distinguishes them from years. */
 const highestFirstLine = 10
 const usualLines = 10
-/** A number of so many digits comes from an accounting system, not from a book that begins again at 1. */
+/**
+ * A number with at least this many digits comes from an accounting system, not from a paper book whose numbering
+ * restarts at 1.
+ */
 const systemDigits = 6
 const yearOrDay = /^(25\d\d|2[05]\d\d(0[1-9]|1[0-2])([0-3]\d)?)$/
 
 /**
- * The place of the running number if the last word only counts the lines of a document, as in `60084053 - 1`; else
- * null. `bare`: the numbers that have the same pattern without that word.
+ * Returns the index of the serial token if the last token is only a line number within a document, as in `60084053 -
+ * 1`, and otherwise null. `bare` holds the numbers with the same pattern but no line number.
  */
 function placeBeforeLine(numbers: readonly Words[], bare: readonly Words[]): number | null {
   const heads = numbers.map((words) => words.slice(0, -1))
@@ -74,12 +85,15 @@ function placeBeforeLine(numbers: readonly Words[], bare: readonly Words[]): num
     const areShort = lines.includes(0) || most(documents, ({length}) => length <= usualLines)
     return runsBefore || (documents.length > 1 && areShort) ? place : null
   }
-  // The lines of a document stand together, whereas number 7 of book 2 stands far from number 7 of book 1.
+  // The lines of one document are adjacent in the ledger, whereas number 7 of book 2 is far from number 7 of book 1.
   const together = names.filter((name, index) => name === names[index - 1]).length
   return runsBefore && together * 2 >= numbers.length - documents.length ? place : null
 }
 
-/** Parts numbers into series and running number, some thousand at a time. A pattern is judged where it first occurs. */
+/**
+ * Creates a parser that splits batches of document numbers into series and serial number. Each pattern's layout is
+ * inferred from the first batch in which it occurs.
+ */
 export function seriesReader(knowsLines = true) {
   const readings = new Map<string, {place: number; hasLine: boolean}>()
   const known = new Map<string, number>()

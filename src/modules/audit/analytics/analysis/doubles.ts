@@ -1,4 +1,5 @@
-// Tests for what may have been paid twice. Reversals and empty rows are no payments, so only amounts above zero count.
+// Ledger tests for possible duplicate payments. Only positive amounts count, because reversals and empty rows are not
+// payments.
 import type {Hit} from './analysis.ts'
 import {
   agree,
@@ -34,14 +35,14 @@ async function samePayments(book: Book, days: number) {
 
 const numbering = ['number', 'series', 'serial', 'office'] as const
 
-/** Such as `60084053 - 1` and `60084053 - 2`. */
+/** Returns whether the rows are different lines of one document, such as `60084053 - 1` and `60084053 - 2`. */
 const areLines = ({number, series, serial}: Book, lines: Int32Array): boolean =>
   agree(lines, serial) && agree(lines, series) && !repeats(lines, (line) => number[line]!)
 
-/** The likeliest to have been paid twice come first. */
+/** The levels of similarity between payments, from most to least likely to be a duplicate. */
 const likenesses = ['copy', 'sameInvoice', 'unknown', 'otherInvoices', 'lines'] as const
 
-/** A group is as alike as its two most alike rows. */
+/** Classifies a group of payments by its two most similar rows. */
 function likenessOf(book: Book, lines: Int32Array): (typeof likenesses)[number] {
   const {number, reference, count} = book
   const both = (line: number) => (number[line] || 0) * (count + 1) + (reference[line] || 0) || Number.NaN
@@ -92,13 +93,19 @@ export const nearAmounts: LedgerTest = {
   },
 }
 
-/** The reference of a contract is no invoice but its project, which may have several contracts. */
+/**
+ * Returns whether the rows are separate contracts. A contract's reference is its project, not an invoice, and a project
+ * may have several contracts.
+ */
 const areOwnContracts = ({project, number}: Book, lines: Int32Array): boolean =>
   project.length > 0 &&
   (!repeats(lines, (line) => project[line]!) ||
     (lines.every((line) => number[line]! > 0) && !repeats(lines, (line) => number[line]!)))
 
-/** It looks across offices, because two of them may have paid the same invoice. */
+/**
+ * Flags payments to one party with the same reference. It compares across offices, because two offices may have paid
+ * the same invoice.
+ */
 export const sameReference: LedgerTest = {
   kinds: purchases,
   reads: ['party', 'reference', 'amount'],

@@ -15,7 +15,10 @@ async function record(tx: Tx, ledger: LedgerTable, verb: string, hits: readonly 
   explanations.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, verb, {after: {analysis}, reason})
 }
 
-/** `ids`: of `hitId`. @throws Refusal as `testedEngagement`; conflict: one of them is no open hit of this ledger */
+/**
+ * Records one explanation for several flagged items. `ids` are values returned by `hitId`.
+ * @throws Refusal as `lockTestableEngagement` does; conflict if an id is not an unexplained hit of this ledger
+ */
 export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly string[], reason: string): Promise<void> {
   await testedEngagement(tx, ledger)
   const named = (await resultsOf(tx.db, ledger.id)).flatMap(({id, kind}) =>
@@ -44,7 +47,10 @@ export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly str
 
 type Revocation = {reason: string; together: boolean | null}
 
-/** `together`: also those that were recorded with it. @throws Refusal as `testedEngagement`; conflict: it is revoked */
+/**
+ * Revokes the explanation of a hit. With `together`, also revokes the explanations recorded in the same action.
+ * @throws Refusal as `lockTestableEngagement` does; conflict if already revoked
+ */
 export async function revokeExplanation(tx: Tx, ledger: LedgerTable, id: string, {reason, together}: Revocation) {
   await testedEngagement(tx, ledger)
   const rows = (await recordedWith(tx.db, ledger.id, id)).filter(

@@ -1,4 +1,4 @@
-// Names hits in a line each, for the forms that explain them and for the history.
+// Describes each flagged item (hit) in one line, for the explanation forms and the audit trail.
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
@@ -14,7 +14,10 @@ export const hitId = ({id}: {id: string}, hit: Hit): string => `${id}-${hitKey(h
 
 const rowsNamed = 5
 
-/** `label` has the test and where the rows stand in the file, `help` the cells of the first. */
+/**
+ * Describes hits for display. `label` names the test and the rows' positions in the file, and `help` shows the cells of
+ * the first row.
+ */
 export async function describedHits(db: Reader, ledger: LedgerTable, hits: readonly FoundHit[], locale: Locale) {
   const {t} = locale
   const [place, ...columns] = shownColumns(ledger, [], locale)
@@ -33,7 +36,10 @@ export async function describedHits(db: Reader, ledger: LedgerTable, hits: reado
   })
 }
 
-/** Hits that were explained from the ranking and are not among the stored ones, so that they can be revoked too. */
+/**
+ * Lists the explanations made on the ranking page for hits beyond the result's stored hits, so that those explanations
+ * can be revoked too.
+ */
 export async function explainedBeyond(db: Reader, {ledger, result}: ResultRead, locale: Locale) {
   const beyond = new Set(result.review?.explained.values())
   for (const {explanation} of numberedHits(result)) if (explanation) beyond.delete(explanation)

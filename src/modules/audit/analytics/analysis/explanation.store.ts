@@ -1,4 +1,4 @@
-// The explanations of hits. Whoever may read the ledger may read them.
+// Stores auditors' explanations of flagged items (hits). Anyone who may read the ledger may read them.
 import {type Reader, withEvents} from '#core'
 import type {ResultKind} from './analysis.ts'
 
@@ -7,13 +7,13 @@ export const explanations = withEvents('hitExplanation', {
   of: 'ledgerId',
   event: 'audit.analysis',
   own: ['recordedAt', 'recordedByName'],
-  // one event has the words for all hits that were explained together
+  // The columns are not logged, because a single event describes all hits that were explained together.
   unlogged: 'all',
 })
 
 const ofLedger = (db: Reader, ledgerId: string) => db.selectFrom('hitExplanation').where('ledgerId', '=', ledgerId)
 
-/** Those of a test that stood at a revision, or stand now; the newest first. */
+/** Lists a test's explanations that were valid at revision `at` (by default now), newest first. */
 export async function explanationsOf(db: Reader, ledgerId: string, kind: ResultKind, at = Number.POSITIVE_INFINITY) {
   const all = await ofLedger(db, ledgerId)
     .selectAll()
@@ -24,7 +24,7 @@ export async function explanationsOf(db: Reader, ledgerId: string, kind: ResultK
   return all.filter(({revision, revokedIn}) => revision <= at && (revokedIn === null || revokedIn > at))
 }
 
-/** An explanation and those that were recorded with it. */
+/** Lists an explanation and all others recorded in the same action. */
 export const recordedWith = (db: Reader, ledgerId: string, id: string) =>
   ofLedger(db, ledgerId)
     .selectAll()

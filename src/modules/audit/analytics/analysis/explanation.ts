@@ -1,4 +1,5 @@
-// Which hits of a result are explained. An explanation belongs to a test and to rows, not to a run.
+// Determines which hits of a result are explained. An explanation belongs to a test type and a set of rows, so it also
+// applies when the test is rerun.
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
@@ -8,7 +9,10 @@ import {hitKey, linesOfHits, type Reviewed} from './result.ts'
 import {rowSizes} from './row-sizes.ts'
 import type {HitExplanationTable} from './tables.ts'
 
-/** For each line the index of its explanation, or -1. Explanations that share a line lie in different layers. */
+/**
+ * Builds arrays that map each line to the index of its explanation, or -1. Explanations that share a line go into
+ * separate arrays (layers).
+ */
 function layersOf(all: readonly HitExplanationTable[], rows: number): Int32Array[] {
   const layers: Int32Array[] = []
   for (const [index, explanation] of all.entries()) {
@@ -22,8 +26,8 @@ function layersOf(all: readonly HitExplanationTable[], rows: number): Int32Array
 }
 
 /**
- * A result with the explanations that stand now, or stood at a revision. A hit is explained if one of them has all its
- * rows: a group that other parameters have enlarged has rows that nobody has looked at.
+ * Adds to a result the explanations valid now or at `revision`. A hit counts as explained only if one explanation
+ * covers all its rows, because a group enlarged by other parameters contains rows that no one has reviewed.
  */
 export async function reviewed<Result extends ListedResult>(
   db: Reader,
@@ -50,7 +54,8 @@ export async function reviewed<Result extends ListedResult>(
     }
     open.hitCount += 1
     for (const line of lines) {
-      // two pairs of neighbours share a row without being one group
+      // A two-row hit never counts as an enlarged group, because two pairs of adjacent rows can share a row without
+      // forming one group.
       const part = lines.length > 2 && layers.find((layer) => layer[line] !== -1)
       if (part) grown.set(hitKey({lines}), all[part[line]!]!)
       if (seen[line]) continue
@@ -62,7 +67,7 @@ export async function reviewed<Result extends ListedResult>(
   return {...result, review: {explained, grown, open: {...open, amount: result.amount === null ? null : open.amount}}}
 }
 
-/** One after the other, so that the lines of only one are in memory. */
+/** Adds explanations to several results sequentially, so that only one result's lines are in memory at a time. */
 export const allReviewed = <Result extends ListedResult>(db: Reader, ledger: LedgerTable, results: readonly Result[]) =>
   Array.fromAsync(results, (result) => reviewed(db, ledger, result))
 

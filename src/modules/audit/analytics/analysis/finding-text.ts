@@ -1,4 +1,5 @@
-// What a finding says of its hits. Its table is text with tabs, as if pasted, so that the auditor can edit it.
+// Drafts a finding's text from ledger test hits. The table is tab-separated text, like a pasted table, so that the
+// auditor can edit it.
 import {type Reader, translator} from '#core'
 import {shown} from '#lib/tables'
 import {rowColumns, withSatang} from '../ledger/ledger.page.ts'
@@ -21,21 +22,25 @@ import {
 const t = translator('th')
 const maxRows = 50
 const maxRowsPerHit = 15
-/** Leaves the auditor room for her own words. */
+/** The maximum length of the generated table, which leaves room for the auditor's own text. */
 const maxLength = 6000
 
 const inBaht = (label: string) => t('analysis.finding.inBaht', {label})
 
 export const tabbed = (rows: readonly string[][]): string => rows.map((cells) => cells.join('\t')).join('\n')
 
-/** Few enough for A4: what names a row, its other values in one cell, and its amount. */
+/**
+ * Chooses the columns of a finding's table so that it fits A4: the row's identifier, its other values combined in one
+ * cell, and its amount.
+ */
 export function findingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]) {
   const [place, ...columns] = shownColumns(ledger, kinds, {lang: 'th', t})
   const project = ledger.kind === 'contracts' && rowColumns(ledger, 'th', t).find(({field}) => field === 'reference')
   const key = project || columns.find(({field}) => field === 'number' || field === 'account') || place!
   const money = columns.filter(({isNumber}) => isNumber).slice(-1)
   const others = columns.filter((it) => it.field !== key.field && !money.includes(it))
-  // the tests of purchases read many fields, which their sentence already tells
+  // Procurement tests show only the basic fields, because the test's description already covers the many other fields
+  // that they read.
   const isPurchase = kinds.some((kind) => ['splitting', ...testGroups.procurement].includes(kind))
   const texts = isPurchase
     ? others.filter(({field}) => ['day', 'party', 'office', 'description'].includes(field))
@@ -57,7 +62,10 @@ export function findingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]
 const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
   hits.reduce((sum, hit) => sum + amountAtIssue(kind, hit), 0)
 
-/** Of the open hits, where not all are stored. Null if that is not known. */
+/**
+ * Returns the amount in question over all unexplained hits when not all hits are stored, or null if it cannot be
+ * determined.
+ */
 function openAtIssue(result: Reviewed): number | null {
   const {atIssue} = summaryOf(result)
   const explained = numberedHits(result).filter(({explanation}) => explanation)
@@ -65,7 +73,10 @@ function openAtIssue(result: Reviewed): number | null {
   return isKnown ? atIssue - sumAtIssue(result.kind, explained) : null
 }
 
-/** `hits` are open: one, or all that are stored. */
+/**
+ * Drafts a finding's title and condition. `hits` is either one unexplained hit or, with `isAll`, all stored unexplained
+ * hits.
+ */
 export async function findingTexts(db: Reader, read: ResultRead, hits: readonly NumberedHit[], isAll: boolean) {
   const {ledger, result} = read
   const {kind, review} = result
@@ -98,7 +109,10 @@ export async function findingTexts(db: Reader, read: ResultRead, hits: readonly 
   }
 }
 
-/** The weightiest hits, as many as fit. A project above its ceiling is one line of figures. */
+/**
+ * Builds the table of the most significant hits, as many as fit. A project above its reference price or budget takes a
+ * single row of figures.
+ */
 async function tableOf(db: Reader, {ledger, result: {kind, amount}}: ResultRead, hits: readonly NumberedHit[]) {
   const columns = findingColumns(ledger, hits.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind])
   const ceiling = kind === 'aboveReference' ? 'referencePrice' : kind === 'aboveBudget' && 'budget'

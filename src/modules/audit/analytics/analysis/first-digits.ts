@@ -3,14 +3,17 @@ import type {Message} from '#lib'
 import type {Hit, Part} from './analysis.ts'
 import {type Book, countWhere, type LedgerTest, partsOf, transactions} from './book.ts'
 
-/** With fewer amounts, chance alone makes a book look wrong. */
+/** The minimum number of amounts for the Benford test. With fewer, chance alone makes a ledger look irregular. */
 const fewestForDigits = 1000
-/** With fewer, chance alone takes the ninety pairs past the first bound of their deviation. */
+/**
+ * The minimum number of amounts for rating the first-two-digits test. With fewer, chance alone pushes the deviation of
+ * the 90 digit pairs past the first threshold.
+ */
 const fewestForPairVerdict = 5000
 const mostPairs = 5
 export const firstPair = 10
 
-/** The share of amounts that begin with these digits, by the law. */
+/** Returns the proportion of amounts that Benford's law expects to start with these digits. */
 export const expectedShare = (digit: number): number => Math.log10(1 + 1 / digit)
 
 /** The share of each digit from 1 to 9. */
@@ -21,7 +24,10 @@ export function sharesOf(parts: readonly Part[]): number[] {
 
 const verdicts = ['close', 'acceptable', 'marginal']
 
-/** The mean absolute deviation of shares that begin with that of `first`, judged by its customary bounds. */
+/**
+ * Calculates the mean absolute deviation from Benford's law and rates it against the customary `bounds`. `shares[0]` is
+ * the proportion for the digits `first`.
+ */
 function conformity(shares: readonly number[], first: number, bounds: readonly number[]) {
   const deviation =
     shares.reduce((sum, share, at) => sum + Math.abs(share - expectedShare(first + at)), 0) / shares.length
@@ -34,17 +40,26 @@ function pairOf(amount: number): number {
   return pair
 }
 
-/** More than chance explains (three standard errors) and than matters in a large book (one point in a hundred). */
+/**
+ * Returns whether a first digit exceeds its expected share by more than chance explains (three standard errors) and by
+ * enough to matter in a large ledger (one percentage point).
+ */
 function isTooOften(share: number, digit: number, rows: number): boolean {
   const expected = expectedShare(digit)
   return share - expected > Math.max(0.01, 3 * Math.sqrt((expected * (1 - expected)) / rows))
 }
 
-/** By chance, one of the ninety pairs passes so many standard errors in about one book of a hundred. */
+/**
+ * The threshold for flagging a digit pair, in standard errors. By chance, one of the 90 pairs exceeds it in about one
+ * ledger in a hundred.
+ */
 const pairErrors = 3.6
 const pairExcess = 1.25
 
-/** The most striking first. Square roots keep the standard error true for the small counts of rare pairs. */
+/**
+ * Lists the digit pairs that occur too often, most significant first. The square root transform keeps the standard
+ * error accurate for the small counts of rare pairs.
+ */
 const oftenPairs = (pairs: readonly number[], rows: number) =>
   pairs
     .map((found, at) => {
@@ -64,7 +79,10 @@ function commonest(values: Float64Array) {
   return best
 }
 
-/** Where the rows of a pair crowd: at one amount that a quarter of them have, else in one order of magnitude. */
+/**
+ * Returns the main cluster among a digit pair's rows: one exact amount if at least a quarter of the rows have it, and
+ * otherwise the most common order of magnitude.
+ */
 function crowded({amount}: Book, lines: Int32Array): Int32Array {
   const amounts = new Float64Array(lines).map((line) => amount[line]!)
   const same = commonest(amounts)
@@ -113,7 +131,8 @@ export const firstDigits: LedgerTest = {
       lines: linesWhere(book, parts[digit - 1]?.count ?? 0, (line) => digitOf(line) === digit),
       note: {digit, expected: Math.round(rows * expectedShare(digit))},
     })
-    // Earlier versions had no such term and hit all rows of a digit, which their workbooks must find again.
+    // Earlier releases had no `perPair` parameter and flagged all rows of a digit. Exports of their results must
+    // reproduce that.
     if (!perPair) return {hits: digits.values().map(wholeDigit), parts}
     const pairs = partsOf(book, 90, (line) => pairAt[line]! - firstPair).map(({count}) => count)
     const often = oftenPairs(pairs, rows)

@@ -1,4 +1,4 @@
-// The tables of a result, the same on its page, in a working paper and in a finding.
+// Builds the tables of a ledger test result, shared by the result page, working papers and findings.
 
 import type {Reader, Translate} from '#core'
 import {cell, figure} from '#services/approvals'
@@ -21,7 +21,10 @@ export type ResultRead = {ledger: LedgerTable; result: Reviewed}
 export type Locale = {lang: Lang; t: Translate}
 export type NumberedHit = StoredHit & {number: number; explanation?: HitExplanationTable | undefined}
 
-/** Explained hits keep their numbers, but stand last. */
+/**
+ * Numbers a result's stored hits and attaches their explanations. Explained hits keep their numbers but are listed
+ * last.
+ */
 export const numberedHits = (result: Reviewed): NumberedHit[] =>
   hitsOf(result)
     .map((hit, at) => ({...hit, number: at + 1, explanation: result.review?.explained.get(hitKey(hit))}))
@@ -30,7 +33,7 @@ export const numberedHits = (result: Reviewed): NumberedHit[] =>
 export const explanationText = (state: 'explained' | 'grown', explanation: HitExplanationTable, t: Translate): string =>
   t(`hit.${state}`, {reason: explanation.reason, by: explanation.recordedByName, at: explanation.recordedAt})
 
-/** The first hits, until they have `most` rows, each with at most `mostEach` of its own. */
+/** Returns the first hits until they total `maxRows` rows, truncating each hit to `maxRowsPerHit` rows. */
 export function firstHits(hits: readonly NumberedHit[], most: number, mostEach: number): NumberedHit[] {
   let rows = 0
   return hits
@@ -50,7 +53,7 @@ export async function rowsByLine(db: Reader, ledgerId: string, lines: readonly n
   return rows
 }
 
-/** What tells a row from others, and what the test looked at. */
+/** Returns the ledger fields to display: those that identify a row, and those that the tests examined. */
 function fieldsShown(ledger: LedgerTable, kinds: readonly ResultKind[]): readonly LedgerField[] {
   const shape = shapeOf(ledger)
   if (kinds.includes('unreadCells') || shape.kind === 'trialBalance') return shape.fields
@@ -65,7 +68,7 @@ function fieldsShown(ledger: LedgerTable, kinds: readonly ResultKind[]): readonl
   ]
 }
 
-/** The place of a row in the file comes first. */
+/** Returns the table columns for the hits of these tests. The first column is the row's position in the file. */
 export function shownColumns(ledger: LedgerTable, kinds: readonly ResultKind[], {lang, t}: Locale): RowColumn[] {
   const shown = fieldsShown(ledger, kinds)
   return rowColumns(ledger, lang, t).filter(({field}) => field === 'place' || shown.includes(field))
@@ -82,14 +85,16 @@ export const cellsOf = (columns: readonly RowColumn[], row: LedgerRowTable) =>
     column: label,
   }))
 
-/** These hits with their rows. `more`: how many of a hit's rows are not among them. */
+/**
+ * Builds the table of the given hits with their ledger rows. `more` is the number of a hit's rows that are not shown.
+ */
 export async function hitTable(
   db: Reader,
   {ledger, result}: ResultRead,
   hits: readonly NumberedHit[],
   {lang, t}: Locale,
 ) {
-  // doubles that were graded by their invoices show them
+  // Show the invoice reference for duplicate payments that were graded by it.
   const isGraded = hits.some(({note}) => note?.likeness)
   const columns = shownColumns(ledger, isGraded ? [result.kind, 'sameReference'] : [result.kind], {lang, t})
   const lines = hits.flatMap(({lines}) => lines)
@@ -117,7 +122,7 @@ export async function hitTable(
 
 export type HitTable = Awaited<ReturnType<typeof hitTable>>
 
-/** A hit as `_hits.hbs` shows it: its number and its note stand beside its first row, and span the later ones. */
+/** Converts a hit to the view model of `_hits.hbs`, in which the hit's number and note span all its rows. */
 export const hitOfPage = ({rows, ...hit}: HitTable['hits'][number]) => ({
   ...hit,
   explain: null,
@@ -130,7 +135,9 @@ export const hitOfPage = ({rows, ...hit}: HitTable['hits'][number]) => ({
 
 const percent = (share: number): string => (share * 100).toFixed(1)
 
-/** The table of first digits, of ages or of strata; null for a result that has none. */
+/**
+ * Builds a result's breakdown table by first digit, age band or stratum. Returns null if the result has no breakdown.
+ */
 export function partsTable(result: LedgerResultTable, t: Translate) {
   const {parts} = summaryOf(result)
   if (!parts) return null
@@ -164,7 +171,7 @@ function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t
   return t(`analysis.part.${unit}.${range}`, {above: bounds[at - 1] ?? 0, upTo: bounds[at] ?? 0})
 }
 
-/** Where a result comes from, and who asked for it. */
+/** Lists a result's provenance: the ledger, its file, reconciliation and hashes, and who ran the test. */
 export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Locale) {
   const sourceFact = (name: string, value: string | null, href: string | null = null) =>
     fact(t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`), value ?? t('layout.none'), {
@@ -184,11 +191,11 @@ export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Locale) {
   ]
 }
 
-/** Whether the rows are known to be all there are. */
+/** Describes whether the ledger was reconciled to a control total, which shows that its rows are complete. */
 export const tieText = (ledger: LedgerTable, t: Translate): string =>
   isTied(ledger, ledger)
     ? t('analysis.source.tied', {total: ledger.total ?? 0, source: ledger.controlSource ?? ''})
     : t('analysis.source.notTied', {reason: ledger.differenceReason ?? ''})
 
-/** So that it can be compared by eye, and goes on in the next line. */
+/** Splits a hash into blocks of 16 characters, so that it is easy to compare and can wrap across lines. */
 const inBlocks = (hash: string | null) => hash?.replace(/.{16}(?=.)/g, '$& ') ?? null

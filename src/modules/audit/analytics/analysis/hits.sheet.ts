@@ -14,7 +14,7 @@ import {bookFor, counted, findIn, isWhole} from './outcome.ts'
 import {resultsById} from './result.store.ts'
 import {analysisQueryOf, countsOf, coverageOf, hitKey, nameOf, noteOf, sentenceOf} from './result.ts'
 
-/** For the job that writes it. */
+/** Loads the sheet of a result's hits for the background export job. */
 export const hitsSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
   const [result] = await resultsById(db, [query.resultId ?? ''])
   const ledger = result && (await ledgers.one(db, ability, result.ledgerId))
@@ -55,7 +55,8 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
       }
       await yieldToEventLoop()
     }
-    // an empty sheet would read as if every row had been found clean
+    // Write a row with the test's coverage even without hits, because an empty sheet would suggest that every row
+    // passed.
     if (text !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), text]
   }
   return {
@@ -109,8 +110,8 @@ function* hitLines(hits: SheetHits) {
 }
 
 /**
- * What was too much to store is found again, and stored hits keep their numbers. Null if the test has changed so that
- * it finds something else: a signed paper may rest on the result as it was.
+ * Returns all hits of a result, rerunning the test if there were too many to store. Stored hits keep their numbers.
+ * Returns null if the test now gives a different result, because a signed working paper may rely on the original.
  */
 async function allHits(db: Reader, {ledger, result}: ResultRead): Promise<SheetHits | null> {
   const stored = numberedHits(result)

@@ -1,4 +1,4 @@
-// Results in working papers, and findings that rest on them.
+// Attaches ledger test results to working papers, and drafts findings based on them.
 
 import {type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
@@ -26,9 +26,10 @@ import type {LedgerFindingTable, LedgerResultTable} from './tables.ts'
 const t = translator('th')
 
 /**
- * Puts results into a paper, which is a draft again then, or into a new one (`paperId` null). One that it holds
- * is replaced if its explanations have changed.
- * @returns the paper's id @throws Refusal as `testedEngagement`; invalid at `results` or `paperId`
+ * Attaches results to a working paper, which returns to draft, or to a new working paper if `paperId` is null. A result
+ * that is already attached is refreshed if its explanations have changed.
+ * @returns the working paper's id
+ * @throws Refusal as `lockTestableEngagement` does; invalid at `results` or `paperId`
  */
 export async function putInPaper(tx: Tx, ledger: LedgerTable, ids: readonly string[], paperId: string | null) {
   const engagement = await testedEngagement(tx, ledger)
@@ -61,7 +62,7 @@ export async function putInPaper(tx: Tx, ledger: LedgerTable, ids: readonly stri
   return paper.id
 }
 
-/** A paper's text with the present counts, where it still has the earlier ones as they were drafted. */
+/** Updates the hit counts in a working paper's text, wherever the generated sentence has not been edited. */
 async function recounted(
   tx: Tx,
   ledger: LedgerTable,
@@ -80,7 +81,9 @@ async function recounted(
   return present
 }
 
-/** Has all parts written but the conclusion, which is the auditor's. */
+/**
+ * Creates a working paper for the results, with every section drafted except the conclusion, which the auditor writes.
+ */
 async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResultTable[]): Promise<string> {
   const reference = nextReference(await lastReference(tx.db, ledger.engagementId))
   if (reference === '') throw conflict('analysis.problem.noReference')
@@ -99,7 +102,7 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
     purpose: t(`analysis.paper.${purpose}`, {title}),
     source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, tie: tieText(ledger, t)}),
     workDone: each((result) => sentenceOf(ledger, analysisQueryOf(result), t)),
-    // what a sample shows is known only once its items were examined
+    // A sample's result is left empty, because it is known only after the items have been examined.
     result:
       purpose === 'purpose'
         ? each((result) => [outcomeText(ledger, result, t), ...remarksOf(result, t)].join(' '))
@@ -108,7 +111,10 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
   return openPaper(tx, ledger.engagementId, {...parseFields(paperFields, texts), version: 0})
 }
 
-/** Earlier signatures still name it. @throws Refusal as `lockPaperForWriting`; conflict: it is not in the paper */
+/**
+ * Detaches a result from a working paper. Earlier sign-offs still refer to the result.
+ * @throws Refusal as `lockPaperForWriting` does; conflict if the result is not attached or has a sample test sheet
+ */
 export async function takeFromPaper(tx: Tx, engagementId: string, paperId: string, resultId: string): Promise<void> {
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const attached = resultsIn(paper)
@@ -121,8 +127,10 @@ export async function takeFromPaper(tx: Tx, engagementId: string, paperId: strin
 }
 
 /**
- * Drafts a finding from one hit, or from all open ones (`hit` null). It cites the papers that hold the result; if none does, a
- * new one is begun. @returns its id @throws Refusal as `testedEngagement` and `addFinding`; conflict: there is one
+ * Drafts a finding from one hit, or from all unexplained hits if `hit` is null. The finding cites the working papers
+ * that contain the result; a new one is created if there is none.
+ * @returns the finding's id
+ * @throws Refusal as `lockTestableEngagement` and `addFinding` do; conflict if such a finding already exists
  */
 export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | null): Promise<string> {
   const {ledger, result} = read
@@ -143,7 +151,11 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
   )
 }
 
-/** After `testedEngagement`. The results that no paper holds yet go into a new one. @returns the finding's id */
+/**
+ * Drafts a finding based on ledger results, attaching any result not yet in a working paper to a new one. Call
+ * `lockTestableEngagement` first.
+ * @returns the finding's id
+ */
 export async function draftFinding(
   tx: Tx,
   engagement: EngagementTable,
@@ -161,10 +173,14 @@ export async function draftFinding(
   return findingId
 }
 
-/** A draft with these texts, which cites these papers. @returns its id @throws Refusal as `addFinding` */
+/**
+ * Creates a draft finding with the given texts, citing the given working papers.
+ * @returns the finding's id
+ * @throws Refusal as `addFinding` does
+ */
 export async function draftFindingFrom(tx: Tx, {id, agencyId}: EngagementTable, texts: object, cited: string[]) {
   const severities = await severitiesOn(tx.db, tx.today)
-  // not the gravest, with which the time to inform the governor would begin
+  // Default to the middle severity, because the highest would start the deadline for informing the governor.
   const severity = severities[severities.length >> 1] ?? ''
   return addFinding(tx, id, {...parseFields(findingFields, {...texts, severity, agencyId, papers: cited}), version: 0})
 }

@@ -1,4 +1,4 @@
-// Results in a working paper: on its page and on paper.
+// Displays the ledger results attached to a working paper, on screen and in print.
 import {type Ability, type Reader, translator} from '#core'
 import {newId} from '#lib'
 import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
@@ -31,7 +31,7 @@ import {
   sentenceOf,
 } from './result.ts'
 
-/** The results that a paper holds, in its order, each with its first rows. */
+/** Loads the results attached to a working paper, in attachment order, each with its first rows. */
 async function attachedResults(
   db: Reader,
   ability: Ability,
@@ -98,7 +98,10 @@ export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: 
 
 const rowsOnPaper = 200
 
-/** A sample is printed whole, with room for what its examination shows. */
+/**
+ * Builds the print blocks for a working paper's ledger results. A sample is printed in full, with a blank column for
+ * the outcome of each item.
+ */
 export async function resultsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
   const t = translator('th')
   const rowsOf = ({result}: ResultRead) => (isSample(result.kind) ? (result.rowCount ?? 0) : rowsOnPaper)
@@ -107,7 +110,7 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
     const blank = result.isSample ? [cell('')] : []
     const hasNotes = result.hits.some(({said}) => said.length > 0)
     const noted = (text: string) => (hasNotes ? [cell(text)] : [])
-    // a tick sheet lists the items itself
+    // Omit the rows of a sample that has a test sheet, because the sheet lists the items itself.
     const rows = (sheetOf(paper, result.id) ? [] : result.hits).flatMap(({place, said, rows}) =>
       rows.map((cells, row) => [
         figure(row === 0 ? String(place) : ''),

@@ -1,4 +1,4 @@
-// All tests by name, and which of them a ledger allows.
+// The registry of ledger tests, and which of them apply to a given ledger.
 import type {LedgerField} from '../ledger/ledger.ts'
 import {notPositive, oneTime, roundSums, underLimit, unusual} from './amounts.ts'
 import {type TestKind, testGroups, testKinds} from './analysis.ts'
@@ -32,7 +32,10 @@ const fieldsOfTest = (kind: TestKind, shape: Shape): LedgerField[] => [
   ...new Set(ledgerTests[kind].reads.flatMap((column) => fieldsFor(column, shape))),
 ]
 
-/** Those too without which its hits cannot be understood: who bought, and what a contract is for. */
+/**
+ * Returns the fields to display for a test's hits: those that the test examines, plus the buying office and contract
+ * description where relevant.
+ */
 export const fieldsShownBy = (kind: TestKind, shape: Shape): LedgerField[] => [
   ...fieldsOfTest(kind, shape),
   ...(testGroups.procurement.some((each) => each === kind) ? (['description'] as const) : []),

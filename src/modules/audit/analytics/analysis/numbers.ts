@@ -1,4 +1,4 @@
-// Tests of the numbers of documents.
+// Ledger tests that examine document numbers.
 import type {Hit} from './analysis.ts'
 import {
   agree,
@@ -13,13 +13,13 @@ import {
   transactions,
 } from './book.ts'
 
-/** The rows of each number that an office has more than once. */
+/** Groups the rows that share a document number within one office. */
 async function repeated(book: Book) {
   const {office, number} = book
   return runsOfBuyer(book, await book.sorted([office, number]), (a, b) => number[a] === number[b])
 }
 
-/** Two rows that follow each other in a series, wherever `by` is above zero. */
+/** Yields a hit for each pair of consecutive rows in a number series for which `by` returns more than zero. */
 function* neighbours({series}: Book, lines: Int32Array, by: (before: number, line: number) => number): Generator<Hit> {
   for (let place = 1; place < lines.length; place++) {
     const before = lines[place - 1]!
@@ -74,7 +74,10 @@ export const repeatedNumbers: LedgerTest = {
   },
 }
 
-/** A voucher has a row for each account, so its number is repeated only if it stands on another day too. */
+/**
+ * Flags voucher numbers used on more than one date. A repeat on the same date is normal, because a voucher has one row
+ * per account.
+ */
 export const reusedNumbers: LedgerTest = {
   kinds: ['vouchers'],
   reads: ['number', 'day'],

@@ -1,4 +1,5 @@
-// Runs tests and samples, and counts what they find. Of a test that hits very many rows only the largest are kept.
+// Runs ledger tests and samples and totals their hits. If a test flags very many rows, only the most significant hits
+// are stored in full.
 
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
@@ -35,7 +36,7 @@ export type Outcome = {
   coverage: Coverage
 }
 
-/** One pass over the ledger serves them all. */
+/** Loads all columns that the given tests and samples need, in one pass over the ledger. */
 export function bookFor(
   db: Reader,
   ledger: LedgerTable,
@@ -53,10 +54,13 @@ export function bookFor(
 export const findIn = async (book: Book, {kind, parameters}: AnalysisQuery): Promise<Found> =>
   isSample(kind) ? drawFrom(book, kind, parameters as Terms) : ledgerTests[kind].find(book, parameters as Terms)
 
-/** Reading takes about this share of the time. */
+/** The approximate fraction of the run time spent loading the ledger, for progress reporting. */
 const reading = 0.7
 
-/** The outcome of each, in their order. `step` hears which share is done; it may throw to stop. */
+/**
+ * Runs the tests and samples and returns their outcomes in the same order. `onProgress` receives the fraction done, and
+ * may throw to cancel.
+ */
 export async function outcomesOf(
   db: Reader,
   ledger: LedgerTable,
@@ -65,7 +69,7 @@ export async function outcomesOf(
 ): Promise<Outcome[]> {
   const outcomes: Outcome[] = []
   let done = 0
-  // Prices and subjects get a book of their own, because one with every column takes a third more memory.
+  // Procurement tests load their columns separately, because loading all columns together takes a third more memory.
   for (const group of Map.groupBy(queries, ({kind}) => testGroups.procurement.some((it) => it === kind)).values()) {
     const book = await bookFor(db, ledger, group, (share) =>
       step((done + share * reading * group.length) / queries.length),
@@ -97,7 +101,7 @@ export async function counted(
   const all = {hitCount: 0, rowCount: 0, amount: 0}
   const packer = hitPacker()
   let topHits: StoredHit[] = []
-  /** A hit that stands after this one has no chance to be kept. */
+  /** The cut-off hit. Hits that rank below it cannot be among those stored. */
   let least: StoredHit | undefined
   for (const {lines, note, grade = 0} of hits) {
     packer.add(lines)
@@ -130,7 +134,7 @@ export async function counted(
 type Weight = Pick<StoredHit, 'grade' | 'amount'>
 const byWeight = (a: Weight, b: Weight): number => (a.grade ?? 0) - (b.grade ?? 0) || b.amount - a.amount
 
-/** Puts the weightiest hits first, and returns as many as may be kept. */
+/** Sorts hits by significance in place, and returns as many as fit within `maxStoredRows`. */
 function largest(hits: StoredHit[]): StoredHit[] {
   hits.sort((a, b) => byWeight(a, b) || (a.lines[0] ?? 0) - (b.lines[0] ?? 0))
   let rows = 0

@@ -1,4 +1,5 @@
-// The lines of any number of hits in a short text: for each its length, then the steps from line to line, deflated.
+// Packs the line numbers of many hits into a short string: each hit's length followed by its delta-encoded lines,
+// compressed with deflate.
 import {promisify} from 'node:util'
 import {deflate, inflateSync} from 'node:zlib'
 import type {Hit} from './analysis.ts'

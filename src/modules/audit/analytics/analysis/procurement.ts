@@ -1,4 +1,4 @@
-// Tests of how things were bought. A cancelled contract bought nothing, so none of them counts it.
+// Ledger tests of procurement. All of them ignore cancelled contracts.
 import {methods, statuses} from '../ledger/procurement.ts'
 import type {Hit, Terms} from './analysis.ts'
 import {agree, type Book, countWhere, isRare, type LedgerTest, purchases, remarkOn, runs, runsOfBuyer} from './book.ts'
@@ -15,7 +15,10 @@ const cancelled = (book: Book) =>
 
 const sumOf = ({amount}: Book, lines: Int32Array): number => lines.reduce((sum, line) => sum + amount[line]!, 0)
 
-/** The file may have only some of a project's contracts, and say what all of them cost. */
+/**
+ * Returns a project's total price: the larger of its stated price and the sum of its rows, because the file may list
+ * only some of the project's contracts.
+ */
 const priceOf = ({projectPrice}: Book, lines: Int32Array, sum: number): number =>
   Math.max(projectPrice[lines[0]!] || 0, sum)
 
@@ -34,7 +37,7 @@ const above = (column: 'referencePrice' | 'budget'): LedgerTest => ({
     const projects = runsOfBuyer(book, sorted, (a, b) => project[a] === project[b] && ceiling[a] === ceiling[b], 1)
     const hits = projects.flatMap((lines) => {
       const most = ceiling[lines[0]!]!
-      // where each contract costs exactly its ceiling, that is its own and not the project's
+      // If every contract costs exactly the ceiling, the ceiling applies per contract and not to the whole project.
       const price = priceOf(book, lines, lines.every((line) => amount[line] === most) ? most : sumOf(book, lines))
       return price > most ? [{lines, note: {price, over: price - most}}] : []
     })
@@ -67,7 +70,10 @@ const ofSplits = ['office', 'project', 'method', 'status'] as const
 
 const hasDays = ({day}: Book): boolean => day.some((each) => !Number.isNaN(each))
 
-/** What was open to competition, or bought as one project, avoided nothing by being small. */
+/**
+ * Finds purchases that may have been split to stay under the limit. Competitive purchases and contracts of a single
+ * project are ignored, because their small size avoided no procedure.
+ */
 async function splitsBy(book: Book, key: 'party' | 'subject', terms: Terms, isDated = true) {
   const {office, day, amount, method, project, [key]: same} = book
   const isPiece = (line: number) =>
@@ -81,7 +87,10 @@ async function splitsBy(book: Book, key: 'party' | 'subject', terms: Terms, isDa
     .filter(({lines}) => !agree(lines, project))
 }
 
-/** From each purchase on, those of the next `days`, if together they pass the limit. No purchase is in two hits. */
+/**
+ * Yields groups of purchases within `days` of each other whose total exceeds the limit. No purchase appears in two
+ * groups.
+ */
 function* splits({day, amount}: Book, lines: Int32Array, {limit, days}: Terms) {
   const dayAt = (place: number) => day[lines[place]!] || 0
   for (let start = 0, end = 0, sum = 0; start < lines.length; ) {
@@ -101,7 +110,7 @@ export const splitting: LedgerTest = {
   find: async (book, terms) => ({hits: await splitsBy(book, 'party', terms), said: cancelled(book)}),
 }
 
-/** A list without any day is taken as one period. */
+/** Flags possible split purchases of the same subject. A ledger without dates is treated as a single period. */
 export const splitSubject: LedgerTest = {
   kinds: ['contracts'],
   reads: ['subject', 'amount'],
@@ -114,7 +123,7 @@ export const splitSubject: LedgerTest = {
   }),
 }
 
-/** With fewer purchases, every seller has a large share. */
+/** The minimum purchases per office for the seller share test. With fewer, every seller has a large share. */
 const fewestForShare = 5
 
 const isSale = (book: Book) => (line: number) => isBought(book, line) && book.party[line]! > 0

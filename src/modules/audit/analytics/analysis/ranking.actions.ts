@@ -14,8 +14,10 @@ const t = translator('th')
 const locale = {lang: 'th', t} as const
 
 /**
- * Drafts a finding from a row and all tests that it fails.
- * @returns its id @throws Refusal as `testedEngagement` and `addFinding`; conflict: it fails none, or has a finding
+ * Drafts a finding from a ledger row and all the tests that it fails.
+ * @returns the finding's id
+ * @throws Refusal as `lockTestableEngagement` and `addFinding` do; conflict if the row fails no test or already has a
+ * finding
  */
 export async function findingFromRow(tx: Tx, ledger: LedgerTable, line: number): Promise<string> {
   const engagement = await testedEngagement(tx, ledger)

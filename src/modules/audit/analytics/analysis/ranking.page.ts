@@ -19,7 +19,10 @@ import {listHead} from './tests.page.ts'
 
 const rowsOnPage = 50
 
-/** What a ranking rests on and what it leaves out, so that a row that is not in it is not taken for clean. */
+/**
+ * Describes which tests the ranking includes and omits, so that readers do not assume that unlisted rows passed every
+ * test.
+ */
 export function basisOf(ledger: LedgerTable, {results}: Ranking, t: Translate): string[] {
   const earlier = results.filter((result) => !linesOfHits(result))
   const counts = {

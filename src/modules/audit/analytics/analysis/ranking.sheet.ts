@@ -13,7 +13,7 @@ import {analysisQueryOf, nameOf, sentenceOf} from './result.ts'
 
 const linesATime = 500
 
-/** For the job that writes it. */
+/** Loads the ranking sheet for the background export job. */
 export const rankingSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
   const ledger = orNotFound(await ledgers.one(db, ability, query.ledgerId ?? ''))
   return rankingSheet(db, ledger, {lang, t: translator(lang)})
@@ -40,7 +40,8 @@ export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: L
       }
       await yieldToEventLoop()
     }
-    // an empty sheet would read as if every row had been found clean
+    // Write a row with the ranking's basis even without hits, because an empty sheet would suggest that every row
+    // passed.
     if (ranking.lines.length === 0) yield [null, null, ...[...columns, ...tests].map(() => null), source]
   }
   return {

@@ -7,7 +7,10 @@ import {resultsById, resultsOf} from './result.store.ts'
 import {latestTests, type Reviewed} from './result.ts'
 import {rowSizes} from './row-sizes.ts'
 
-/** The rows of a gap are only its neighbours, and fail nothing. */
+/**
+ * Returns whether a test counts in the ranking. The number gaps test does not, because it flags only the rows on either
+ * side of a gap.
+ */
 export const isRanked = ({kind}: {kind: string}): boolean => kind !== 'gaps'
 
 export async function rankedResults(db: Reader, ledger: LedgerTable): Promise<Reviewed[]> {
@@ -19,7 +22,10 @@ export async function rankedResults(db: Reader, ledger: LedgerTable): Promise<Re
 
 export type Ranking = Awaited<ReturnType<typeof rankingOf>>
 
-/** `lines`: the most tests first, then the largest amount. `counts`: how many rows fail 0, 1, 2 ... tests. */
+/**
+ * Ranks a ledger's rows. `lines` is ordered by the number of failed tests and then by amount, both descending.
+ * `counts[n]` is the number of rows that fail n tests.
+ */
 export async function rankingOf(db: Reader, ledger: LedgerTable) {
   const results = await rankedResults(db, ledger)
   const scores = new Uint8Array((ledger.rowCount ?? 0) + 1)
@@ -39,7 +45,10 @@ export async function rankingOf(db: Reader, ledger: LedgerTable) {
   return {results, lines, counts, failuresOf}
 }
 
-/** Adds one to the score of each row of an open hit, and remembers it in a bit. `hitOf` knows only stored hits. */
+/**
+ * Adds one to the score of each row in a result's unexplained hits, and returns lookups by line. `fails` covers all
+ * hits, and `hitOf` only the stored hits.
+ */
 function scored(result: Reviewed, scores: Uint8Array) {
   const bits = new Uint8Array((scores.length >> 3) + 1)
   const fails = (line: number) => (bits[line >> 3]! & (1 << (line & 7))) !== 0

@@ -1,4 +1,4 @@
-// What every page about the tests and samples of a ledger reads from its address.
+// Loads the ledger and result named in the URL, for the pages about ledger tests and samples.
 import {can, type Deps, type Translate} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
@@ -15,7 +15,11 @@ export const ledgerRoute = `${engagementsPath}/:id/ledgers/:ledgerId`
 
 export type LedgerRead = Awaited<ReturnType<typeof readLedger>>
 
-/** `writes`: this reader may test it now. `why`: what keeps an auditor from doing so. @throws Refusal not-found */
+/**
+ * Loads the ledger named in the URL and its engagement. `writes` is true if the user may test the ledger now, and `why`
+ * explains why an auditor may not.
+ * @throws Refusal not-found
+ */
 export async function readLedger(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
   const {engagement, writes} = await paperFileOf(ctx, deps)
@@ -33,7 +37,10 @@ export async function readLedger(ctx: Ctx, deps: Deps) {
   return {engagement, ledger, writes: works && why === null, why}
 }
 
-/** The same for a form, unless something about this reader keeps him from testing. @throws Refusal forbidden */
+/**
+ * Loads the ledger for a form, and requires that the user is an auditor on the team without an impairment.
+ * @throws Refusal forbidden
+ */
 export async function loadForTester(ctx: Ctx, deps: Deps): Promise<LedgerRead> {
   const data = await readLedger(ctx, deps)
   const {writes, why} = data
@@ -42,7 +49,10 @@ export async function loadForTester(ctx: Ctx, deps: Deps): Promise<LedgerRead> {
   return data
 }
 
-/** After `loadForTester`. @throws Refusal conflict: too early or too late */
+/**
+ * Asserts that the ledger can be tested now. Call `loadLedgerForTester` first.
+ * @throws Refusal conflict if it is too early or too late to test
+ */
 export function requireTestable({why}: LedgerRead): void {
   if (why) throw new Refusal('conflict', why)
 }
@@ -51,7 +61,10 @@ export function requireTestable({why}: LedgerRead): void {
 export const ledgerForms = (router: Routes, deps: Deps) =>
   formGroup<LedgerRead>(router, deps, {messages: 'analysis', load: (ctx) => loadForTester(ctx, deps)})
 
-/** The result named by the address. @throws Refusal not-found */
+/**
+ * Loads the result named in the URL, with its explanations.
+ * @throws Refusal not-found
+ */
 export async function resultOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   const id = String(ctx.params.resultId)
   const [result] = await resultsById(deps.db, idPattern.test(id) ? [id] : [])

@@ -1,4 +1,4 @@
-// One result: what was looked for, what was found, the charts of first digits, and what can be made of it.
+// The page of one ledger test or sample result: its parameters, hits, Benford charts and follow-up actions.
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {cell, figure} from '#services/approvals'
@@ -41,7 +41,9 @@ import {jobOfPage, stateOf} from './tests.page.ts'
 
 const plot = {left: 10, step: 46, bar: 30, top: 22, floor: 182}
 
-/** A bar for the share of each first digit, and a line through the shares that the law expects. */
+/**
+ * Builds the first-digit chart: a bar for each digit's share, and a line through the shares that Benford's law expects.
+ */
 function chartOf(result: LedgerResultTable) {
   const {parts} = summaryOf(result)
   if (result.kind !== 'firstDigits' || !parts) return null
@@ -67,7 +69,10 @@ function chartOf(result: LedgerResultTable) {
   return {bars, width: plot.bar, line: bars.map(({middle, expectedY}) => `${middle},${expectedY}`).join(' ')}
 }
 
-/** The same for the first two digits. Widths are percents, so that the labels keep their size on a phone. */
+/**
+ * Builds the Benford chart for the first two digits. Horizontal positions are percentages, so that the labels keep
+ * their size on a phone.
+ */
 function pairChartOf(result: LedgerResultTable, t: Translate) {
   const {pairs} = summaryOf(result)
   if (!pairs) return null
@@ -108,7 +113,7 @@ function pairChartOf(result: LedgerResultTable, t: Translate) {
 const hitsOnPage = 50
 const rowsOfHit = 10
 
-/** The hits after the first `after`, or the one numbered `hit` with all its rows. */
+/** Returns the page of hits that starts at `query.after`, or the single hit numbered `query.hit` with all its rows. */
 export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
   const one = hits.filter(({number}) => String(number) === query.hit)
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
@@ -197,7 +202,10 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
   }
 }
 
-/** For a hit, or for all: the finding that was made of it, or the button that makes one; null if there is neither. */
+/**
+ * Creates a function that returns, for one hit or for all hits, a link to the existing finding or a button to draft
+ * one, or null if neither applies.
+ */
 function findingButtons({engagement, ledger, result, writes, findings}: ResultPageRead, t: Translate) {
   const drafts = writes && takesDrafts(engagement) && !isConsulting(engagement)
   const action = `${resultPath(ledger, result.id)}/findings`

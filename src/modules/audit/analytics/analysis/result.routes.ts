@@ -33,7 +33,9 @@ import {hitsOf, latestTests, nameOf, outcomeText} from './result.ts'
 
 const resultRoute = `${ledgerRoute}/results/:resultId`
 
-/** A result, and the workbook, working paper and finding that are made of it. */
+/**
+ * Registers the routes that show a ledger result, export it, attach it to a working paper and draft a finding from it.
+ */
 export function resultRoutes(router: Routes, deps: Deps): void {
   ledgerForms(router, deps)('toPaper', {
     path: `${ledgerRoute}/results/paper`,
@@ -105,7 +107,10 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Offers the result that the request names, or else the latest of each test. */
+/**
+ * Loads the results that can be attached to a working paper: the result named in the request, or else the latest result
+ * of each test.
+ */
 async function loadOffered(ctx: Ctx, deps: Deps) {
   const data = await loadForTester(ctx, deps)
   const ended = (await resultsOf(deps.db, data.ledger.id)).filter(({hitCount}) => hitCount !== null)
@@ -137,7 +142,10 @@ async function loadResult(ctx: Ctx, deps: Deps) {
   return resultPage({...data, ...more}, reader)
 }
 
-/** @throws Refusal not-found, also while its job runs */
+/**
+ * Loads the completed result named in the URL.
+ * @throws Refusal not-found, including while the result's job is still running
+ */
 async function endedResult(ctx: Ctx, deps: Deps) {
   const data = await readLedger(ctx, deps)
   const result = await resultOf(ctx, deps, data)
@@ -158,7 +166,9 @@ type Origin = Awaited<ReturnType<typeof loadOrigin>>
 
 const backOf = ({ledger, result}: Origin) => (result ? resultPath(ledger, result.id) : rankingPath(ledger))
 
-/** The query says what the form is about, so a refused form needs it again. */
+/**
+ * Keeps the query string in the form's action, because it selects the hits and is needed to redisplay a rejected form.
+ */
 const page = (_: Origin, __: Translate, ctx: Ctx) => ({action: `${ctx.path}${ctx.search}`})
 
 export function explanationRoutes(router: Routes, deps: Deps): void {
@@ -206,7 +216,9 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** `result`: the one from whose page the reader comes; null if he comes from the ranking. */
+/**
+ * Loads the ledger and the result whose page the user came from. `result` is null if the user came from the ranking.
+ */
 async function loadOrigin(ctx: Ctx, deps: Deps) {
   const data = await loadForTester(ctx, deps)
   const id = queryOf(ctx).result ?? ''
@@ -214,7 +226,10 @@ async function loadOrigin(ctx: Ctx, deps: Deps) {
   return {...data, result: result?.ledgerId === data.ledger.id && !isSample(result.kind) ? result : null}
 }
 
-/** The open hits that were ticked in a result, or those of the rows that were ticked in the ranking. */
+/**
+ * Loads the unexplained hits that the user selected on a result's page, or the hits of the rows selected in the
+ * ranking.
+ */
 async function loadTicked(ctx: Ctx, deps: Deps) {
   const data = await loadOrigin(ctx, deps)
   const {ledger, result} = data
@@ -233,7 +248,10 @@ async function loadTicked(ctx: Ctx, deps: Deps) {
   return {...data, hits: hits.slice(0, maxAtOnce), isCut: hits.length > maxAtOnce}
 }
 
-/** `others`: how many that were recorded with it still stand. @throws Refusal not-found */
+/**
+ * Loads the explanation named in the URL. `others` counts the unrevoked explanations recorded in the same action.
+ * @throws Refusal not-found
+ */
 async function loadExplanation(ctx: Ctx, deps: Deps) {
   const data = await loadOrigin(ctx, deps)
   const id = String(ctx.params.explanationId)

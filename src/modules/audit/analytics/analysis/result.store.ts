@@ -1,4 +1,4 @@
-// The results of a ledger, and what the parameters of tests begin with. Whoever may read the ledger may read them.
+// Stores ledger test results and loads the default test parameters. Anyone who may read a ledger may read its results.
 import {sql} from 'kysely'
 import {contains, type Reader, type Writer, withEvents} from '#core'
 import {type JobProgress, jobProgress} from '#services/jobs'
@@ -14,13 +14,13 @@ export const results = withEvents('ledgerResult', {
   of: 'ledgerId',
   event: 'audit.analysis',
   own: ['recordedAt', 'recordedByName'],
-  // told in words, by one event for all tests of a run
+  // The columns are not logged, because a single event describes all tests of a run.
   unlogged: 'all',
 })
 
 export type ListedResult = Omit<LedgerResultTable, 'hits' | 'packedHits'>
 
-/** The newest first, without their hits. */
+/** Lists a ledger's results without their hits, newest first. */
 export const resultsOf = (db: Reader, ledgerId: string): Promise<ListedResult[]> =>
   db
     .selectFrom('ledgerResult')
@@ -41,14 +41,14 @@ export const uncountedResults = (db: Reader) =>
     .where('coverage', 'is', null)
     .execute()
 
-/** How the job of a result that has not come yet is getting on; null once the result is there. */
+/** Returns the progress of a pending result's job, or null once the result is complete. */
 export async function progressOf(db: Reader, result: ListedResult | undefined): Promise<JobProgress | null> {
   if (!result || result.hitCount !== null) return null
-  // old jobs are forgotten
+  // Old jobs are deleted, so a missing job counts as failed.
   return (await jobProgress(db, result.jobId ?? '')) ?? {state: 'failed', percent: 0, said: null, error: null}
 }
 
-/** The working papers that hold a result, in the order of the file. */
+/** Lists the working papers to which a result is attached, ordered by reference. */
 export const papersWith = (db: Reader, engagementId: string, resultId: string) =>
   db
     .selectFrom('workingPaper')
@@ -78,7 +78,7 @@ const standingFindings = (db: Reader) =>
 export const findingsFrom = (db: Reader, resultId: string) =>
   standingFindings(db).where('resultId', '=', resultId).where('ledgerFinding.line', 'is', null).execute()
 
-/** The same from all results of a ledger, and from its ranking. */
+/** Lists the findings drafted from any of a ledger's results or from its ranking, except withdrawn findings. */
 export const findingsOfLedger = (db: Reader, ledgerId: string) =>
   standingFindings(db)
     .innerJoin('ledgerResult', 'ledgerResult.id', 'ledgerFinding.resultId')
@@ -89,7 +89,7 @@ export const findingsOfLedger = (db: Reader, ledgerId: string) =>
 export const insertLedgerFinding = (db: Writer, row: LedgerFindingTable) =>
   db.insertInto('ledgerFinding').values(row).execute()
 
-/** What the parameters of tests begin with. */
+/** Loads the values from which a ledger's default test parameters are taken. */
 export async function usualFor(db: Reader, ledger: LedgerTable, today: Day): Promise<Usual> {
   const year = fiscalYearOf((await middleDay(db, ledger)) ?? today)
   return {
@@ -103,7 +103,7 @@ export async function usualFor(db: Reader, ledger: LedgerTable, today: Day): Pro
 
 const probes = 51
 
-/** The median day of rows spread over the file, which a few mistyped days do not move. */
+/** Returns the median date of rows sampled evenly across the ledger. A few mistyped dates do not affect the median. */
 async function middleDay(db: Reader, {id, rowCount}: LedgerTable): Promise<Day | undefined> {
   const lines = Array.from({length: probes}, (_, step) => Math.floor((step * (rowCount ?? 0)) / probes) + 1)
   const days = (await rowsAt(db, id, lines)).flatMap(({day}) => day ?? []).sort()

@@ -1,4 +1,4 @@
-// A stored result, and how it is put into words.
+// Parses stored ledger results and describes them in text.
 
 import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
@@ -42,7 +42,10 @@ export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => 
   coverage: JSON.stringify(coverage),
 })
 
-/** What explanations make of a result: hits by `hitKey`, of which `grown` have further rows, and the counts of all that are open. */
+/**
+ * The explanation status of a result's hits, keyed by `hitKey`. `grown` holds hits that contain more rows than were
+ * explained, and `open` totals the unexplained hits.
+ */
 type Review = {
   explained: ReadonlyMap<string, HitExplanationTable>
   grown: ReadonlyMap<string, HitExplanationTable>
@@ -50,21 +53,27 @@ type Review = {
 }
 export type Reviewed<Result = LedgerResultTable> = Result & {review?: Review}
 
-/** Tells a hit from the others of its result, whether or not it has all its lines. */
+/** Returns a key that identifies a hit within its result, even if the hit's `lines` are truncated. */
 export const hitKey = ({lines, count}: Hit & {count?: number}): string => `${lines[0]}-${count ?? lines.length}`
 
-/** The lines of all hits; null for a long result of an earlier version. */
+/**
+ * Returns the line numbers of every hit. Returns null for a large result from an earlier release, which did not store
+ * them all.
+ */
 export function linesOfHits(result: LedgerResultTable): IteratorObject<number[]> | null {
   if (result.packedHits) return unpackedHits(result.packedHits)
   const hits = hitsOf(result)
   return isWhole(result, hits) ? hits.values().map(({lines}) => lines) : null
 }
 
-/** The last ended run of each test, among results of which the newest stands first. */
+/** Returns the latest completed result of each test. `results` must be ordered newest first. */
 export const latestTests = <Result extends Counted>(results: readonly Result[]): Result[] =>
   testKinds.flatMap((kind) => results.find((each) => each.kind === kind && each.hitCount !== null) ?? [])
 
-/** Stands for a result, with its explanations and the rows in which it was found, in what a signature covers. */
+/**
+ * Hashes a result with its explanations and its ledger's hashes. A working paper's sign-off covers the result through
+ * this hash.
+ */
 export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: Reviewed): string {
   const {kind, parameters, hitCount, rowCount, amount, summary, hits, recordedAt, recordedByName} = result
   const all = [
@@ -86,7 +95,9 @@ export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: Reviewed
 
 export const nameOf = (kind: ResultKind, t: Translate): string => t(`analysis.kind.${kind}.name`)
 
-/** What a test looks for or how a sample is drawn, with all its parameters, in the words of this kind of ledger. */
+/**
+ * Describes what a test looks for or how a sample is drawn, with all parameters and this ledger type's field labels.
+ */
 export function sentenceOf(ledger: LedgerTable, {kind, parameters}: AnalysisQuery, t: Translate): string {
   const {holidays: _, years: __, bounds = [], ...plain} = parameters
   const shape = shapeOf(ledger)
@@ -104,14 +115,16 @@ export function sentenceOf(ledger: LedgerTable, {kind, parameters}: AnalysisQuer
 
 type Counted = Reviewed<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
 
-/** Without the value of the rows, where that would be read as the amount at issue. */
+/**
+ * Returns the result without its total amount, for places where the total could be mistaken for the amount in question.
+ */
 export const unsummed = ({review, ...result}: Counted): Counted => ({
   ...result,
   amount: null,
   ...(review && {review: {...review, open: {...review.open, amount: null}}}),
 })
 
-/** How much was found: hits, rows where these are more, and their sum. */
+/** Formats the number of hits, the number of rows if that differs, and their total amount. */
 export function countsOf({kind, hitCount, rowCount, amount, review}: Counted, t: Translate): string {
   if (review?.explained.size) {
     const values = {open: countsOf({kind, ...review.open}, t), explained: review.explained.size}
@@ -133,7 +146,10 @@ export function countsOf({kind, hitCount, rowCount, amount, review}: Counted, t:
 
 type Covered = Pick<LedgerResultTable, 'kind' | 'coverage'>
 
-/** 'n of N' rows, with why not the others. `tested` is null while an earlier version's result is not counted yet. */
+/**
+ * Describes how many of the ledger's rows were tested and why the others were skipped. `tested` is null until the
+ * coverage of an earlier release's result is backfilled.
+ */
 export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Translate) {
   const rows = ledger.rowCount ?? 0
   if (coverage === null) return {tested: null, rows, untested: [], text: t('analysis.coverage.unknown', {rows})}
@@ -149,11 +165,11 @@ export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Tr
     .join(', ')
   const key = `analysis.coverage.${isSample(kind) ? 'sample' : 'test'}.${tested === rows ? 'all' : 'some'}`
   const text = t(key, {tested, rows, others: rows - tested, reasons})
-  // this sentence goes wherever the result goes
+  // The ledger's withdrawal is noted in this text, because the text is shown wherever the result appears.
   return {tested, rows, untested, text: ledger.withdrawnOn ? `${text} · ${t('ledger.resultWithdrawn')}` : text}
 }
 
-/** What was found, never without the rows in which it was looked for. */
+/** Describes what a test found, always together with how many rows it covered. */
 export function outcomeText(ledger: LedgerTable, result: Counted & Covered, t: Translate): string {
   const {tested, text} = coverageOf(ledger, result, t)
   return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : countsOf(result, t)} · ${text}`

@@ -1,4 +1,4 @@
-// The amounts of all rows, for the pages that rank rows or count hits anew.
+// Loads the absolute amounts of a ledger's rows, for pages that rank rows or recalculate hit totals.
 import type {Reader} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {releaseBook, sizeOf} from './book.ts'
@@ -6,7 +6,10 @@ import {bookFor} from './outcome.ts'
 
 type Sizes = {sizes: Float64Array; largestFirst: Int32Array}
 
-/** A confirmed ledger never changes, and the last two take at most 12 MB. */
+/**
+ * The amounts of the two most recently loaded ledgers, at most 12 MB. A confirmed ledger never changes, so the cache
+ * needs no invalidation.
+ */
 let cached: (Sizes & {id: string})[] = []
 
 export async function rowSizes(db: Reader, ledger: LedgerTable): Promise<Sizes> {

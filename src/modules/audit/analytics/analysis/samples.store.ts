@@ -1,4 +1,4 @@
-// What a sample's parameters take from the ledger: the side of an earlier draw, and the size of the population.
+// Completes a sample's parameters from stored data: the sign (`side`) used by an earlier draw, and the population size.
 import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {madeSeed} from '../../fieldwork/paper/sample.ts'
@@ -11,7 +11,10 @@ import {amountField} from './book.ts'
 import {resultsOf} from './result.store.ts'
 import {analysisQueryOf} from './result.ts'
 
-/** Fills in what the form left open: seed, side and size. @throws Refusal invalid: the plan takes too many items */
+/**
+ * Builds a sample's parameters, filling in the seed, sign and size if the form omitted them.
+ * @throws Refusal invalid if the sampling plan requires too many items
+ */
 export async function sampleQuery(
   db: Reader,
   ledger: LedgerTable,
@@ -27,7 +30,10 @@ export async function sampleQuery(
   return {kind, parameters: {size, seed: seed ?? madeSeed(), ...strata, ...(side && {side}), ...plan}}
 }
 
-/** The seed of a stored sample draws as it did then, unless a side is chosen. */
+/**
+ * Decides whether to sample positive, negative or all amounts. Unless the user chose, a seed used before keeps its
+ * earlier choice, so that it reproduces the same sample.
+ */
 async function sideOf(
   db: Reader,
   ledger: LedgerTable,
@@ -38,7 +44,7 @@ async function sideOf(
   const stored = (await resultsOf(db, ledger.id)).map(analysisQueryOf)
   const first = stored.findLast((each) => each.kind === kind && each.parameters.seed === seed)
   if (first) return first.parameters.side
-  // programs that never send the field rely on a random sample of all rows
+  // API clients that never send `side` rely on a random sample being drawn from all rows.
   return kind === 'random' && !knowsSides ? undefined : 'positive'
 }
 

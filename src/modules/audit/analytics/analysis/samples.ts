@@ -1,15 +1,18 @@
-// Samples from a ledger that anybody can draw again (docs/reference/sampling.md). Stored samples depend on every step here, and
-// those without a `side` on being drawn as they always were: from all rows, whatever their sign.
+// Draws reproducible samples from a ledger (docs/reference/sampling.md). Changing any step would stop stored samples
+// from being reproduced. Samples without a `side` must still be drawn from all rows, regardless of sign.
 import {invalidField} from '#lib'
 import {drawSample} from '../../fieldwork/paper/sample.ts'
 import type {Found, Hit, Part, SampleKind, Terms} from './analysis.ts'
 import {type Book, countWhere, partsOf, remarkOn, sizeOf} from './book.ts'
 
-/** Whether a row belongs to the population of the other sign. */
+/** Returns whether a row is outside the sampled population because its amount has the opposite sign. */
 export const isApart = (book: Book, side: Terms['side'], line: number): boolean =>
   side !== undefined && book.amount[line]! < 0 !== (side === 'negative')
 
-/** The rows of one sign that have at least this amount. Several such passes must stay quick, so it calls nothing. */
+/**
+ * Counts and sums the rows of one sign whose absolute amount is `least` or more. The loop makes no function calls,
+ * because it runs several times per sample.
+ */
 function rowsFrom({amount: amounts}: Book, side: Terms['side'], least: number): Part {
   const sign = side === 'negative' ? -1 : 1
   const part = {count: 0, amount: 0}
@@ -22,7 +25,10 @@ function rowsFrom({amount: amounts}: Book, side: Terms['side'], least: number): 
   return part
 }
 
-/** Rows without money stay with the positive ones, where the method can draw them. */
+/**
+ * Returns the row count and amount of the population. Rows with a zero or missing amount count as positive, except in
+ * monetary unit sampling, which cannot draw them.
+ */
 function populationOf(book: Book, kind: SampleKind, side: Terms['side'], negative: Part): Part {
   if (side === 'negative') return negative
   const {count, amount} = rowsFrom(book, 'positive', 1)
@@ -30,7 +36,10 @@ function populationOf(book: Book, kind: SampleKind, side: Terms['side'], negativ
   return {count: kind === 'monetary' ? count : book.count - negative.count, amount}
 }
 
-/** @throws Refusal invalid: the ledger allows no such sample */
+/**
+ * Draws a random, stratified or monetary unit sample from a ledger.
+ * @throws Refusal invalid if the ledger does not allow such a sample
+ */
 export function drawFrom(book: Book, kind: SampleKind, terms: Terms): Found {
   const {size, side} = terms
   const negative = rowsFrom(book, 'negative', 1)
@@ -70,7 +79,10 @@ function byStrata(book: Book, {size, seed, bounds, side}: Terms): Found {
   return {hits, parts, said: remarkOn('noAmount', unknown)}
 }
 
-/** `least` for each stratum; then one by one to that which would have the most money for each item drawn. */
+/**
+ * Allocates the sample size to strata: first `least` items each, then one at a time to the stratum that would have the
+ * most money per item drawn.
+ */
 function shared(strata: readonly Part[], size: number, least: number): Required<Part>[] {
   const parts = strata.map((part) => ({...part, drawn: Math.min(part.count, least)}))
   const fewest = parts.reduce((sum, {drawn}) => sum + drawn, 0)
@@ -83,7 +95,10 @@ function shared(strata: readonly Part[], size: number, least: number): Required<
   return parts
 }
 
-/** The rows that reach the interval. Taking them out shortens it for the rest, so this goes on until none does. */
+/**
+ * Finds the rows at or above the sampling interval, which are all examined. Removing them shortens the interval, so
+ * this repeats until no further row qualifies.
+ */
 function examinedInFull(book: Book, side: Terms['side'], total: number, size: number) {
   let full = {count: 0, amount: 0, from: 0}
   while (full.count < size) {
@@ -95,7 +110,7 @@ function examinedInFull(book: Book, side: Terms['side'], total: number, size: nu
   return full
 }
 
-/** Every satang is an item, and a row is drawn with any of its satang. */
+/** Draws a monetary unit sample: each satang is a sampling unit, and a row is selected if any of its units is drawn. */
 function byMoney(book: Book, {size, seed, side}: Terms, {amount: total}: Part): Found {
   if (total < size || !Number.isSafeInteger(total)) throw invalidField('kind', 'analysis.problem.noMoney')
   const full = side ? examinedInFull(book, side, total, size) : {count: 0, amount: 0, from: Number.POSITIVE_INFINITY}

@@ -1,12 +1,12 @@
-// Sorts the lines of a ledger by radix, in little memory, and lets pages be answered between its passes.
+// A low-memory radix sort of ledger lines that yields to the event loop between passes.
 import {yieldToEventLoop} from '#core'
 
 /** A whole number for each line, or NaN where the row has none. Lines count from 1. */
 export type Numbers = Float32Array | Float64Array
 
 /**
- * The lines that have all these keys and are `wanted`, ordered by them and then by line. The list is valid until the
- * next one is asked for. A column that was not read is no key.
+ * Returns the line numbers that pass `wanted` and have a value in every key column, sorted by those keys and then by
+ * line. The next call overwrites the returned array. Columns that were not loaded are ignored.
  */
 export type Sorted = (keys: readonly Numbers[], wanted?: (line: number) => boolean) => Promise<Int32Array>
 
@@ -55,7 +55,10 @@ function spanOf(key: Numbers): [least: number, most: number] {
   return [least, most]
 }
 
-/** In the order of the lines, which is far quicker than fetching each key from wherever it lies. Keeps 16 bits. */
+/**
+ * Extracts one 16-bit radix digit of every line's key. Reading in line order is much faster than random access during
+ * the sort.
+ */
 function takeDigits(digits: Uint16Array, key: Numbers, least: number, unit: number): void {
   for (let line = 1; line < key.length; line++) digits[line] = (key[line]! - least) / unit
 }

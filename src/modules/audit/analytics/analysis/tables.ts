@@ -1,4 +1,4 @@
-// The tables of what was found in ledgers.
+// The database tables for ledger test results, their explanations and the findings drafted from them.
 
 import type {Json} from '#lib'
 import type {Recorded} from '../../paper-columns.ts'
@@ -29,17 +29,21 @@ export type LedgerResultTable = Recorded & {
   amount: number | null
   summary: Json<Summary> | null
   hits: Json<StoredHit[]> | null
-  /** The lines of all hits, where `hits` lacks some. Earlier versions did not store them. */
+  /** The packed line numbers of all hits, set if `hits` is truncated. Earlier releases did not store them. */
   packedHits: string | null
   coverage: Json<Coverage> | null
 }
 
-/** A finding that was drafted from a hit, counted from 1, from a `line` of the ranking, or from all hits of a result. */
+/**
+ * Links a finding to its origin: one `hit` of a result (numbered from 1), one `line` of the ranking, or all hits of a
+ * result if both are null.
+ */
 export type LedgerFindingTable = {findingId: string; resultId: string; hit: number | null; line: number | null}
 
 /**
- * Why the rows `hitLines` (JSON) are in order although a test hits them. Each act of explaining or revoking is the next
- * `revision` of its ledger, so that a working paper can show the explanations as they stood.
+ * An auditor's explanation of why the rows in `hitLines` (JSON) are acceptable although a test flagged them. Each
+ * explanation or revocation increments the ledger's `revision`, so that a working paper can show the explanations valid
+ * at an earlier time.
  */
 export type HitExplanationTable = Recorded & {
   id: string

@@ -1,4 +1,4 @@
-// The tests that a ledger allows with what they found last, and its samples.
+// The pages that list a ledger's available tests with their latest results, and its samples.
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
@@ -34,7 +34,7 @@ import {
 
 const listPaths = {tests: testsPath, samples: samplesPath, ranking: rankingPath}
 
-/** What the lists of a ledger's tests, ranked rows and samples share. */
+/** Builds the heading and tabs shared by a ledger's tests, ranking and samples pages. */
 export function listHead(read: LedgerRead, which: keyof typeof listPaths, t: Translate) {
   const {ledger, why} = read
   return {
@@ -49,7 +49,7 @@ export function listHead(read: LedgerRead, which: keyof typeof listPaths, t: Tra
   }
 }
 
-/** A job that is under way, or has failed. */
+/** Builds the progress bar of a running test job, or the error callout of a failed job. */
 export function jobOfPage(progress: JobProgress | null, href: string, t: Translate) {
   const failed = progress?.state === 'failed'
   const why = progress?.error ? t(progress.error.key, progress.error.values) : null
@@ -115,7 +115,7 @@ function foundText(result: Reviewed<ListedResult>, t: Translate): string {
   return `${countsOf(unsummed(result), t)} ${t(key, {what: t(`analysis.atIssue.${measures[result.kind]}`), amount})}`
 }
 
-/** Green only where every row was tested. */
+/** Builds the status badge of a test result. The badge is green only if every row was tested and none was flagged. */
 export function stateOf(ledger: LedgerTable, result: Reviewed<ListedResult> | undefined, t: Translate) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
   if (result.review?.open.hitCount === 0) return {tone: 'info', label: t('hit.state.allExplained')}
@@ -130,7 +130,7 @@ export function stateOf(ledger: LedgerTable, result: Reviewed<ListedResult> | un
   return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}
 }
 
-/** The samples of a ledger. */
+/** Builds the page that lists a ledger's samples. */
 export function samplesPage(read: LedgerRead, results: readonly ListedResult[], t: Translate) {
   const {ledger, writes} = read
   return {

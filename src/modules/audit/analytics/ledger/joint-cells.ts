@@ -1,8 +1,9 @@
-// Takes apart the cells of form สขร.1 that hold two values: winner and price, number and day.
+// Splits the cells of the monthly procurement summary (form สขร.1) that hold two values: winner and price, or contract
+// number and date.
 import {cleanCell} from '#lib/tables'
 import {arabicDigits, type Day, readBookAmount, readThaiDate} from '#thai'
 
-/** No such cell is longer, and the patterns below would take long over one. */
+/** Limits a cell's length, because the regular expressions below are slow on long input. No genuine cell is longer. */
 const longest = 2000
 
 const linesOf = (text: string): string =>
@@ -14,7 +15,9 @@ const linesOf = (text: string): string =>
 
 const trimmed = (text: string): string => text.replace(/\s+/g, ' ').replace(/^[ ,;:/)=–-]+|[ ,;:/(=฿–-]+$/g, '')
 
-/** What `pattern` finds in Arabic digits, each with the text that stands before it as it was written. */
+/**
+ * Finds the matches of `pattern` after converting Thai digits to Arabic, each with the original text that precedes it.
+ */
 function piecesOf(text: string, pattern: RegExp) {
   let from = 0
   const pieces = [...arabicDigits(text).matchAll(pattern)].map(({0: all, 1: value = '', index}) => {
@@ -25,7 +28,10 @@ function piecesOf(text: string, pattern: RegExp) {
   return {pieces, rest: trimmed(text.slice(from))}
 }
 
-/** Names have digits too, so a price has commas, satang, its unit or a line of its own. */
+/**
+ * Matches a price. Names can contain digits too, so a price needs thousands separators, decimals, a currency unit, a
+ * price label or its own line.
+ */
 const price =
   /(?<!\d[,.]?)(\d+(?:,\d+)+(?:\.\d+)?|\d+\.\d+|\d+(?=\s?(?:บาท|\.-))|(?<=^|(?:ราคา|เงิน|ตกลง|฿) ?)\d{1,10}$)(?:\.?-)?(?:\s?บาท(?:ถ้วน)?)?/gm
 const brokenThousands = /(?<=(?<![\d๐-๙])[\d๐-๙]{1,3}) ?,\s(?=[\d๐-๙]{3}(?![\d๐-๙]))/g
@@ -37,7 +43,10 @@ const seller = /^(?:บริษัท|บจ|บมจ|บ\.|ห้าง|ห�
 
 type Award = {party: string | null; amount: number | null}
 
-/** One for each winner. Where the prices cannot be told for sure, there is one without an amount. */
+/**
+ * Parses a cell into one award per winning bidder. If the prices are ambiguous, returns a single award without an
+ * amount.
+ */
 export function awardsIn(cell: string, budget: number | null): Award[] {
   if (cell.length > longest) return [{party: null, amount: null}]
   const text = linesOf(cell).replace(brokenThousands, ',')
@@ -49,7 +58,7 @@ export function awardsIn(cell: string, budget: number | null): Award[] {
   const isWinner = (phrase: string) => ordinal.test(phrase) || seller.test(phrase)
   const [first, ...others] = pieces
   const lacksPrice = marked.pieces[0]?.before && isWinner(marked.rest)
-  // a second price without a second winner may be a tax, a rate or what was bargained
+  // A second price without a second winner is ambiguous: it may be a tax, a unit rate or a negotiated price.
   if (!first || lacksPrice || !others.every(({before}) => isWinner(before)))
     return [{party: nameIn(first?.before ?? trimmed(text)), amount: null}]
   return pieces.map(({before, value}) => ({party: nameIn(before || marked.rest), amount: readBookAmount(value)}))
@@ -64,13 +73,13 @@ const dayForms = [
 const day = new RegExp(String.raw`(?<!\d[/.-]?)(${dayForms.join('|')})(?![\d/]|\s?(?:ลว|ลงวัน))`, 'g')
 const dayWords = /(?:(?:ลง|เมื่อ)? ?วันที่|ล\.?ว\.?(?![ก-๎])).*$/
 
-/** `day` is undefined where none is written, and null where it cannot be read. */
+/** A contract's number and date. `day` is undefined if the cell has no date, and null if the date cannot be parsed. */
 type Contract = {number: string | null; day: Day | null | undefined}
 
 export function contractsIn(cell: string): Contract[] {
   if (cell.length > longest) return [{number: null, day: null}]
   const {pieces, rest} = piecesOf(linesOf(cell), day)
-  // the kind of paper stays, because orders to buy and orders to hire are numbered apart
+  // The document type stays in the number, because purchase orders and hire orders are numbered separately.
   const numberIn = (phrase: string) =>
     trimmed(
       arabicDigits(phrase)
@@ -81,7 +90,7 @@ export function contractsIn(cell: string): Contract[] {
   return pieces.map(({before, value}) => ({number: numberIn(before) ?? numberIn(rest), day: dayOf(value)}))
 }
 
-/** Of the two readings of a year of two digits, only one lies in this century. */
+/** Parses a date, reading a two-digit year in whichever era, Buddhist or Christian, puts it in this century. */
 function dayOf(text: string): Day | null {
   const readings = (['buddhist', 'christian'] as const).values().map((era) => readThaiDate(text, {era}))
   return readings.flatMap((read) => (read.ok ? [read.day] : [])).find((each) => each >= '2000') ?? null

@@ -1,10 +1,12 @@
-// The columns of each kind of ledger, under the headings that New GFMIS Thai, e-GP and registers kept by hand give them.
+// The import columns of each ledger type, with the headings used by New GFMIS Thai (government accounting), e-GP
+// (government procurement) and manual registers.
 import type {Column, KnownLayout, TableForm} from '#lib/tables'
 import {type LedgerField, type LedgerKind, mostLedgerRows} from './ledger.ts'
 
 /**
- * A balance may stand in two columns, one for each side, and a number beside that of its `book`. e-GP has two columns
- * each for the office and the method. In สขร.1 `award` has winner and price, and `contract` number and day.
+ * The columns that a ledger file can have. A balance may be split into debit and credit columns, and a document number
+ * may have a separate `book` number. e-GP has two columns each for office and method. In form สขร.1, `award` holds
+ * winner and price, and `contract` holds number and date.
  */
 export type FormField =
   | LedgerField
@@ -46,7 +48,10 @@ const day = (...names: Names) =>
 const party = (...names: Names) => column('party', 'text', names, {key: true})
 
 const sums = ['จำนวนเงินรวม', 'รวมเป็นเงิน', 'เป็นเงิน', 'ยอดเงิน', 'ยอดรวม', 'Amount']
-/** Any heading of money, unless it names a tax, a rate, a balance, a budget or a whole project. */
+/**
+ * Matches other headings that could be the amount column: any money heading except a tax, rate, balance, budget or
+ * project total.
+ */
 const otherSums =
   /^(?!.*(?:^(?:จำนวนเงิน|ยอด|มูลค่า)(?:ภาษี|หัก)|^(?:vat|tax)|ต่อหน่วย|ลิตร|คงเหลือ|ยกมา|ยกไป|สะสม|ราคากลาง|ที่เสนอ|ที่จะ|โครงการ|งบประมาณ(?!.*สัญญา)))(?:จำนวนเงิน|ยอด|มูลค่า|วงเงิน|ราคา|รวม|.*(?:สุทธิ|amount|total))/
 const amount = (...names: Names) =>
@@ -115,7 +120,7 @@ const contracts: readonly Column<FormField>[] = [
     'Budget',
   ]),
   column('referencePrice', 'money', ['ราคากลาง', 'Reference price']),
-  // e-GP repeats the price of a whole project beside each of its contracts
+  // The e-GP export repeats the whole project's price on each of its contracts.
   column('projectPrice', 'money', ['ราคารวมทั้งโครงการ', /^ราคา(?:ที่)?ตกลง.*ทุกสัญญา/]),
   amount(
     'จำนวนเงิน',

@@ -11,7 +11,10 @@ import {deleteSomeRows, ledgers} from './ledger.store.ts'
 import {type LedgerKind, ledgerPath, ledgersPath, readLedgerJob} from './ledger.ts'
 import type {LedgerTable} from './tables.ts'
 
-/** The file of a ledger is read by a job. @throws Refusal not-found, forbidden */
+/**
+ * Creates the import handler for a ledger upload, which schedules a background job to parse the file.
+ * @throws Refusal not-found, forbidden
+ */
 export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {engagementId = '', kind, title = ''} = about
   const engagement = orNotFound(await engagements.one(db, ability, engagementId))
@@ -48,7 +51,10 @@ const unread = {
   lastDay: null,
 } as const
 
-/** The ledger, locked, for a member of the team. @throws Refusal conflict: confirmed, being read, or changed since */
+/**
+ * Locks and returns an unconfirmed ledger, after checking that the user is on the engagement team.
+ * @throws Refusal conflict if the ledger is confirmed, is being imported, or has changed
+ */
 async function unconfirmed(tx: Tx, engagementId: string, id: string, version: number | null): Promise<LedgerTable> {
   await requireTeam(tx, await writtenEngagement(tx, engagementId, 'work'))
   const ledger = await ledgers.lockForUpdate(tx, id, 'work', null)
@@ -58,7 +64,11 @@ async function unconfirmed(tx: Tx, engagementId: string, id: string, version: nu
   return ledger
 }
 
-/** Ties a ledger to what another source says of it. From then on it stays as it is. @throws Refusal conflict */
+/**
+ * Confirms a ledger and records its reconciliation to a control total from another source. The ledger's data cannot
+ * change afterwards.
+ * @throws Refusal conflict
+ */
 export async function confirmLedger(tx: Tx, {engagementId, id}: LedgerTable, {version, ...tie}: Tie): Promise<void> {
   const ledger = await unconfirmed(tx, engagementId, id, version)
   if (ledger.state !== 'read') throw conflict('ledger.problem.notRead')
@@ -66,12 +76,18 @@ export async function confirmLedger(tx: Tx, {engagementId, id}: LedgerTable, {ve
   await ledgers.change(tx, ledger, {...tie, ...confirmed}, 'confirmed')
 }
 
-/** @throws Refusal conflict */
+/**
+ * Asserts that a ledger is confirmed and not already withdrawn.
+ * @throws Refusal conflict
+ */
 export function requireWithdrawable({state}: LedgerTable): void {
   if (state !== 'confirmed') throw conflict(`ledger.problem.${state === 'withdrawn' ? 'withdrawn' : 'notConfirmed'}`)
 }
 
-/** Its rows and results stay, because signatures may cover them. @throws Refusal conflict */
+/**
+ * Withdraws a confirmed ledger. Its rows and results are kept, because sign-offs may cover them.
+ * @throws Refusal conflict
+ */
 export const ledgerWithdrawal = ledgers.withdrawal({
   async lockEntry(tx, engagementId, id) {
     const engagement = await writtenEngagement(tx, engagementId, 'work')
@@ -94,7 +110,7 @@ export const unconfirmedLedgerWithdrawal = ledgers.withdrawal({
   async apply(tx, ledger) {
     while (await deleteSomeRows(tx.db, ledger.id)) await yieldToEventLoop()
     await dropTable(tx, ledger.id)
-    // its own history can no longer be reached
+    // Record the event on the engagement, because the deleted ledger's history can no longer be opened.
     await ledgers.remove(tx, ledger, 'removed', {subject: 'Engagement', subjectId: ledger.engagementId})
   },
 })

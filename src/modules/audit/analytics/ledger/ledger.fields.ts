@@ -22,7 +22,10 @@ export const tieFields = {
 }
 export type Tie = Versioned<typeof tieFields>
 
-/** A ledger that does not agree with its control total, or has none, is confirmed only with a reason. */
+/**
+ * Validates a ledger's reconciliation. A reason is required if the ledger differs from its control figures or has no
+ * control total.
+ */
 export function checkTie(tie: Partial<Tie>, ledger: Figures): Problem[] {
   const {controlTotal, controlCount, controlSource, differenceReason} = tie
   if (controlTotal === undefined || controlCount === undefined || ledger.total === null) return []

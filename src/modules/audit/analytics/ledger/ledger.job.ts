@@ -1,4 +1,4 @@
-// Reads the file of a ledger and stores its rows. If it runs again, it replaces what it had stored.
+// The job that parses a ledger's file and stores its rows. A rerun replaces the rows stored before.
 import {createHash, hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
 import {orNotFound, Refusal, releasableBytes, release} from '#lib'
@@ -13,7 +13,10 @@ import {ledgerFields, ledgerPath, moneyFields, totalField} from './ledger.ts'
 import type {RowRead, RowsParams, RowsRead} from './read-rows.ts'
 import type {LedgerTable, NewLedgerRow} from './tables.ts'
 
-/** Finishes the rows of a ledger in the order of its file, and sums up what it is tied and known by. */
+/**
+ * Creates an accumulator that numbers and completes a ledger's rows in file order, and calculates the totals and hash
+ * used to reconcile and identify the ledger.
+ */
 export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead, 'fields' | 'turned'>) {
   const hasSides = present.includes('debit') || present.includes('credit')
   const isDerived = hasSides && !present.includes('amount')
@@ -26,7 +29,10 @@ export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead
   let firstDay: string | null | undefined
   let lastDay: string | null | undefined
   return {
-    /** @throws Refusal invalid when its sums would no longer be exact */
+    /**
+     * Completes one row and adds it to the totals.
+     * @throws Refusal invalid if the totals exceed the safe integer range
+     */
     add(read: RowRead): NewLedgerRow {
       const row = {ledgerId, line: ++rowCount, ...read}
       for (const field of turned) row[field] &&= -row[field]
@@ -67,7 +73,7 @@ export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead
 }
 
 const worker = new URL('./read-rows.worker.ts', import.meta.url)
-/** A thread that may have less collects its garbage sooner. */
+/** The worker's memory limit. A lower limit makes the thread collect garbage sooner. */
 const workerMb = 256
 const piecesAtOnce = 4
 /** The share of the progress bar for reading the file. */
@@ -120,7 +126,7 @@ async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable
 }
 
 function problemsOf({reading, fields, pieces}: RowsRead): CellProblem[] {
-  // while a table waits for an answer about its title, its columns are not known
+  // The table's columns are unknown while a question about its title is unanswered.
   const isWaiting = reading.sheets.length === 0 && openQuestions(reading).length > 0
   if (reading.problems.length > 0 || isWaiting) return reading.problems
   const hasAmounts = fields.some((field) => field === 'amount' || field === 'debit' || field === 'credit')

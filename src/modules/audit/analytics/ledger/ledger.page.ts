@@ -1,4 +1,4 @@
-// The pages of ledgers: an engagement's list, and of each how its file was read, what it adds up to, and its rows.
+// The ledger pages: an engagement's list of ledgers, and each ledger's column mapping, totals and rows.
 import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import {rowsNamed} from '#lib/tables'
@@ -27,7 +27,7 @@ import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
 export const rowsShown = 50
 
-/** These stay on one line. */
+/** The fields whose table cells do not wrap. */
 const whole = ['number', 'day', 'dueOn']
 const long = ['party', 'description', 'office']
 
@@ -37,10 +37,10 @@ type LedgerPageData = {
   engagement: {id: string; title: string}
   ledger: LedgerTable
   job: JobProgress | null
-  /** The reader may still have it read again, confirm it or delete it. */
+  /** Whether the user may still reimport, confirm or delete the ledger. */
   isOpen: boolean
   writes: boolean
-  /** Null unless it was withdrawn. */
+  /** The working papers and findings that depend on the ledger. Null unless the ledger was withdrawn. */
   resting: Resting | null
   asked: {after: number; unread: boolean}
   rows: LedgerRowTable[]
@@ -156,7 +156,6 @@ function factsOf(ledger: LedgerTable, {lang, t}: PageReader) {
   ].flat()
 }
 
-// The list of an engagement's ledgers.
 
 type Engagement = Pick<EngagementTable, 'id' | 'title' | 'kind' | 'state'>
 
@@ -176,7 +175,7 @@ function badgeOf(ledger: LedgerTable, t: Translate) {
 export const withdrawalText = ({withdrawnOn, withdrawalReason}: LedgerTable, t: Translate): string | null =>
   withdrawnOn && t('ledger.withdrawn', {on: withdrawnOn, reason: withdrawalReason ?? ''})
 
-/** How many rows it has, and what they add up to. */
+/** Formats a ledger's row count and total amount. */
 export const sumOf = (ledger: LedgerTable, t: Translate): string =>
   t('ledger.sum', {
     count: ledger.rowCount ?? 0,
@@ -218,8 +217,7 @@ export function ledgersPage(
   )
 }
 
-// The rows of a ledger as people read them, on a page, on paper and in a sheet.
-
+/** The ledger properties needed to display its rows on screen, in print and in a workbook. */
 type Shown = Pick<LedgerTable, 'kind' | 'fields' | 'sheets'>
 
 export type RowColumn = {
@@ -229,7 +227,7 @@ export type RowColumn = {
   of(row: LedgerRowTable): string
 }
 
-/** What this kind of book calls a field. */
+/** Returns a field's label for this type of ledger. */
 export const fieldLabel = ({kind}: Pick<Shown, 'kind'>, field: LedgerField, t: Translate): string =>
   t(ownLabels[kind].includes(field) ? `ledger.columnOf.${kind}.${field}` : `ledger.column.${field}`)
 
@@ -244,7 +242,10 @@ const ownLabels: Record<Shown['kind'], readonly LedgerField[]> = {
 
 export const withSatang = (amount: number): string => formatBaht(amount) + (amount % 100 === 0 ? '.00' : '')
 
-/** The row's number in the file, then each field that the file has. A cell that was not read shows what stood in it. */
+/**
+ * Returns a ledger's display columns: the row's position in the file, then each field that the file has. A cell that
+ * could not be parsed shows its original text.
+ */
 export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[] {
   const sheets = readJson(ledger.sheets ?? '[]')
   const cellOf = (field: LedgerField, row: LedgerRowTable) => {

@@ -84,7 +84,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     }),
     check: (input, {entry: ledger}) => checkTie(input, ledger),
     run(tx, {entry: ledger, hasUnreadChoices}, input, {version}) {
-      // it cannot be undone, so a meaning that was chosen must have taken effect
+      // Confirmation cannot be undone, so any import choices that the user drafted must have been applied first.
       if (hasUnreadChoices) throw conflict('ledger.problem.chosenNotRead')
       return confirmLedger(tx, ledger, {...input, version})
     },
@@ -117,7 +117,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The ledger named by the address, within its engagement where the address names one. */
+/** Loads the ledger named in the URL. If the URL also names an engagement, the ledger must belong to it. */
 async function ledgerAt(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
   const {id, ledgerId = ''} = ctx.params
   const ledger = idPattern.test(ledgerId) ? await ledgers.one(db, ctx.state.caller.ability, ledgerId) : undefined

@@ -2,7 +2,10 @@ import {sql} from 'kysely'
 import {entity, insertMany, type Reader, type Writer} from '#core'
 import type {LedgerRowTable, NewLedgerRow} from './tables.ts'
 
-/** Whoever may read a ledger may read its history and download its file. Each download is recorded. */
+/**
+ * The ledger entity. Anyone who may read a ledger may read its history and download its file. Each download is
+ * recorded.
+ */
 export const ledgers = entity('ledger', {
   subject: 'Ledger',
   event: 'audit.ledger',
@@ -15,7 +18,8 @@ export const ledgers = entity('ledger', {
     confidential: true,
   },
   as: {total: 'totalAmount', controlTotal: 'controlAmount'},
-  // where it stands; how it was read; the event's type, actor, day and reason
+  // These columns are not logged: they hold the parent engagement and import details, or repeat the event's own type,
+  // actor, date and reason.
   unlogged: [
     'engagementId',
     'state',
@@ -29,7 +33,7 @@ export const ledgers = entity('ledger', {
   ],
 })
 
-/** At most some hundred at a time, in the order of the file. */
+/** Loads ledger rows by line number, in file order. Pass at most a few hundred lines per call. */
 export const rowsAt = async (db: Reader, ledgerId: string, lines: readonly number[]): Promise<LedgerRowTable[]> =>
   lines.length === 0
     ? []
@@ -48,7 +52,10 @@ export function rowsAfter(db: Reader, ledgerId: string, query: {after: number; u
 
 export const insertRows = (db: Writer, rows: readonly NewLedgerRow[]) => insertMany(db, 'ledgerRow', rows)
 
-/** The working papers that hold one of its results, and the standing findings that were drafted from one. */
+/**
+ * Lists the working papers that contain one of the ledger's results, and the findings drafted from its results that are
+ * not withdrawn.
+ */
 export async function restingOn(db: Reader, {id, engagementId}: {id: string; engagementId: string}) {
   const results = db.selectFrom('ledgerResult').select('id').where('ledgerId', '=', id)
   const ids = await results.execute()
@@ -71,7 +78,10 @@ export async function restingOn(db: Reader, {id, engagementId}: {id: string; eng
 
 const deletedAtOnce = 5000
 
-/** @returns whether there were any */
+/**
+ * Deletes one batch of a ledger's rows.
+ * @returns whether any rows were deleted
+ */
 export async function deleteSomeRows(db: Writer, ledgerId: string): Promise<boolean> {
   const [first] = await rowsAfter(db, ledgerId, {after: 0, unread: false}, 1)
   if (!first) return false

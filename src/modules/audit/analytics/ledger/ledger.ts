@@ -6,10 +6,10 @@ import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 export const ledgerKinds = ['payments', 'contracts', 'vouchers', 'fuel', 'advances', 'trialBalance'] as const
 export type LedgerKind = (typeof ledgerKinds)[number]
 
-/** Money that a contract's amount is compared with. It counts in no total. */
+/** The prices with which a contract's amount is compared. They are not included in any total. */
 export const priceFields = ['budget', 'referencePrice', 'projectPrice'] as const
 
-/** In the order in which they are shown. */
+/** All fields that a ledger row can have, in display order. */
 export const ledgerFields = [
   'number',
   'day',
@@ -38,13 +38,16 @@ export const ledgersPath = (engagementId: string): string => `${engagementPath(e
 export const ledgerPath = ({engagementId, id}: {engagementId: string; id: string}): string =>
   `${ledgersPath(engagementId)}/${id}`
 
-/** The fields that its file has. */
+/** Returns the fields present in a ledger's file. */
 export const fieldsIn = ({fields}: {fields: string | null}): LedgerField[] => readJson<LedgerField[]>(fields ?? '[]')
 
-/** Debits and credits cancel out, so a book that has both is tied by its debits. */
+/**
+ * Returns the field summed for reconciliation. A ledger with debits uses them, because debits and credits would cancel
+ * out.
+ */
 export const totalField = (fields: readonly LedgerField[]) => (fields.includes('debit') ? 'debit' : 'amount')
 
-/** The key of the reason for which it cannot be tested or sampled. */
+/** Returns the message key that explains why a ledger cannot be tested or sampled, or null if it can. */
 export function whyUntestable({state}: {state: string}): string | null {
   if (state === 'confirmed') return null
   return state === 'withdrawn' ? 'ledger.problem.withdrawn' : 'analysis.problem.notConfirmed'

@@ -1,4 +1,4 @@
-// What the words of a list of procurement mean: its methods, the states of its contracts, and what was bought.
+// Interprets the text in a procurement list: the procurement method, the contract status and what was bought.
 import {wordKey} from '#lib/tables'
 import {arabicDigits} from '#thai'
 
@@ -7,7 +7,10 @@ const competitive = /ประกวด|คัดเลือก|สอบรา
 
 export const methods = {competitive: 0, direct: 1}
 
-/** NaN for unknown words, and for e-GP's group that names all methods at once. */
+/**
+ * Classifies a procurement method as direct or competitive. Returns NaN for unknown text, and for the e-GP group that
+ * names all methods together.
+ */
 export function methodOf(text: string): number {
   if (direct.test(text) === competitive.test(text)) return Number.NaN
   return direct.test(text) ? methods.direct : methods.competitive
@@ -15,7 +18,10 @@ export function methodOf(text: string): number {
 
 const methodInName = /(?:โดย|ด้วย) ?วิธี(.*)$/
 
-/** e-GP has the method in either of two columns, and at the end of a project's name. */
+/**
+ * Picks the text that states the procurement method. In e-GP it can be in either of two columns, or at the end of the
+ * project's name.
+ */
 export function methodAmong(method = '', group = '', name = ''): string {
   const named = methodInName.exec(name)?.[1]?.trim() ?? ''
   return [method, group, named].find((text) => !Number.isNaN(methodOf(text))) ?? (method || group)
@@ -23,7 +29,10 @@ export function methodAmong(method = '', group = '', name = ''): string {
 
 export const statuses = {open: 0, ended: 1, cancelled: 2}
 
-/** NaN for unknown words. e-GP's `ส่งงานล่าช้ากว่ากำหนด` says that the work was delivered. */
+/**
+ * Classifies a contract as open, ended or cancelled, or returns NaN for unknown text. The e-GP status
+ * `ส่งงานล่าช้ากว่ากำหนด` (delivered late) counts as ended.
+ */
 export function statusOf(text: string): number {
   if (/ยัง|ไม่|ระหว่าง|บางส่วน|^รอ|จัดทำสัญญา|active|open/i.test(text)) return statuses.open
   if (/ยกเลิก|บอกเลิก|cancel/i.test(text)) return statuses.cancelled
@@ -31,7 +40,10 @@ export function statusOf(text: string): number {
   return isEnded ? statuses.ended : Number.NaN
 }
 
-/** In place of a project's number, ITA's list may say why there is none, and cite a circular such as ว 322. */
+/**
+ * Returns whether a reference is a real project number. The list for the integrity assessment (ITA) may instead explain
+ * why there is none, citing a circular such as ว 322.
+ */
 export const namesProject = (reference: string): boolean =>
   /[1-9]/.test(reference) && !/ไม่|ยกเว้น|ต่ำกว่า|ว\.? ?\d+\)?$/.test(reference)
 
@@ -39,6 +51,10 @@ const asides =
   /\([^()]*\)|จำนวน ?[\d,.]+ ?\S*|(?:ครั้ง|งวด|ช่วง|ตอน|ชุด|ระยะ|ส่วน|รอบ|ล็อต)(?:ที่)? ?[\d/]+|\d+ ?(?:รายการ|เครื่อง|ชุด|คัน|งาน)(?!\S)/g
 const verbs = /^(?:โครงการ|ประกวดราคา|การ|ขอ(?=ซื้อ|จ้าง)|จัด(?=ซื้อ|จ้าง)|ซื้อ|จ้าง|เหมา|ค่า)+/
 
-/** `จัดซื้อวัสดุสำนักงาน (กองคลัง) จำนวน ๕ รายการ ครั้งที่ 2 โดยวิธีเฉพาะเจาะจง` is `วัสดุสำนักงาน`. Places and models stay. */
+/**
+ * Reduces a description to the item bought, removing verbs, bracketed notes, quantities, instalments and the method.
+ * Places and models are kept. For example, `จัดซื้อวัสดุสำนักงาน (กองคลัง) จำนวน ๕ รายการ ครั้งที่ 2
+ * โดยวิธีเฉพาะเจาะจง` becomes `วัสดุสำนักงาน` (office supplies).
+ */
 export const subjectOf = (description: string): string =>
   wordKey(arabicDigits(description).replace(methodInName, '').replace(asides, '')).replace(verbs, '')

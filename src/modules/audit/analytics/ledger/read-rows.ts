@@ -1,4 +1,5 @@
-// Makes the rows of a ledger of those of its table. None is dropped: what cannot be read stays empty, and is kept as text.
+// Converts the rows of an uploaded table to ledger rows. No row is dropped: a cell that cannot be parsed is left empty,
+// and its text is kept separately.
 
 import {readJson} from '#lib'
 import {pack, packedAtOnce, type Sheet, textOf, tooManyRows} from '#lib/sheets'
@@ -24,7 +25,10 @@ export type RowRead = Omit<NewLedgerRow, 'ledgerId' | 'line'>
 
 export type RowsParams = {kind: LedgerKind; target?: Target; answers: Answers; today: Day}
 
-/** `pieces` are packed `RowRead`. `turned`: columns that are written as negative throughout, which no row mends. */
+/**
+ * A parsed ledger file. `pieces` are packed chunks of `ParsedLedgerRow`. `turned` lists the columns written as negative
+ * throughout, whose signs the caller must still reverse.
+ */
 export type RowsRead = {
   kind: LedgerKind
   reading: Reading
@@ -33,9 +37,12 @@ export type RowsRead = {
   pieces: Uint8Array[]
 }
 
-/** @throws Refusal too-large */
+/**
+ * Parses a workbook's sheets into ledger rows.
+ * @throws Refusal too-large
+ */
 export function readRows(sheets: readonly Sheet[], {kind: chosen, target = {}, answers, today}: RowsParams): RowsRead {
-  // the form that asks for the file begins with payments
+  // The upload form defaults to `payments`, so a recognised procurement layout overrides that choice.
   const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerForm('contracts')) ? 'contracts' : chosen
   const form = {...ledgerForm(kind), target}
   const rowOf = rowMaker(kind, new Map(form.columns.map(({heading, field}) => [heading, field])))
@@ -90,7 +97,10 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, target = {}, a
   }
 }
 
-/** Copies pieces into one growing buffer. Thousands of small ones would never go back to the system. */
+/**
+ * Creates a function that copies chunks into one growing buffer. The memory of thousands of small buffers would never
+ * be returned to the system.
+ */
 function sharedBuffer() {
   const buffer = new ArrayBuffer(0, {maxByteLength: 2 ** 31})
   return (piece: Uint8Array): Uint8Array => {
@@ -102,7 +112,7 @@ function sharedBuffer() {
   }
 }
 
-/** A voucher has its number and its day in its first line only. */
+/** Returns whether a row continues the voucher above it. Only a voucher's first line has the number and date. */
 const goesOn = ({number, day, unread}: RowRead): boolean =>
   number === null && day === null && !/"(?:number|day)":/.test(unread ?? '')
 
@@ -123,17 +133,20 @@ const contributions: Record<string, LedgerField[]> = {
 /** The fields of a row to which a column contributes. */
 const fieldsOf = (field: string): string[] => contributions[field] ?? [field]
 
-/** In e-GP a direct purchase has no announcement, and many a row no day of signing. */
+/**
+ * The date columns in order of preference. In e-GP, many rows have no signing date, and a direct purchase has no
+ * announcement date.
+ */
 const dayFields: readonly FormField[] = ['day', 'enteredOn', 'announcedOn']
 
-/** The first of them that is filled in this row, even if it cannot be read. */
+/** Returns the first of `dayFields` that is filled in this row, even if its value cannot be parsed. */
 const dayField = ({values, written}: Pick<TableRow<FormField>, 'values' | 'written'>): FormField =>
   (!values.contract && dayFields.find((field) => values[field] || !isNothing(cleanCell(written[field])))) || 'day'
 
 const longest = 255
 const cut = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1).toWellFormed()}…` : text)
 
-/** A spreadsheet has kept only the first digits of such a number. */
+/** Matches a long number in scientific notation, of which the spreadsheet kept only the first digits. */
 const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
 
 function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (row: TableRow<FormField>) => RowRead {
@@ -188,11 +201,17 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (r
   }
 }
 
-/** Each office of a department buys for itself, and many municipalities have a `กองคลัง`. */
+/**
+ * Combines a sub-office and its office into the buyer's name. Each sub-office buys separately, but names such as
+ * `กองคลัง` (finance division) occur in many municipalities.
+ */
 const buyerOf = (subOffice: string, office = ''): string =>
   cut(subOffice.includes(office) ? subOffice : `${subOffice} ${office}`)
 
-/** A row for each winner. A column of its own counts before a part of a cell. */
+/**
+ * Splits a row with combined cells into one row per winning bidder. A value in its own column takes precedence over a
+ * value from a combined cell.
+ */
 function takenApart(row: RowRead, {values, written}: TableRow<FormField>): RowRead[] {
   const awards = values.award ? awardsIn(textOf(written.award), row.referencePrice || row.budget || null) : [undefined]
   const contracts = values.contract ? contractsIn(textOf(written.contract)) : []
@@ -219,7 +238,10 @@ function takenApart(row: RowRead, {values, written}: TableRow<FormField>): RowRe
 const legalForm =
   /^(?:บริษัท|บจก|บมจ|ห้างหุ้นส่วน(?:จำกัด|สามัญ)?|หจก|หสม|ร้าน|นางสาว|นาง|นาย|นส)|(?:จำกัด)?(?:มหาชน)?(?:สำนักงานใหญ่)?$|co(?:mpany)?(?:ltd|limited)$/g
 
-/** `หจก. ก ข` and `ห้างหุ้นส่วนจำกัด กข` get one number. */
+/**
+ * Creates a function that numbers parties, ignoring spacing and legal form, so that `หจก. ก ข` and `ห้างหุ้นส่วนจำกัด
+ * กข` get the same number.
+ */
 function partyNumbers(): (name: string) => number {
   const byName = new Map<string, number>()
   const byKey = new Map<string, number>()

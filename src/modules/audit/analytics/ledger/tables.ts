@@ -12,10 +12,10 @@ declare module '#core' {
 }
 
 /**
- * `id` is that of its file too. `reading`: a job reads it, or its questions wait; `read`: its rows can be looked at;
- * `confirmed`: it was tied to a control total, never changes again, and can be tested; `withdrawn`: it was confirmed by
- * mistake, and can only be read. `fields` (those that the file has) and `sheets` are lists as JSON.
- * `total` sums `totalField`. Money is in satang.
+ * An imported ledger, which has the same `id` as its file. The status is `reading` while a job parses the file or
+ * questions are unanswered, `read` once the rows can be viewed, `confirmed` once the ledger is reconciled, immutable
+ * and testable, and `withdrawn` (read-only) if it was confirmed by mistake. `fields` (those in the file) and `sheets`
+ * are JSON lists. `total` is the sum of `totalField`. Money is in satang.
  */
 export type LedgerTable = Recorded & {
   id: string
@@ -80,5 +80,8 @@ export type LedgerRowTable = {
 
 type OfProcurement = 'method' | 'status' | (typeof priceFields)[number]
 
-/** Only contracts carry the fields of procurement, which would slow down the storing of other books. */
+/**
+ * A ledger row to insert. The procurement fields are set only for contracts, because they would slow down inserts for
+ * other ledger types.
+ */
 export type NewLedgerRow = Omit<LedgerRowTable, OfProcurement> & Partial<Pick<LedgerRowTable, OfProcurement>>

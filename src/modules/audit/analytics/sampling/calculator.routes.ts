@@ -1,4 +1,4 @@
-// The two calculators: what each asks for, and its answer in figures and in words.
+// The calculators for sample size and upper error limit, with their form fields and explained results.
 import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, invalidField, type Problem, Refusal, sum} from '#lib'
 import {
@@ -24,7 +24,10 @@ import {boundText, maxSize, measures, sampleSize, stringerRate, upperItems, uppe
 type Calculator<F extends Fields> = {
   fields: F
   check(input: Partial<Input<F>>): Problem[]
-  /** @throws Refusal invalid */
+  /**
+   * Calculates the result and its explanation.
+   * @throws Refusal invalid
+   */
   calculate(input: Input<F>, t: Translate): {answer: {title: string; lines: string[]}}
 }
 
@@ -74,7 +77,7 @@ const boundFields = {
 }
 
 const boundCalculator: Calculator<typeof boundFields> = {
-  // the page shows `deviations` only with the method that requires it
+  // `deviations` is not labelled optional, because the page shows it only for the method that requires it.
   fields: {...boundFields, deviations: field.custom({kind: 'number', help: true}, boundFields.deviations.schema)},
   check({method, n = Number.NaN, deviations, population, taints = []}) {
     if (method === 'monetary' && deviations && taints.length === 0)
@@ -120,7 +123,9 @@ const firstValues = {
   ...Object.fromEntries(Object.entries(usualPlan).map(([name, value]) => [name, String(value)])),
 }
 
-/** They store nothing, so their forms are sent by GET and an answer can be linked to. */
+/**
+ * Registers the sampling calculators. They store nothing, so their forms use GET and a result can be shared as a link.
+ */
 export function calculatorRoutes(router: Routes, deps: Deps): void {
   router.get(`${path}/size`, (ctx) => showCalculator(ctx, deps, 'size', sizeCalculator))
   router.get(`${path}/bound`, (ctx) => showCalculator(ctx, deps, 'bound', boundCalculator))

@@ -1,4 +1,4 @@
-// A tick sheet in words, the same on its page, in the working paper and in a finding.
+// Describes the results of a sample test sheet, in texts shared by its page, the working paper and findings.
 import type {Translate} from '#core'
 import {type Evaluation, inItems} from './evaluation.ts'
 import {boundText} from './statistics.ts'
@@ -24,7 +24,7 @@ export const itemText = (sample: DrawnSample, item: Item): string =>
     .map(({label, value}) => `${label} ${value}`)
     .join(' · ')
 
-/** What is wrong with an item. */
+/** Describes a sampled item's exceptions: failed checks, a difference in amount, and the auditor's note. */
 export function exceptionText({sheet}: Examination, item: Item, t: Translate): string {
   const {marks, audited, note} = tickOf(sheet, item)
   return [
@@ -36,7 +36,10 @@ export function exceptionText({sheet}: Examination, item: Item, t: Translate): s
   ].join(' ')
 }
 
-/** How each check came out; with a bound of its own once it is ticked for all items of a random sample. */
+/**
+ * Summarises the results of each check. A check completed for all items of a random sample also gets its own upper
+ * error limit.
+ */
 export function checkLines(examination: Examination, t: Translate): string[] {
   const {sample, sheet} = examination
   return sheet.checks.map((check, at) => {
@@ -51,7 +54,7 @@ export function checkLines(examination: Examination, t: Translate): string[] {
   })
 }
 
-/** The values that messages about an evaluation may name. */
+/** Returns the placeholder values for messages about a sample's evaluation. */
 export const figuresOf = ({sample, sheet}: Examination, {total, found, projected, upper}: Evaluation) => ({
   n: sample.items.length,
   confidence: sheet.confidence,

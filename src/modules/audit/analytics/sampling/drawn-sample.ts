@@ -1,4 +1,4 @@
-// Brings the samples of a working paper into one form, whether they were drawn in it or from a ledger.
+// Converts a working paper's samples to a common format, whether they were drawn in the working paper or from a ledger.
 import type {Ability, Reader, Translate} from '#core'
 import {sampleText} from '../../fieldwork/paper/paper-signature.page.ts'
 import {type Sample, sampleOf} from '../../fieldwork/paper/sample.ts'
@@ -62,7 +62,7 @@ async function fromLedger(db: Reader, read: ResultRead, kind: SampleKind, {lang,
   const amountName = amountField(shapeOf(ledger))
   const {parts, population, fullFrom, said: remarks} = summaryOf(result)
   const coverage = coverageOf(ledger, result, t)
-  // samples of earlier versions have no `population`; those by money value name their total in a remark
+  // Samples from earlier releases have no `population`. Their monetary unit samples state the total in a remark.
   const total = population?.amount ?? Number(remarks?.[0]?.values?.total)
   const count = coverage.tested ?? coverage.rows
   return {

@@ -1,4 +1,5 @@
-// What a tick sheet shows about the population: projection, upper bound and verdict (docs/reference/sampling.md).
+// Evaluates a sample test sheet: the projected error, the upper error limit and the conclusion about the population
+// (docs/reference/sampling.md).
 
 import {sum} from '#lib'
 import {precisionOf, stringerRate, upperItems, upperRates} from './statistics.ts'
@@ -13,7 +14,10 @@ import {
   tickOf,
 } from './tick-sheet.ts'
 
-/** `total`, `found`, `projected` and `upper` are items for the unit 'items', else satang. */
+/**
+ * The statistical evaluation of a sample. `total`, `found`, `projected` and `upper` are item counts if `unit` is
+ * 'items', and otherwise amounts in satang.
+ */
 export type Evaluation = {
   unit: 'items' | 'failedValue' | 'overstatement'
   basis: 'census' | 'hypergeometric' | 'binomial' | 'stringer' | 'meanPerUnit'
@@ -28,13 +32,16 @@ type Figures = Omit<Evaluation, 'verdict'>
 
 const applies = ({sheet}: Examination, item: Item) => tickOf(sheet, item).marks.some((mark) => mark !== 'na')
 
-/** A sample that favours large amounts says nothing about a share of the items, only about one of the money. */
+/**
+ * Returns whether the sample is evaluated by item count. A sample that favours large amounts supports conclusions only
+ * about the share of money, not the share of items.
+ */
 const countsItems = ({sample, sheet}: Examination) => sheet.measure === 'attribute' && sample.kind === 'random'
 
 const bookValueOf = ({sample, sheet}: Examination) =>
   sum(sample.strata.map(({amount}) => amount ?? sheet.bookValue ?? 0))
 
-/** Why nothing can be concluded yet. Words `sampling.obstacle.<name>`. */
+/** Returns why the sample cannot be evaluated yet, or null. The labels are the messages `sampling.obstacle.<name>`. */
 export function obstacleOf(examination: Examination) {
   const {sample, sheet} = examination
   if (!sample.items.every((item) => isExamined(sheet, item))) return 'unexamined'
@@ -44,7 +51,7 @@ export function obstacleOf(examination: Examination) {
   return bookValueOf(examination) < Math.max(typed, 1) ? 'bookValue' : null
 }
 
-/** Null while there is an obstacle. */
+/** Evaluates an examined sample. Returns null while `findEvaluationObstacle` reports an obstacle. */
 export function evaluate(examination: Examination): Evaluation | null {
   if (obstacleOf(examination)) return null
   const {sample, sheet} = examination
@@ -63,13 +70,17 @@ function verdictOf({total, projected, upper, understated}: Figures, tolerable: n
   return exceeds(upper) ? 'inconclusive' : 'accept'
 }
 
-/** For `found` failures among the `n` items of a random sample to which the checks apply. */
+/**
+ * Calculates the projected and upper number of failing items, from `found` failures among the `n` applicable items of a
+ * random sample.
+ */
 export function inItems({sample: {items, strata}, sheet: {confidence}}: Examination, n: number, found: number) {
   const count = sum(strata.map((stratum) => stratum.count))
   const total = (count * n) / items.length
   const figures = {unit: 'items', total, found, projected: (total * found) / n, understated: null} as const
   if (items.length === count) return {...figures, basis: 'census', upper: found} as const
-  // where checks do not apply to some items, the size of the population to which they do is only estimated
+  // If the checks do not apply to some items, the size of the applicable population is only an estimate, so the
+  // binomial limit is used.
   return n < items.length
     ? ({...figures, basis: 'binomial', upper: total * upperRates.binomial(confidence, n, found)} as const)
     : ({...figures, basis: 'hypergeometric', upper: upperItems(confidence, n, found, count)} as const)
@@ -86,7 +97,10 @@ function inMoney(examination: Examination): Figures {
   return {unit: 'overstatement', ...over, understated: found > 0 ? {found, projected} : null}
 }
 
-/** The size of a random sample allows for a small population, so its bound must too. */
+/**
+ * Selects the function for the upper error rate. A random sample's size is corrected for a finite population, so its
+ * upper limit must be too.
+ */
 const rateOf = ({kind, strata: [all]}: DrawnSample): typeof upperRates.binomial =>
   kind === 'random' && all
     ? (confidence, n, k) => upperItems(confidence, n, k, all.count) / all.count
@@ -107,7 +121,7 @@ function project(examination: Examination, errorIn: (item: Item) => number): Omi
   const rest = total - worth(inFull)
   const n = sum([...drawn].map(({draws}) => draws))
   const byMoney = sample.kind === 'monetary'
-  // each draw's part of the projection
+  // Each draw's contribution to the projected error.
   const shares = strata.flatMap(({count, items}) =>
     items.flatMap((item) => {
       const weight = byMoney ? rest / n / worth([item]) : count / items.length
@@ -122,7 +136,8 @@ function project(examination: Examination, errorIn: (item: Item) => number): Omi
   const precision = byMoney ? 0 : precisionOf(sheet.confidence, errors)
   const figures = {basis: byMoney ? 'stringer' : 'meanPerUnit', total, found, projected: Math.round(projected)} as const
   if (precision === null) return {...figures, upper: null}
-  // a sample without errors has no spread, so its precision alone would claim certainty
+  // Use at least the Stringer bound, because a sample without errors has no variance and its precision alone would
+  // imply certainty.
   const bound = Math.max(projected + precision, stringer)
   const ifAllOthersWrong = found + total - worth(sample.items)
   return {...figures, upper: Math.ceil(Math.max(projected, Math.min(bound, ifAllOthersWrong)))}

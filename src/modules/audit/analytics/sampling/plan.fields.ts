@@ -1,4 +1,5 @@
-// Confidence, tolerable and expected error, as the calculator and both forms that draw a sample ask for them.
+// The fields for confidence level, tolerable error and expected error, shared by the calculator and both sampling
+// forms.
 import {z} from 'zod'
 import {invalidField, type Problem} from '#lib'
 import {arabicDigits} from '#thai'
@@ -7,7 +8,7 @@ import {optionalText, problemAt} from '#web/fields'
 import {mostInSample} from '../../fieldwork/paper/sample.ts'
 import {type Measure, type Plan, sampleSize} from './statistics.ts'
 
-/** NaN if the text is no decimal number. */
+/** Parses a decimal number in Thai or Arabic digits. Returns NaN for any other text. */
 export function readDecimal(text: string): number {
   const digits = arabicDigits(text)
   return /^-?(\d+(\.\d+)?|\.\d+)(e-\d+)?$/.test(digits) ? Number(digits) : Number.NaN
@@ -40,7 +41,7 @@ type PlanInput = Input<typeof planFields>
 
 export const criteriaFields = {confidence: required(planFields.confidence), tolerable: required(planFields.tolerable)}
 
-/** What forms begin with. No rule prescribes them. */
+/** The default values of the sampling forms, in per cent. No regulation prescribes them. */
 export const usualPlan: Plan = {confidence: 95, tolerable: 5, expected: 0}
 
 export const checkExpected = ({tolerable, expected}: Partial<PlanInput>): Problem[] =>
@@ -56,7 +57,10 @@ export const checkPlan = (input: Partial<PlanInput>): Problem[] => [
 export const planOf = ({confidence, tolerable, expected}: PlanInput): Plan | undefined =>
   confidence && tolerable ? {confidence, tolerable, expected: expected ?? 0} : undefined
 
-/** @throws Refusal invalid at `tolerable`: more items than a sample may have */
+/**
+ * Calculates the sample size that a sampling plan requires.
+ * @throws Refusal invalid at `tolerable` if the size exceeds the maximum
+ */
 export function plannedSize(measure: Measure, plan: Plan | undefined, population: number): number {
   const size = plan ? sampleSize(measure, {...plan, population}) : null
   if (size === null || size > mostInSample)

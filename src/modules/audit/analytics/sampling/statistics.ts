@@ -2,7 +2,7 @@
 import {createRequire} from 'node:module'
 import {once, sum} from '#lib'
 
-/** The library has no types of its own. */
+/** The jStat functions that this file uses. The library has no type definitions of its own. */
 type Distributions = {
   beta: {inv(p: number, alpha: number, beta: number): number}
   binomial: {cdf(k: number, n: number, rate: number): number}
@@ -22,14 +22,23 @@ type SizeParams = Plan & {population?: number | null; expectedDeviations?: numbe
 
 export const maxSize = 10_000
 
-/** A probability that equals the risk must not fall to either side by rounding. */
+/**
+ * The tolerance for comparing a probability with the sampling risk, so that rounding errors cannot make equal values
+ * differ.
+ */
 const tie = 1e-12
 
-/** Rounded up, in integers: in floating point 3.5% of 400 is more than 14. */
+/**
+ * Calculates a percentage of a count, rounded up. Uses integers, because in floating point 3.5% of 400 is slightly more
+ * than 14.
+ */
 const percentOf = (count: number, percent: number): number =>
   Number((BigInt(count) * BigInt(Math.round(percent * 1e6)) + 99_999_999n) / 100_000_000n)
 
-/** The first number up to `last` from which on the test holds, or `last + 1`. */
+/**
+ * Finds by binary search the smallest integer from 1 to `last` for which `predicate` is true. Returns `last + 1` if
+ * there is none.
+ */
 function bisect(last: number, holds: (value: number) => boolean): number {
   let low = 1
   let high = last + 1
@@ -41,7 +50,10 @@ function bisect(last: number, holds: (value: number) => boolean): number {
   return low
 }
 
-/** The whole population if no part of it is enough; null if that takes more than `maxSize` items. */
+/**
+ * Calculates the required sample size, which is the whole population if no smaller sample is enough. Returns null if
+ * the size exceeds `maxSampleSize`.
+ */
 export function sampleSize(measure: Measure, params: SizeParams): number | null {
   const population = params.population ?? Number.POSITIVE_INFINITY
   const sizeUpTo = measure === 'attribute' ? attributeSize : monetarySize
@@ -49,7 +61,10 @@ export function sampleSize(measure: Measure, params: SizeParams): number | null 
   return size > maxSize ? null : size
 }
 
-/** Counts up, because a size may be enough although the next one, which expects one more deviation, is not. */
+/**
+ * Finds the smallest sufficient size of an attribute sample. Searches upwards instead of bisecting, because a size may
+ * be enough although the next size, which expects one more deviation, is not.
+ */
 function attributeSize(last: number, {confidence, tolerable, expected, population, expectedDeviations}: SizeParams) {
   const risk = 1 - confidence / 100
   const isEnough = (n: number, k: number) =>
@@ -60,7 +75,7 @@ function attributeSize(last: number, {confidence, tolerable, expected, populatio
   while (n <= last) {
     const k = expectedDeviations ?? percentOf(n, expected)
     if (isEnough(n, k)) break
-    // no size within a stride is enough if its end is not, with the fewer deviations of its start
+    // Skip the next 16 sizes if even the largest of them is too small for the current number of expected deviations.
     const ahead = Math.min(n + 16, last)
     n = (isEnough(ahead, k) ? n : ahead) + 1
   }
@@ -73,14 +88,20 @@ const monetarySize = (last: number, {confidence, tolerable, expected, expectedDe
     return jstat().gamma.cdf((n * tolerable) / 100, 1 + errors, 1) >= confidence / 100
   })
 
-/** The highest rate of a large population in which `k` of `n` items were wrong. */
+/**
+ * Upper confidence limits, by distribution, for the error rate of a large population when `k` of `n` sampled items were
+ * wrong.
+ */
 export const upperRates = {
   binomial: (confidence: number, n: number, k: number) =>
     k >= n ? 1 : jstat().beta.inv(confidence / 100, k + 1, n - k),
   poisson: (confidence: number, n: number, k: number) => jstat().gamma.inv(confidence / 100, k + 1, 1) / n,
 }
 
-/** The most wrong items that a population of known size may hold. */
+/**
+ * Calculates the upper confidence limit for the number of wrong items in a population of known size, when `k` of `n`
+ * sampled items were wrong.
+ */
 export const upperItems = (confidence: number, n: number, k: number, population: number): number =>
   bisect(population, (bad) => jstat().hypgeom.cdf(k, population, bad, n) <= 1 - confidence / 100 + tie) - 1
 
@@ -92,8 +113,9 @@ export function stringerRate(confidence: number, n: number, taints: readonly num
 }
 
 /**
- * How far the error of a population may exceed its projection by mean per unit. `errors` has every item drawn, the
- * correct ones as 0. Null if a stratum has one item, which has no standard deviation.
+ * Calculates the sampling precision: how far the population's error may exceed its mean-per-unit projection. `errors`
+ * has an entry for every sampled item, 0 for a correct item. Returns null if a stratum has fewer than two sampled
+ * items, and so no standard deviation.
  */
 export function precisionOf(confidence: number, strata: readonly {count: number; errors: readonly number[]}[]) {
   if (strata.some(({errors}) => errors.length < 2)) return null
@@ -106,5 +128,5 @@ export function precisionOf(confidence: number, strata: readonly {count: number;
   return jstat().studentt.inv(confidence / 100, degrees) * Math.sqrt(sum(variances))
 }
 
-/** A bound in per cent, rounded up so that it never looks safer than it is. */
+/** Formats an upper error limit as a percentage, rounded up so that the limit is never understated. */
 export const boundText = (rate: number): string => Math.max(0, Math.ceil(rate * 10_000 - 1e-7) / 100).toFixed(2)

@@ -1,4 +1,5 @@
-// Setting up a tick sheet, ticking and concluding it. Like any change of a paper, each makes it a draft again.
+// Actions that set up, fill in and conclude a tick sheet (the test sheet of a sample). Like any edit, these actions
+// return the working paper to draft.
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Reader, type Tx, translator} from '#core'
 import {conflict, orNotFound} from '#lib'
@@ -33,7 +34,10 @@ const t = translator('th')
 
 type SheetRef = {engagementId: string; paperId: string; key: string}
 
-/** @throws Refusal as `lockPaperForWriting`; not-found: the paper has no such sample */
+/**
+ * Locks a working paper for editing and loads one of its samples, with its tick sheet if any.
+ * @throws Refusal as `lockPaperForWriting`; not-found: the working paper has no such sample
+ */
 async function lockSample(tx: Tx, {engagementId, paperId, key}: SheetRef, version: number | null) {
   const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   const samples = await samplesIn(tx.db, tx.ability, paper, {lang: 'th', t})
@@ -41,7 +45,10 @@ async function lockSample(tx: Tx, {engagementId, paperId, key}: SheetRef, versio
   return {engagement, paper, samples, sample, sheet: sheetOf(paper, key)}
 }
 
-/** @throws Refusal as `lockSample`; conflict: it is not set up */
+/**
+ * Locks a working paper for editing and loads one of its tick sheets.
+ * @throws Refusal as `lockSample`; conflict: the tick sheet has not been set up
+ */
 export async function lockSheet(tx: Tx, ref: SheetRef, version: number | null) {
   const {sheet, ...locked} = await lockSample(tx, ref, version)
   if (!sheet) throw conflict('sampling.problem.notSetUp')
@@ -50,7 +57,10 @@ export async function lockSheet(tx: Tx, ref: SheetRef, version: number | null) {
 
 type InPaper = {paper: {tickSheets: string | null}; samples: readonly DrawnSample[]; sample: DrawnSample}
 
-/** The sample's sheet, or else the paper's latest one of the same ledger, so that no row is examined twice. */
+/**
+ * Finds the tick sheet that the setup form starts from: the sample's own, or else the working paper's latest sheet for
+ * the same ledger, so that no row is examined twice.
+ */
 export const startingSheet = ({paper, samples, sample}: InPaper) =>
   sheetOf(paper, sample.key) ??
   sheetsIn(paper).findLast(({key}) => samples.some((each) => each.key === key && each.ledgerId === sample.ledgerId))
@@ -84,7 +94,11 @@ const setupPayload = ({title, checks, measure, confidence, tolerable, bookValue}
   ],
 })
 
-/** `rows`: valid values of `itemFields`, with the item's number as `key`. @returns how many items changed */
+/**
+ * Saves test results in a tick sheet. Each row holds validated values of `tickItemFields`, with the item's number as
+ * `key`.
+ * @returns how many items changed
+ */
 export async function saveTicks(
   tx: Tx,
   {paper, sample, sheet: before}: Awaited<ReturnType<typeof lockSheet>>,
@@ -124,14 +138,13 @@ function ticksPayload(sheet: TickSheet, items: readonly Item[]) {
   return ticks.length > 0 ? {ticks} : {}
 }
 
-// The conclusion of a tick sheet goes into its working paper and into a finding, or is taken out with the sheet.
-
+/** The fields of the working paper that a tick sheet writes into when it is concluded. */
 const parts = ['result', 'conclusion'] as const
 type Texts = Record<(typeof parts)[number], string>
 
 /**
- * The paper's texts with the sheet's earlier words replaced. What the auditor wrote stays, and so do earlier words
- * that he has edited: `hasRemnants`.
+ * Replaces the text that the tick sheet earlier wrote into the working paper, and keeps the auditor's own text. If the
+ * auditor has edited the earlier generated text, that text stays too, and `hasRemnants` is true.
  */
 function rewrite(paper: WorkingPaperTable, {concluded}: TickSheet, texts: Texts) {
   const changes: Partial<WorkingPaperTable> = {}
@@ -148,13 +161,13 @@ function rewrite(paper: WorkingPaperTable, {concluded}: TickSheet, texts: Texts)
   return {changes, hasRemnants}
 }
 
-/** @throws Refusal conflict: the sample is of a ledger that was withdrawn */
+/** @throws Refusal conflict: the sample was drawn from a ledger that has been withdrawn */
 async function requireStandingLedger(tx: Tx, {ledgerId}: Examination['sample']): Promise<void> {
   const why = ledgerId && whyUntestable(await ledgers.locked(tx, ledgerId, null))
   if (why) throw conflict(why)
 }
 
-/** Fits into the text of a finding. */
+/** The maximum length of the list of exceptions, in characters, so that the list fits into the text of a finding. */
 const maxListLength = 7000
 
 function exceptionLines(examination: Examination): string[] {
@@ -171,7 +184,11 @@ function exceptionLines(examination: Examination): string[] {
   return all.length > 0 ? [t('sampling.text.exceptions', {all: all.length}), ...listed, ...more] : []
 }
 
-/** @throws Refusal as `lockSheet`; conflict: nothing can be concluded yet, or the paper has this conclusion */
+/**
+ * Evaluates the sample and writes the result and conclusion into the working paper.
+ * @throws Refusal as `lockTickSheet`; conflict: the sample cannot be evaluated yet, or the working paper already has
+ * this conclusion
+ */
 export async function concludeSheet(tx: Tx, ref: SheetRef, version: number) {
   const locked = await lockSheet(tx, ref, version)
   const {paper, sheet} = locked
@@ -180,7 +197,7 @@ export async function concludeSheet(tx: Tx, ref: SheetRef, version: number) {
   if (!evaluation) throw conflict(`sampling.obstacle.${obstacleOf(locked)}`)
   if (isConcluded(sheet)) throw conflict('sampling.problem.concluded')
   const name = locked.samples.length > 1 ? [sheet.title] : []
-  // cleaned as the paper's form cleans them, so that they are found again after it was saved
+  // Normalise the texts as the working paper's form does, so that they still match after that form is saved.
   const texts = {
     result: cleanLines(
       [...methodLines(locked, evaluation, t), ...checkLines(locked, t), ...exceptionLines(locked)].join('\n'),
@@ -193,7 +210,10 @@ export async function concludeSheet(tx: Tx, ref: SheetRef, version: number) {
   return {hasRemnants}
 }
 
-/** Its exceptions remain in the trail, so that an unwelcome sample cannot be exchanged unseen. */
+/**
+ * Removes a tick sheet and its generated text from the working paper. The exceptions found stay in the audit trail, so
+ * that an unfavourable sample cannot be replaced unnoticed.
+ */
 export async function removeSheet(tx: Tx, ref: SheetRef, reason: string, version: number) {
   const {paper, sample, sheet} = await lockSheet(tx, ref, version)
   const {changes, hasRemnants} = rewrite(paper, sheet, {result: '', conclusion: ''})
@@ -210,7 +230,12 @@ export async function findingOf(db: Reader, ability: Ability, sheet: TickSheet) 
   return finding && finding.state !== 'withdrawn' ? finding : null
 }
 
-/** Signatures stay valid. @returns its id @throws Refusal as `lockSheet` and `addFinding`; conflict */
+/**
+ * Drafts a finding from the exceptions of a concluded tick sheet. The working paper's sign-offs stay valid.
+ * @returns the finding's id
+ * @throws Refusal as `lockTickSheet` and `addFinding`; conflict: the sheet is not concluded, has no exceptions or
+ * already has a finding
+ */
 export async function findingFromSheet(tx: Tx, ref: SheetRef): Promise<string> {
   const {engagement, paper, sample, sheet} = await lockSheet(tx, ref, null)
   await requireStandingLedger(tx, sample)

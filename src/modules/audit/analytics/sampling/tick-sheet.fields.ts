@@ -1,4 +1,4 @@
-// The forms of a tick sheet: what is checked, and what each item showed.
+// The form fields of a tick sheet: its setup (which checks are made) and the results for each sampled item.
 import type {Problem} from '#lib'
 import {field, type Input, optionsOf, rowField} from '#web'
 import {problemAt, words} from '#web/fields'
@@ -39,7 +39,10 @@ export const checkName = (at: number): string => `check${at + 1}`
 
 type Shape = Pick<TickSheet, 'checks' | 'measure'>
 
-/** Each label names its item, for the summary of errors. */
+/**
+ * Builds the form fields for one sampled item. Each label names the item, so that the label makes sense in the form's
+ * error summary.
+ */
 export function itemFields({checks, measure}: Shape, {place, book}: Pick<Item, 'place' | 'book'>) {
   const labelled = (name: string) => ({label: 'sampling.fieldOfItem', values: {place, name}, optional: true}) as const
   const mark = (check: string) =>
@@ -58,7 +61,10 @@ export function itemFields({checks, measure}: Shape, {place, book}: Pick<Item, '
   ])
 }
 
-/** With no arguments it has every field that an item can have, for the description for programs. */
+/**
+ * Builds the form rows for the sampled items. Without arguments, a row has every possible field, for the API
+ * description.
+ */
 export function itemRows(
   sheet: Shape = {checks: Array(maxChecks).fill(''), measure: 'monetary'},
   items: readonly Item[] = [],
@@ -68,20 +74,25 @@ export function itemRows(
   return field.rows({keys: [...byKey.keys()], fieldsOf})
 }
 
-/** A field that a program leaves out keeps its value. */
+/**
+ * Keeps only the values whose fields are in the request body, so that a field omitted by an API client keeps its stored
+ * value.
+ */
 export const onlySent = (rows: readonly {key: string}[], body: object) =>
   rows.map(({key, ...values}) => ({
     ...Object.fromEntries(Object.entries(values).filter(([name]) => rowField(name, key) in body)),
     key,
   }))
 
-/** An item's tick by the names of its fields. */
+/** Returns an item's recorded results, keyed by form field name. */
 export function valuesOf(sheet: TickSheet, item: Item): Record<string, string | number | null> {
   const {marks, ...others} = tickOf(sheet, item)
   return {...Object.fromEntries(marks.map((mark, at) => [checkName(at), mark])), ...others}
 }
 
-/** The item's tick with these valid values put in. `rest` says that whatever is still open was found correct. */
+/**
+ * Merges validated input into an item's recorded results. `input.rest` marks everything still unanswered as correct.
+ */
 export function tickWith(sheet: TickSheet, item: Item, input: Record<string, unknown>): Tick {
   const values = {...valuesOf(sheet, item), ...input}
   const {book, audited, note} = values as Omit<Tick, 'marks'>

@@ -1,4 +1,4 @@
-// A tick sheet with its conclusion: on its own page, in the form that ticks it, and in its working paper.
+// View models of a tick sheet and its conclusion, for the sheet's page, its entry form and its working paper.
 import {type Ability, type Reader, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
 import {formatBaht} from '#thai'
@@ -129,7 +129,7 @@ export function sheetPage(read: InPaper & Examination, finding: {id: string; num
   }
 }
 
-/** The form's fields by item. Under the item's heading their labels need not name it. */
+/** Groups the form's fields by sampled item. The labels omit the item, because the group's heading names it. */
 export const itemGroups = ({sample, sheet}: Examination, items: readonly Item[], form: FormModel, t: Translate) =>
   items.map((item) => ({
     place: item.place,
@@ -158,7 +158,10 @@ export async function sheetsOfPage(db: Reader, {paper, writes}: InPaper, reader:
   })
 }
 
-/** What is not ticked is left blank, so that the print serves on site too. */
+/**
+ * Builds the printed tick sheets of a working paper. Unanswered checks are left blank, so that the printout can be
+ * filled in on site.
+ */
 export async function sheetsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
   const t = translator('th')
   return (await samplesIn(db, ability, paper, {lang: 'th', t})).flatMap((sample): DocumentBlock[] => {

@@ -36,7 +36,7 @@ const above = (read: SampleRead, t: Translate) => [
   ...(read.sheet ? [{label: t('sampling.sheet'), href: read.path}] : []),
 ]
 
-/** What the forms that change a sheet share. */
+/** The options shared by all forms that change a tick sheet. */
 const writing = (name: string) => ({
   path: `${sheetRoute}/${name}`,
   requireOpen: requireWrites,
@@ -94,7 +94,7 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
     ...writing('import'),
     fields: {file: tableUpload('paper.sample.file', mostInSample)},
     check(_, read, ctx) {
-      // A workbook is stored for its preview, before any action has checked who sent it.
+      // Check the permission here, because the workbook is stored for its preview before any action checks the sender.
       requireWrites(read, ctx)
       return []
     },
@@ -138,7 +138,10 @@ async function loadSheet(ctx: Ctx, deps: Deps, lang = ctx.state.lang) {
   return {...read, sheet}
 }
 
-/** A page of items, or those of which a field was sent. `next` is the first after them that is still open. */
+/**
+ * Loads one page of sampled items or, on POST, the items whose fields were submitted. `next` is the first unexamined
+ * item after them.
+ */
 async function loadItems(ctx: Ctx, deps: Deps) {
   const read = await loadSheet(ctx, deps)
   const all = read.sample.items

@@ -1,4 +1,5 @@
-// A tick sheet: the items of a sample against the auditor's checks. It is stored in its working paper.
+// A tick sheet records the result of each of the auditor's checks for each item of a sample. It is stored in its
+// working paper.
 import {hash} from 'node:crypto'
 import {readJson} from '#lib'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
@@ -7,56 +8,62 @@ import type {Measure, Plan} from './statistics.ts'
 export const marks = ['pass', 'fail', 'na'] as const
 export type Mark = (typeof marks)[number]
 
-/** `marks` are in the order of the checks. `book` is typed where the sample has no amount. Satang, without sign. */
+/**
+ * The test results for one sampled item. `marks` follow the order of the sheet's checks. `book` is the book value,
+ * entered only if the sample has no amount. Amounts are unsigned satang.
+ */
 export type Tick = {marks: (Mark | null)[]; book: number | null; audited: number | null; note: string | null}
 
 export type TickSheet = {
-  /** `ownSample`, or the id of a ledger's result. */
+  /** Identifies the sample: `ownSampleKey`, or the id of the ledger test result that drew the sample. */
   key: string
   title: string
   checks: string[]
   measure: Measure
   confidence: number
   tolerable: number
-  /** The value of the population, where the sample does not know it. */
+  /** The book value of the population, entered by the auditor if the sample has no amounts. */
   bookValue: number | null
-  /** By the item's number in the population. */
+  /** The test results, keyed by the item's number in the population. */
   ticks: Record<number, Tick>
-  /** The texts that went into the paper, and the hash of the sheet at that time. */
+  /** The texts written into the working paper when the sheet was concluded, and the sheet's hash at that time. */
   concluded: {result: string; conclusion: string; sha256: string} | null
   finding: {id: string; sha256: string} | null
 }
 
-/** The key of the sample that was drawn in the paper itself. */
+/** The key of a sample that was drawn in the working paper itself, not from a ledger. */
 export const ownSample = 'own'
 
 export type Item = {
-  /** In the sample, from 1. */
+  /** The item's position in the sample, starting at 1. */
   place: number
-  /** In the population, from 1. */
+  /** The item's position in the population, starting at 1. */
   number: number
-  /** What is needed to fetch its file, under the sample's `headings`. */
+  /** The details that the auditor needs to locate the item's documents, in the order of the sample's `headings`. */
   cells: string[]
   book: number | null
-  /** From 0; null for an item that was taken for its size and stands only for itself. */
+  /**
+   * The zero-based index of the item's stratum. Null for an item that was selected for its large amount and represents
+   * no other items.
+   */
   stratum: number | null
   draws: number
 }
 
-/** A sample of either kind, as its tick sheet sees it. */
+/** A sample drawn in a working paper or from a ledger, in the common shape that tick sheets use. */
 export type DrawnSample = {
   key: string
   title: string
   ledgerId: string | null
   kind: 'random' | 'strata' | 'monetary'
-  /** How it was drawn, and what could not be drawn. */
+  /** Lines that describe the sampling method and what was excluded from the draw. */
   description: string[]
-  /** The rows of its ledger about which it says nothing. */
+  /** The number of ledger rows that the sample does not represent. */
   omitted: number
   plan: Plan | undefined
   headings: string[]
   items: Item[]
-  /** The population; in one part unless it was drawn by strata. */
+  /** The size and value of each stratum of the population. An unstratified sample has a single entry. */
   strata: {count: number; amount: number | null}[]
 }
 
@@ -68,19 +75,24 @@ export const sheetsIn = ({tickSheets}: WithSheets): TickSheet[] => readJson<Tick
 
 export const sheetOf = (paper: WithSheets, key: string) => sheetsIn(paper).find((sheet) => sheet.key === key)
 
-/** The paper's column with this sheet replaced, or without it. */
+/**
+ * Returns the working paper's `tickSheets` column with the sheet under `key` replaced, or removed if `sheet` is null.
+ */
 export function withSheet(paper: WithSheets, key: string, sheet: TickSheet | null): WithSheets {
   const sheets = [...sheetsIn(paper).filter((each) => each.key !== key), ...(sheet ? [sheet] : [])]
   return {tickSheets: sheets.length > 0 ? JSON.stringify(sheets.sort((a, b) => (a.key < b.key ? -1 : 1))) : null}
 }
 
-/** Stands for all that a conclusion rests on, also in what a signature covers. */
+/**
+ * Hashes all the data that a tick sheet's conclusion depends on. The hash also represents the sheet in the content that
+ * a sign-off covers.
+ */
 export const hashOfSheet = ({title, checks, measure, confidence, tolerable, bookValue, ticks}: TickSheet): string =>
   hash('sha256', JSON.stringify([title, checks, measure, confidence, tolerable, bookValue, ticks]))
 
 export const isConcluded = (sheet: TickSheet): boolean => sheet.concluded?.sha256 === hashOfSheet(sheet)
 
-/** Whether the paper states a conclusion of ticks that have changed since. */
+/** Whether the tick sheet has changed since its conclusion was written into the working paper. */
 export const isOutdated = (sheet: TickSheet): boolean => sheet.concluded !== null && !isConcluded(sheet)
 
 export const tickOf = ({ticks, checks}: TickSheet, {number}: Item): Tick =>
@@ -88,7 +100,9 @@ export const tickOf = ({ticks, checks}: TickSheet, {number}: Item): Tick =>
 
 export const bookOf = (sheet: TickSheet, item: Item): number | null => item.book ?? tickOf(sheet, item).book
 
-/** Book less audited amount; null while one of them is not recorded. */
+/**
+ * Calculates an item's error: the book amount minus the audited amount. Returns null while either amount is missing.
+ */
 export function errorOf(sheet: TickSheet, item: Item): number | null {
   if (sheet.measure === 'attribute') return 0
   const book = bookOf(sheet, item)

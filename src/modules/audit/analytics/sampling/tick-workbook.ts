@@ -1,4 +1,5 @@
-// A tick sheet as a workbook, out and back. It is in Thai, so that anybody can send back anybody's file.
+// Exports a tick sheet as a workbook and imports it again. The workbook is always in Thai, so that any user can upload
+// a file that another user exported.
 import {hash} from 'node:crypto'
 import {type Caller, can, type Deps, translator} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
@@ -47,14 +48,17 @@ const codeColumn: Column = {...column('code', 'text'), needed: true, key: true}
 
 const digest = (value: unknown) => hash('sha256', JSON.stringify(value)).slice(0, 8)
 
-/** Names the item in its paper under these checks, so that rows may be sorted and no other file is taken for it. */
+/**
+ * Builds the code that identifies an item's workbook row. The code depends on the working paper and the checks, so rows
+ * may be reordered and another sheet's file is rejected.
+ */
 const itemCode = (paperId: string, {key, checks}: TickSheet, {number, cells}: Item) =>
   `R${number}x${digest([paperId, key, checks, cells])}`
 
 const filledIn = (values: object) =>
   Object.fromEntries(Object.entries(values).filter(([, value]) => value !== null && value !== false))
 
-/** `examination` must be in Thai. */
+/** Writes a tick sheet as a workbook. The sample must have been loaded in Thai. */
 export function tickWorkbook(paperId: string, {sample, sheet}: Examination): Promise<Uint8Array> {
   const inputs = inputColumns(sheet).map(({heading}) => heading)
   const rows = sample.items.map((item) => {
@@ -86,13 +90,20 @@ export function tickWorkbook(paperId: string, {sample, sheet}: Examination): Pro
   return writeWorkbook({sheet: t('sampling.sheet'), headings, widths, rows})
 }
 
-/** The cells that are filled in, as values of the item's fields. @throws Refusal invalid */
+/**
+ * Parses the non-empty cells of a workbook row as values of the item's fields.
+ * @throws Refusal invalid
+ */
 function readRow(sheet: TickSheet, item: Item, values: TableRow['values']) {
   const checks = Object.fromEntries(sheet.checks.map((_, at) => [checkName(at), markInCell]))
   return filledIn(parseFields({...itemFields(sheet, item), ...checks}, values))
 }
 
-/** Takes the whole file or nothing. An empty cell changes nothing. @throws Refusal not-found, forbidden */
+/**
+ * Defines the import of a filled-in tick sheet workbook. Either all rows are imported or none, and an empty cell keeps
+ * the stored value.
+ * @throws Refusal not-found, forbidden
+ */
 export async function ticksIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {engagementId = '', paperId = '', key = ''} = about
   const paper = await visiblePaper(db, ability, engagementId, paperId)
@@ -119,7 +130,7 @@ export async function ticksIntake({db}: Deps, {ability}: Caller, about: About): 
         const input = readRow(sheet, item, values)
         const stored = filledIn(valuesOf(sheet, item))
         const overwrites = Object.keys(input).find((name) => name in stored && stored[name] !== input[name])
-        // an old file must not undo what was recorded after it was exported
+        // An old file must not overwrite results that were recorded after it was exported.
         if (overwrites && exported !== digest(tickOf(sheet, item)))
           throw invalidField(overwrites, 'sampling.problem.changedSince')
         if (Object.keys(input).every((name) => stored[name] === input[name])) return {known: true}

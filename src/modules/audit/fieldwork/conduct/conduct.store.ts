@@ -1,4 +1,5 @@
-// Reads everything that shows how an audit unit works, with the same few queries however many years it covers.
+// Loads the records that show how an audit unit conducts its work. The number of queries does not depend on the number
+// of years covered.
 import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
 import {awaitAll, type Database, type Reader} from '#core'
 import {idsOf} from '#lib'
@@ -8,7 +9,7 @@ import {notWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts
 import {auditorsToJudgeOn, auditUnits, recordsOf} from '../../planning/auditor/auditor.store.ts'
 import {type AtReport, isReportedOnPaper, readFactsAtReport} from '../engagement/at-report.ts'
 
-/** All charters that were ever in force, each with the days it was reviewed. */
+/** Loads all charters that were ever approved, and the dates of their reviews. */
 function chartersConducted(db: Reader, unitId: string) {
   return awaitAll({
     charters: db
@@ -27,7 +28,10 @@ function chartersConducted(db: Reader, unitId: string) {
   })
 }
 
-/** What was planned since the fiscal year of a day, and on which basis. */
+/**
+ * Loads the unit's plans, risk assessments, annual reports and procedure templates. Yearly records start one fiscal
+ * year before that of `since`.
+ */
 function plansConducted(db: Reader, unitId: string, since: Day) {
   const year = fiscalYearOf(since) - 1
   return awaitAll({
@@ -76,7 +80,7 @@ function plansConducted(db: Reader, unitId: string, since: Day) {
       .where('unitId', '=', unitId)
       .where('withdrawn', '=', 0)
       .orderBy('id')
-      // one is enough to know that there are any
+      // A few rows are enough, because it only matters whether the procedure library is empty.
       .limit(sql.lit(20))
       .execute(),
   })
@@ -88,7 +92,7 @@ export type FindingRow = Awaited<ReturnType<typeof findingsSince>>[number]
 
 const mostAuditors = 200
 
-/** The records of one unit since a day. Its auditors are those of `day`. */
+/** Loads an audit unit's work records from the date `since`, and the auditors who serve on `day`. */
 export async function conductRows(db: Reader, unitId: string, since: Day, day: Day) {
   const {charters, plans, looks, units, ...rows} = await awaitAll({
     ...auditorsConducting(db, unitId, day),
@@ -123,11 +127,11 @@ function auditorsConducting(db: Reader, unitId: string, day: Day) {
 
 const written = (column: string) => sql<number>`case when coalesce(${sql.ref(column)}, '') = '' then 0 else 1 end`
 
-/** In a matrix, or in words. */
+/** An SQL flag: 1 if the engagement's risks are stated, either in its risk and control matrix or as text. */
 const risksStated = sql<number>`case when exists (select 1 from matrix_row where matrix_row.engagement_id = engagement.id)
   then 1 else ${written('engagement.risks')} end`
 
-/** Counts and first days of what belongs to an engagement, each read from an index. */
+/** Subqueries for the counts and earliest dates of an engagement's related records. Each subquery uses an index. */
 const around = (select: ExpressionBuilder<Database, 'engagement'>) => {
   const objectives = () =>
     select.selectFrom('engagementObjective').whereRef('engagementObjective.engagementId', '=', 'engagement.id')
@@ -188,21 +192,21 @@ async function engagementsSince(db: Reader, unitId: string, since: Day) {
     .select(['destroyedOn', written('engagement.criteria').as('criteria'), risksStated.as('risks')])
     .select((select) => [...around(select)])
     .where('unitId', '=', unitId)
-    // a report may be up to a year late
+    // Include the previous fiscal year, because a report may be up to a year late.
     .where('fiscalYear', '>=', fiscalYearOf(since) - 1)
     .orderBy('id')
     .execute()
   return rows.map(({atReport, ...row}) => ({...row, report: frozen(atReport)}))
 }
 
-/** Most reports were frozen with identical text, so each distinct text is parsed only once. */
+/** A cache of parsed `atReport` snapshots, keyed by their JSON. Most reports have identical snapshots. */
 const readings = new Map<string, AtReport>()
 
 function frozen(text: string | null): AtReport | null {
   if (text === null) return null
   const known = readings.get(text)
   if (known) return known
-  // how the work behind a report on paper was done is not recorded
+  // A report recorded from paper has no data on how the audit work was done.
   if (isReportedOnPaper({atReport: text})) return null
   const report = readFactsAtReport(text) as AtReport
   if (readings.size < 1000) readings.set(text, report)
@@ -210,8 +214,8 @@ function frozen(text: string | null): AtReport | null {
 }
 
 /**
- * Findings that are open or were closed since. The unit stands in both conditions, so that an index leads to these few
- * among all that were closed long ago.
+ * An SQL condition for findings that are open or were closed on or after `since`. Both branches repeat the unit, so
+ * that an index can skip the many findings closed long ago.
  */
 function openSince(unitId: string, since: Day) {
   const where = expressionBuilder<Database, 'finding'>()
@@ -222,7 +226,8 @@ function openSince(unitId: string, since: Day) {
 }
 
 /**
- * Findings that were issued or known to be serious, and not withdrawn, in a period, and all that were open during it.
+ * Lists the findings that were open at any time from `since`, and were either issued or noted as serious. Withdrawn
+ * findings are excluded.
  */
 const findingsSince = (db: Reader, unitId: string, since: Day) =>
   db
@@ -256,7 +261,7 @@ const findingsSince = (db: Reader, unitId: string, since: Day) =>
     .orderBy('id')
     .execute()
 
-/** The events that changed the state of findings. */
+/** Lists the follow-up entries that changed the status of the unit's findings, oldest first. */
 const looksAt = (db: Reader, unitId: string, since: Day) =>
   db
     .selectFrom('followUp')

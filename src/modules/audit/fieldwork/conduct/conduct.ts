@@ -1,39 +1,39 @@
-// How an audit unit worked as of any day, from its own records. Used by those who assess its quality.
+// Reconstructs from an audit unit's records how the unit worked as of a given date. Quality assessments use the result.
 import type {Day} from '#thai'
 import {standingThen} from '../../follow-up/finding/rule-subject/rule-subject.store.ts'
 import type {AtReport} from '../engagement/at-report.ts'
 import type {ConductRows, EngagementRow, FindingRow} from './conduct.store.ts'
 
-/** An engagement with the facts that were frozen when its report went up. */
+/** An engagement with the compliance facts that were frozen when its report was submitted. */
 type EngagementDone = EngagementRow & {report: AtReport}
 
 type FindingStanding = FindingRow & {
   dueThen: Day | null
-  /** The latest day on which an auditor checked it. */
+  /** The latest date on which an auditor followed up the finding. */
   lookedOn: Day | null
   endedOn: Day | null
   verified: boolean
 }
 
 /**
- * The records as of `day`, and the events since `from`. In that period: `reported`, assurance whose report went up;
- * `begun`, engagements whose fieldwork began; `issued`, the unit's own findings sent to agencies. `open`: findings not
- * closed on the day, however old.
+ * An audit unit's work in the period between `from` and `day`. `reported` lists the assurance engagements whose report
+ * was submitted in the period, `begun` those whose fieldwork began, and `issued` the unit's own findings sent to
+ * agencies. `open` lists its findings of any age that were still open on `day`.
  */
 export type Conduct = Omit<ConductRows, 'engagements' | 'findings' | 'looks'> & {
   day: Day
   from: Day
   reported: EngagementDone[]
   begun: EngagementRow[]
-  /** Assurance whose fieldwork had ended by the day and whose report had not gone up. */
+  /** Assurance engagements whose fieldwork had ended by `day`, but whose report had not been submitted. */
   unreported: EngagementRow[]
-  /** The plan items whose report had gone up, at any time. */
+  /** The ids of the plan items whose report had been submitted by `day`, even before the period. */
   carriedOut: ReadonlySet<string>
   issued: FindingStanding[]
   open: FindingStanding[]
-  /** Closed in the period. */
+  /** The unit's own findings that were closed in the period. */
   ended: FindingStanding[]
-  /** Known to be serious in the period, issued or not. */
+  /** Findings that were noted as serious in the period, whether issued or not. */
   serious: FindingRow[]
   /** Findings of other bodies: the State Audit Office, the ministry. */
   others: FindingStanding[]

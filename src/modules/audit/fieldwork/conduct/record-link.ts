@@ -1,4 +1,4 @@
-// Links to the records that show how the unit works, with their names.
+// Builds labelled links to the records that serve as evidence of how the audit unit works.
 import type {Translate} from '#core'
 import {annualReportPath} from '../../follow-up/annual-report/annual-report.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
@@ -14,7 +14,7 @@ type Titled = {id: string; title: string}
 type Named = {id: string; name: string}
 type OfYear = {id: string; fiscalYear: number}
 
-/** The name of each kind of record. */
+/** For each type of record, the fields needed to label it and link to it. */
 export type ConductRecords = {
   engagement: Titled
   finding: Titled

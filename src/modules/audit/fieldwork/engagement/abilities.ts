@@ -10,10 +10,10 @@ export const agencyHeads = ['unit-head', 'head-of-office'] as const
 const matters = ['engagement-report', 'annual-audit-report', 'finding-edition']
 
 /**
- * The audit unit works on its engagements and its head leads them; the governor sees all of them. A peer from outside
- * reads and reviews only the engagement he was asked to. An agency sees its own notices and requests, and its findings
- * once they are issued. 'inspect' is for those who see a finding with all the thinking behind it. Nobody reviews a
- * paper that he prepared or was the last to edit.
+ * Permissions for engagements. Auditors work on their unit's engagements, the chief audit executive leads them, and the
+ * governor reads them all. A peer reviewer reads and reviews only the assigned engagement. An agency sees its own
+ * notices, document requests and issued findings. 'inspect' shows a finding with the auditors' internal details. Users
+ * cannot review a working paper that they prepared or edited last.
  */
 export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   if (actor.kind !== 'account') return
@@ -22,7 +22,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
   if (has(...readers))
     for (const subject of ['Engagement', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'ProcedureTemplate'] as const)
       allow('read', subject, reached)
-  // 'inspect': as the audit unit sees it, with drafts and the whole history
+  // 'inspect' gives the audit unit's view of a record, including drafts and the full history.
   if (has(...readers))
     for (const subject of ['Finding', 'AnnualAuditReport'] as const) allow(['read', 'inspect'], subject, reached)
   if (has(...readers)) allow('read', 'Export', {accountId: actor.accountId, kind: exportFindingsJob})

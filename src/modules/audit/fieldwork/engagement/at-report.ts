@@ -1,5 +1,5 @@
-// The facts the rules check, as they were when the report went up. They are frozen with it, so that later changes have
-// no effect on them.
+// The facts about an engagement that compliance rules check. They are frozen when the report is submitted, so later
+// changes do not affect them.
 
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
@@ -28,18 +28,18 @@ export type Counted = {
   engagement: Pick<EngagementTable, 'scope' | 'conclusion' | 'answer'>
   objectives: number
   papers: readonly Pick<WorkingPaperTable, 'state' | 'preparerId' | 'reviewerId'>[]
-  /** The impairments of those on the team. */
+  /** The impairments to independence of the team's members. */
   impairments: readonly Pick<Impairment, 'officialId' | 'kind' | 'bars' | 'disclosed'>[]
   /**
-   * Whether the report discloses how the work was reviewed if no colleague could do it. A second look that is disclosed
-   * does not count as self-review.
+   * Whether the report discloses how the work was reviewed when no colleague was available. A disclosed self-check does
+   * not count as self-review.
    */
   disclosed: boolean
 }
 
 /**
- * The facts as they are now. Impairments that do not bar anybody need no disclosure. The conclusion of consulting is
- * its advice.
+ * Calculates an engagement's compliance facts from its current records. Only impairments that bar an auditor need
+ * disclosure. In a consulting engagement, the advice counts as the conclusion.
  */
 export const atReportOf = ({engagement, objectives, papers, impairments, disclosed}: Counted): AtReport => ({
   workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length,
@@ -54,7 +54,10 @@ export const atReportOf = ({engagement, objectives, papers, impairments, disclos
 export const isSelfReviewed = ({preparerId, reviewerId}: Counted['papers'][number]): boolean =>
   reviewerId !== null && reviewerId === preparerId
 
-/** Of a report on paper only the team is known, and the working papers if any were typed. The rest is not recorded. */
+/**
+ * Calculates the compliance facts for a report recorded from paper. Only facts about the team, and about any working
+ * papers entered in Mukda, are known.
+ */
 export const atPaperReportOf = ({papers, impairments}: Pick<Counted, 'papers' | 'impairments'>) => ({
   onPaper: true,
   auditorsWithinLookBack: auditorsWithinLookBack({impairments}),
@@ -65,7 +68,7 @@ export const atPaperReportOf = ({papers, impairments}: Pick<Counted, 'papers' | 
 export const isReportedOnPaper = ({atReport}: Pick<EngagementTable, 'atReport'>): boolean =>
   readFactsAtReport(atReport ?? '{}').onPaper === true
 
-/** The frozen facts. Null on any day before the report went up. */
+/** Returns the compliance facts frozen with the report, or null if the report had not been submitted by `day`. */
 export function readAtReport(
   {reportSubmittedOn, atReport}: Pick<EngagementTable, 'reportSubmittedOn' | 'atReport'>,
   day: Day,

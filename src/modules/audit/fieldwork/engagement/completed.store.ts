@@ -1,4 +1,4 @@
-// Completed engagements, for those who assess how an audit unit works.
+// Queries for completed engagements, used in quality assessments of an audit unit.
 import type {Reader} from '#core'
 import type {Day} from '#thai'
 import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
@@ -17,7 +17,10 @@ const columns = [
   'destroyedOn',
 ] as const
 
-/** `completedOn`: the day the governor decided on the report or, for consulting, the day it was closed. */
+/**
+ * A summary of a completed engagement. `completedOn` is the date of the governor's decision on the report or, for
+ * consulting, the closing date.
+ */
 export type CompletedEngagement = Pick<
   EngagementTable,
   'id' | 'unitId' | 'title' | 'fiscalYear' | 'number' | 'kind'
@@ -44,7 +47,8 @@ const completedOf = (row: Row): CompletedEngagement => {
 }
 
 /**
- * What an audit unit completed between two days (inclusive), ordered by id; never what was cancelled or destroyed.
+ * Lists the engagements that an audit unit completed between two dates (inclusive), ordered by id. Cancelled and
+ * destroyed engagements are excluded.
  */
 export async function completedEngagements(
   db: Reader,
@@ -66,7 +70,7 @@ export async function completedEngagements(
     .filter(({completedOn}) => completedOn !== null && from <= completedOn && completedOn <= to)
 }
 
-/** These engagements as they are now, whatever their state. */
+/** Loads summaries of the given engagements, keyed by id, whether or not they are completed. */
 export async function engagementsById(db: Reader, ids: readonly string[]): Promise<Map<string, CompletedEngagement>> {
   if (ids.length === 0) return new Map()
   const rows = await withAgencies(db).where('engagement.id', 'in', ids).execute()

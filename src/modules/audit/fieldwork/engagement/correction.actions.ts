@@ -1,4 +1,5 @@
-// Corrects the days and letters of an engagement's steps, also after later ones, with the records that copy them.
+// Corrects the dates and letter numbers of an engagement's steps, even after later steps, and updates the records that
+// hold copies of them.
 
 import type {Reader, Tx} from '#core'
 import {differs} from '#core'
@@ -27,7 +28,10 @@ import {noticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
-/** What was typed for this engagement, by the fields of the form, and the rows that hold a part of it. */
+/**
+ * Loads the values for an engagement's correction form, the names of the fields that apply, and the sign-off and
+ * distribution rows that store some of the values.
+ */
 export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
   const {signOffs} = await readEngagementFile(db, row, today)
   const approval = signOffs.findLast(({way, signedOn}) => way === 'paper' && signedOn === row.programmeApprovedOn)
@@ -36,10 +40,10 @@ export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
   const all: Correctable = {
     ...row,
     personDays: row.planId === null ? row.personDays : null,
-    // a signature given on screen has its true day
+    // Only an approval recorded from paper can be corrected. An on-screen signature already has the correct date.
     programmeApprovedOn: approval?.signedOn ?? null,
     signer: approval?.name ?? null,
-    // a start from paper is corrected at its mark, which shows the day too
+    // A start date recorded from paper is corrected in its paper entry instead, because that entry shows the date too.
     startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
     draftLetter: sentWithStep(sent, 'draft-report')?.letter ?? null,
   }
@@ -49,7 +53,10 @@ export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
   return {values: all, names, approval, sent}
 }
 
-/** A programme that was approved out of turn is for the rules to judge. */
+/**
+ * The step dates that must be in chronological order. The programme's approval date is exempt, because the compliance
+ * rules judge an approval that is out of order.
+ */
 const orderedDays = Object.values(dayOfState).filter((name) => name !== 'programmeApprovedOn')
 
 function dayProblems(row: EngagementTable, next: EngagementTable, today: Day): Problem[] {
@@ -74,7 +81,8 @@ function answerProblems(row: EngagementTable, next: EngagementTable, issued: Fin
   const [day] = issued.flatMap((each) => [each.respondedOn ?? today, each.lastFollowedUpOn ?? today]).sort()
   if (day && day < draftIssuedOn) problems.push(problemAt('draftIssuedOn', 'auditPaper.problem.afterNext', {day}))
   if (responseDueOn < draftIssuedOn) problems.push(problemAt('responseDueOn', 'engagement.problem.dueBeforeIssue'))
-  // the agency has relied on the day that it was shown
+  // The agency has relied on the response due date, so the date cannot be brought forward into the past while a
+  // response is pending.
   else if (
     responseDueOn < (row.responseDueOn ?? '') &&
     responseDueOn < today &&
@@ -86,7 +94,10 @@ function answerProblems(row: EngagementTable, next: EngagementTable, issued: Fin
 
 type Correction = Correctable & {reason: string}
 
-/** @throws Refusal not-found, forbidden; conflict: nothing differs; invalid, with all days at once */
+/**
+ * Corrects an engagement's details and the dates of its steps.
+ * @throws Refusal not-found, forbidden; conflict: no value has changed; invalid: lists all invalid dates together
+ */
 export const engagementCorrection = engagements.correction({
   action: 'lead',
   async apply(tx, row, typed: Correction, {deps}) {
@@ -114,7 +125,8 @@ export const engagementCorrection = engagements.correction({
       await insertSignOff(tx, {...approval, note: reason}, signed)
       await noteProgrammeApproval(tx, deps, row, signed.name, signed.signedOn)
     }
-    // A letter is drawn from the records as they are now, so it gets a new edition only while they are as it found them.
+    // A letter is generated from the current records, so archive a new version only if those records have not otherwise
+    // changed since it was sent.
     const isDraftCurrent = row.state === 'response' && (await editionsIssuedIn(tx.db, row.id)).length === 0
     const isNoticeCurrent = row.startedOn === null && !(await notifiedDays(tx.db, row))?.isMoved
     for (const [paper, letter, sentOn, template] of [
@@ -141,7 +153,7 @@ async function moveCopiedDays(
   for (const [state, name] of Object.entries(dayOfState))
     if (next[name] && next[name] !== row[name])
       await recordStep(tx, row.id, state as EngagementState, next[name], reason)
-  // the notice names the team of its day
+  // The notice names the team as of its date, so backdate the team's start along with the notice.
   if (next.notifiedOn && next.notifiedOn < (row.notifiedOn ?? '')) {
     const team = await membersOf(tx.db, row.id)
     if (team.every(({fromDay}) => fromDay >= (row.notifiedOn ?? '')))

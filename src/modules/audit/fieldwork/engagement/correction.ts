@@ -1,10 +1,11 @@
-// What can be put right in an engagement: what was typed with its steps, and the last step itself.
+// Defines how an engagement is corrected: the values entered with its steps can be changed, and the last step can be
+// withdrawn.
 
 import type {Translate} from '#core'
 import {engagementPath, pathOf} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
-/** The column that holds the day on which each state was entered, in their order. */
+/** Maps each engagement status, in workflow order, to the column with the date on which the status was reached. */
 export const dayOfState = {
   notified: 'notifiedOn',
   'programme-approved': 'programmeApprovedOn',
@@ -16,14 +17,20 @@ export const dayOfState = {
   closed: 'closedOn',
 } as const
 
-/** The state that its days show. */
+/** Derives an engagement's status from the step dates that are filled in. */
 export const stateByDays = (row: EngagementTable): EngagementState =>
   pathOf(row).findLast((state) => state !== 'planned' && state !== 'cancelled' && row[dayOfState[state]]) ?? 'planned'
 
-// A signed programme takes effect with the notice, so the two are withdrawn together.
+/**
+ * The columns cleared when the notice is withdrawn. A signed work programme takes effect with the notice, so its
+ * approval is cleared too.
+ */
 const unnotified = {notifiedOn: null, noticeLetter: null, programmeApprovedOn: null}
 
-/** What withdrawing the last step clears. A report is recalled instead. */
+/**
+ * For each status, the columns that are cleared when the last step is withdrawn. A submitted report has no entry,
+ * because it is recalled instead.
+ */
 export const clearedFrom: Partial<Record<EngagementState, Partial<EngagementTable>>> = {
   notified: unnotified,
   'programme-approved': unnotified,

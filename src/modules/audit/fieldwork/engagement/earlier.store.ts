@@ -1,11 +1,11 @@
-// Finds the engagement that came before another, to copy from.
+// Finds earlier engagements whose content can be copied into a new engagement.
 import {type ExpressionBuilder, sql} from 'kysely'
 import {type Ability, type Database, type Reader, visible} from '#core'
 import type {EngagementTable} from './tables.ts'
 
 export type Earlier = Pick<EngagementTable, 'id' | 'title' | 'fiscalYear' | 'number'>
 
-/** What there has to be to copy. */
+/** The table in which the earlier engagement must have rows to copy. */
 type Having = 'auditProcedure' | 'matrixRow'
 
 /** The unit's earlier engagements that were not cancelled, the latest first. */
@@ -23,14 +23,20 @@ const earlierThan = (db: Reader, {unitId, fiscalYear, number}: EngagementTable) 
     .orderBy('engagement.fiscalYear', 'desc')
     .orderBy('engagement.number', 'desc')
 
-/** The latest of them that has something to copy, as a query that can be narrowed. */
+/**
+ * Builds a query for the unit's latest earlier engagement that has rows in the table `having`. Callers can add
+ * conditions.
+ */
 export const earlierWith = (db: Reader, engagement: EngagementTable, having: Having) =>
   earlierThan(db, engagement)
     .select(['engagement.id', 'engagement.title', 'engagement.fiscalYear', 'engagement.number'])
     .where(sql<boolean>`exists (select 1 from ${sql.table(having)} it where it.engagement_id = engagement.id)`)
     .limit(sql.lit(1))
 
-/** Planned for or tied to the same item of the universe, copied or typed anew; or of the same title and agency. */
+/**
+ * Builds an SQL condition for engagements on the same subject. They are planned for or linked to the same auditable
+ * area (copied from another year or entered again), or have the same title and agency.
+ */
 export function hasSameSubject(db: Reader, {unitId, planItemId, agencyId, title}: EngagementTable) {
   const things = db
     .selectFrom('planItem')

@@ -1,5 +1,5 @@
-// The facts about engagements that the rules check: a constant number of queries for each batch, plus the impairments
-// of each team whose report has not gone up.
+// Loads the facts about engagements that compliance rules check. Each batch takes a constant number of queries, plus
+// those for the impairments of each team whose report is not yet submitted.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Batch, type Database, type Reader, type Recorded, readInBatches} from '#core'
@@ -21,14 +21,17 @@ export type EngagementFacts = {
   cancelledOn: Day | null
   serious: SeriousFinding[]
   referrals: Referral[]
-  /** Frozen with the report; before that, the present facts. */
+  /** The facts frozen when the report was submitted, or the current facts if it has not been submitted. */
   atReport: Partial<AtReport> | undefined
 }
 
 type EngagementRow = EngagementTable & {agencyName: string}
 type At = {day: Day; past: boolean}
 
-/** The facts on a day. `past` is set if that is not today; they are then reconstructed as far as the records allow. */
+/**
+ * Loads the compliance facts of a batch of engagements as of a date. For a past date (`at.past`), the facts are
+ * reconstructed as far as the records allow.
+ */
 export async function engagementFacts(db: Reader, which: Batch, at: At): Promise<EngagementFacts[]> {
   const rows = await engagementsToJudge(db, which, at)
   if (rows.length === 0) return []
@@ -45,7 +48,8 @@ export async function engagementFacts(db: Reader, which: Batch, at: At): Promise
   }
   return rows.map((row) => {
     const cancelledOn = cancellationBy(row, at.day)
-    // The edition that drops an audit cancels the engagement on the same day.
+    // A plan version that drops an audit cancels the engagement on the same date, so also check the plan of the day
+    // before.
     const planDays = cancelledOn ? [addDays(cancelledOn, -1), cancelledOn] : [at.day]
     return {
       engagement: row,
@@ -76,8 +80,8 @@ async function engagementsToJudge(db: Reader, which: Batch, at: At): Promise<Eng
 }
 
 /**
- * A cancelled engagement is checked only if its fieldwork had started or it has a matter for the governor. For a past
- * day, engagements that were opened later are left out.
+ * Builds the SQL condition for engagements that compliance rules check. A cancelled engagement is checked only if its
+ * fieldwork had started or it has a referral to the governor. For a past date, engagements opened later are excluded.
  */
 const stood =
   ({day, past}: At) =>
@@ -97,8 +101,8 @@ const stood =
   }
 
 /**
- * Whether the engagement was in the plan in force on the day it started or, if it has not started, on the day asked
- * for.
+ * Returns a function that tests whether an engagement was in the approved plan on its start date or, if it has not
+ * started, on the given date.
  */
 async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
   const unitIds = [...new Set(rows.flatMap(({planId, unitId}) => (planId ? unitId : [])))]
@@ -120,7 +124,7 @@ async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
   const itemKeys = new Set(items.map(({editionId, lineageId}) => `${editionId} ${lineageId}`))
   return ({planItemId, startedOn}: EngagementRow, today: Day): boolean => {
     const day = startedOn !== null && startedOn < today ? startedOn : today
-    // an audit that was carried over is in the plans of two years
+    // Check every year's plan, because a carried-over audit is in the plans of two years.
     const inForce = new Map(editions.filter((each) => (each.approvedOn ?? '') <= day).map((it) => [it.planId, it.id]))
     return [...inForce.values()].some((editionId) => itemKeys.has(`${editionId} ${planItemId}`))
   }
@@ -140,7 +144,7 @@ async function seriousFindings(db: Reader, ids: readonly string[]): Promise<Map<
   return Map.groupBy(found, ({engagementId}) => engagementId)
 }
 
-/** The facts of engagements whose report has not gone up, from the records. */
+/** Calculates the compliance facts from the current records, for engagements whose report has not been submitted. */
 async function liveCounts(
   db: Reader,
   rows: readonly EngagementRow[],
@@ -198,9 +202,8 @@ async function membersOn(db: Reader, ids: readonly string[], day: Day) {
 }
 
 /**
- * Engagements whose facts change because of events elsewhere: in their papers, their findings or the plan and, until
- * the report has gone up, with the people on the team. One query for each kind of event, and none for kinds that did
- * not occur.
+ * Lists the engagements whose compliance facts may be changed by events on other records: working papers, findings, the
+ * plan and, until the report is submitted, team members. Runs one query for each type of event that occurred.
  */
 export async function engagementsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
   const of = (...subjects: string[]) => [
@@ -212,7 +215,8 @@ export async function engagementsTouched(db: Reader, events: readonly Recorded[]
     ofImpairments(db, of('Impairment')),
     ofPlans(db, of('AnnualAuditPlan')),
     ofOfficials(db, of('Official', 'Auditor')),
-    // the event does not say which engagements a relative or a unit affects, so all that are under way are checked
+    // Events about an auditor's relative or a unit do not name the affected engagements, so all ongoing engagements are
+    // checked.
     of('AuditorKin', 'Unit').length > 0 ? underWay(db) : [],
   ])
   return [...new Set(found.flat())]
@@ -224,7 +228,10 @@ async function ofPapers(db: Reader, ids: string[]): Promise<string[]> {
   return rows.map(({engagementId}) => engagementId)
 }
 
-/** Only serious findings matter for the checks. One that was serious before may not be now. */
+/**
+ * Returns the engagement ids of the given findings. The rules check only serious findings, but all are included,
+ * because a finding may just have stopped being serious.
+ */
 async function ofFindings(db: Reader, ids: string[]): Promise<string[]> {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('finding').select('engagementId').where('id', 'in', ids).execute()

@@ -4,7 +4,8 @@ export const engagement: Subject = {
   name: 'engagement',
   label: {th: 'งานตรวจสอบ', en: 'audit engagement'},
   facts: {
-    // besides the facts the law asks for: duties that exist only for assurance do not apply to consulting
+    // The law does not require this fact. The rules use it to exempt consulting engagements from duties that apply only
+    // to assurance.
     kind: {
       type: 'text',
       values: ['assurance', 'consulting'],

@@ -14,7 +14,7 @@ export type WorkingPaperInFile = Pick<
   'id' | 'reference' | 'title' | 'state' | 'procedureId' | 'preparerId' | 'reviewerId' | 'version'
 > & {openNotes: number}
 
-/** Its working papers by reference, each with the number of review notes not yet cleared. */
+/** Lists an engagement's working papers in order of reference, each with its number of open review notes. */
 export async function papersInFile(db: Reader, engagementId: string): Promise<WorkingPaperInFile[]> {
   const rows = await db
     .selectFrom('workingPaper')
@@ -42,11 +42,11 @@ export const proceduresInFile = (db: Reader, engagementId: string): Promise<Audi
     .orderBy('id')
     .execute()
 
-/** Its signatures, the oldest first. */
+/** Lists an engagement's sign-offs, oldest first. */
 export const signOffsInFile = (db: Reader, engagementId: string): Promise<SignOffTable[]> =>
   db.selectFrom('signOff').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
-/** Its findings by number, each with the agency's answer and a proposed edition. */
+/** Lists an engagement's findings in order of number, each with the agency's response and any proposed amendment. */
 export const findingsInFile = (db: Reader, engagementId: string): Promise<(FindingTable & Heard)[]> =>
   db
     .selectFrom('finding')
@@ -70,30 +70,36 @@ export type SmallKind =
   | 'report'
   | 'decision'
 
-/** One row of a small table. `kind` says what the columns mean; columns that a kind does not use are null. */
+/**
+ * A row from one of an engagement's small child tables, in a shape common to all of them. `kind` determines what the
+ * columns mean, and unused columns are null.
+ */
 export type SmallRecord = {
   kind: SmallKind
   id: string
-  /** The objective, the document requested, the minutes, the recipient, the new state or the title of a paper. */
+  /**
+   * The row's main text. Depending on `kind`: the objective, requested document, minutes, recipient, new status or
+   * title of an approval request.
+   */
   words: string | null
   /**
-   * The conclusion, the role on the team, the letter, the kind of meeting, the reason why a peer was ended, or the
-   * state of a paper.
+   * The row's secondary text. Depending on `kind`: the conclusion, team role, letter number, meeting type, reason for
+   * ending a peer review, or status of an approval request.
    */
   more: string | null
-  /** The official or account concerned; for a report, its decision. */
+  /** The id of the official or account concerned. For a report, the id of its approval request. */
   who: string | null
   whoName: string | null
   fromDay: string | null
   toDay: string | null
-  /** Its position, its number of days or its minutes. */
+  /** The row's number. Depending on `kind`: the sort position, person-days, minutes worked or report version. */
   amount: number | null
   version: number | null
 }
 
 /**
- * Objectives, team, slots, peers, steps, requests, meetings, distribution, hours, reports and papers for decision, in
- * one query. Its people keep the names that they bore when it was done.
+ * Loads an engagement's objectives, team, schedule, peer reviewers, steps, document requests, meetings, distribution
+ * list, hours, reports and approval requests in one query. Officials appear under the names they had on `doneOn`.
  */
 export async function smallRecords(db: Reader, engagementId: string, doneOn: string | null): Promise<SmallRecord[]> {
   const {rows} = await sql<SmallRecord & Record<'title' | 'firstName' | 'surname' | 'renamedId', string | null>>`

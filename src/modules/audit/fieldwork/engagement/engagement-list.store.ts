@@ -1,4 +1,4 @@
-// The list of engagements, with its years and the items of the plan for which none has been opened.
+// Queries for the engagement list, its fiscal years, and the plan items that have no engagement yet.
 
 import {sql} from 'kysely'
 import {
@@ -20,7 +20,7 @@ import type {PlanItemTable} from '../../tables.ts'
 import {assurancePath} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
-/** The steps an engagement may have taken, the last first, each with its day. */
+/** The date columns of an engagement's steps with their SQL names, last step first. */
 const steps = {
   closedOn: 'closed_on',
   reportDecidedOn: 'report_decided_on',
@@ -48,16 +48,19 @@ const shown = {
   steppedOn: `coalesce(${Object.values(steps).join(', ')})`,
 } as const
 
-/** `step`: the latest step, with its day. */
+/** A row of the engagement list. `step` is the latest step taken, and `steppedOn` its date. */
 export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> &
   ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
 
-/** `officialId`: a member of the present team. */
+/** The filter of the engagement list. `officialId` selects engagements whose current team includes that official. */
 export type EngagementFilter = {year: number; state?: string; officialId?: string}
 
 type Condition = readonly [text: string, ...values: (string | number)[]]
 
-/** Engagements of one unit are next to each other in an index, ordered by year. */
+/**
+ * The SQL condition for the engagements that a user may read. `index` is an index hint, set if they all belong to one
+ * unit.
+ */
 type Reached = {condition: Condition; index: string}
 
 const marks = (values: readonly string[]) => values.map(() => '?').join(', ')
@@ -68,8 +71,8 @@ const reachedBy = (db: Reader, ability: Ability, units: readonly string[]): Reac
   cachedReach(ability, `${isServer(db)} ${units.join()}`, () => readReach(db, ability, units))
 
 /**
- * Engagements of the reader's units, and those he reviews as a peer.
- * @throws Error if the reader's rules have another form
+ * Builds the SQL condition for the engagements of the user's units and those that the user reviews as a peer.
+ * @throws Error if the user's permissions depend on anything but unit ids and engagement ids
  */
 function readReach(db: Reader, ability: Ability, units: readonly string[]): Reached {
   const found = branches(ability, 'read', 'Engagement')
@@ -91,8 +94,8 @@ const onTeam = `exists (select engagement_member.id from engagement_member
   where engagement_member.engagement_id = engagement.id and official_id = ? and to_day is null)`
 
 /**
- * Jumps from each year to the next lower one. The embedded database would otherwise read every engagement; the server
- * skips by itself.
+ * Builds recursive SQL that lists a unit's fiscal years by jumping through the index. The embedded database would
+ * otherwise read every engagement, while the database server skips by itself.
  */
 const stepsThrough = (index: string) => `select year from (
   with recursive years (year) as (
@@ -111,7 +114,10 @@ function yearsOf(db: Reader, {condition: [where, ...values], index}: Reached): C
 const unopenedFrom = `annual_audit_plan join plan_edition on plan_edition.plan_id = annual_audit_plan.id
   join plan_item on plan_item.edition_id = plan_edition.id
   left join engagement as opened on opened.plan_item_id = plan_item.lineage_id and opened.state <> 'cancelled'`
-/** Not carried work from outside the plan, which is open under its own id, nor what a later plan carries or drops. */
+/**
+ * The SQL condition for approved plan items that have no engagement. Excludes carried-over audits from outside the
+ * plan, which are open under their own id, and items that a later plan carries over or drops.
+ */
 const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ?
   and plan_edition.state = 'approved' and opened.id is null
   and not exists (select 1 from engagement as special where special.id = plan_item.lineage_id)
@@ -121,17 +127,15 @@ const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fisca
   and not exists (select 1 from plan_drop join plan_edition as its on its.id = plan_drop.edition_id
     where plan_drop.lineage_id = plan_item.lineage_id and its.state = 'approved')`
 
-/**
- * What the page needs besides the rows is repeated in each of them, because a round trip to a server takes longer than
- * the answer.
- */
+/** Page-level values repeated in every row of the list, to save round trips to the database server. */
 type Beside = {years: string; unopened: number}
 
 type Stretch = {before: string | null; limit: number}
 
 /**
- * The engagements of a year that the reader may read, the latest first, continued after a place. `units`: the audit
- * units the reader belongs to or oversees; `planning`: the unit whose unopened items are counted.
+ * Lists one page of a year's engagements that the user may read, latest first, after the cursor `before`. `units` are
+ * the audit units that the user belongs to or oversees. `planning` is the unit whose plan items without an engagement
+ * are counted.
  */
 export async function listEngagements(
   db: Reader,
@@ -173,7 +177,10 @@ export const countByState = (db: Reader, ability: Ability, year: number) =>
     .groupBy('state')
     .execute()
 
-/** The engagements of years before `year` that are, or are not, carried into its plan in force. */
+/**
+ * Builds a query for the engagements of years before `year` that are carried over into that year's approved plan or, if
+ * `isCarried` is false, that are not.
+ */
 function engagementsBefore(
   db: Reader,
   ability: Ability,
@@ -200,7 +207,10 @@ function engagementsBefore(
     )
 }
 
-/** They count among the year's own. A cancelled engagement of a plan's item does not, as the item is unopened again. */
+/**
+ * Lists earlier engagements carried over into the year's plan, which count as that year's work. A cancelled engagement
+ * of a plan item is excluded, because the item counts as unopened again.
+ */
 export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilter) =>
   engagementsBefore(db, ability, filter, true)
     .select(['id', 'title', 'number', 'kind', 'state', 'agencyId', 'reportSubmittedOn', 'fiscalYear as carriedFrom'])
@@ -210,7 +220,9 @@ export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilt
     .$castTo<ListedEngagement & Pick<EngagementTable, 'reportSubmittedOn'> & {carriedFrom: number}>()
     .execute()
 
-/** The engagements of years before `year` that are neither over nor carried into it, the oldest first. */
+/**
+ * Lists the unfinished engagements of earlier years that were not carried over into the filter's year, oldest first.
+ */
 export async function openBefore(db: Reader, ability: Ability, filter: EngagementFilter) {
   const states = assurancePath.filter((each) => each !== 'closed')
   const rows = await engagementsBefore(db, ability, filter, false)
@@ -234,7 +246,7 @@ export async function engagementYears(db: Reader, ability: Ability, units: reado
   return latestFirst((await rawQuery<{year: number}>(db, text, values)).map(({year}) => year))
 }
 
-/** The same years, taken from the rows of the list if it has any. */
+/** Parses the fiscal years that have engagements from a row of `listEngagements`, latest first. */
 export const yearsBeside = ({years}: Beside): number[] => latestFirst(years.split(',').map(Number))
 
 type PlannedItem = Pick<PlanItemTable, 'lineageId' | 'what' | 'kind' | 'months' | 'personDays'>

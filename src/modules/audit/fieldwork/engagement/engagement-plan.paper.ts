@@ -1,4 +1,5 @@
-// The work programme, the engagement plan and its matrix as A4 papers, always in Thai.
+// Builds the work programme, the engagement plan and the risk and control matrix as printable A4 documents, always in
+// Thai.
 
 import {type Deps, translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, officeNames, shownBlocks} from '#services/approvals'
@@ -22,7 +23,7 @@ const text = (text: string | null): DocumentBlock => ({kind: 'text', text: text 
 
 type Signer = {name: string; post: string; when: string | null; how: string | null}
 
-/** An A4 paper of the audit unit: heading, content, and who signed it or is to sign. */
+/** A printable A4 document of the audit unit: its heading, content and signature blocks. */
 export type Sheet = {
   title: string
   crumbs: []
@@ -31,17 +32,20 @@ export type Sheet = {
   back: string
   blocks: DocumentBlock[]
   signers: Signer[]
-  /** Follows the signatures, on pages that lie on their side. */
+  /** An annex printed after the signatures, in landscape orientation. */
   annex: {title: string; blocks: ReturnType<typeof shownBlocks>} | null
 }
 
-/** Whether the plan, its programme and its matrix await approval. Advice and audits from paper go on without signatures. */
+/**
+ * Whether the engagement plan, work programme and matrix still await approval. Consulting engagements and audits
+ * recorded from paper proceed without sign-offs.
+ */
 export function isPlanDraft(file: EngagementFile): boolean {
   if (programmeSignOffs(file).length > 0) return !programmeApproval(file)
   return !file.engagement.programmeApprovedOn && !file.engagement.startedOn
 }
 
-/** แนวการตรวจสอบ */
+/** Builds the printable work programme (แนวการตรวจสอบ). */
 export async function programmeSheet(deps: Deps, read: FileRead): Promise<Sheet> {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
@@ -56,7 +60,7 @@ export async function programmeSheet(deps: Deps, read: FileRead): Promise<Sheet>
   }
 }
 
-/** แผนการปฏิบัติงานตรวจสอบ */
+/** Builds the printable engagement plan (แผนการปฏิบัติงานตรวจสอบ). */
 export async function planSheet(deps: Deps, read: FileRead): Promise<Sheet> {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   const {small} = file
@@ -93,13 +97,19 @@ function risksBlocks({engagement: {risks}, matrix}: EngagementFile): DocumentBlo
   return [...(risks === null ? [] : [text(risks)]), text(`รายละเอียดตาม${matrixName}แนบท้าย จำนวน ${matrix.length} ข้อ`)]
 }
 
-/** What the signatures cover of the matrix, so without its results. */
+/**
+ * Builds the annex with the risk and control matrix. Test results are left out, because the signatures do not cover
+ * them.
+ */
 const annexOf = (documentName: string, file: EngagementFile): Sheet['annex'] =>
   file.matrix.length === 0
     ? null
     : {title: `${matrixName} แนบท้าย${documentName}`, blocks: shownBlocks(matrixBlocks(file, null))}
 
-/** The matrix with its results. `withFindings`: the reader may see them. */
+/**
+ * Builds the printable risk and control matrix with its test results. `withFindings` is true if the user may see the
+ * findings.
+ */
 export async function matrixSheet(deps: Deps, read: FileRead, withFindings: boolean) {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
@@ -140,7 +150,10 @@ const factsOf = (agency: string, {engagement}: EngagementFile): DocumentBlock =>
   ],
 })
 
-/** Whoever left stays in it for the days he had. Whoever took over after the report did none of the work. */
+/**
+ * Builds the table of the engagement team. Former members are listed with the days they were scheduled for. Members who
+ * joined after the report are omitted, because they did none of the work.
+ */
 function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: EngagementFile): DocumentBlock[] {
   const places = placesUntil(small, reportSubmittedOn)
   const people = [...new Map(places.map((place) => [place.who, place])).values()]
@@ -168,7 +181,10 @@ function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: Engagem
 
 function programmeBlocks({engagement, procedures, small, papers}: EngagementFile): DocumentBlock[] {
   if (procedures.length === 0) return [text('ยังไม่ได้กำหนดวิธีการตรวจสอบ')]
-  /** Somebody who leaves is named only for what he has begun, or what is due in his time. */
+  /**
+   * Returns the name of a procedure's assignee. A departing auditor is named only if the procedure has been started or
+   * is due before the departure.
+   */
   function assigneeOf({id, officialId, dueOn}: AuditProcedureTable) {
     const {whoName, toDay} = small.member.findLast(({who}) => who === officialId) ?? {}
     const workEnds = engagement.fieldworkEndedOn ?? dueOn
@@ -209,7 +225,10 @@ function programmeBlocks({engagement, procedures, small, papers}: EngagementFile
   ]
 }
 
-/** Only signatures that are valid for the printed text. If there is none, a line to sign on. */
+/**
+ * Builds the signature blocks. Each shows a signature only if it is valid for the printed text, and otherwise a blank
+ * line to sign on.
+ */
 const signersOf = (file: EngagementFile): Signer[] => [
   signer('ผู้จัดทำ', submissionOf(file)),
   signer('ผู้สอบทานและอนุมัติ', programmeApproval(file)),

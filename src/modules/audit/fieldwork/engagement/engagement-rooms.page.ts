@@ -1,4 +1,4 @@
-// The rooms of an engagement: each part of the work in one line, with its state and a link to it.
+// The section links on an engagement's page: one line for each part of the work, with its status.
 
 import {can} from '#core'
 import type {PageReader} from '#web'
@@ -12,7 +12,7 @@ import {type EngagementFile, teamOf} from './read-engagement.ts'
 
 type SectionLink = {label: string; note: string; href: string; tone: 'neutral' | 'good' | 'attention'}
 
-/** Makes one line. `key` names its label and the end of its address. */
+/** Builds one section link. `key` is the last part of both its message key and its URL. */
 type LinkBuilder = (key: string, note: string, tone?: SectionLink['tone']) => SectionLink
 
 export function sectionLinksOf(file: EngagementFile, reader: PageReader): SectionLink[] {
@@ -32,7 +32,7 @@ export function sectionLinksOf(file: EngagementFile, reader: PageReader): Sectio
   const ledgers = can(ability, 'read', 'Ledger', {...engagement, engagementId: engagement.id})
     ? [rowOf('ledgers', t('engagement.room.ledgersNote'))]
     : []
-  // a peer from outside reads only the file he reviews
+  // A peer reviewer sees only the sections needed for the review.
   if (!inspects(ability, engagement)) return [...programme, papers, ...ledgers, team]
   return [
     team,

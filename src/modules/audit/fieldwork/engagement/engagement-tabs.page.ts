@@ -9,7 +9,10 @@ type Tab = (typeof tabs)[number]
 
 const panels = new Set<Tab>(['overview', 'plan', 'history'])
 
-/** @param current null on the engagement's own page, where the address says which panel is seen */
+/**
+ * Builds an engagement's tab bar.
+ * @param current the active tab, or null on the engagement's own page, where the URL fragment selects the panel
+ */
 export function engagementTabs(
   engagement: Pick<EngagementTable, 'id' | 'unitId' | 'kind'>,
   {ability, t}: PageReader,

@@ -12,9 +12,9 @@ import {isOver} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
- * The engagement, locked, if the actor may do this. `version` is null if the change does not replace fields of the
- * engagement itself.
- * @throws Refusal not-found, forbidden; conflict: changed meanwhile, or over
+ * Locks an open engagement and checks that the actor may perform `action`. `version` is null if the change does not
+ * replace fields of the engagement itself.
+ * @throws Refusal not-found, forbidden; conflict: the engagement has changed meanwhile, or is closed or cancelled
  */
 export async function engagementFor(
   tx: Tx,
@@ -28,7 +28,10 @@ export async function engagementFor(
   return row
 }
 
-/** The same for somebody who works on it. @throws Refusal forbidden: neither on its team nor head of the unit */
+/**
+ * Locks an open engagement for work by a team member or the chief audit executive.
+ * @throws Refusal forbidden: the actor is neither
+ */
 export async function engagementOfTeam(tx: Tx, id: string, version: number | null = null): Promise<EngagementTable> {
   const row = await engagementFor(tx, id, 'work', version)
   await requireTeam(tx, row)
@@ -47,7 +50,9 @@ async function open(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state
 export const recordStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
   engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
 
-/** @throws Refusal conflict: the audit has an engagement, of whichever year, or the governor has dropped it */
+/**
+ * @throws Refusal conflict: the plan item already has an engagement in any year, or the governor has dropped the item
+ */
 export async function requireUnopened({db}: Tx, unitId: string, lineageId: string): Promise<void> {
   if ((await engagementsOfLineages(db, unitId, [lineageId])).some(({state}) => state !== 'cancelled'))
     throw conflict('engagement.problem.openedAlready')
@@ -56,7 +61,7 @@ export async function requireUnopened({db}: Tx, unitId: string, lineageId: strin
 
 /**
  * Opens an engagement for an item of the approved plan.
- * @throws Refusal not-found, forbidden; conflict: it has one already
+ * @throws Refusal not-found, forbidden; conflict: the item already has an engagement
  */
 export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
   const found = await approvedItem(tx.db, lineageId)
@@ -94,7 +99,7 @@ export async function planEngagement(tx: Tx, id: string, {version, ...input}: Pl
   await engagements.change(tx, row, input, 'planned')
 }
 
-/** For consulting: who asked for it, and the agreed scope. */
+/** Records who requested a consulting engagement, and the agreed scope. */
 export async function agreeAdvice(tx: Tx, id: string, {version, ...input}: Agreement): Promise<void> {
   const row = await engagementOfTeam(tx, id, version)
   if (input.askedOn > tx.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])

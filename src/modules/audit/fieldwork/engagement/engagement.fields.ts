@@ -1,7 +1,7 @@
 import {field, type Input, type Versioned} from '#web'
 import {auditKinds} from '../../audit-kind.ts'
 
-/** Outside the plan: who ordered it, and why. */
+/** The fields for opening an engagement outside the annual plan, including who ordered it and why. */
 export const specialFields = {
   title: field.text(240, {label: 'engagement.form.special.name'}),
   agencyId: field.reference({label: 'engagement.fact.agency'}),
@@ -26,7 +26,7 @@ const planPart = (name: string, extras: {neededWhen?: string} = {}) =>
     rows: 5,
   })
 
-/** The plan for the work itself. */
+/** The fields of the engagement plan: scope, criteria and risks. */
 export const planFields = {
   scope: planPart('scope', {neededWhen: 'stage.needed.notice'}),
   criteria: planPart('criteria'),
@@ -34,7 +34,7 @@ export const planFields = {
 }
 export type Planned = Versioned<typeof planFields>
 
-/** For consulting: who asked for it, and what was agreed. */
+/** The fields that record who requested a consulting engagement, and the agreed scope. */
 export const agreementFields = {
   askedBy: field.text(200, {label: 'engagement.advice.askedBy'}),
   askedOn: field.actDay({label: 'engagement.advice.askedOn'}),
@@ -45,7 +45,10 @@ export type Agreement = Versioned<typeof agreementFields>
 const stepDay = (name: string) => field.omissible(field.actDay({label: `engagement.fact.${name}`}))
 const letter = (label: string) => field.omissible(field.text(120, {label, width: 'medium'}))
 
-/** The form has only those that were typed for this engagement. */
+/**
+ * All fields of an engagement that can be corrected. The form shows only the fields that were entered for the
+ * engagement.
+ */
 export const correctableFields = {
   title: specialFields.title,
   personDays: field.omissible(specialFields.personDays),

@@ -15,7 +15,7 @@ import {blocksBefore, mayReportFromPaper} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
-/** What the head of the unit can record from paper next in an engagement. */
+/** Builds the menu entry for the next step that the chief audit executive can record from paper. */
 function fromPaperMenu(file: EngagementFile, t: Translate) {
   const {engagement} = file
   const entry = (name: string, end: string) => [
@@ -46,7 +46,7 @@ export const engagementBadge = ({state}: Pick<EngagementTable, 'state'>, t: Tran
 export const nameOf = ({number, fiscalYear}: Pick<EngagementTable, 'number' | 'fiscalYear'>, t: Translate): string =>
   t('engagement.numbered', {number, year: fiscalYear})
 
-/** The form in which each next state is entered with its day. */
+/** For each status, the path suffix of the form that moves an engagement into that status. */
 const forms: Partial<Record<EngagementState, string>> = {
   notified: '/notice',
   'programme-approved': '/programme',
@@ -58,7 +58,10 @@ const forms: Partial<Record<EngagementState, string>> = {
   closed: '/closure',
 }
 
-/** The whole team takes these steps, on the pages of the programme and the report. All others are the head's alone. */
+/**
+ * The statuses that any team member can move an engagement into, on the programme and report pages. Only the chief
+ * audit executive takes the other steps.
+ */
 const byTheTeam = new Set<EngagementState>(['programme-approved', 'final-report', 'follow-up'])
 
 const isFollowedUp = (row: EngagementTable) => ['follow-up', 'closed'].includes(row.state) && !isReportedOnPaper(row)
@@ -167,7 +170,7 @@ function stepsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang,
   })
 }
 
-/** The next step, and what still prevents it. */
+/** Builds the panel that shows the engagement's next step and what still blocks it. */
 function gateOf(
   engagement: EngagementRow,
   file: EngagementFile,

@@ -46,7 +46,10 @@ import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
 import {earlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
-/** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */
+/**
+ * Reads the list's filter from the request. For a peer reviewer, the year defaults to the latest year with an
+ * engagement to review.
+ */
 async function requestedEngagements(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
@@ -83,7 +86,8 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   }
   const earlier = before === null && !list.rows ? await earlierAudits(db, planning, filter, reader) : null
   const page = engagementsPage(read, reader)
-  // The cards of unopened and earlier work stand below the rows, so these links announce them on the first screen.
+  // The cards for unopened plan items and earlier years' work are below the list, so these links make them visible
+  // without scrolling.
   const quickFilters = [
     {label: reader.t('engagement.unopened'), href: '#unopened', value: page.unopened.length},
     ...linksToOpenWork(earlier),
@@ -108,7 +112,7 @@ export const engagementCrumbs = ({id, title}: EngagementRow, t: Translate) => [
   {label: title, href: engagementPath(id)},
 ]
 
-/** A `load` for those who may do this with the engagement. */
+/** Creates a form's `load` function, which loads the engagement and requires the permission for `action`. */
 export const loadEngagement = (deps: Deps, action: Action<'Engagement'>) => async (ctx: Ctx) => {
   const engagement = await engagementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
@@ -156,7 +160,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   form('answer', {
     path: `${one}/answer`,
     ...ofEngagement,
-    // programs may send more than the page lets one type
+    // API clients may send a longer text than the page's input allows.
     fields: {answer: field.prose(20_000, {label: 'engagement.advice.answer', max: 8000, rows: 10})},
     run: (tx, {id}, input, {version}) => giveAdvice(tx, id, {...input, version}),
   })
@@ -238,7 +242,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const [file, panels, history] = await Promise.all([
     readEngagementFile(deps.db, engagement, reader.today),
     panelsOf(deps, caller, {subject: 'Engagement', id: engagement.id}, lang),
-    // a whole audit leaves a long history: the page shows its latest part and links to the rest
+    // An audit has a long history, so the page shows the latest events and links to the rest.
     timelineFor(deps, caller, 'Engagement', engagement.id, lang, 8),
   ])
   const beside = [...(await lastAuditPanels(deps.db, file, reader)), ...panels]

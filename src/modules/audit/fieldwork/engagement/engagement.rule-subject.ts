@@ -9,7 +9,7 @@ import {engagementOccurrences, reportRule} from './occurrences.ts'
 import {engagementResolvingForm} from './resolving-forms.ts'
 import {worstOf} from './serious-finding.ts'
 
-/** Engagements, as the rules check them. */
+/** Supplies the facts about engagements to the compliance rules. */
 export const engagementRuleSubject: RuleSubject = {
   subject,
   record: 'Engagement',

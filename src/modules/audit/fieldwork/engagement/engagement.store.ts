@@ -14,7 +14,8 @@ export const engagements = entity('engagement', {
     routine: ['audit.hours.recorded'],
   },
   as: {kind: 'auditKind', state: 'engagementState', specialLetter: 'letter', noticeLetter: 'letter'},
-  // the event's day and reason, where it came from, and the facts of the report
+  // Left out of the audit trail's changes: dates and reasons, which the event itself records, the link to the plan, and
+  // the frozen report facts.
   unlogged: [
     ...stepDays,
     'closedOn',
@@ -27,7 +28,10 @@ export const engagements = entity('engagement', {
   ],
 })
 
-/** Each state an engagement has entered. The event of the engagement tells of it. */
+/**
+ * The status history of engagements. Each change of status is recorded in the audit trail by the engagement's own
+ * event.
+ */
 export const engagementSteps = withEvents('engagementStep', {
   subject: 'Engagement',
   of: 'engagementId',
@@ -54,7 +58,10 @@ const withAgencies = (db: Reader) =>
     .selectAll('engagement')
     .select(engagementAgencyColumns)
 
-/** Selects an engagement with `planYear`, the latest year whose plan in force has it, or null if no plan has it. */
+/**
+ * Selects an engagement with `planYear`: the latest fiscal year whose approved plan includes the engagement, or null if
+ * there is none.
+ */
 const withPlanYear = (db: Reader, id: string) =>
   withAgencies(db)
     .select((select) =>
@@ -82,7 +89,10 @@ export async function visibleOrDestroyed(db: Reader, ability: Ability, id: strin
   return row && withAgency(row)
 }
 
-/** Nothing below the address of a destroyed engagement can be opened. */
+/**
+ * Loads an engagement that the user may read. Returns undefined for a destroyed engagement, so that none of its
+ * subpages can be opened.
+ */
 export async function visibleEngagement(db: Reader, ability: Ability, id: string) {
   const row = await visibleOrDestroyed(db, ability, id)
   return row?.destroyedOn ? undefined : row
@@ -100,10 +110,12 @@ const headColumns = [
   'state',
 ] as const
 
-/** What every page below an engagement shows of it, and what its permissions depend on. */
+/** The engagement columns that all its subpages display and that its permissions depend on. */
 export type EngagementHead = Pick<EngagementTable, (typeof headColumns)[number]>
 
-/** The engagement without its long texts and the name of its agency. */
+/**
+ * Loads only the header columns of an engagement that the user may read, without the long texts or the agency's name.
+ */
 export async function visibleEngagementHead(
   db: Reader,
   ability: Ability,
@@ -118,13 +130,13 @@ export async function visibleEngagementHead(
   return row && reaches(ability, 'read', 'Engagement', {id, unitId: row.unitId}) ? row : undefined
 }
 
-/** For a document, so without checking what the reader may see. */
+/** Loads an engagement without a permission check, for generating documents. */
 export async function engagementById(db: Reader, id: string): Promise<EngagementRow | undefined> {
   const row = await withAgencies(db).where('engagement.id', '=', id).executeTakeFirst()
   return row && withAgency(row)
 }
 
-/** Which of these plan items have an engagement that is not cancelled. */
+/** Lists the engagements opened for a plan's items, except cancelled engagements. */
 export const engagementsOfItems = (db: Reader, planId: string) =>
   db
     .selectFrom('engagement')
@@ -158,6 +170,6 @@ const starts = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
   db.selectFrom('engagement').select(['id', 'kind', 'startedOn']).where('id', 'in', ids),
 )
 
-/** Without checking what the reader may see. */
+/** Loads the type and start date of the given engagements, without a permission check. */
 export const engagementStarts = async (db: Reader, ids: string[]): Promise<EngagementStart[]> =>
   ids.length === 0 ? [] : starts(db, {ids})

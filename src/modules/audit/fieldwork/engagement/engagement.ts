@@ -5,7 +5,7 @@ import type {EngagementState, EngagementTable} from './tables.ts'
 export const engagementsPath = '/audit/engagements'
 export const engagementPath = (id: string): string => `${engagementsPath}/${id}`
 
-/** Words `engagement.state.<state>`. */
+/** The statuses of an assurance engagement, in order. Their labels have the message keys `engagement.state.<state>`. */
 export const assurancePath = [
   'planned',
   'notified',
@@ -18,7 +18,10 @@ export const assurancePath = [
   'closed',
 ] as const satisfies readonly EngagementState[]
 
-/** The states of consulting: advice is agreed, given and answered for, but there are no findings. */
+/**
+ * The statuses of a consulting engagement, in order. It has no work programme and no findings, so it skips those
+ * stages.
+ */
 const consultingPath = [
   'planned',
   'notified',
@@ -29,7 +32,10 @@ const consultingPath = [
 
 export const isConsulting = ({kind}: Pick<EngagementTable, 'kind'>): boolean => kind === 'consulting'
 
-/** What a plan knows it by. One from outside the plan is carried into the next under its own id. */
+/**
+ * Returns the id that identifies an engagement's audit across plans: its plan item's lineage id, or its own id if it
+ * was opened outside the plan.
+ */
 export const planLineageOf = ({id, planItemId}: Pick<EngagementTable, 'id' | 'planItemId'>): string => planItemId ?? id
 
 export const pathOf = (engagement: Pick<EngagementTable, 'kind'>): readonly EngagementState[] =>
@@ -42,7 +48,7 @@ export function nextState(engagement: Pick<EngagementTable, 'kind' | 'state'>): 
   return at < 0 ? null : (path[at + 1] ?? null)
 }
 
-/** The days on which it came from one state to the next, in order. */
+/** The columns with the dates of an engagement's steps, in workflow order. */
 export const stepDays = [
   'notifiedOn',
   'programmeApprovedOn',
@@ -53,16 +59,16 @@ export const stepDays = [
   'reportDecidedOn',
 ] as const satisfies readonly (keyof EngagementTable)[]
 
-/** Whether it is over. Then nothing in it changes any more, except the follow-up of open findings. */
+/** Whether the engagement is closed or cancelled. After that, only the follow-up of its open findings can change. */
 export const isOver = ({state}: Pick<EngagementTable, 'state'>): boolean => state === 'closed' || state === 'cancelled'
 
-/** Whether it has reached at least this state. */
+/** Whether the engagement is in the given status or a later status. */
 export function hasReached(engagement: Pick<EngagementTable, 'kind' | 'state'>, state: EngagementState): boolean {
   const path = pathOf(engagement)
   return path.indexOf(engagement.state) >= path.indexOf(state) && path.includes(engagement.state)
 }
 
-/** What still prevents the next state, and where to put it right. */
+/** An unmet condition that blocks an engagement's next step, with a link to the page where it can be resolved. */
 export type Block = {message: Message; href: string}
 
 /** Names the work of an engagement within a Thai sentence. Most titles already begin with the verb, which is not repeated. */

@@ -45,7 +45,7 @@ const fieldsOf = ({year, state, officialId}: EngagementFilter, without = ''): [s
   return all.filter((each): each is [string, string] => each[1] !== undefined && each[0] !== without)
 }
 
-/** `auditors`: includes the one that the list is filtered by. */
+/** The list's filter with the data needed to label it. `auditors` includes the auditor that the list is filtered by. */
 type Named = {filter: EngagementFilter; auditors: readonly AuditorRow[]; ownId: string | null}
 
 type EngagementsPageData = Named & {
@@ -61,8 +61,8 @@ type EngagementsPageData = Named & {
 }
 
 /**
- * The filter and years of a page, the same for all readers with the same permissions. Abilities are rebuilt when units
- * change.
+ * Caches the page's filter controls and year links, which are identical for users with the same permissions. The cache
+ * is keyed by `Ability`, which is rebuilt when units change.
  */
 const cachedFrame = cacheFor<Ability, Frame>(100)
 
@@ -70,7 +70,7 @@ type Frame = ReturnType<typeof makeFrame>
 
 function frameOf(read: EngagementsPageData, reader: PageReader): Frame {
   const {filter, years, outside, leads, unopened} = read
-  // not cached, because an auditor's name can change
+  // A page filtered by auditor is not cached, because the auditor's name can change.
   if (filter.officialId !== undefined) return makeFrame(read, reader)
   const key = `${reader.lang} ${reader.today} ${fieldsOf(filter).join()} ${years.join()} ${outside} ${leads} ${unopened.length}`
   return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
@@ -139,7 +139,7 @@ function itemsOf(
 const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
 const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
-/** The words that every row needs, looked up once. */
+/** Translates once the labels that every row needs. */
 const makeLabels = (t: Translate) => ({
   badges: Object.fromEntries(states.map((state) => [state, engagementBadge({state}, t)])),
   kinds: Object.fromEntries(auditKinds.map((kind) => [kind, t(`audit.kind.${kind}`)])),

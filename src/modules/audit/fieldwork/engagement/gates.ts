@@ -1,4 +1,5 @@
-// The gates between the states of an engagement. They are pure functions, so that page, button and tests always agree.
+// The preconditions (gates) for each change of an engagement's status. They are pure functions, so the page, the action
+// and the tests always agree.
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {awaitsReply} from '../../follow-up/finding/answer/answer.ts'
@@ -13,7 +14,10 @@ import type {EngagementState} from './tables.ts'
 
 type Gate = (file: EngagementFile, today: Day) => Block[]
 
-/** Why the engagement cannot enter a state yet, each reason with the page where it is put right. Empty if it can. */
+/**
+ * Lists the unmet conditions that keep an engagement from entering a status, each with a link to resolve it. Empty if
+ * the step is allowed.
+ */
 export const blocksBefore = (to: EngagementState, file: EngagementFile, today: Day): Block[] =>
   (gates[to] ?? (() => []))(file, today)
 
@@ -37,7 +41,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     isConsulting(file.engagement)
       ? [...unless(file.engagement.askedBy !== null, file, 'noAgreement', '#advice'), ...teamGate(file, today)]
       : [
-          // a programme that was changed after its approval is reviewed again before work continues
+          // A work programme that was changed after its approval must be reviewed again before work continues.
           ...unless(isProgrammeApproved(file), file, 'programmeNotReviewed', '/programme'),
           ...teamGate(file, today),
         ],
@@ -55,7 +59,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     ]
   },
   response: (file) => [
-    // the gaps of the matrix stand in the draft and in the report
+    // The matrix must be approved, because its control gaps appear in the draft and final reports.
     ...unless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
     ...counted(file.findings.filter(isIncomplete).length, file, 'findingsIncomplete', '/findings'),
     ...unless(hasMeeting(file, 'closing'), file, 'noClosingMeeting', '/meetings'),
@@ -63,10 +67,11 @@ const gates: Partial<Record<EngagementState, Gate>> = {
   'final-report': (file, today) => {
     if (isConsulting(file.engagement)) return unless(file.engagement.answer !== null, file, 'noAnswer', '#advice')
     const due = file.engagement.responseDueOn
-    // an agency that does not answer in time is reported as not having answered
+    // A missing response blocks the report only until its due date. After that, the report states that the agency did
+    // not respond.
     const waits = (finding: Finding) => awaitsAnswer(finding, finding.answerDueOn ?? due, today)
     const unreplied = file.findings.filter((finding) => awaitsReply(finding) && !waits(finding)).length
-    // a paper that was changed after its review is reviewed again
+    // A working paper that was changed after its review must be reviewed again.
     const open = file.papers.filter(({state}) => state !== 'reviewed').length
     return [
       ...unless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
@@ -111,7 +116,10 @@ export const hasMeeting = ({small}: EngagementFile, kind: 'opening' | 'closing')
 export const isReportSent = ({engagement, small}: EngagementFile): boolean =>
   isReportedOnPaper(engagement) || small.distribution.some(({whoName}) => whoName === 'report')
 
-/** Only an audit that came from paper, and has no findings here, may pass the remaining gates by a scan. */
+/**
+ * Whether a scanned report may be recorded, skipping the remaining preconditions. Allowed only for an audit that was
+ * recorded from paper and has no findings in Mukda.
+ */
 export const mayReportFromPaper = ({engagement, signOffs, findings}: EngagementFile): boolean =>
   engagement.state === 'fieldwork' &&
   signOffs.some(({way}) => way === 'paper') &&
@@ -122,7 +130,7 @@ type Finding = EngagementFile['findings'][number]
 export const isOpen = ({state}: Pick<Finding, 'state'>): boolean =>
   state === 'draft' || state === 'issued' || state === 'responded' || state === 'in-progress'
 
-/** A draft that lacks a required part. */
+/** Whether a draft finding lacks a required part. */
 export const isIncomplete = (finding: Finding): boolean => finding.state === 'draft' && missingParts(finding).length > 0
 
 const isLed = (team: EngagementFile['small']['member']) => team.some(({more}) => more === 'lead')

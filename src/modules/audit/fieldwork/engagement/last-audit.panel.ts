@@ -11,7 +11,10 @@ import {engagementPath, isOver} from './engagement.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
-/** Until a repeat audit is reported: the last report on its subject, and what is open from any audit of it. */
+/**
+ * Builds the panel with the last report on the same subject and the open findings of all earlier audits of that
+ * subject. The panel is shown until this engagement's report is submitted.
+ */
 export async function lastAuditPanels(db: Reader, file: EngagementFile, {ability, t}: PageReader): Promise<Panel[]> {
   const {engagement, procedures} = file
   if (engagement.reportSubmittedOn !== null || isOver(engagement)) return []
@@ -39,7 +42,10 @@ export async function lastAuditPanels(db: Reader, file: EngagementFile, {ability
   return [{view: 'audit/engagement/_last', model}]
 }
 
-/** The last audit's scope, criteria and risks, for a form of an engagement that has none of them yet. */
+/**
+ * Returns the previous audit's scope, criteria and risks as suggested form values, if this engagement has none of them
+ * yet.
+ */
 export async function lastScope(db: Reader, ability: Ability, engagement: EngagementTable) {
   if (engagement.scope ?? engagement.criteria ?? engagement.risks) return null
   const [last] = await auditsOfSameSubject(db, ability, engagement)

@@ -1,4 +1,4 @@
-// The letter that tells a notified agency of other days. The notice itself stays as it went out.
+// The letter that notifies an agency of changed audit dates. The original notice stays unchanged.
 import type {Reader} from '#core'
 import {holderName, memo, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, lastModel, shippedBody} from '#services/documents'
@@ -14,8 +14,8 @@ export const newDaysPath = (id: string): string => `${engagementPath(id)}/notice
 export const newDaysKind = 'audit-new-days'
 
 /**
- * Compares the schedule with what the agency was told; null without a notice. The archive holds each letter's `periods`
- * by its entry in the distribution list, so a letter whose entry was withdrawn tells nothing.
+ * Compares the scheduled audit dates with the dates last notified to the agency. Returns null if no notice was issued.
+ * The archived `periods` are keyed by distribution entry, so a letter whose entry was withdrawn is ignored.
  */
 export async function notifiedDays(db: Reader, engagement: EngagementTable) {
   const {id, notifiedOn} = engagement
@@ -24,7 +24,7 @@ export async function notifiedDays(db: Reader, engagement: EngagementTable) {
   const period = await periodOf(db, engagement)
   const {periods} = (await lastModel<{periods: Record<string, string>}>(db, newDaysKind, id)) ?? {}
   const last = periods && (await distributionsOf(db, id)).findLast((entry) => entry.id in periods)
-  // Notices of earlier releases have their period only in the first paragraph.
+  // Notices archived by earlier Mukda releases have the audit period only in their first paragraph.
   const isMoved = period !== null && !(notice.period ?? notice.opening).includes(period)
   const edition = last ? Object.keys(periods).indexOf(last.id) + 1 : null
   return {
@@ -37,7 +37,10 @@ export async function notifiedDays(db: Reader, engagement: EngagementTable) {
   }
 }
 
-/** Once the team has arrived, days are agreed on the spot. */
+/**
+ * Whether the agency must be notified of changed audit dates. No letter is needed once fieldwork has started, because
+ * dates are then agreed on site.
+ */
 export const isLetterDue = async (db: Reader, row: EngagementTable): Promise<boolean> =>
   row.startedOn === null && !isOver(row) && (await notifiedDays(db, row))?.differs === true
 
@@ -46,7 +49,10 @@ const shipped = `
   {หน่วยตรวจสอบ} ขอแจ้งกำหนดการเข้าตรวจสอบใหม่ เป็น{ช่วงวันที่เข้าตรวจสอบ}
   จึงเรียนมาเพื่อโปรดทราบ`
 
-/** Without an entry it is a draft, with neither number nor date. */
+/**
+ * The template of the letter about changed audit dates. Without a distribution entry, the letter is a draft with no
+ * number or date.
+ */
 export const newDaysLetter = (entry?: DistributionTable): DocumentTemplate => ({
   name: newDaysKind,
   view: 'audit/letter',

@@ -17,7 +17,10 @@ const t = translator('th')
 
 type Names = Awaited<ReturnType<typeof officeNames>>
 
-/** The days of an audit as its letters name them: not those that had passed unused when it was notified or rescheduled. */
+/**
+ * Formats the audit period for letters, in Thai. Leaves out scheduled days that had already passed unused when the
+ * audit was notified or rescheduled.
+ */
 export async function periodOf(
   db: Reader,
   {id, unitId, notifiedOn, startedOn}: EngagementTable,
@@ -28,7 +31,7 @@ export async function periodOf(
   }))
   const plannedOn = slots.reduce((last, {placedOn}) => (placedOn > last ? placedOn : last), notifiedOn ?? '')
   const since = startedOn !== null && startedOn < plannedOn ? startedOn : plannedOn
-  // days that were typed after they had passed are a record of what happened
+  // Keep days that were entered after they had passed, because they record work that took place.
   const valid = slots.filter(({toDay, placedOn}) => toDay >= since || toDay < placedOn)
   const days = (valid.length > 0 ? valid : slots).flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
   return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null
@@ -45,7 +48,7 @@ const shipped = `
 const section = (title: string, paragraphs: string[]) =>
   paragraphs.length === 0 ? [] : [heading(title), ...paragraphs.map(text)]
 
-/** The parts of the notice that programs also read as fields of their own. */
+/** Builds the parts of the notice that API clients also receive as separate fields. */
 const noticeParts = (engagement: EngagementRow, {small}: EngagementFile, day: Day, period: string | null) => ({
   period,
   objectives: small.objective.map(({words}, at) => `${at + 1}. ${words ?? ''}`),
@@ -81,7 +84,10 @@ const noticeBody = (
     },
   })
 
-/** The letter stays as it went out, so one without audit days, or with days that have passed, is asked back. */
+/**
+ * Returns a confirmation question if the notice would have no audit dates, or dates in the past, because a notice
+ * cannot be changed once sent.
+ */
 export function noticeQuestions(slots: readonly {fromDay: Day | null; toDay?: Day | null}[], onDay: Day): Message[] {
   const ahead = slots.filter(({fromDay, toDay}) => fromDay && (toDay ?? onDay) >= onDay)
   const [day] = (ahead.length > 0 ? ahead : slots).flatMap(({fromDay}) => fromDay ?? []).sort()
@@ -133,11 +139,11 @@ export const noticeLetter: DocumentTemplate = {
   unkept: unarchivedIn('audit-notice', 'engagement', 'notifiedOn'),
 }
 
-/** The head of the audited agency, by his title. */
+/** Returns the position title of the audited agency's head, to whom letters are addressed. */
 export const addresseeOf = async (deps: Deps, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>
   postOf('unit-head', await officeNames(deps, db, agencyId))
 
-/** The two units between which the audit's letters go. */
+/** Returns the letterhead names of the audit unit and the audited agency. */
 export const partiesOf = (
   deps: Pick<Deps, 'modules'>,
   db: Reader,

@@ -1,4 +1,4 @@
-// Gives each serious finding and each matter for the governor a result of its own.
+// Gives each serious finding and each referral to the governor its own compliance result.
 import type {Occurrence} from '#core/rules'
 import {numberedOccurrence} from '#modules/compliance'
 import type {Day} from '#thai'

@@ -1,4 +1,4 @@
-// Everything about one engagement that its page, its gates and its documents need.
+// Loads all the data of one engagement that its page, its step preconditions and its documents need.
 
 import type {Reader} from '#core'
 import {lastDays} from '#modules/personnel'
@@ -27,9 +27,12 @@ import type {AuditProcedureTable, EngagementTable, SignOffTable} from './tables.
 
 export type EngagementFile = {
   engagement: EngagementTable
-  /** Members and slots end with their auditor's last day in the unit. */
+  /**
+   * The rows of the engagement's small child tables, by kind. Memberships and schedule slots are cut off at the
+   * auditor's last day in the unit.
+   */
   small: Record<SmallKind, SmallRecord[]>
-  /** With the days after it. */
+  /** The schedule slots as stored, including days after an auditor has left the unit. */
   storedSlots?: SmallRecord[]
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
@@ -54,7 +57,7 @@ const kinds: SmallKind[] = [
   'decision',
 ]
 
-/** Takes a constant number of queries, however much belongs to the engagement. */
+/** Loads an engagement's complete file with a constant number of queries. */
 export async function readEngagementFile(
   db: Reader,
   engagement: EngagementTable | EngagementRow,
@@ -83,7 +86,10 @@ export async function readEngagementFile(
   }
 }
 
-/** Everybody retires some day, so a place gets an end only if that comes before the end of the work. */
+/**
+ * Cuts off team memberships and schedule slots at each auditor's last day in the unit. Everyone has a retirement date,
+ * so a membership is cut only if that day is before the work ends.
+ */
 async function untilDeparture(db: Reader, engagement: EngagementTable, small: EngagementFile['small'], today: Day) {
   const {unitId, fiscalYear, closedOn, cancelledOn} = engagement
   const lastDayOf = await lastDays(
@@ -112,7 +118,7 @@ async function untilDeparture(db: Reader, engagement: EngagementTable, small: En
   }
 }
 
-/** Its papers for decision, the newest first. */
+/** Lists an engagement's approval requests, newest first. */
 export const approvalRequestsIn = ({small}: Pick<EngagementFile, 'small'>): ApprovalRef[] =>
   [...small.decision].reverse().map(({id, words: text, more, fromDay, toDay}) => ({
     href: decisionPath(id),
@@ -129,8 +135,8 @@ export const teamOf = ({member}: Pick<EngagementFile['small'], 'member'>, day: D
   member.filter(({fromDay, toDay}) => (fromDay ?? '') <= day && (toDay === null || day <= toDay)).sort(leadFirst)
 
 /**
- * Whom a notice of that day announces, the lead first: the team on the audit's first day, and those who join it for
- * scheduled days. `toDay` is given for one who leaves before the last.
+ * Lists the auditors that a notice dated `day` announces, lead first: the team on the audit's first day, and members
+ * who join later for scheduled days. `toDay` is set only for a member who leaves before the audit's last day.
  */
 export function visitingTeam(
   {engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>,
@@ -150,7 +156,10 @@ export function visitingTeam(
   })
 }
 
-/** The places that had begun by a day. All of them where the team was entered only later, as for a report on paper. */
+/**
+ * Lists the team memberships that had begun by `day`. Returns all memberships if the team was entered only later, as
+ * for a report recorded from paper.
+ */
 export function placesUntil({member}: EngagementFile['small'], day: Day | null): SmallRecord[] {
   const begun = member.filter(({fromDay}) => day === null || fromDay! <= day)
   return begun.length > 0 ? begun : member

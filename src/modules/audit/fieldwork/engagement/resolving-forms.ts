@@ -1,4 +1,5 @@
-// Finds the form that resolves an engagement's result. The head of the unit may send all of these forms.
+// Finds the form in which an engagement's compliance result can be resolved. The chief audit executive may submit all
+// of these forms.
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {findingPath} from '../../follow-up/finding/finding.ts'
@@ -16,7 +17,7 @@ import {engagementPath, isOver} from './engagement.ts'
 import {papersIn} from './engagement-facts.store.ts'
 import {referralDuties, reportRule, seriousFindingRule} from './occurrences.ts'
 
-/** Where each of these facts is entered, until the report freezes it. */
+/** For each compliance fact, the section of the engagement's page where it is entered until the report is submitted. */
 const sections: Record<string, string> = {
   hasObjectives: '#objectives',
   hasScope: '#plan',
@@ -46,7 +47,10 @@ async function findFactForm(engagement: EngagementRow, fact: string, context: Me
   return paper ? `${paperPath(paper)}#signatures` : null
 }
 
-/** A result of an earlier release names no occurrence, so its link opens the first referral that is not settled. */
+/**
+ * Returns the path of the referral form for a compliance result. A result stored by an earlier release names no
+ * referral, so the first unsettled referral is used.
+ */
 async function findReferralForm(id: string, kind: string, {deps, occurrence}: MendContext): Promise<string> {
   const all = occurrence ? [] : (await referralsOf(deps.db, [id])).filter((each) => each.kind === kind)
   const referralId = occurrence || (all.find(({settledOn}) => settledOn === null) ?? all.at(-1))?.id
@@ -76,7 +80,10 @@ async function formPath(engagement: EngagementRow, context: MendContext): Promis
   }
 }
 
-/** An impaired auditor leaves the team. The head of the unit discloses his own impairment, unless it is a look-back. */
+/**
+ * Returns the path of the form that resolves an impairment, normally by removing the auditor from the team. The chief
+ * audit executive's own impairment is disclosed instead, unless it concerns the one-year cooling-off period.
+ */
 async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: MendContext) {
   const today = clock.today()
   const team = (await membersOf(db, engagement.id)).filter((member) => isOn(member, today))

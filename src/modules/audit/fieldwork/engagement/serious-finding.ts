@@ -3,7 +3,10 @@ import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
 
 export type SeriousFinding = {id: string; notedOn: Day; reportedOn: Day | null}
 
-/** The one that has waited longest to be reported. If all are reported, the one that took the most working days. */
+/**
+ * Picks the serious finding that has waited longest to be reported or, if all are reported, the finding whose report
+ * took the most working days.
+ */
 export function worstOf(findings: readonly SeriousFinding[], calendar: Calendar): SeriousFinding | undefined {
   const inOrder = findings.toSorted((one, other) => (one.notedOn < other.notedOn ? -1 : 1))
   const waiting = inOrder.find(({reportedOn}) => reportedOn === null)
@@ -12,7 +15,10 @@ export function worstOf(findings: readonly SeriousFinding[], calendar: Calendar)
   return inOrder[taken.indexOf(Math.max(...taken))]
 }
 
-/** If the holidays are unknown, every weekday counts. */
+/**
+ * Counts the working days from noting a serious finding to reporting it. If the holidays are unknown, every weekday
+ * counts.
+ */
 function workingDaysTaken({notedOn, reportedOn}: SeriousFinding, calendar: Calendar): number {
   let days = 0
   for (let day = addDays(notedOn, 1); day <= (reportedOn ?? notedOn); day = addDays(day, 1))

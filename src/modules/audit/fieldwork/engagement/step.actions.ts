@@ -1,4 +1,4 @@
-// Moves an engagement to its next state: never skipping one, never past a closed gate, and never on a day before the
+// Moves an engagement to its next status. A step cannot skip a status, bypass a precondition, or be dated before the
 // previous step.
 
 import type {Deps, NewEvent, Reasoned, Tx} from '#core'
@@ -24,7 +24,10 @@ import {noticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
-/** One sentence with the first reason. The page of the engagement lists all of them. */
+/**
+ * Builds the refusal for a blocked step. It names only the first unmet condition, and the engagement's page lists them
+ * all.
+ */
 export const blocked = (blocks: Block[]): Refusal => {
   const [first] = blocks
   return new Refusal('conflict', {
@@ -34,9 +37,9 @@ export const blocked = (blocks: Block[]): Refusal => {
 }
 
 /**
- * Takes the step on a day, together with the other changes that belong to it.
- * @throws Refusal invalid at `onDay`: in the future, or before the last step; conflict: not the next state, or a gate
- * prevents it
+ * Moves an engagement to the status `to` on the date `onDay`, and saves `changes` with it.
+ * @throws Refusal invalid at `onDay`: in the future, or before the last step; conflict: `to` is not the next status, or
+ * a precondition is unmet
  */
 export async function comeInto(
   tx: Tx,
@@ -48,10 +51,11 @@ export async function comeInto(
 ): Promise<void> {
   if (nextState(engagement) !== to) throw conflict('engagement.problem.notNext')
   if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
-  // independence is checked for the day the work starts, which may be the day of this very step
+  // Independence is checked as of the start date, which this step may be setting.
   const starting = {...engagement, startedOn: changes.startedOn ?? engagement.startedOn}
   const file = await readEngagementFile(tx.db, starting, tx.today)
-  // an engagement that was recorded afterwards has the dates of the events, not of the typing
+  // Compare with the dates of the earlier steps, not with when they were entered, because an engagement may be recorded
+  // afterwards.
   const last = lastStepDay(engagement)
   if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
   const blocks = blocksBefore(to, file, tx.today)
@@ -61,8 +65,8 @@ export async function comeInto(
 }
 
 /**
- * The report came back without a decision. The engagement returns to its previous state and the frozen facts are
- * released. The step is kept, with the reason for the return.
+ * Returns an engagement to its previous status and clears its frozen facts, when its report is returned without a
+ * decision. The status history records the reason.
  */
 export async function comeBack(tx: Tx, engagement: EngagementTable, onDay: Day, text: string | null): Promise<void> {
   if (engagement.state !== 'final-report') throw conflict('engagement.problem.notNext')
@@ -72,7 +76,7 @@ export async function comeBack(tx: Tx, engagement: EngagementTable, onDay: Day, 
   await engagements.change(tx, engagement, changes, 'report-returned', text === null ? {} : {reason: text})
 }
 
-/** The latest day on which anything happened in it. */
+/** Returns the date of the engagement's latest step, or null if no step has been taken. */
 export const lastStepDay = (of: EngagementTable): Day | null =>
   stepDays
     .map((name) => of[name])
@@ -82,7 +86,7 @@ export const lastStepDay = (of: EngagementTable): Day | null =>
 
 /**
  * Cancels an engagement before its report, with a reason. All work is kept.
- * @throws Refusal conflict: its report has gone up or is decided
+ * @throws Refusal conflict: the report has been submitted or decided
  */
 export async function cancelEngagement(
   tx: Tx,
@@ -101,7 +105,10 @@ export async function cancelEngagement(
   await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason, alert})
 }
 
-/** Cancels what an edition drops, as it is approved. One whose fieldwork has ended meanwhile still owes its report. */
+/**
+ * Cancels the engagements that a newly approved plan version drops. An engagement whose fieldwork has ended in the
+ * meantime stays open, because its report is still required.
+ */
 export async function cancelDropped(tx: Tx, edition: PlanEditionTable): Promise<void> {
   for (const {lineageId, reason} of await dropsOf(tx.db, edition.id)) {
     const [found] = await engagementsOfLineages(tx.db, edition.unitId, [lineageId])
@@ -116,8 +123,9 @@ export async function cancelDropped(tx: Tx, edition: PlanEditionTable): Promise<
 }
 
 /**
- * Withdraws the last step, which was taken by mistake. The work that was done stays.
- * @throws Refusal conflict: not such a step, work rests on it, or its item of the plan was opened again
+ * Withdraws an engagement's last step, which was taken by mistake. The work already done is kept.
+ * @throws Refusal conflict: the step cannot be withdrawn, later work depends on it, or the plan item has a new
+ * engagement
  */
 export const lastStepWithdrawal = engagements.withdrawal({
   action: 'lead',
@@ -168,7 +176,10 @@ export async function issueNotice(
   await attachOriginal(tx, deps, {kind: noticeLetter.name, subjectId: id, record: engagementRecord(row)}, original)
 }
 
-/** Records the letter with the days that the schedule has now. @throws Refusal conflict: the agency knows them */
+/**
+ * Records the letter that notifies the agency of the rescheduled audit dates.
+ * @throws Refusal conflict: the agency has already been notified of these dates
+ */
 export async function notifyNewDays(
   tx: Tx,
   deps: Deps,

@@ -1,5 +1,5 @@
-// The steps that the head of the unit takes with a date: notice, start and end of fieldwork, draft report to the
-// agency, closure. Also their correction and withdrawal.
+// The forms for the dated steps that the chief audit executive takes: notice, start and end of fieldwork, draft report
+// and closure. Also the forms that correct and withdraw these steps.
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
@@ -46,7 +46,7 @@ const one = `${engagementsPath}/:id`
 const answer = 'comptroller-general/finding-responded'
 const law = (deps: Deps) => deadlines(deps, deps.db, {answer}, {days: {rule: answer, name: 'days'}})
 
-/** The last day for a response to a draft that goes out today. */
+/** Returns the default due date for the agency's response to a draft report issued today. */
 export const usualResponseDay = async (deps: Deps) => (await law(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
 
 const dayOf = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
@@ -74,7 +74,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     ],
     async run(tx, {id}, input, {version}) {
       await issueNotice(tx, deps, id, {...input, version})
-      // a programme that was signed before the notice takes effect with it
+      // A work programme that was signed before the notice takes effect with the notice.
       await approveWhereFree(tx, {id})
     },
     flash: 'engagement.said.notified',

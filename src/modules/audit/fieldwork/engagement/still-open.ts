@@ -1,11 +1,14 @@
-// What earlier years left unfinished, for the list of engagements, the schedule and the overviews.
+// Lists the unfinished audits of earlier years, for the engagement list, the schedule and the overviews.
 import type {Reader} from '#core'
 import {earlierWork, type PageReader} from '#web'
 import {nameOf} from './engagement.page.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {type EngagementFilter, openBefore, unopenedItems} from './engagement-list.store.ts'
 
-/** With a `unitId` also the items of its last plan that were never opened. */
+/**
+ * Lists the unfinished engagements of earlier years. With a `unitId`, also lists the items of that unit's previous
+ * annual plan that were never opened.
+ */
 export const earlierAudits = (db: Reader, unitId: string | null, filter: EngagementFilter, reader: PageReader) =>
   earlierWork(filter.year, reader, async () => {
     const {ability, t} = reader

@@ -33,9 +33,10 @@ export type EngagementState =
   | 'cancelled'
 
 /**
- * An audit or consulting engagement. `planItemId` is the lineage of its item in the plan, which is the same in all
- * editions. An engagement outside the plan has a `specialReason` and the letter that ordered it. `atReport` holds the
- * facts the rules check, as JSON, frozen when the report went up. `askedBy`, `askedOn` and `answer` are for consulting.
+ * An audit or consulting engagement. `planItemId` is the lineage id of its plan item, which stays the same in all
+ * versions of the plan. An engagement outside the plan has a `specialReason` and the letter that ordered it. `atReport`
+ * holds the compliance facts as JSON, frozen when the report was submitted. `askedBy`, `askedOn` and `answer` are for
+ * consulting.
  */
 export type EngagementTable = Recorded & {
   id: string
@@ -50,7 +51,7 @@ export type EngagementTable = Recorded & {
   planItemId: string | null
   specialReason: string | null
   specialLetter: string | null
-  /** The day by which that order wants the report. */
+  /** The report's due date, as set by the order for an engagement outside the plan. */
   specialDueOn: string | null
   personDays: number
   state: EngagementState
@@ -67,7 +68,7 @@ export type EngagementTable = Recorded & {
   startedOn: string | null
   fieldworkEndedOn: string | null
   draftIssuedOn: string | null
-  /** The last day on which an issued draft was taken back. */
+  /** The latest date on which an issued draft report was withdrawn. */
   draftWithdrawnOn: string | null
   responseDueOn: string | null
   reportSubmittedOn: string | null
@@ -76,7 +77,10 @@ export type EngagementTable = Recorded & {
   cancelledOn: string | null
   cancelReason: string | null
   atReport: string | null
-  /** Both are set when it is destroyed. `endedOn`: the last day of its findings, follow-up and tort cases too. */
+  /**
+   * The date on which the engagement ended, including its findings, follow-up and tort cases. Set with `destroyedOn`
+   * when the engagement is destroyed.
+   */
   endedOn: string | null
   destroyedOn: string | null
   version: number
@@ -102,13 +106,13 @@ export type EngagementObjectiveTable = {
   version: number
 }
 
-/** An auditor's time on the team, both days inclusive. `reason`: why he left. */
+/** An auditor's membership of an engagement team, both dates inclusive. `reason` is why the auditor left the team. */
 export type EngagementMemberTable = Recorded & {
   id: string
   engagementId: string
   officialId: string
   role: 'lead' | 'member'
-  /** When he affirmed that nothing impairs him. */
+  /** The date on which the auditor affirmed having no impairment to independence. */
   affirmedOn: string | null
   fromDay: string
   toDay: string | null
@@ -116,7 +120,10 @@ export type EngagementMemberTable = Recorded & {
   version: number
 }
 
-/** An auditor of another province or of the ministry who reviews only this engagement. `reason`: why this was ended. */
+/**
+ * A peer reviewer: an auditor of another province or of the ministry who reviews only this engagement. `reason` is why
+ * the assignment was ended.
+ */
 export type EngagementPeerTable = Recorded & {
   id: string
   engagementId: string
@@ -129,7 +136,10 @@ export type EngagementPeerTable = Recorded & {
   version: number
 }
 
-/** When an auditor works on the engagement, both days inclusive. `reason`: why it was planned so despite a warning. */
+/**
+ * A period in which an auditor is scheduled for the engagement, both dates inclusive. `reason` explains why it was
+ * scheduled despite a warning.
+ */
 export type EngagementSlotTable = Recorded & {
   id: string
   engagementId: string
@@ -137,7 +147,9 @@ export type EngagementSlotTable = Recorded & {
   fromDay: string
   toDay: string
   personDays: number
-  /** As the calendar was when it was placed, so that a later holiday shows. */
+  /**
+   * The number of working days in the slot when it was scheduled, so that a holiday announced later can be detected.
+   */
   workingDays: number | null
   reason: string | null
   version: number
@@ -146,8 +158,8 @@ export type EngagementSlotTable = Recorded & {
 export type ImpairmentKind = 'declared' | 'look-back' | 'duty' | 'kin' | 'consulting'
 
 /**
- * An impairment of an auditor's objectivity in one engagement. Either he declared it, or the program found it in the
- * record named by `reference`; the row then holds its disclosure to the governor and the safeguard.
+ * An impairment of an auditor's objectivity in one engagement. Either the auditor declared it, or Mukda detected it in
+ * the record named by `reference`. The row also holds the disclosure to the governor and the safeguard.
  */
 export type ImpairmentTable = Recorded & {
   id: string
@@ -162,7 +174,7 @@ export type ImpairmentTable = Recorded & {
   disclosedOn: string | null
   disclosureLetter: string | null
   safeguard: string | null
-  /** Set if it was entered by mistake. The row stays, because it decides who may read its history. */
+  /** Set if the impairment was entered by mistake. The row is kept, because access to its history depends on it. */
   withdrawnReason: string | null
   version: number
 }
@@ -187,7 +199,7 @@ export type AuditorKinTable = Recorded & {
   agencyId: string
   post: string | null
   endedOn: string | null
-  /** Set if it was entered by mistake. The row stays, because it decides who may read its history. */
+  /** Set if the relative was entered by mistake. The row is kept, because access to its history depends on it. */
   withdrawnReason: string | null
   version: number
 }
@@ -227,7 +239,7 @@ export type ProcedureTemplateTable = Recorded & {
   version: number
 }
 
-/** Who received which issued paper, by which letter, when and how. */
+/** An entry of the distribution list: who received an issued document, by which letter, when and how. */
 export type DistributionTable = Recorded & {
   id: string
   engagementId: string

@@ -1,4 +1,4 @@
-// The tabs above the pages of audit work. Those of planning have their own.
+// The tab bar of the fieldwork pages. The audit planning pages have a separate tab bar.
 import {type Ability, canSome, type Translate} from '#core'
 import {engagementsPath} from './engagement.ts'
 

@@ -1,4 +1,5 @@
-// Filling a matrix: what is offered from the library and from last time (`audit/matrix/taking`), and taking it.
+// The forms that fill a risk and control matrix with rows from the library or from earlier engagements (view
+// `audit/matrix/taking`).
 import type {Deps, Translate} from '#core'
 import {type Ctx, field, queryOf, type Routes, translatorFor} from '#web'
 import {ticked} from '#web/fields'
@@ -25,7 +26,10 @@ const isNewTo =
 const controlOf = ({control}: RowTexts, t: Translate): string =>
   control === null ? t('matrix.standing.no-control') : t('matrix.controlIs', {control})
 
-/** First the subjects; then the rows of one, all ticked. */
+/**
+ * Builds the choices for copying from the library: the list of subjects, and the selected subject's entries, all
+ * preselected.
+ */
 function libraryOffer(file: EngagementFile, library: readonly LibraryRow[], subject: string | undefined, t: Translate) {
   const pathOf = (name: string) => withSubject(`${matrixPath(file.engagement.id)}/library`, name)
   const free = library.filter(isNewTo(file))
@@ -48,7 +52,10 @@ function libraryOffer(file: EngagementFile, library: readonly LibraryRow[], subj
   }
 }
 
-/** The rows of the closest of the earlier engagements are ticked. */
+/**
+ * Builds the choices for copying from earlier engagements. The rows of the most closely related engagement are
+ * preselected.
+ */
 function earlierOffer(
   file: EngagementFile,
   earlier: readonly EarlierMatrix[],
@@ -83,10 +90,13 @@ function earlierOffer(
 
 const base = matrixPath(':id')
 
-/** A list in which every row can be read whole, without scrolling within it. */
+/** The checkbox list of rows to copy, sized so that every row can be read in full without an inner scrollbar. */
 const ids = field.custom({kind: 'checkboxes', width: 'medium'}, ticked())
 
-/** Fills a matrix from the library and from last time, and the programme from the matrix. */
+/**
+ * Routes that fill a matrix from the library or earlier engagements, and create work programme procedures from the
+ * matrix.
+ */
 export function matrixFillingRoutes(router: Routes, deps: Deps): void {
   const form = matrixForms(router, deps)
   const daysLeft = async ({engagement}: FileRead, t: Translate) =>

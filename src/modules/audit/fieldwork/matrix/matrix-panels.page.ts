@@ -1,4 +1,4 @@
-// What the pages of a finding and of the report show of the matrix.
+// The parts of the risk and control matrix that are shown on the pages of a finding and of the report.
 import {can, type Translate, translator} from '#core'
 import type {Lang} from '#thai'
 import type {PanelsFor} from '#web'
@@ -11,7 +11,10 @@ import {matrixOf} from './matrix.store.ts'
 import {gapsOf, matrixPath} from './matrix.ts'
 import {caveatsOf, findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-text.ts'
 
-/** The rows on which a finding hangs. The agency, which reads the finding but does not inspect it, gets no panel. */
+/**
+ * Builds the panel that lists the matrix rows linked to a finding. The agency lacks the 'inspect' permission, so it
+ * gets no panel.
+ */
 export const matrixPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
   const finding = subject === 'Finding' ? await inspectedFinding(db, ability, id) : undefined
   const matrix = finding?.engagementId ? await matrixOf(db, finding.engagementId) : []
@@ -27,7 +30,7 @@ export const matrixPanels: PanelsFor = async ({db}, {ability}, {subject, id}, la
   return [{view: 'audit/matrix/_finding', model}]
 }
 
-/** The gaps as the report tells them. Null for an engagement without a matrix. */
+/** Builds the view of the control gaps as the report states them. Returns null for an engagement without a matrix. */
 export const gapsShown = ({engagement, matrix, findings}: EngagementFile, t: Translate, lang: Lang) =>
   matrix.length === 0
     ? null

@@ -1,4 +1,4 @@
-// What the pages of a matrix read of a request, and who may write there.
+// Request loaders and permission checks shared by the routes of the risk and control matrix.
 
 import type {Deps, Translate} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
@@ -8,7 +8,10 @@ import type {EngagementTable} from '../engagement/tables.ts'
 import {above, assertNotOver, assertOnTeam, type FileRead, fileOf} from '../programme/programme-reading.ts'
 import {type MatrixRow, matrixPath} from './matrix.ts'
 
-/** Consulting has no programme, and so no matrix. */
+/**
+ * Loads the engagement file for a matrix page. Throws not-found for a consulting engagement, which has no work
+ * programme and so no matrix.
+ */
 export async function matrixFileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
   const read = await fileOf(ctx, deps)
   if (isConsulting(read.engagement)) throw notFound()

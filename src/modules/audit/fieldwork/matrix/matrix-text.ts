@@ -1,4 +1,4 @@
-// Says a row in words, the same way on pages and papers.
+// Formats the rows of a risk and control matrix, identically for pages and printed documents.
 import type {Translate} from '#core'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
@@ -44,10 +44,10 @@ export const textsShown = (row: RowTexts, t: Translate) => ({
   test: row.test,
 })
 
-/** The note of a result that was taken away is not shown. */
+/** Returns the note on a row's test result, or null if the result has been cleared. */
 export const noteOf = ({result, resultNote}: MatrixRow): string | null => (result === null ? null : resultNote)
 
-/** A row as it is named on the pages of what hangs on it. */
+/** Builds the link to a matrix row, for the pages of the procedures and findings linked to the row. */
 export const rowLink = (row: MatrixRow, t: Translate) => ({
   label: t('matrix.numbered', {number: row.number, risk: row.risk}),
   href: rowPath(row),
@@ -58,7 +58,10 @@ export const rowLink = (row: MatrixRow, t: Translate) => ({
 export const findingsOn = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
   findings.filter(({id, state}) => findingIds.includes(id) && state !== 'withdrawn')
 
-/** What a reader of the report must know of a gap besides. */
+/**
+ * Lists the caveats that the report adds to a control gap: linked findings that were retracted, and a change made after
+ * the draft report.
+ */
 export const caveatsOf = (row: MatrixRow, findings: readonly FindingTable[], t: Translate): string[] => [
   ...retractedOn(row, findings).map(({number}) => t('matrix.retracted', {number})),
   ...(row.afterDraftOn === null ? [] : [t('matrix.afterDraft', {day: row.afterDraftOn})]),

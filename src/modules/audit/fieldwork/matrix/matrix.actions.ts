@@ -1,4 +1,5 @@
-// The rows of a matrix: adding, filling and changing them, the procedures that test them, their results and findings.
+// Actions on a risk and control matrix: adding, copying and changing rows, linking procedures and findings, and
+// recording test results.
 import {differs, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {addFinding} from '../../follow-up/finding/draft/draft.actions.ts'
@@ -25,7 +26,10 @@ import {
 } from './matrix.ts'
 import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
 
-/** The engagement, locked, while its matrix can change. @throws Refusal not-found: consulting; conflict: reported */
+/**
+ * Locks an engagement so that a team member can change its matrix.
+ * @throws Refusal not-found: it is a consulting engagement; conflict: the report has been submitted
+ */
 export async function matrixFor(tx: Tx, id: string): Promise<EngagementTable> {
   const engagement = await engagementOfTeam(tx, id)
   if (isConsulting(engagement)) throw notFound()
@@ -33,7 +37,10 @@ export async function matrixFor(tx: Tx, id: string): Promise<EngagementTable> {
   return engagement
 }
 
-/** @throws Refusal invalid, with all fields at once */
+/**
+ * Checks that a row conflicts with no other row and links only to this engagement's procedures.
+ * @throws Refusal invalid, listing all invalid fields together
+ */
 async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: string | null): Promise<void> {
   const problems: Problem[] = []
   const other = (await matrixOf(tx.db, engagementId)).find((row) => row.id !== own && clashes(row, input))
@@ -47,7 +54,11 @@ async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: st
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** @returns their ids @throws Refusal invalid: more than a matrix holds */
+/**
+ * Appends rows to the matrix.
+ * @returns the ids of the new rows
+ * @throws Refusal invalid: the matrix would exceed `maxMatrixRows`
+ */
 async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly RowTexts[]) {
   const existing = await matrixOf(tx.db, engagement.id)
   if (existing.length + some.length > mostRows) throw invalidField('', 'matrix.problem.full', {most: mostRows})
@@ -57,15 +68,24 @@ async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly Ro
   return rows.addAll(tx, newRows, 'row-added', {unitId: engagement.unitId})
 }
 
-/** The agency has only the gaps of the draft, so the report says which rows have changed since. */
+/**
+ * Marks a row that changes after the draft report was issued. The agency has seen only the draft's control gaps, so the
+ * final report points out such rows.
+ */
 const afterDraft = ({today}: Tx, {draftIssuedOn}: EngagementTable, changed: boolean) =>
   changed && draftIssuedOn !== null ? {afterDraftOn: today} : {}
 
-/** Whoever writes part of the matrix cannot approve the programme. */
+/**
+ * Returns a row's list of authors, as JSON, with the actor added. An author of the matrix cannot approve the work
+ * programme.
+ */
 const withHand = ({actor}: Tx, row: Pick<MatrixRowTable, 'hands'>): string =>
   JSON.stringify([...new Set([...handsOf(row), ...(actor.accountId === null ? [] : [actor.accountId])])])
 
-/** Makes these the procedures of a row. @returns whether they were others before */
+/**
+ * Replaces the set of procedures linked to a row.
+ * @returns whether any link changed
+ */
 async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: Hung, wanted: readonly string[]) {
   const existing = (await linksWhere(tx.db, {rowId: row.id})).filter(({procedureId}) => procedureId !== null)
   let changed = false
@@ -83,7 +103,10 @@ async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: Hung, w
 
 type Hung = Pick<MatrixRowTable, 'id' | 'risk'>
 
-/** Hangs more procedures on a row. A form of the row that is open meanwhile will be told. */
+/**
+ * Links more procedures to a row. Also updates the row's version, so that an edit form that is already open reports a
+ * conflict.
+ */
 async function hangProcedures(tx: Tx, engagement: EngagementTable, row: MatrixRow, ids: readonly string[]) {
   if (await setProcedures(tx, engagement, row, [...row.procedureIds, ...ids]))
     await rows.update(tx, row, {hands: withHand(tx, row)})
@@ -101,8 +124,9 @@ export async function addRow(tx: Tx, engagementId: string, input: RowInput): Pro
 const noResult = {result: null, resultOn: null, resultByName: null}
 
 /**
- * A result holds for the control that was tested, so another control takes it away.
- * @returns whether it did @throws Refusal invalid; conflict: changed meanwhile
+ * Changes a matrix row. Changing the control clears the test result, which applies only to the control that was tested.
+ * @returns whether the result was cleared
+ * @throws Refusal invalid; conflict: the row has changed meanwhile
  */
 export async function changeRow(tx: Tx, engagementId: string, id: string, input: RowInput): Promise<boolean> {
   const engagement = await matrixFor(tx, engagementId)
@@ -120,7 +144,10 @@ export async function changeRow(tx: Tx, engagementId: string, id: string, input:
   return untested
 }
 
-/** Its procedures stay in the programme. @throws Refusal conflict: it has a result, or findings hang on it */
+/**
+ * Removes a matrix row. Its procedures stay in the work programme.
+ * @throws Refusal conflict: the row has a test result or linked findings
+ */
 export const rowWithdrawal = rows.withdrawal({
   parent: matrixFor,
   version: 'none',
@@ -135,9 +162,10 @@ export const rowWithdrawal = rows.withdrawal({
 type Result = {result: TestResult; resultNote: string; version: number}
 
 /**
- * Records what the test of a control showed, or why there was none. It goes into the report under no further signature.
- * Findings that were withdrawn are taken off the row, as this result stands without them.
- * @throws Refusal forbidden: impaired; conflict: before fieldwork, without a control, or changed meanwhile
+ * Records the result of testing a control, or why it was not tested. The result goes into the report without a further
+ * sign-off. Retracted findings are unlinked, because the new result does not rely on them.
+ * @throws Refusal forbidden: the auditor's independence is impaired; conflict: fieldwork has not started, the row has
+ * no control, or it has changed meanwhile
  */
 export async function recordResult(tx: Tx, engagementId: string, id: string, {version, ...input}: Result) {
   const engagement = await matrixFor(tx, engagementId)
@@ -155,11 +183,13 @@ export async function recordResult(tx: Tx, engagementId: string, id: string, {ve
       await links.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
 }
 
-// The findings that hang on the rows of a matrix.
 
 type Link = {rowId: string; findingId: string}
 
-/** @throws Refusal invalid: not of this engagement, withdrawn, or it hangs there already */
+/**
+ * Links a finding to a matrix row.
+ * @throws Refusal invalid: the row or finding is not in this engagement, or the finding is withdrawn or already linked
+ */
 export async function linkFinding(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
   const {unitId} = await matrixFor(tx, engagementId)
   const row = (await matrixOf(tx.db, engagementId)).find(({id}) => id === rowId)
@@ -180,8 +210,10 @@ export async function unlinkFinding(tx: Tx, engagementId: string, {rowId, findin
 }
 
 /**
- * Drafts a finding that begins with what the row says: the control is what should be, the result what was found, the
- * risk what may follow. @returns its id @throws Refusal as `addFinding`
+ * Drafts a finding from a matrix row: the control becomes the criteria, the test result the condition, and the risk the
+ * effect.
+ * @returns the finding's id
+ * @throws Refusal as `addFinding`
  */
 export async function draftFromRow(
   tx: Tx,
@@ -207,16 +239,21 @@ export async function draftFromRow(
   return findingId
 }
 
-// Fills a matrix from the library and from earlier engagements, and the programme from the matrix.
 
-/** @throws Refusal invalid at `ids`: one of them is not on offer */
+/**
+ * Returns the offered items that the user selected.
+ * @throws Refusal invalid at `ids`: an id is not among the offered items
+ */
 function chosen<T extends {id: string}>(offered: readonly T[], ids: readonly string[]): T[] {
   const some = offered.filter(({id}) => ids.includes(id))
   if (some.length < ids.length) throw invalidField('ids', 'form.choiceUnknown')
   return some
 }
 
-/** Adds the rows whose risk the matrix does not have yet. @returns them, each with the id of its copy */
+/**
+ * Copies the rows whose risk is not yet in the matrix.
+ * @returns each copied source row with the id of its copy
+ */
 async function take<T extends RowTexts>(tx: Tx, engagement: EngagementTable, some: readonly T[]) {
   const existing = await matrixOf(tx.db, engagement.id)
   const missing: T[] = []
@@ -228,7 +265,10 @@ async function take<T extends RowTexts>(tx: Tx, engagement: EngagementTable, som
   return missing.map((source, at) => ({source, id: ids[at] ?? ''}))
 }
 
-/** @throws Refusal invalid at `ids`; conflict: the matrix has them all */
+/**
+ * Copies library entries into the matrix.
+ * @throws Refusal invalid at `ids`; conflict: the matrix already has all the selected risks
+ */
 export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonly string[]): Promise<void> {
   const engagement = await matrixFor(tx, engagementId)
   const {inUse} = await libraryOf(tx.db, tx.ability, engagement.unitId)
@@ -238,7 +278,10 @@ export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonl
 
 type Copy = {ids: readonly string[]; withProcedures: boolean; from: string | undefined}
 
-/** Results and findings stay behind. @throws as `takeFromLibrary` */
+/**
+ * Copies matrix rows from earlier engagements, without their test results and findings.
+ * @throws as `copyMatrixRowsFromLibrary`
+ */
 export async function copyEarlier(tx: Tx, engagementId: string, {ids, withProcedures, from}: Copy): Promise<void> {
   const engagement = await matrixFor(tx, engagementId)
   const earlier = await matricesToCopy(tx.db, engagement, from)
@@ -258,7 +301,10 @@ export async function copyEarlier(tx: Tx, engagementId: string, {ids, withProced
   }
 }
 
-/** Makes a procedure of the test of each row. @throws Refusal invalid at `ids` or `officialId` */
+/**
+ * Creates a work programme procedure from the test described in each selected row.
+ * @throws Refusal invalid at `ids` or `officialId`
+ */
 export async function makeProcedures(
   tx: Tx,
   engagementId: string,
@@ -275,7 +321,7 @@ export async function makeProcedures(
 
 type Wanted = {procedure: Brought; rowIds: string[]}
 
-/** Hangs procedures on their rows, and first adds those that the programme lacks. */
+/** Adds the procedures that the work programme lacks, then links each procedure to its matrix rows. */
 async function bring(tx: Tx, engagement: EngagementTable, all: readonly Wanted[], officialId: string | null) {
   const wanted = all.filter(({rowIds}) => rowIds.length > 0)
   const procedures = wanted.map(({procedure}) => procedure)

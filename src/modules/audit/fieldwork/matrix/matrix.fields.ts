@@ -6,7 +6,10 @@ import {anyTicked, choice, problemAt} from '#web/fields'
 import {controlKinds, frequencies, scores} from './matrix.ts'
 import type {RowTexts} from './tables.ts'
 
-/** The starting rows have their scores as numbers. */
+/**
+ * Parses a score from 1 to 5. Accepts numbers as well as strings, because the starter entries store their scores as
+ * numbers.
+ */
 const scoreSchema = z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number)
 const score = (name: string) => field.parsedBy(field.radios(scores, `matrix.${name}`), scoreSchema)
 const ofControl = {optional: true, blank: 'matrix.notStated'} as const

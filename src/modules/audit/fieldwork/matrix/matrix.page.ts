@@ -1,4 +1,4 @@
-// The page of a matrix, and that of one of its rows.
+// View models for the page of a risk and control matrix and the page of a single row.
 
 import {can} from '#core'
 import {confirmButton, type PersonalReader, pageHead} from '#web'
@@ -16,7 +16,10 @@ import {isWeak, lacksProcedure, levelsFrom, type MatrixRow, matrixPath, rowPath,
 import {matrixCrumbs} from './matrix-reading.ts'
 import {findingLink, findingsOn, noteOf, rowLink, standingBadge, textsShown} from './matrix-text.ts'
 
-/** `earlier` is empty for those who may see this engagement alone. `barred`: the reader's objectivity is impaired. */
+/**
+ * The data for the matrix pages. `earlier` is empty for users who may see only this engagement. `barred` is true if the
+ * user's objectivity is impaired.
+ */
 export type MatrixRead = FileRead & {earlier: EarlierMatrix[]; barred: boolean}
 
 function mayOf({engagement, file, barred}: MatrixRead, reader: PersonalReader) {
@@ -25,7 +28,7 @@ function mayOf({engagement, file, barred}: MatrixRead, reader: PersonalReader) {
   return {edits, judges, sees: inspects(reader.ability, engagement)}
 }
 
-/** `copies`: there is an earlier matrix to copy from. */
+/** Builds the matrix page. `copies` is true if there is an earlier matrix to copy from. */
 export function matrixPage(read: MatrixRead & {copies: boolean}, reader: PersonalReader) {
   const {engagement, file, copies} = read
   const {ability, t} = reader
@@ -61,7 +64,7 @@ export function matrixPage(read: MatrixRead & {copies: boolean}, reader: Persona
   }
 }
 
-/** What is left to do. None of it but the signature holds the engagement up. */
+/** Builds the notices about remaining work on the matrix. Only a missing sign-off blocks the engagement. */
 function noticesOf(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
   const {engagement, matrix, findings} = file
   const lacking = matrix.filter(lacksProcedure).length
@@ -145,7 +148,7 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: PersonalReader
         })),
     })),
     sees,
-    // a withdrawn finding is shown here, where it can be taken off
+    // Include withdrawn findings, so that they can be unlinked on this page.
     findings: file.findings
       .filter(({id}) => sees && row.findingIds.includes(id))
       .map((each) => ({

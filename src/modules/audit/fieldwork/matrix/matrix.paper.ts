@@ -1,4 +1,4 @@
-// The matrix as a table on paper, and what a report says of it. Always in Thai.
+// Builds the printed risk and control matrix and the report's section about it, always in Thai.
 
 import {translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
@@ -12,7 +12,7 @@ const t = translator('th')
 type MatrixPageData = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
 
 const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boolean).join('\n') || '-')
-/** Thai has no full stop to tell one part of a cell from the next. */
+/** Puts text in parentheses, because Thai has no full stop to separate the parts of a cell. */
 const beside = (text: string | null) => text && `(${text})`
 const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
 
@@ -22,7 +22,10 @@ function resultCell(row: MatrixRow, standing: Standing | 'unrecorded', findings:
   return stacked(text, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, t).map(beside))
 }
 
-/** `results`: with what the tests showed, and the findings of these that hang on each row. Null for the plan. */
+/**
+ * Builds the printed matrix table. With `results`, adds a column with each row's test result and linked findings. Pass
+ * null for the engagement plan.
+ */
 export function matrixBlocks(
   {matrix, procedures}: Pick<EngagementFile, 'matrix' | 'procedures'>,
   results: Pick<MatrixPageData, 'findings'> | null,
@@ -41,7 +44,10 @@ export function matrixBlocks(
   return [{kind: 'table', head: [figure('ที่'), ...head.map(cell)], rows}, text(t('matrix.levels', levelsFrom))]
 }
 
-/** A report awaits no result any more, and cannot tell whether a control without one was tested. */
+/**
+ * Returns a row's status as the report states it. A control without a result is 'unrecorded' instead of 'open', because
+ * no result will follow and it is unknown whether the control was tested.
+ */
 export function reportedStanding(row: MatrixRow) {
   const standing = standingOf(row)
   return standing === 'open' ? 'unrecorded' : standing
@@ -51,7 +57,10 @@ export function reportedStanding(row: MatrixRow) {
 export const countRisks = (matrix: readonly MatrixRow[]): number =>
   new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
 
-/** How many risks and controls there are, and how they fared. No gap of the draft goes without a word. */
+/**
+ * Summarises in Thai how many risks and controls there are, with their test results. Also names the rows recorded as
+ * effective after the draft report, so that no gap disappears unexplained.
+ */
 export function summaryOf(matrix: readonly MatrixRow[]): string {
   const count = (standing: Standing | 'unrecorded') => matrix.filter((row) => reportedStanding(row) === standing).length
   const risks = countRisks(matrix)
@@ -73,8 +82,8 @@ export function summaryOf(matrix: readonly MatrixRow[]): string {
 }
 
 /**
- * All that the agency and the readers of a report learn of the matrix: counts, and the gaps with the level of their
- * risk. Nothing for an engagement without one.
+ * Builds the report's section on the matrix: the counts, and the control gaps with their risk levels. The agency and
+ * other readers see nothing else of the matrix. Empty if the engagement has no matrix.
  */
 export function gapBlocks({matrix, findings}: MatrixPageData): DocumentBlock[] {
   if (matrix.length === 0) return []

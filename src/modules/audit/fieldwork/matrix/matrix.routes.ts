@@ -61,7 +61,8 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     postTo: `${base}/rows`,
     ...rowForm,
     values({file}, ctx) {
-      // `like` names a row whose risk gets another control.
+      // The `like` parameter is the id of a row whose risk is copied, so that another control can be added for that
+      // risk.
       const like = file.matrix.find(({id}) => id === queryOf(ctx).like)
       const {subject, objective, risk, likelihood, impact} = like ?? {subject: file.matrix.at(-1)?.subject}
       return {subject, objective, risk, likelihood, impact}
@@ -176,7 +177,7 @@ async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixRead> {
   const read = await matrixFileOf(ctx, deps)
   const {engagement} = read
   const {ability, actor} = ctx.state.caller
-  // a peer and an assessor read this engagement, and none that came before
+  // Peer reviewers and external assessors may read only this engagement, not earlier engagements.
   const readsAll = can(ability, 'read', 'MatrixTemplate', engagement)
   return {
     ...read,

@@ -12,11 +12,14 @@ export const rows = withEvents('matrixRow', {
   own: ['version'],
   as: {subject: 'auditSubject', risk: 'matrixRisk', result: 'testResult'},
   known: ['risk'],
-  // puts rows in order; the event says who and when
+  // Left out of the audit trail: `position` only sorts the rows, and the event itself records who acted and when.
   unlogged: ['position', 'hands', 'resultOn', 'resultByName', 'afterDraftOn'],
 })
 
-/** A finding is told by its id, so that the history names it only to those who may read it. */
+/**
+ * The links from matrix rows to procedures and findings. Events store a finding's id, so that the history shows its
+ * title only to users who may read it.
+ */
 export const links = withEvents('matrixLink', {...history, own: [], unlogged: ['rowId', 'procedureId']})
 
 export const linksWhere = (
@@ -38,7 +41,9 @@ const linksIn = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('matrixLink').selectAll().where('engagementId', 'in', ids).orderBy('id'),
 )
 
-/** The matrices of these engagements. Rows of one subject stand together, and so do those of one risk. */
+/**
+ * Loads the matrices of the given engagements, keyed by engagement id. Rows are grouped by subject and then by risk.
+ */
 export async function matricesOf(db: Reader, ids: readonly string[]): Promise<Map<string, MatrixRow[]>> {
   if (ids.length === 0) return new Map()
   const [found, hung] = await Promise.all([rowsIn(db, {ids}), linksIn(db, {ids})])
@@ -62,7 +67,7 @@ const together = <T>(some: readonly T[], by: keyof T): T[][] => [...Map.groupBy(
 export const matrixOf = async (db: Reader, engagementId: string): Promise<MatrixRow[]> =>
   (await matricesOf(db, [engagementId])).get(engagementId) ?? []
 
-/** Takes a procedure that is about to be removed off the rows it hangs on. */
+/** Unlinks a procedure that is about to be removed from all its matrix rows. */
 export async function unlinkProcedure(
   tx: Tx,
   {unitId}: Pick<EngagementTable, 'unitId'>,
@@ -74,10 +79,16 @@ export async function unlinkProcedure(
   }
 }
 
-/** `same`: what it has in common with the present engagement. Words `matrix.earlier.<same>`. */
+/**
+ * An earlier engagement with its matrix. `same` is what it shares with the current engagement ('thing' means the
+ * auditable area), labelled by the message `matrix.earlier.<same>`.
+ */
 export type EarlierMatrix = Earlier & {same: 'thing' | 'title' | 'agency' | 'chosen'; matrix: MatrixRow[]}
 
-/** Last time: the latest matrix for the same item of the universe, under the same title, and at the same agency. */
+/**
+ * Loads up to three earlier matrices: the latest for the same auditable area, the latest with the same title, and the
+ * latest at the same agency.
+ */
 export async function earlierMatrices(db: Reader, engagement: EngagementTable): Promise<EarlierMatrix[]> {
   const latest = earlierWith(db, engagement, 'matrixRow')
   const all = [
@@ -91,11 +102,17 @@ export async function earlierMatrices(db: Reader, engagement: EngagementTable): 
   return known.filter(({id}, at) => ids.indexOf(id) === at).map((it) => ({...it, matrix: matrices.get(it.id) ?? []}))
 }
 
-/** The latest engagements with a matrix. One subject goes by many titles, which only an auditor can tell. */
+/**
+ * Lists the latest earlier engagements that have a matrix. The auditor chooses among them, because the same subject can
+ * have different titles.
+ */
 export const latestWithMatrix = (db: Reader, engagement: EngagementTable): Promise<Earlier[]> =>
   earlierWith(db, engagement, 'matrixRow').limit(sql.lit(60)).execute()
 
-/** What is offered for copying: the matrix of the earlier engagement that was chosen, or else last time. */
+/**
+ * Loads the matrices offered for copying: that of the earlier engagement `from` if given, or else those of the most
+ * closely related engagements.
+ */
 export async function matricesToCopy(db: Reader, engagement: EngagementTable, from: string | undefined) {
   const chosen = from && (await latestWithMatrix(db, engagement)).find(({id}) => id === from)
   if (!chosen) return earlierMatrices(db, engagement)

@@ -1,4 +1,5 @@
-// The risk and control matrix of an engagement: its rows, how grave a risk is, its gaps, and what a signature covers.
+// The risk and control matrix of an engagement: its rows, risk levels, control gaps, and the content that a sign-off
+// covers.
 
 import {readJson} from '#lib'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
@@ -9,12 +10,15 @@ export const matrixPath = (engagementId: string): string => `${engagementPath(en
 export const rowPath = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
   `${matrixPath(engagementId)}/rows/${id}`
 
-/** A row with its number in the matrix, and the ids of what hangs on it. */
+/** A matrix row with its display number and the ids of its linked procedures and findings. */
 export type MatrixRow = MatrixRowTable & {number: number; procedureIds: string[]; findingIds: string[]}
 
 export const mostRows = 200
 
-/** Words `matrix.<column>.<value>`. */
+/**
+ * The scores for likelihood and impact. These and the following choices have the message keys
+ * `matrix.<column>.<value>`.
+ */
 export const scores = ['1', '2', '3', '4', '5'] as const
 export const frequencies = ['each-time', 'daily', 'weekly', 'monthly', 'quarterly', 'yearly', 'occasional'] as const
 export const controlKinds = ['preventive', 'detective', 'corrective', 'directive'] as const
@@ -41,11 +45,17 @@ export const labelsOf = (row: RowTexts): RowTexts =>
 export const sameRisk = (one: RowTexts, other: RowTexts): boolean =>
   one.subject === other.subject && one.risk === other.risk
 
-/** A risk has a row for each of its controls, or a single one that says it has none. */
+/**
+ * Whether two rows duplicate or contradict each other. A risk has either one row for each of its controls, or a single
+ * row without a control.
+ */
 export const clashes = (one: RowTexts, other: RowTexts): boolean =>
   sameRisk(one, other) && (one.control === other.control || one.control === null || other.control === null)
 
-/** The scores from which a risk is medium and high. The program's own convention, and said wherever levels are shown. */
+/**
+ * The lowest scores of a medium and a high risk. They are Mukda's own convention, so they are stated wherever risk
+ * levels are shown.
+ */
 export const levelsFrom = {medium: 5, high: 10}
 
 export function levelOf({likelihood, impact}: Pick<RowTexts, 'likelihood' | 'impact'>) {
@@ -54,37 +64,46 @@ export function levelOf({likelihood, impact}: Pick<RowTexts, 'likelihood' | 'imp
   return {score, level} as const
 }
 
-/** `open`: there is a control, and no result yet. Words `matrix.standing.<standing>`. */
+/**
+ * The status of a row's control, labelled by the message `matrix.standing.<status>`. 'open' means that the control has
+ * no test result yet.
+ */
 export type Standing = TestResult | 'no-control' | 'open'
 
 export const standingOf = ({control, result}: Pick<MatrixRowTable, 'control' | 'result'>): Standing =>
   control === null ? 'no-control' : (result ?? 'open')
 
-/** Risks without a control, and controls that failed or were not tested: the gravest risk first. */
+/** Lists the control gaps, highest risk first: risks without a control, and controls that were not found effective. */
 export const gapsOf = (matrix: readonly MatrixRow[]): MatrixRow[] =>
   matrix.filter((row) => standingOf(row) !== 'effective').sort((a, b) => levelOf(b).score - levelOf(a).score)
 
-/** The auditors know that something is amiss here, so a finding is to be expected. */
+/** Whether a row's control is missing, partly effective or ineffective, so that a finding is expected. */
 export const isWeak = (row: MatrixRow): boolean => ['no-control', 'in-part', 'failed'].includes(standingOf(row))
 
-/** Withdrawn after the agency had it. */
+/** Whether a finding was withdrawn after it had been issued to the agency. */
 export const isRetracted = ({state, issuedOn}: FindingTable): boolean => state === 'withdrawn' && issuedOn !== null
 
 export const retractedOn = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
   findings.filter((each) => findingIds.includes(each.id) && isRetracted(each))
 
-/** Its result may rest on what the auditors no longer hold, so they record it again before the report goes up. */
+/**
+ * Whether a row's adverse test result may rely on a retracted finding. Such a result must be recorded again before the
+ * report is submitted.
+ */
 export const isInDoubt = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
   (row.result === 'failed' || row.result === 'in-part') && retractedOn(row, findings).length > 0
 
-/** It says how to test, but no procedure of the programme does so. */
+/** Whether a row describes a test but is linked to no procedure of the work programme. */
 export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test !== null && procedureIds.length === 0
 
-/** What the signatures of the programme cover. Results and findings come later, and are no part of it. */
+/**
+ * Returns the matrix content that the work programme's sign-offs cover. Test results and findings are added later, and
+ * are excluded.
+ */
 export const plannedOf = (matrix: readonly MatrixRow[]) =>
   matrix.map((row) => ({id: row.id, ...labelsOf(row), procedures: row.procedureIds.toSorted()}))
 
 export const handsOf = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => readJson(hands)
 
-/** Unlike `withQuery`, it keeps the parameter when it is empty. */
+/** Appends the `subject` query parameter to a path. Unlike `withQuery`, it keeps the parameter when it is empty. */
 export const withSubject = (path: string, subject: string): string => `${path}?${new URLSearchParams({subject})}`

@@ -27,7 +27,10 @@ export type RowTexts = {
 
 export type TestResult = 'effective' | 'in-part' | 'failed' | 'not-tested'
 
-/** `hands`: the accounts that wrote part of it, as JSON. `resultNote` outlasts its result, for whoever records the next. */
+/**
+ * A row of an engagement's matrix. `hands` lists its authors' account ids as JSON. `resultNote` is kept when the result
+ * is cleared, for the auditor who records the next result.
+ */
 export type MatrixRowTable = RowTexts & {
   id: string
   engagementId: string
@@ -37,12 +40,12 @@ export type MatrixRowTable = RowTexts & {
   resultNote: string | null
   resultOn: string | null
   resultByName: string | null
-  /** The last day on which what a report tells of it changed after the draft had gone to the agency. */
+  /** The latest date on which the row's reported content changed after the draft report was sent to the agency. */
   afterDraftOn: string | null
   version: number
 }
 
-/** Either a procedure or a finding that hangs on a row. */
+/** A link from a matrix row to either a procedure or a finding. */
 export type MatrixLinkTable = {
   id: string
   engagementId: string

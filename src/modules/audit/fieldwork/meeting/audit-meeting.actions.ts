@@ -9,7 +9,11 @@ function assertHeld(tx: Tx, {heldOn}: Pick<MeetingInput, 'heldOn'>): void {
   if (heldOn > tx.today) throw invalidField('heldOn', 'audit.problem.notYet')
 }
 
-/** @returns its id. @throws Refusal invalid at `heldOn` */
+/**
+ * Records an opening or closing meeting.
+ * @returns the meeting's id
+ * @throws Refusal invalid at `heldOn`
+ */
 export async function recordMeeting(
   tx: Tx,
   engagementId: string,
@@ -20,7 +24,9 @@ export async function recordMeeting(
   return meetings.add(tx, {...input, engagementId, unitId}, 'recorded')
 }
 
-/** @throws Refusal conflict with `theirs`, the present row: changed meanwhile; invalid at `heldOn` */
+/**
+ * @throws Refusal conflict, with the current row as `theirs`: the meeting has changed meanwhile; invalid at `heldOn`
+ */
 export async function changeMeeting(
   tx: Tx,
   engagementId: string,

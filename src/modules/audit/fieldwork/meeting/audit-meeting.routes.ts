@@ -32,7 +32,7 @@ const meetingPath = (engagementId: string, id: string): string => `${meetingsPat
 const titles = {opening: 'รายงานการประชุมเปิดการตรวจสอบ', closing: 'รายงานการประชุมปิดการตรวจสอบ'}
 
 /**
- * The minutes of an opening or closing meeting as an A4 paper, with the headings of the Regulation on Correspondence
+ * Builds the printable minutes of an opening or closing meeting, with the headings of the Regulation on Correspondence
  * (SB-02).
  */
 async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<Sheet> {
@@ -105,7 +105,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
     return engagement
   }
-  /** The forms are shown only to the team, and only until the engagement is over. */
+  /** Loads the engagement file, and checks that the user is on the team and the engagement is still open. */
   async function fileOfTeam(engagement: EngagementRow, ctx: Ctx) {
     const file = await readEngagementFile(deps.db, engagement, deps.clock.today())
     assertWorks({engagement, file}, readerOf(ctx, deps))
@@ -124,7 +124,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     fields: meetingFields,
     async values(engagement, ctx) {
       const {small} = await fileOfTeam(engagement, ctx)
-      // an audit has one opening meeting, so the next one is most likely the closing meeting
+      // An audit has one opening meeting, so suggest the closing meeting once the opening meeting is recorded.
       return {kind: small.meeting.some(({more}) => more === 'opening') ? 'closing' : 'opening'}
     },
     version: () => 0,

@@ -12,7 +12,7 @@ export const meetings = withEvents('auditMeeting', {
 const meetingsIn = (db: Reader, engagementId: string) =>
   db.selectFrom('auditMeeting').selectAll().where('engagementId', '=', engagementId)
 
-/** In the order they were held. */
+/** Lists an engagement's meetings in the order they were held. */
 export const meetingsOf = (db: Reader, engagementId: string): Promise<AuditMeetingTable[]> =>
   meetingsIn(db, engagementId).orderBy('heldOn').orderBy('id').execute()
 

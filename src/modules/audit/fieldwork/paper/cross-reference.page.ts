@@ -7,11 +7,11 @@ import {paperPath} from './working-paper.ts'
 
 type CrossReferencePageData = {references: readonly CrossReferenceTable[]; ends: ReadonlyMap<string, ReferenceEnd>}
 
-/** The references of a paper or finding. */
+/** Returns the path under which the cross-references of a working paper or finding are managed. */
 export const referencesPath = (engagementId: string, fromId: string): string =>
   `${engagementPath(engagementId)}/references/${fromId}`
 
-/** The address of the page that shows one end. */
+/** Returns the path of the page that shows a cross-referenced working paper, finding or piece of evidence. */
 export const hrefOf = (end: ReferenceEnd, engagementId: string): string =>
   end.kind === 'finding'
     ? `/audit/findings/${end.id}`
@@ -21,14 +21,14 @@ export const endText = ({kind, label, title}: ReferenceEnd, t: Translate): strin
   t(`paper.link.${kind}`, {label, title})
 
 type Of = {
-  /** The paper or finding whose page this is. */
+  /** The id of the working paper or finding whose page is shown. */
   id: string
   writes: boolean
 }
 
 /**
- * For each reference of a paper or finding, or of evidence on its page: the thing at the other end. `through` names the
- * piece of evidence that the reference belongs to.
+ * Builds the list of records cross-referenced with a working paper or finding, or with the paper's evidence. In the
+ * last case, `through` names that piece of evidence.
  */
 export function referenceItems({references, ends}: CrossReferencePageData, {id, writes}: Of, t: Translate) {
   return references.flatMap(({engagementId, fromId, toId}) => {

@@ -3,20 +3,23 @@ import type {CrossReferenceTable} from '../engagement/tables.ts'
 
 type EndKind = CrossReferenceTable['toKind']
 
-/** One end of a reference. `label` is its number in the file; `paperId` is set where it is shown on a paper's page. */
+/**
+ * The working paper, finding or evidence at one end of a cross-reference. `label` is its reference number. `paperId` is
+ * the working paper whose page shows it, if any.
+ */
 export type ReferenceEnd = {
   kind: EndKind
   id: string
   label: string
   title: string
   paperId: string | null
-  /** A piece of evidence that has been replaced. */
+  /** True for evidence that has been replaced by a newer version. */
   replaced: boolean
 }
 
 /**
- * Everything in an engagement that can be referred to and that the reader may see, in the order of the file. With
- * `ids`, only those.
+ * Lists an engagement's working papers, findings and evidence that the user may see and cross-reference. `only` limits
+ * the list to the given ids.
  */
 export async function referenceEnds(
   db: Reader,
@@ -69,7 +72,7 @@ export async function referenceEnds(
   ]
 }
 
-/** The references that start or end at any of these. */
+/** Lists the cross-references from or to any of the given records. */
 export const referencesAt = (
   db: Reader,
   engagementId: string,
@@ -95,7 +98,7 @@ export const deleteReference = (db: Writer, {engagementId, fromId, toId}: CrossR
     .where('toId', '=', toId)
     .execute()
 
-/** Removes the references of something that is being deleted. */
+/** Deletes all cross-references from or to a record that is being deleted. */
 export const deleteReferencesTo = (db: Writer, engagementId: string, id: string) =>
   db
     .deleteFrom('crossReference')

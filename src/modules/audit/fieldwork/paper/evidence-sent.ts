@@ -1,12 +1,14 @@
-// Evidence that an agency sent: how it is chosen, and how its origin is told.
+// Files sent by an agency and used as evidence: the limit on selecting them, and the description of their origin.
 import {translator} from '#core'
 import type {Lang} from '#thai'
 import type {SentFile} from './evidence.store.ts'
 
-/** How many files the form offers, and takes at once. */
+/** The maximum number of agency files that the evidence form offers, and accepts in one submission. */
 export const mostSent = 300
 
-/** With what, by whom and when a file was sent. */
+/**
+ * Describes the origin of an agency's file: who sent it, when, and with which response, delivery or progress report.
+ */
 export function originOf(file: SentFile, engagementId: string, lang: Lang): string {
   const t = translator(lang)
   const {origin, about, storedByName, storedAt, engagementTitle} = file

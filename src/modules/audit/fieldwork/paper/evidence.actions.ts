@@ -12,13 +12,19 @@ import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
 import {signaturesOf} from './working-paper.store.ts'
 import {restsOn} from './working-paper.ts'
 
-/** An engagement holds the same content once. @throws Refusal invalid at the field */
+/**
+ * Rejects a file whose content is already evidence in the engagement.
+ * @throws Refusal invalid at `field`
+ */
 async function assertNew(tx: Tx, {engagementId}: WorkingPaperTable, sha256: string, field: string): Promise<void> {
   const there = await sameContent(tx.db, engagementId, sha256)
   if (there) throw invalidField(field, 'paper.problem.sameContent', there)
 }
 
-/** Keeps a file of the paper, as the next edition of another one where it replaces that. */
+/**
+ * Stores an upload as evidence of the working paper. If `replaced` is given, the upload becomes the next version of
+ * that evidence.
+ */
 async function saveEvidence(
   tx: Tx,
   paper: WorkingPaperTable,
@@ -52,8 +58,9 @@ export async function addEvidence(tx: Tx, engagementId: string, paperId: string,
 }
 
 /**
- * Makes files that an agency sent evidence of the paper, without copying them.
- * @throws Refusal invalid at `sent`: none, one that was not sent to this engagement, or one it has already
+ * Attaches files that an agency sent to the working paper as evidence, without copying them.
+ * @throws Refusal invalid at `sent`: no file is selected, or a file is not available to this engagement or is already
+ * evidence in it
  */
 export async function useAsEvidence(tx: Tx, engagementId: string, paperId: string, ids: string[]): Promise<void> {
   const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
@@ -71,7 +78,7 @@ export async function useAsEvidence(tx: Tx, engagementId: string, paperId: strin
   await writeInPaper(tx, paper)
 }
 
-/** Replaces a file with a new edition. The old one is kept, together with whatever refers to it. */
+/** Replaces an evidence file with a new version. The old version and its cross-references are kept. */
 export async function replaceEvidence(
   tx: Tx,
   engagementId: string,
@@ -85,7 +92,10 @@ export async function replaceEvidence(
   await saveEvidence(tx, paper, upload, old)
 }
 
-/** Removes a file that no signature covers. If it had replaced another, that one is current again. */
+/**
+ * Removes an evidence file that no signature covers. If the file replaced an earlier version, that version becomes
+ * current again.
+ */
 export async function removeEvidence(tx: Tx, engagementId: string, paperId: string, evidenceId: string): Promise<void> {
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const row = await evidence.locked(tx, evidenceId, null, {paperId})

@@ -12,14 +12,14 @@ export const evidence = withEvents('evidence', {
   event: 'audit.working-paper',
   own: ['recordedAt', 'recordedByName'],
   as: {name: 'file'},
-  // where it stands; the file and the earlier edition, which are told by name
+  // These ids are left out of the audit trail. The event identifies the file and its earlier version by name.
   unlogged: ['engagementId', 'fileId', 'replacesId', 'replacedById'],
 })
 
 export const setReplacedBy = (db: Writer, id: string, replacedById: string | null) =>
   db.updateTable('evidence').set({replacedById}).where('id', '=', id).execute()
 
-/** Where the engagement already holds a file with the same content. */
+/** Finds evidence in the engagement with the same content hash, together with its working paper. */
 export const sameContent = (db: Reader, engagementId: string, sha256: string) =>
   db
     .selectFrom('evidence')
@@ -29,14 +29,17 @@ export const sameContent = (db: Reader, engagementId: string, sha256: string) =>
     .where('evidence.sha256', '=', sha256)
     .executeTakeFirst()
 
-/** A working paper refers to an agency's file without copying it. @throws Refusal invalid at `wrongScans` */
+/**
+ * Checks that none of an agency's files is used as evidence, because working papers refer to such files without copying
+ * them.
+ * @throws Refusal invalid at `wrongScans`
+ */
 export async function assertNotEvidence(db: Reader, fileIds: readonly string[]): Promise<void> {
   const used = await db.selectFrom('evidence').select('id').where('fileId', 'in', fileIds).executeTakeFirst()
   if (used) throw invalidField('wrongScans', 'auditCorrection.problem.isEvidence')
 }
 
-// The files that agencies sent to an audit unit, which its working papers can use where they are.
-
+/** A file that an agency sent to the audit unit. Working papers can use it as evidence without copying it. */
 export type SentFile = {
   id: string
   name: string
@@ -53,8 +56,8 @@ export type SentFile = {
 type Of = Pick<EngagementTable, 'id' | 'unitId' | 'agencyId'>
 
 /**
- * What was sent in this engagement, and what its agency sent to the same unit in others: a follow-up audit rests on the
- * progress that was reported after an earlier one. This engagement's files come first, then the latest.
+ * Lists the files that the agency sent in this engagement and in the unit's other engagements, because a follow-up
+ * audit relies on progress reported after an earlier audit. This engagement's files come first, then the newest.
  */
 export async function sentFiles(db: Reader, of: Of, which: {ids: string[]} | {most: number}): Promise<SentFile[]> {
   const files = db

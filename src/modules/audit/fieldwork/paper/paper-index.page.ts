@@ -9,7 +9,7 @@ import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {type ListedWorkingPaper, papersPageSize} from './paper-list.store.ts'
 import {paperPath, paperStates, papersPath, whyNotWritten} from './working-paper.ts'
 
-/** The filter as it appears in the address: `notes` and `mine` are `yes` or absent. */
+/** The filter of the working paper list, as it appears in the query string. `notes` and `mine` are `yes` or absent. */
 export type PaperFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}
 
 type IndexRead = {
@@ -76,7 +76,7 @@ export function papersPage({engagement, writes, rows, counts, filter, onFirst}: 
   }
 }
 
-/** There are few variants, the same for all readers, so each is built only once. */
+/** Caches the filter form's fields, which have few variants and are identical for all users. */
 const cachedFields = cacheFor<Translate, ReturnType<typeof makeFields>>(50)
 
 function filtersOf(action: string, filter: PaperFilter, t: Translate) {

@@ -18,7 +18,7 @@ const shown = {
   openNotes: notes,
 } as const
 
-/** Each paper with the names of its people and the number of its open notes. */
+/** A row of the working paper list, with the names of the preparer and reviewer and the number of open review notes. */
 export type ListedWorkingPaper = Pick<
   WorkingPaperTable,
   'id' | 'engagementId' | 'reference' | 'referenceKey' | 'title' | 'state' | 'preparedOn'
@@ -30,8 +30,8 @@ export type ListedWorkingPaper = Pick<
 }
 
 /**
- * `mine` is the account of the preparer; `notes` keeps only papers with open notes. Filters that are absent add no
- * condition. Papers carry the unit of their engagement.
+ * The filter for listing working papers. `mine` is the preparer's account id, `notes` keeps only papers with open
+ * review notes, and `unitId` is the engagement's audit unit. Absent filters add no condition.
  */
 export type PapersQuery = {
   engagementId: string
@@ -74,7 +74,7 @@ const queryOf = (db: Reader, where: string, limit: number) =>
 
 export const papersPageSize = 50
 
-/** One page of them, continued after the sort key of a reference, plus the first row of the next page. */
+/** Lists one page of working papers after the sort key `query.after`, plus one extra row if there is a next page. */
 export async function listPapers(db: Reader, ability: Ability, query: PapersQuery): Promise<ListedWorkingPaper[]> {
   if (!reaches(ability, 'read', 'WorkingPaper', query)) return []
   const {where, values} = conditionsOf(query)
@@ -83,7 +83,7 @@ export async function listPapers(db: Reader, ability: Ability, query: PapersQuer
 
 type PapersOf = Pick<PapersQuery, 'engagementId' | 'unitId'>
 
-/** All of them, for the printed index. */
+/** Lists all working papers of an engagement, for the printed index. */
 export async function allPapers(db: Reader, ability: Ability, of: PapersOf): Promise<ListedWorkingPaper[]> {
   const all: ListedWorkingPaper[] = []
   if (!reaches(ability, 'read', 'WorkingPaper', of)) return all
@@ -111,7 +111,7 @@ export async function papersByState(db: Reader, engagementId: string): Promise<W
   return counts
 }
 
-/** The same count, for papers that have been read already. */
+/** Counts already loaded working papers by status. */
 export function countByState(rows: readonly Pick<ListedWorkingPaper, 'state'>[]): WorkingPaperCounts {
   const counts: WorkingPaperCounts = {draft: 0, prepared: 0, reviewed: 0}
   for (const {state} of rows) counts[state] += 1

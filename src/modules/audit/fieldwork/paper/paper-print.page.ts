@@ -20,7 +20,7 @@ const headOf = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName
   agency: agencyName,
 })
 
-/** `annex`: the tables of the results that it holds. */
+/** Builds the printed working paper. `annex` holds the tables of its ledger test results and tick sheets. */
 export function paperPrint(read: PaperRead, unitName: string, annex: readonly DocumentBlock[]) {
   const {engagement, paper} = read
   const addenda = shownAddenda(paper, t).flatMap((each) => [

@@ -8,7 +8,10 @@ import {impairmentsOf} from '../team/impairment.store.ts'
 import {officialsOf, peersOn, staffOf} from './signer.store.ts'
 import {handsOf} from './working-paper.ts'
 
-/** Takes a constant number of queries. Auditors whose objectivity is impaired in this engagement are left out. */
+/**
+ * Loads the data that decides who may review a working paper, with a constant number of queries. Auditors whose
+ * objectivity is impaired in this engagement are left out.
+ */
 export async function requestedPaperReview(
   db: Reader,
   engagement: EngagementTable,

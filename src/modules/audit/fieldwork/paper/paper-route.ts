@@ -1,4 +1,4 @@
-// What the routes below a working paper share.
+// Paths, breadcrumbs and form setup shared by the routes under a working paper's URL.
 
 import type {Deps, Translate} from '#core'
 import {officeNames} from '#services/approvals'
@@ -24,7 +24,9 @@ export const crumbsToPaper = ({engagement, paper}: Awaited<ReturnType<typeof pap
   {label: `${paper.reference} ${paper.title}`, href: paperPath(paper)},
 ]
 
-/** Forms below a paper. Each is named by its message `paper.said.<name>`. */
+/**
+ * Creates the form group for a working paper's forms. A form's name selects its success message, `paper.said.<name>`.
+ */
 export const paperForms = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'paper',

@@ -34,9 +34,9 @@ async function saveSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing)
 }
 
 /**
- * Signs the paper as its preparer.
- * @throws Refusal forbidden: wrote none of it, or may not audit the agency; conflict: changed meanwhile, signed
- * already, or incomplete
+ * Signs the working paper as its preparer.
+ * @throws Refusal forbidden: the actor wrote none of the paper, or may not audit the agency; conflict: the paper has
+ * changed meanwhile, is already signed, or is incomplete
  */
 export async function signPaper(
   tx: Tx,
@@ -59,9 +59,10 @@ export async function signPaper(
 type Review = {version: number; note: string | null; checklist: readonly string[]}
 
 /**
- * Signs as reviewer, in the way that is open to this person.
- * @throws Refusal forbidden: no way is open, or may not audit the agency; invalid at `checklist`: a second look needs
- * every item; conflict: changed meanwhile, not signed by its preparer, reviewed already, or notes are open
+ * Signs the working paper as its reviewer, by the review method available to the actor: colleague, peer or self-check.
+ * @throws Refusal forbidden: no method is available, or the actor may not audit the agency; invalid at `checklist`: a
+ * self-check requires every item; conflict: the paper has changed meanwhile, is unsigned, is already reviewed, or has
+ * open notes
  */
 export async function reviewPaper(
   tx: Tx,
@@ -76,7 +77,7 @@ export async function reviewPaper(
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
   const method = reviewMethodOf(await requestedPaperReview(tx.db, engagement, paper, tx.today), tx.actor.accountId)
   if (method === null) throw forbidden('paper.problem.noWay')
-  // the ability to review excludes every preparer, so a second look at one's own work cannot go through it
+  // The 'review' permission excludes the paper's preparers, so a self-check requires the 'work' permission instead.
   tx.require(method === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
   if (method === 'second-look' && secondLookChecklist.some((key) => !checklist.includes(key)))
     throw invalidField('checklist', 'paper.problem.checklist')
@@ -93,14 +94,17 @@ export async function reviewPaper(
   await papers.change(tx, paper, {state: 'reviewed', reviewerId: tx.actor.accountId}, 'reviewed', {after})
 }
 
-/** Whether the preparer signed the paper as it is now. */
+/** Throws a conflict unless the preparer's signature covers the working paper's current content. */
 async function assertStands(tx: Tx, paper: WorkingPaperTable): Promise<void> {
   const content = paperContent(paper, await evidenceOf(tx.db, paper.id))
   const signed = (await signaturesOf(tx.db, paper.id)).findLast(({role}) => role === 'preparer')
   if (signed?.content !== content) throw conflict('paper.problem.notSigned')
 }
 
-// What the form of a working paper does after saving its text: attaching evidence, and signing.
+/**
+ * The fields of the working paper form that are processed after its text is saved: evidence to attach, and whether to
+ * sign.
+ */
 export const finishFields = {
   files: field.files({label: 'stage.field.evidence', accept: acceptedFiles()}),
   sign: signTick('paper'),
@@ -119,7 +123,10 @@ export async function finishPaper(tx: Tx, engagementId: string, id: string, {fil
   await signPaper(tx, engagementId, id, await papers.locked(tx, id, null))
 }
 
-/** The paper, for a reviewer, and whether he had no part in preparing it. */
+/**
+ * Locks a working paper for review. The returned `reviewer` is true if the actor may review the paper and had no part
+ * in preparing it.
+ */
 async function paperToReview(tx: Tx, engagementId: string, paperId: string) {
   const engagement = await writtenEngagement(tx, engagementId, 'review')
   const paper = await lockPaper(tx, engagement, paperId, null)
@@ -128,7 +135,10 @@ async function paperToReview(tx: Tx, engagementId: string, paperId: string) {
   return {paper, reviewer: isReviewer(params, tx.actor.accountId)}
 }
 
-/** @throws Refusal forbidden: he helped to prepare it; conflict: reviewed already */
+/**
+ * Adds a review note to a working paper.
+ * @throws Refusal forbidden: the actor helped to prepare the paper; conflict: the paper is already reviewed
+ */
 export async function addNote(tx: Tx, engagementId: string, paperId: string, {note}: {note: string}) {
   const {paper, reviewer} = await paperToReview(tx, engagementId, paperId)
   if (!reviewer) throw forbidden('paper.problem.noWay')
@@ -175,7 +185,10 @@ export async function clearNote(
   await notes.change(tx, row, cleared, 'cleared', {after: {answer: row.answer}})
 }
 
-/** @throws Refusal forbidden: somebody else wrote it; conflict: cleared, so a review may rest on it */
+/**
+ * Withdraws a review note.
+ * @throws Refusal forbidden: someone else wrote the note; conflict: the note is cleared, so a review may rely on it
+ */
 export async function withdrawNote(
   tx: Tx,
   engagementId: string,

@@ -6,10 +6,13 @@ import type {PaperRead} from './read-paper.ts'
 import type {Sample} from './sample.ts'
 import {contentOfSignature, longTexts, paperContent, type SignedContent} from './working-paper.ts'
 
-/** The start of a hash, enough to compare by eye. The page also holds the whole one. */
+/** Returns the first 12 characters of a hash, enough to compare by eye. The page also includes the full hash. */
 export const shortHash = (sha256: string): string => sha256.slice(0, 12)
 
-/** All signatures, and how each was given. One that was given for an earlier text also shows that text. */
+/**
+ * Builds the list of a working paper's signatures, each with its method. A signature on an earlier version also shows
+ * that version's content.
+ */
 export function signaturesOfPage(
   {paper, evidence, signatures}: Pick<PaperRead, 'paper' | 'evidence' | 'signatures'>,
   t: Translate,
@@ -55,7 +58,9 @@ function contentView(content: SignedContent, t: Translate) {
 export const sampleText = ({count, size, method, seed}: Sample, t: Translate): string =>
   t('paper.sample.line', {count, size, seed, method: t(`paper.sample.method.${method}`)})
 
-/** Which ways of review are open, why the others are not, and which of them this reader can take. */
+/**
+ * Lists the review methods for a working paper: whether each is available and why, and which method this user can use.
+ */
 export function reviewMethodRows(
   {asked: params, paper}: Pick<PaperRead, 'asked' | 'paper'>,
   accountId: string | null,

@@ -23,10 +23,13 @@ import {
 } from './working-paper.store.ts'
 import {handsOf, missingParts, whyNotWritten} from './working-paper.ts'
 
-/** The engagement named by the address, and whether this reader may write its papers now. */
+/** Loads the engagement named in the URL, and whether the user may currently edit its working papers. */
 export const paperFileOf = (ctx: Ctx, deps: Deps) => fileOf(ctx, deps, visibleEngagement)
 
-/** The same, but only with the main facts of the engagement. */
+/**
+ * Loads only the header columns of the engagement named in the URL, and whether the user may currently edit its working
+ * papers.
+ */
 export const paperFileHeadOf = (ctx: Ctx, deps: Deps) => fileOf(ctx, deps, visibleEngagementHead)
 
 async function fileOf<E extends EngagementHead>(
@@ -47,7 +50,10 @@ async function fileOf<E extends EngagementHead>(
 
 export type PaperFile = {engagement: EngagementRow; writes: boolean}
 
-/** Tells a reader who may not write papers now why. @throws Refusal forbidden, conflict */
+/**
+ * Checks that the user may currently edit the engagement's working papers.
+ * @throws Refusal forbidden, conflict, with the reason
+ */
 export function requireWrites({engagement, writes}: PaperFile, ctx: Ctx): void {
   if (writes) return
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
@@ -55,7 +61,7 @@ export function requireWrites({engagement, writes}: PaperFile, ctx: Ctx): void {
   throw why ? new Refusal('conflict', why) : forbidden('team.problem.notMember')
 }
 
-/** The paper named by the address, within its engagement. */
+/** Loads the engagement's working paper that is named in the URL. */
 export async function paperOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<WorkingPaperRow> {
   return orNotFound(await visiblePaper(deps.db, ctx.state.caller.ability, engagementId, idParam(ctx, 'paperId')))
 }
@@ -67,7 +73,10 @@ export async function paperInFile(ctx: Ctx, deps: Deps) {
 
 export type PaperRead = Awaited<ReturnType<typeof readPaper>>
 
-/** Takes a constant number of queries, however much belongs to the paper. */
+/**
+ * Loads a working paper with its evidence, cross-references, review notes and signatures, in a constant number of
+ * queries.
+ */
 export async function readPaper(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {engagement, writes, paper} = await paperInFile(ctx, deps)
@@ -91,8 +100,8 @@ export async function readPaper(ctx: Ctx, deps: Deps) {
 }
 
 /**
- * Why a person who may write the paper cannot sign it as its preparer. Null if he can, or if it is signed already or
- * still incomplete.
+ * Returns the reason why a user who may edit the working paper cannot sign it as preparer. Returns null if the user can
+ * sign, or if the paper is already signed or still incomplete.
  */
 async function whyNotSigned(
   {db, clock}: Deps,

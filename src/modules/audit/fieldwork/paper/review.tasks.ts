@@ -27,7 +27,8 @@ export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
     ...programmes.map((each) => programmeTask(each, 'review', 'decide')),
     ...returned.map((each) => programmeTask(each, 'returned', 'returned')),
     ...[...Map.groupBy(papers, ({engagementId}) => engagementId)].map(([id, some]) => ({
-      // notifications tell counts apart by their values
+      // The label's values include the title, because notifications use these values to distinguish the tasks of
+      // different engagements.
       label: {key: 'paper.tile.review', values: {title: some[0]?.title ?? ''}},
       about: {key: 'myWork.within', values: {title: some[0]?.title ?? ''}},
       count: some.length,

@@ -1,4 +1,4 @@
-// The population of a sample, as it was typed or sent in a workbook.
+// Parses a sample's population from the form or from an uploaded workbook.
 
 import {invalidField} from '#lib'
 import {cleanCell, rowsNamed, type Table, type TableForm, wordKey} from '#lib/tables'
@@ -20,20 +20,26 @@ function counted(population: Omit<Population, 'count'> & {lines: string[]}, fiel
   return {...population, count}
 }
 
-/** The column with this heading, or the first if it is ''. What is answered for one heading holds for no other. */
+/**
+ * Defines the import of a population from the workbook column with this heading, or from the first column if `heading`
+ * is empty. Import choices are saved separately for each heading.
+ */
 export const populationForm = (heading: string): TableForm => ({
   name: `population:${wordKey(heading)}`,
   mostRows: mostLines,
   columns: [{field: 'item', heading: heading || 'รายการที่ใช้สุ่ม', kind: 'any', needed: true, key: true, first: !heading}],
 })
 
-/** @throws Refusal invalid at `file`: leaving out what cannot be read would make it another population */
+/**
+ * Extracts the population from an imported table.
+ * @throws Refusal invalid at `file`: a row is unreadable, and skipping it would change the population
+ */
 export function populationIn({rows, reading}: Table, fileName: string): Population {
   const unread = rows.filter(({problems}) => problems.length > 0).map(({place}) => place)
   if (unread.length > 0)
     throw invalidField('file', 'paper.problem.unreadItems', {rows: rowsNamed(unread, reading.sheets)})
   const headings = reading.questions.filter(({answer}) => answer === 'item').map(({column}) => column)
-  // a row with a dash for its number is an item too
+  // Use each cell as written, so that a row with a dash in place of a number still counts as an item.
   const lines = rows.map(({written}) => cleanCell(written.item))
   return counted({population: 'workbook', source: `${fileName} · ${headings.join(', ')}`, lines}, 'file')
 }

@@ -14,11 +14,15 @@ import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
 import {papers, visiblePaper} from './working-paper.store.ts'
 import {paperPath} from './working-paper.ts'
 
-/** Without a size, the plan gives it. */
+/** The options for drawing a sample. If `size` is null, it is calculated from the sampling plan. */
 type Drawing = Pick<Sample, 'method' | 'seed' | 'plan'> & {size: number | null; version: number}
 type SampleParams = Population & Drawing
 
-/** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
+/**
+ * Defines the import that draws a sample from a population in an uploaded file. `about.drawing` holds the form's other
+ * values as JSON.
+ * @throws Refusal not-found, forbidden
+ */
 export async function populationIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {id = '', paperId = '', column = '', drawing = ''} = about
   const paper = orNotFound(await visiblePaper(db, ability, id, paperId))
@@ -62,7 +66,10 @@ export async function samplePaper(
   })
 }
 
-/** A sample with a tick sheet may grow, and keeps its ticks. @throws Refusal conflict: an item would drop out */
+/**
+ * Carries a tick sheet over to a redrawn sample. The sample may only grow, so that all recorded results are kept.
+ * @throws Refusal conflict: the new sample lacks an item of the old sample
+ */
 function extendedSheet(paper: WorkingPaperTable, sample: Sample) {
   const sheet = sheetOf(paper, ownSample)
   const before = sampleOf(paper.sample)

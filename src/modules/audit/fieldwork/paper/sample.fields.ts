@@ -1,4 +1,4 @@
-// The form that draws a sample: the population in one of three forms, the size, the method and the seed.
+// The fields for drawing a sample: the population (a count, a list or a workbook), the size, the method and the seed.
 import {z} from 'zod'
 import type {Problem} from '#lib'
 import {tableUpload} from '#services/imports'
@@ -45,7 +45,7 @@ export const sampleFields = {
 }
 export type SampleInput = Input<typeof sampleFields>
 
-/** Each form of the population requires its own field. */
+/** Checks that the field required by the chosen type of population (count, list or workbook) is filled in. */
 export function checkPopulation({population, count, lines, file}: Partial<SampleInput>): Problem[] {
   if (population === 'numbers' && !count) return [problemAt('count', 'form.required')]
   if (population === 'list' && !lines?.length) return [problemAt('lines', 'form.required')]

@@ -30,7 +30,8 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     }),
     view: 'audit/paper/sample',
     check(input, file, ctx) {
-      // A workbook may be stored to wait for questions, before any action has checked who sent it.
+      // Check the permission here, because the workbook may be stored for import questions before any action checks the
+      // sender.
       requireWrites(file, ctx)
       return [...checkPopulation(input), ...checkPlan(input)]
     },
@@ -59,7 +60,8 @@ async function draw(
   }
   const about = {id: paper.engagementId, paperId: paper.id, column: column ?? '', drawing: JSON.stringify(drawing)}
   return receiveTable(ctx, deps, 'population', about).catch((error) => {
-    // where nobody is asked, a heading that the file lacks is told at the field in which it was typed
+    // If the import fails because the file lacks the heading, show the error at the field in which the heading was
+    // entered.
     const {key, values} = error.problems?.[0]?.message ?? {}
     throw column && key === 'table.problem.headings' ? invalidField('column', key, values) : error
   })

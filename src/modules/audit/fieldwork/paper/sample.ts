@@ -1,4 +1,4 @@
-// Samples that anybody can draw again: the same population, size, method and seed give the same items
+// Draws reproducible samples: the same population, size, method and seed give the same items
 // (docs/reference/sampling.md).
 import {createHash, randomInt} from 'node:crypto'
 import {readJson} from '#lib'
@@ -9,7 +9,10 @@ type SampleMethod = (typeof sampleMethods)[number]
 
 export const mostInPopulation = 1_000_000
 export const mostInSample = 2000
-/** Up to this many lines, a population given line by line is stored with the paper. */
+/**
+ * The maximum number of items in a population given as a list or workbook. Such a population is stored with the working
+ * paper.
+ */
 export const mostLines = 50_000
 
 export type Draw = {count: number; size: number; method: SampleMethod; seed: string}
@@ -20,7 +23,7 @@ export type Sample = Draw & {
   /** The file and column the population was read from. */
   source: string | null
   lines: string[] | null
-  /** The population, one item per line. */
+  /** The SHA-256 hash of the population, written one item per line. */
   populationHash: string | null
   plan?: Plan
   drawn: {number: number; text: string | null}[]
@@ -28,7 +31,7 @@ export type Sample = Draw & {
   drawnByName: string
 }
 
-/** Ten digits, which are easy to read aloud and to type again. */
+/** Generates a random seed of ten digits, which is easy to read aloud and to enter again. */
 export const madeSeed = (): string => String(randomInt(1_000_000_000, 10_000_000_000))
 
 /** Draws distinct numbers from 1 to `count`, in ascending order. */
@@ -37,7 +40,7 @@ export function drawSample({count, size, method, seed}: Draw): number[] {
   return method === 'random' ? atRandom(count, size, below) : byInterval(count, size, below(count))
 }
 
-/** The first `size` places of a shuffled population. Only the places that were swapped are stored. */
+/** Draws a simple random sample by a partial Fisher-Yates shuffle. Only the swapped positions are stored. */
 function atRandom(count: number, size: number, below: (limit: number) => number): number[] {
   const moved = new Map<number, number>()
   const drawn: number[] = []
@@ -54,8 +57,8 @@ const byInterval = (count: number, size: number, begin: number): number[] =>
   Array.from({length: size}, (_, step) => Number((BigInt(begin) + BigInt(step) * BigInt(count)) / BigInt(size)) + 1)
 
 /**
- * Uniformly distributed whole numbers below a limit, taken from SHA-256 of `seed:0`, `seed:1`, ... in words of 32 bits.
- * A limit beyond one word, such as a sum of satang, takes two.
+ * Creates a seeded generator of uniformly distributed integers below a limit. It reads 32-bit words from the SHA-256
+ * hashes of `seed:0`, `seed:1` and so on. A limit above 2^32, such as a sum in satang, uses two words.
  */
 function numbersOf(seed: string): (limit: number) => number {
   let block = Buffer.alloc(0)

@@ -1,11 +1,14 @@
-// What a review leaves behind: signatures, and the reviewers' notes.
+// Stores sign-offs and review notes.
 import {type Tx, withEvents} from '#core'
 import {newId} from '#lib'
 import type {SignOffTable} from '../engagement/tables.ts'
 
 type Signed = Omit<SignOffTable, 'id' | 'accountId' | 'officialId' | 'name' | 'signedOn' | 'recordedAt'>
 
-/** Keeps the actor's signature, or with `pen` one on paper, with the text that was signed. The event of what he signed tells of it. */
+/**
+ * Stores the actor's sign-off with the signed content or, if `paperSignature` is given, a signature made on paper. The
+ * caller records the event on the signed record.
+ */
 export const insertSignOff = (
   {db, actor, today, now}: Tx,
   signed: Signed,
@@ -31,7 +34,7 @@ export const notes = withEvents('reviewNote', {
   event: 'audit.working-paper',
   own: ['version'],
   known: ['note'],
-  // where it stands; the event's actor and time
+  // Left out of the audit trail: the engagement's id, and the names and times, which the event itself records.
   unlogged: [
     'engagementId',
     'notedBy',

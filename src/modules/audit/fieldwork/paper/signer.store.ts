@@ -7,8 +7,8 @@ import type {Signer} from '../programme/review-method.ts'
 type Role = 'chief-auditor' | 'auditor'
 
 /**
- * The auditors of a unit are those whom the register posts to it. `signers` are those among them with an account and
- * the role on that day; `withoutAccount` has the ids of the others.
+ * Lists the auditors that the personnel register posts to a unit. `signers` have an account with one of `roles` on
+ * `day`, and `withoutAccount` holds the official ids of the rest.
  */
 export async function staffOf(db: Reader, unitId: string, day: Day, roles: Role[] = ['chief-auditor', 'auditor']) {
   const rows = await postedAuditors(db)
@@ -43,7 +43,9 @@ export const peersOn = (db: Reader, engagementId: string, day: Day): Promise<{ac
     .orderBy('engagementPeer.accountId')
     .execute()
 
-/** The officials these accounts belong to, because one person may have had two accounts. */
+/**
+ * Returns the ids of the officials linked to the given accounts. Needed because one person may have had two accounts.
+ */
 export async function officialsOf(db: Reader, accountIds: readonly string[]): Promise<string[]> {
   if (accountIds.length === 0) return []
   const rows = await db.selectFrom('account').select('officialId').where('id', 'in', accountIds).execute()

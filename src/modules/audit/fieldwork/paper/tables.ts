@@ -18,10 +18,10 @@ declare module '#core' {
 }
 
 /**
- * `reference` is its number in the file (`A-1`) and `referenceKey` the same in sortable form. `sample` is JSON:
- * population, size, seed and the items drawn. `preparerId`, `reviewerId` and `editedById` are accounts; `hands` lists
- * all accounts that wrote in it, as JSON. `preparedOn` is the day of the preparer's valid signature. A change after a
- * signature makes the paper a draft again; the signature is kept with the text that was signed.
+ * A working paper. `reference` is its number in the engagement (`A-1`), and `referenceKey` is that number in sortable
+ * form. `sample` is JSON: population, size, seed and drawn items. `preparerId`, `reviewerId` and `editedById` are
+ * account ids, and `hands` lists all authors' account ids as JSON. `preparedOn` is the date of the preparer's valid
+ * signature. A change after signing returns the paper to draft, and the signature is kept with the signed text.
  */
 export type WorkingPaperTable = Recorded & {
   id: string
@@ -34,9 +34,9 @@ export type WorkingPaperTable = Recorded & {
   purpose: string | null
   source: string | null
   sample: Json<Sample> | null
-  /** The results of tests and samples of ledgers that it holds, as JSON. */
+  /** The ledger test results and ledger samples attached to the working paper, as JSON. */
   ledgerResults: string | null
-  /** What the examination of its samples showed, as JSON. */
+  /** The tick sheets, which hold the test results for each sampled item, as JSON. */
   tickSheets: string | null
   /** Corrections after the report, as JSON. No signature covers them. */
   addenda: string | null
@@ -53,8 +53,9 @@ export type WorkingPaperTable = Recorded & {
 }
 
 /**
- * A file of a working paper. A replaced file is kept and points to its replacement. With an `origin`, the file is one
- * that an agency sent and stays with that record; `originWords` say who sent it, when, and with what.
+ * An evidence file of a working paper. A replaced file is kept and points to its replacement. If `origin` is set, an
+ * agency sent the file, which stays attached to the agency's record, and `originWords` describes who sent it, when and
+ * in what context.
  */
 export type EvidenceTable = Recorded & {
   id: string
@@ -90,8 +91,8 @@ export type ReviewNoteTable = {
 }
 
 /**
- * 'own' is the preparer's signature. The others are reviews: by another auditor of the unit, by a peer from outside, or
- * by the preparer himself after a set time.
+ * How a sign-off was made. 'own' is the preparer's signature. The others are reviews: by another auditor of the unit,
+ * by an outside peer, by the preparer after a waiting period ('second-look'), or signed on paper.
  */
 export type SignOffMethod = 'own' | 'colleague' | 'peer' | 'second-look' | 'paper'
 
@@ -118,7 +119,10 @@ export type SignOffTable = {
   recordedAt: string
 }
 
-/** A reference from one thing in the file to another: a paper, a finding or a piece of evidence. */
+/**
+ * A cross-reference from a working paper or finding to a working paper, finding or piece of evidence of the same
+ * engagement.
+ */
 export type CrossReferenceTable = Recorded & {
   engagementId: string
   unitId: string

@@ -1,4 +1,4 @@
-// What its preparer has signed and another person now has to review, in the engagements the reader may review.
+// Finds the signed working papers and work programmes that await review, in the engagements that the user may review.
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from '../engagement/tables.ts'
@@ -53,7 +53,10 @@ const proceduresIn = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
   db.selectFrom('auditProcedure').selectAll().where('engagementId', 'in', ids).orderBy('position').orderBy('id'),
 )
 
-/** Programmes with a signature, in engagements whose report has not gone up. */
+/**
+ * Loads the work programmes and their sign-offs, for the ongoing engagements that the user may review and whose report
+ * is not yet submitted.
+ */
 export async function programmesSigned(db: Reader, ability: Ability): Promise<ProgrammeSigned[]> {
   const engagements = await underWay(db, {rows: visible(ability, 'review', 'Engagement', 'engagement')})
   const ids = engagements.map(({id}) => id)

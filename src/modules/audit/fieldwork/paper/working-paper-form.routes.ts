@@ -1,4 +1,4 @@
-// The forms that start, write, sign, review and delete a working paper, and those of its files.
+// The forms that create, edit, sign, review and delete a working paper, and the forms for its evidence.
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
@@ -61,7 +61,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       const reference = nextReference(await lastReference(deps.db, engagement.id))
       return {reference, procedureId: from?.id, title: from?.subject, purpose: from?.purpose}
     },
-    // Today opens this form directly, so the form names its engagement.
+    // The Today page links directly to this form, so the form names its engagement.
     page: ({engagement}, t) => ({
       title: t('paper.new'),
       lead: `${engagement.title} · ${t('paper.newLead')}`,
@@ -159,7 +159,10 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** If somebody else has saved the paper meanwhile: their text, for each field where it differs from what was typed. */
+/**
+ * After an edit conflict, lists the text that the other user saved, for each field where it differs from the submitted
+ * text.
+ */
 function theirsOf(paper: WorkingPaperRow, {refused, values, merge}: FormState, t: Translate) {
   if (refused?.key !== 'refusal.changed') return []
   const typed = (name: string) => String(values?.[name] ?? '').replaceAll('\r\n', '\n')
@@ -176,7 +179,7 @@ const one = `${paperRoute}/evidence/:evidenceId`
 
 const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fileHelp', accept: acceptedFiles()})
 
-/** The files of a working paper. */
+/** Routes that attach, replace, remove and download a working paper's evidence. */
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   const form = paperForms(router, deps)
   form('attached', {
@@ -242,7 +245,10 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Whoever reads a paper reads its evidence, a peer from outside too, wherever the file is kept. */
+/**
+ * Sends an evidence file. Anyone who may read the working paper, including a peer reviewer, may download it, even if
+ * the file is attached to another record.
+ */
 async function download(ctx: Ctx, deps: Deps): Promise<void> {
   const paper = await paperOf(ctx, deps, (await paperFileHeadOf(ctx, deps)).engagement.id)
   const row = (await evidenceOf(deps.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)

@@ -15,8 +15,8 @@ import {evidenceOf, notesOf, papers, procedureChoices, signaturesOf, unlessTaken
 import {addendaOf, handsOf, referenceKey, takesAddenda, whyNotWritten} from './working-paper.ts'
 
 /**
- * The engagement, locked, if its papers can be written now.
- * @throws Refusal not-found, forbidden; conflict: too early, too late, or the engagement is over
+ * Locks an engagement and checks that its working papers can currently be edited.
+ * @throws Refusal not-found, forbidden; conflict: the engagement's status does not allow editing
  */
 export async function writtenEngagement(tx: Tx, id: string, action: Action<'Engagement'>): Promise<EngagementTable> {
   const row = await engagements.lockForUpdate(tx, id, action, null)
@@ -27,7 +27,9 @@ export async function writtenEngagement(tx: Tx, id: string, action: Action<'Enga
 
 type LockedWorkingPaper = {engagement: EngagementTable; paper: WorkingPaperTable}
 
-/** The paper, locked. `version` is the one the person saw, or null if the change replaces nothing he typed over. */
+/**
+ * Locks a working paper. `version` is the version that the user saw, or null to skip the check for concurrent changes.
+ */
 export async function lockPaper(
   tx: Tx,
   engagement: EngagementTable,
@@ -40,7 +42,10 @@ export async function lockPaper(
   return paper
 }
 
-/** The paper for somebody who writes in it: a member of the team, while papers can be written. */
+/**
+ * Locks a working paper and its engagement for editing. The actor must be on the team, and the engagement's status must
+ * allow editing.
+ */
 export async function lockPaperForWriting(
   tx: Tx,
   engagementId: string,
@@ -54,7 +59,10 @@ export async function lockPaperForWriting(
   return {engagement, paper}
 }
 
-/** Changes the text of a paper, which makes it a draft again, and keeps who changed it. An event has to tell of it. */
+/**
+ * Updates a working paper, returns it to draft and adds the actor to its authors. The caller must record the audit
+ * trail event.
+ */
 export async function writeInPaper(
   tx: Tx,
   paper: WorkingPaperTable,
@@ -66,7 +74,10 @@ export async function writeInPaper(
   return unlessTaken(() => papers.update(tx, paper, {...changes, ...drafted, hands: JSON.stringify(hands)}))
 }
 
-/** The procedure it belongs to, as the trail names it. @throws Refusal invalid at `procedureId` */
+/**
+ * Returns the subject of a working paper's procedure, for the audit trail event.
+ * @throws Refusal invalid at `procedureId`
+ */
 async function procedureNamed(tx: Tx, engagementId: string, procedureId: string | null) {
   if (procedureId === null) return {procedure: null}
   const found = (await procedureChoices(tx.db, engagementId)).find(({id}) => id === procedureId)
@@ -74,7 +85,10 @@ async function procedureNamed(tx: Tx, engagementId: string, procedureId: string 
   return {procedure: found.subject}
 }
 
-/** Starts a paper. @throws Refusal invalid at `reference` or `procedureId` */
+/**
+ * Creates a working paper.
+ * @throws Refusal invalid at `reference` or `procedureId`
+ */
 export async function openPaper(
   tx: Tx,
   engagementId: string,
@@ -118,8 +132,8 @@ export async function editPaper(
 }
 
 /**
- * Deletes a paper that was started by mistake.
- * @throws Refusal conflict: it was signed once, or something belongs to it
+ * Deletes a working paper that was created by mistake.
+ * @throws Refusal conflict: the paper has ever been signed, or has evidence, review notes or tick sheets
  */
 export const paperWithdrawal = papers.withdrawal({
   lockEntry: async (tx, engagementId, id) => (await lockPaperForWriting(tx, engagementId, id, null)).paper,
@@ -131,12 +145,16 @@ export const paperWithdrawal = papers.withdrawal({
     if (paper.tickSheets) throw conflict('sampling.problem.hasSheet')
     await deleteReferencesTo(tx.db, paper.engagementId, paper.id)
     await papers.remove(tx, paper)
-    // by this event its history is found when the engagement is destroyed
+    // This event links the deleted paper's history to the engagement, so that the history is found when the engagement
+    // is destroyed.
     engagements.tell(tx, {id: paper.engagementId, unitId: paper.unitId}, 'paper-removed')
   },
 })
 
-/** @throws Refusal not-found, forbidden; conflict: the report has not gone up, or changed meanwhile */
+/**
+ * Adds a correction to a working paper after the report.
+ * @throws Refusal not-found, forbidden; conflict: the report has not been submitted, or the paper has changed meanwhile
+ */
 export async function addAddendum(
   tx: Tx,
   engagementId: string,
@@ -158,8 +176,9 @@ const eventOf = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) 
 })
 
 /**
- * Adds a reference from a paper or a finding to a paper, a finding or a piece of evidence of the same engagement.
- * @throws Refusal invalid at `toId`: unknown, the thing itself, or referred to already
+ * Adds a cross-reference from a working paper or finding to a working paper, finding or piece of evidence of the same
+ * engagement.
+ * @throws Refusal invalid at `toId`: the target is unknown, is the source itself, or is already referenced
  */
 export async function addReference(tx: Tx, engagementId: string, fromId: string, toId: string): Promise<void> {
   const engagement = await writtenEngagement(tx, engagementId, 'work')
@@ -186,7 +205,7 @@ export async function addReference(tx: Tx, engagementId: string, fromId: string,
   tx.record({...eventOf('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
 }
 
-/** Removes the reference between the two, whichever of them it started from. */
+/** Removes the cross-reference between two records, in either direction. */
 export async function removeReference(tx: Tx, engagementId: string, oneId: string, otherId: string): Promise<void> {
   const engagement = await writtenEngagement(tx, engagementId, 'work')
   await requireTeam(tx, engagement)

@@ -61,7 +61,9 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
   }
 }
 
-/** Null if the paper is signed already, or if this reader may not sign it. */
+/**
+ * Builds the preparer's sign button. Returns null if the working paper is already signed or the user may not sign it.
+ */
 const signButton = ({paper, unsigned}: PaperRead, t: Translate) =>
   paper.state === 'draft' && unsigned === null
     ? confirmButton(
@@ -92,7 +94,7 @@ const removalButton = ({paper, writes, signatures, evidence, notes}: PaperRead, 
 
 type Waiting = {missing: readonly string[]; open: number; writes: boolean}
 
-/** What prevents the next signature. */
+/** Builds the notice that explains what blocks the working paper's next signature, or returns null. */
 function waits({paper, unsigned}: PaperRead, {missing, open, writes}: Waiting, t: Translate) {
   if (paper.state === 'draft' && missing.length > 0 && writes)
     return {
@@ -189,12 +191,14 @@ function evidenceRows({evidence, signatures, writes}: PaperRead, path: string, t
     }))
 }
 
-// The reviewers' notes on the page of a working paper.
 
 type Note = PaperRead['notes'][number]
 type NoteReader = {accountId: string | null; reviews: boolean; t: Translate}
 
-/** `reviews`: the reader may review this paper, and papers of the engagement can still be changed. */
+/**
+ * Builds the list of review notes with their actions. `reviews` is true if the user may review this working paper and
+ * the engagement's papers can still be changed.
+ */
 function noteItems({paper, notes, writes, asked: params}: PaperRead, {accountId, reviews, t}: NoteReader) {
   const reviewer = isReviewer(params, accountId)
   return notes.map((note) => {

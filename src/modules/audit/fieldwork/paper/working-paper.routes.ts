@@ -85,7 +85,7 @@ function reviewNoteRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The working papers of an engagement. Fixed addresses are registered before those with a paper's id. */
+/** Routes for an engagement's working papers. Fixed paths are registered before the paths that contain a paper's id. */
 export function workingPaperRoutes(router: Routes, deps: Deps): void {
   router.get('/audit/papers/:paperId', (ctx) => redirectToPaper(ctx, deps))
   listRoutes(router, deps, {path: papersRoute, view: 'audit/paper/index', page: (ctx) => loadList(ctx, deps)})
@@ -100,7 +100,7 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
   crossReferenceRoutes(router, deps)
 }
 
-/** Leads to a paper from the trail, which knows only its id. */
+/** Redirects to a working paper's page. The audit trail links here, because it stores only the paper's id. */
 async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const row = orNotFound(await visiblePaperById(deps.db, ctx.state.caller.ability, idParam(ctx, 'paperId')))
   ctx.status = 303
@@ -167,7 +167,7 @@ async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
 
 const all = `${engagementsPath}/:id/references/:fromId`
 
-/** The action refuses whatever is no end, an empty text too. */
+/** Accepts any text as the target id, because `addCrossReference` rejects unknown and empty ids. */
 const anyText = z.unknown().transform((sent) => String(sent ?? ''))
 
 /** Cross references between papers, findings and evidence. */
@@ -203,7 +203,7 @@ function crossReferenceRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The paper or finding named by the address. */
+/** Loads the working paper or finding named in the URL, as the source of a cross-reference. */
 async function endOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<ReferenceEnd> {
   const id = String(ctx.params.fromId)
   const found = idPattern.test(id) ? await referenceEnds(deps.db, ctx.state.caller.ability, engagementId, [id]) : []

@@ -3,14 +3,18 @@ import {type Ability, entity, insertOrRefuse, namesFrom, type Reader, visible} f
 import {invalidField} from '#lib'
 import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 
-/** Whoever may read a working paper may read its history and download its files. Each download is recorded. */
+/**
+ * The working paper entity. Anyone who may read a working paper may also read its history and download its files. Each
+ * download is recorded.
+ */
 export const papers = entity('workingPaper', {
   subject: 'WorkingPaper',
   event: 'audit.working-paper',
   name: namesFrom('workingPaper', ({reference, title}) => `${reference} ${title}`),
   page: {label: 'paper.one', table: 'working_paper', href: (id) => `/audit/papers/${id}`, confidential: true},
   as: {title: 'paperTitle'},
-  // where it stands; told by name and in parts; the event's type, actor and day
+  // Left out of the audit trail's changes: ids and the sort key, values that events record by name or as a summary, and
+  // what the event's type, actor and date already show.
   unlogged: [
     'engagementId',
     'referenceKey',
@@ -47,11 +51,14 @@ export const visiblePaper = (
     .where(visible(ability, 'read', 'WorkingPaper', 'workingPaper'))
     .executeTakeFirst()
 
-/** @throws Refusal invalid at `reference`: another paper of the engagement has it */
+/**
+ * Runs an insert or update of a working paper, and turns a duplicate reference into a form error.
+ * @throws Refusal invalid at `reference`
+ */
 export const unlessTaken = <R>(execute: () => Promise<R>): Promise<R> =>
   insertOrRefuse({execute}, () => invalidField('reference', 'paper.problem.referenceTaken'))
 
-/** The last reference in the file. */
+/** Returns the highest working paper reference in an engagement, or null if it has no working papers. */
 export async function lastReference(db: Reader, engagementId: string): Promise<string | null> {
   const row = await db
     .selectFrom('workingPaper')
@@ -73,7 +80,7 @@ export const signaturesOf = (db: Reader, paperId: string): Promise<SignOffTable[
     .orderBy('id')
     .execute()
 
-/** All editions of its files, in the order they were added. */
+/** Lists all versions of a working paper's evidence files, in the order they were added. */
 export const evidenceOf = (db: Reader, paperId: string): Promise<EvidenceTable[]> =>
   db.selectFrom('evidence').selectAll().where('paperId', '=', paperId).orderBy('id').execute()
 

@@ -24,7 +24,10 @@ export const ticksPath = (paper: Pick<WorkingPaperTable, 'engagementId' | 'id'>,
 
 export const paperStates = ['draft', 'prepared', 'reviewed'] as const satisfies readonly WorkingPaperTable['state'][]
 
-/** Why papers cannot be written now. Null from the start of fieldwork until the report is final. */
+/**
+ * Returns the reason why an engagement's working papers cannot be edited now. Returns null from the start of fieldwork
+ * until the final report.
+ */
 export function whyNotWritten({kind, state}: Pick<EngagementTable, 'kind' | 'state'>): Message | null {
   if (state === 'closed' || state === 'cancelled') return {key: 'paper.problem.over'}
   const written = isConsulting({kind}) ? ['fieldwork'] : ['fieldwork', 'draft-report', 'response']
@@ -35,20 +38,22 @@ export function whyNotWritten({kind, state}: Pick<EngagementTable, 'kind' | 'sta
 
 const form = /^([A-Z]{1,4})-?(\d{1,4})(?:[./](\d{1,3}))?$/
 
-/** Brings a reference into its usual form: `a 01.2` becomes `A-1.2`. Null if it is not a reference. */
+/**
+ * Normalises a working paper reference: `a 01.2` becomes `A-1.2`. Returns null if the text is not a valid reference.
+ */
 function readReference(text: string): string | null {
   const [, letters, number, part] = form.exec(arabicDigits(text).replaceAll(/\s/g, '').toUpperCase()) ?? []
   if (!letters || Number(number) === 0) return null
   return `${letters}-${Number(number)}${part === undefined ? '' : `.${Number(part)}`}`
 }
 
-/** Sorts references as in the file: `A-2` before `A-10`, `A-9` before `AA-1`. */
+/** Builds the sort key of a working paper reference, so that `A-2` sorts before `A-10`, and `A-9` before `AA-1`. */
 export function referenceKey(reference: string): string {
   const [, letters = '', number = '', part = ''] = form.exec(reference) ?? []
   return `${letters}-${number.padStart(4, '0')}.${part.padStart(3, '0')}`
 }
 
-/** The reference after the last one in the file. */
+/** Suggests the working paper reference that follows `last`, such as `A-3` after `A-2`. */
 export function nextReference(last: string | null): string {
   const [, letters = 'A', number = '0'] = form.exec(last ?? '') ?? []
   return Number(number) < 9999 ? `${letters}-${Number(number) + 1}` : ''
@@ -63,16 +68,25 @@ export const reference = requiredText(12).transform((text, context) => {
 
 export const longTexts = ['purpose', 'source', 'workDone', 'result', 'conclusion'] as const
 
-/** The parts a preparer must have written before signing. */
+/**
+ * Lists the required text fields of a working paper that are still empty. All must be filled in before the preparer
+ * signs.
+ */
 export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[number]>) =>
   longTexts.filter((part) => paper[part] === null)
 
-/** A result of a test or sample of a ledger. Its hash covers the ledger's rows, the parameters and what was found. */
+/**
+ * A ledger test result or ledger sample attached to a working paper. The hash covers the ledger's rows, the test's
+ * parameters and its outcome.
+ */
 export type AttachedResult = {
   id: string
   title: string
   sha256: string
-  /** Of the ledger's explanations when it was put in; absent if none of its hits had one. */
+  /**
+   * The revision of the ledger's explanations when the result was attached. Absent if none of the result's flagged
+   * items had an explanation.
+   */
   revision?: number
 }
 
@@ -104,7 +118,7 @@ export function paperContent(paper: WorkingPaperTable, evidence: readonly Eviden
     procedureId,
     purpose,
     source,
-    // its hash stands for the population
+    // The population's lines are omitted, because `populationHash` represents them.
     sample: sample && {...sample, lines: null},
     ...(paper.ledgerResults && {results: resultsIn(paper)}),
     ...(paper.tickSheets && {
@@ -129,17 +143,21 @@ export const restsOn = (signature: Pick<SignOffTable, 'content'>, evidenceId: st
 
 export const handsOf = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => readJson(hands)
 
-/** The checklist of an auditor who reviews his own work again. Words `paper.check.<key>`. */
+/**
+ * The checklist for a self-check, in which an auditor reviews their own working paper. The labels have the message keys
+ * `paper.check.<key>`.
+ */
 export const secondLookChecklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
 
-// Review notes: a reviewer's remark and the preparer's answer.
 
-/** A note is cleared by whoever wrote it or by another reviewer. */
+/** Whether a user may clear a review note: only its author or another reviewer may. */
 export const mayClear = ({notedBy}: ReviewNoteTable, reviewer: boolean, accountId: string | null): boolean =>
   reviewer || (notedBy !== null && notedBy === accountId)
 
-// A report rests on its papers as they were signed, so a later correction stands beside the text.
-
+/**
+ * A correction added to a working paper after the report. The report relies on the paper as signed, so the original
+ * text stays unchanged.
+ */
 type Addendum = {text: string; reason: string; name: string; day: Day}
 
 export const takesAddenda = ({reportSubmittedOn}: EngagementTable): boolean => reportSubmittedOn !== null

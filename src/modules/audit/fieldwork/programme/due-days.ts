@@ -1,19 +1,21 @@
-// The days on which procedures fall due that come into a programme from elsewhere: working days within its period.
+// Calculates due dates for procedures copied into a work programme, spread over the engagement's remaining working
+// days.
 import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
 import type {Span} from '../../planning/schedule/working-time.ts'
 
-/** What is known of when an engagement is carried out. `auditors`: how many are on its team. */
+/** An engagement's scheduled periods, planned months and person-days. `auditors` is the size of its team. */
 export type Timing = {slots: readonly Span[]; months: readonly Span[]; personDays: number; auditors: number}
 
-/** The working days that are left, in order and never none, and what they follow from. */
+/** An engagement's remaining working days, sorted and never empty. `basis` is what they were derived from. */
 export type Period = {basis: 'slots' | 'months' | 'person-days'; days: Day[]}
 
 /**
- * The engagement's time in the schedule. Where none is left, its months in the annual plan; where these are past too,
- * as many working days from today as its team needs for its person-days.
+ * Calculates an engagement's remaining working days from its schedule. If no scheduled days remain, uses its months in
+ * the annual plan. If those have passed too, uses as many working days from today as the team needs for the
+ * person-days.
  */
 export function periodOf(timing: Timing, today: Day, calendar: Calendar): Period {
-  // for years without a table of holidays, every weekday counts
+  // In years without a holiday table, every weekday counts as a working day.
   const isOpen = (day: Day) => isWorkingDay(day, calendar) !== false
   for (const basis of ['slots', 'months'] as const) {
     const days = [...new Set(timing[basis].flatMap(daysOf))].filter((day) => day >= today && isOpen(day)).sort()
@@ -32,8 +34,9 @@ function daysOf({fromDay, toDay}: Span): Day[] {
 }
 
 /**
- * Spreads procedures evenly over the period, the last on its last day. `before`: the day each had where it comes from.
- * They keep that order, and those due together stay together; those without a day follow one after another.
+ * Spreads the due dates of procedures evenly over the period, ending on its last day. `before` holds each procedure's
+ * original due date. The original order is kept, procedures with the same date stay together, and undated procedures
+ * follow one by one.
  */
 export function dueDays(before: readonly (Day | null)[], {days}: Pick<Period, 'days'>): (Day | null)[] {
   const dated = [...new Set(before.filter((day) => day !== null))].sort()

@@ -1,4 +1,4 @@
-// The library of procedures: its own page, and the page on which a programme takes from it.
+// View models for the procedure library's page, and for the page that copies library procedures into a work programme.
 
 import {can, canSome, type Translate} from '#core'
 import {callout, confirmButton, formModel, type PageReader, pageHead, pagerOf, type ShownForm, withQuery} from '#web'
@@ -14,7 +14,7 @@ import {programmeCrumbs} from './programme-reading.ts'
 
 type Found = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
 
-/** The search and the filter by subject, which both pages have. */
+/** Builds the search box and subject filter shared by the library page and the copy page. */
 function tools(action: string, {filter, subjects}: Found, withState: boolean, t: Translate) {
   const {text, subject, withdrawn} = filter
   const hiddenFields = (without: string) =>
@@ -127,16 +127,19 @@ function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
   )
 }
 
-/** How many procedures one page offers. Search or filter by subject to find the others. */
+/**
+ * The maximum number of library procedures offered on the copy page. Users search or filter by subject to find the
+ * rest.
+ */
 export const mostOffered = 100
 
-/** Says beforehand which days procedures from elsewhere will get. */
+/** Formats the note that tells the user in which period copied procedures will fall due. */
 export const periodText = (period: Period | null, t: Translate): string =>
   period
     ? t(`programme.period.${period.basis}`, {from: period.days[0] ?? '', to: period.days.at(-1) ?? ''})
     : t('programme.period.over')
 
-/** The rows that the programme does not have yet. */
+/** Builds checkbox options for the library procedures that the work programme does not have yet. */
 export const takingOptions = (rows: readonly ProcedureTemplateTable[], procedures: readonly ProcedureTexts[]) =>
   rows
     .filter((row) => !procedures.some((there) => sameProcedure(there, row)))

@@ -16,8 +16,8 @@ export async function addTemplate(tx: Tx, unitId: string, input: ProcedureTexts)
 }
 
 /**
- * Changes a procedure in the library. Programmes that took it over earlier stay as they are.
- * @throws Refusal conflict with `theirs`: changed meanwhile
+ * Changes a procedure in the library. Work programmes that copied it earlier are not affected.
+ * @throws Refusal conflict, with the current row as `theirs`: the procedure has changed meanwhile
  */
 export async function changeTemplate(tx: Tx, id: string, {version, ...input}: TemplateInput): Promise<void> {
   const row = await library.lockForUpdate(tx, id, 'edit', version)
@@ -38,8 +38,8 @@ export async function withdrawTemplate(tx: Tx, id: string, withdrawn: boolean): 
 }
 
 /**
- * Adds these procedures to the end of the programme, except those it already has.
- * @throws Refusal not-found: one of them does not exist
+ * Appends library procedures to the work programme, skipping those that it already has.
+ * @throws Refusal not-found: an id matches no library procedure
  */
 export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonly string[]): Promise<void> {
   const engagement = await programmeFor(tx, engagementId)
@@ -48,7 +48,10 @@ export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonl
   await appendMissing(tx, engagement, rows, 'taken-from-library', {})
 }
 
-/** Adds a procedure of a programme to the library, without the population it had there. @throws as `addTemplate` */
+/**
+ * Copies a work programme's procedure into the library, without its engagement-specific population.
+ * @throws as `addProcedureTemplate`
+ */
 export async function saveToLibrary(tx: Tx, engagementId: string, procedureId: string): Promise<string> {
   const engagement = await programmeFor(tx, engagementId)
   const row = await procedures.locked(tx, procedureId, null, {engagementId})

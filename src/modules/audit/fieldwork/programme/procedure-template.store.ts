@@ -4,7 +4,7 @@ import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {ProcedureTexts} from './procedure.ts'
 import {type LibraryFilter, libraryPath} from './procedure-template.ts'
 
-/** Whoever may read the library may read the history of its procedures. */
+/** The entity for library procedures. Anyone who may read the library may also read their history. */
 export const library = entity('procedureTemplate', {
   subject: 'ProcedureTemplate',
   event: 'audit.procedure-template',
@@ -12,7 +12,7 @@ export const library = entity('procedureTemplate', {
   page: {label: 'programme.library.one', href: () => libraryPath},
   as: {subject: 'auditSubject', what: 'procedure'},
   known: ['subject'],
-  // puts rows in order; the event's type
+  // Left out of the audit trail: `sortKey` only sorts the rows, and the event's type already shows a withdrawal.
   unlogged: ['sortKey', 'withdrawn'],
 })
 
@@ -36,7 +36,7 @@ const filtered = ({text, subject, withdrawn}: LibraryFilter): Expression<SqlBool
 
 export type TemplatePlace = Pick<ProcedureTemplateTable, 'sortKey' | 'id'>
 
-/** Ordered by subject, and continued after a sort key and id. */
+/** Lists one page of library procedures, ordered by subject, starting after the cursor `after`. */
 export const listTemplates = (
   db: Reader,
   ability: Ability,
@@ -67,7 +67,7 @@ export async function countTemplates(db: Reader, ability: Ability, filter: Libra
   return Number(count)
 }
 
-/** The subjects that occur, in order. */
+/** Lists the distinct subjects in the procedure library, sorted. */
 export async function templateSubjects(db: Reader, ability: Ability, withdrawn: boolean): Promise<string[]> {
   const rows = await templates(db, ability)
     .select(['subject', 'sortKey'])
@@ -87,7 +87,7 @@ export const visibleTemplates = (
 ): Promise<ProcedureTemplateTable[]> =>
   library.all(db, ability).where('id', 'in', ids).where('withdrawn', '=', 0).orderBy('sortKey').orderBy('id').execute()
 
-/** A procedure in use with the same subject and the same work. */
+/** Finds an active library procedure with the same subject and description. */
 export const sameTemplate = (db: Reader, unitId: string, {subject, what}: ProcedureTexts) =>
   db
     .selectFrom('procedureTemplate')

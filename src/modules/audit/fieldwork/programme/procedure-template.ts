@@ -11,7 +11,7 @@ export function readLibraryFilter({q, subject, state}: Record<string, unknown>):
   return {...(sought ? {text: sought} : {}), ...(about ? {subject: about} : {}), withdrawn: state === 'withdrawn'}
 }
 
-/** The filter as it appears in an address. */
+/** Converts the library filter to query parameters. */
 export const filterFields = ({text, subject, withdrawn}: LibraryFilter): [string, string][] => [
   ...(text ? ([['q', text]] as [string, string][]) : []),
   ...(subject ? ([['subject', subject]] as [string, string][]) : []),

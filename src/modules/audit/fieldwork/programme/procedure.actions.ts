@@ -23,14 +23,21 @@ import {
 import {draftersOf, labelsOf, type ProcedureTexts, sameProcedure} from './procedure.ts'
 import {approveWhereFree} from './programme-review.actions.ts'
 
-/** The engagement, locked, while its programme can still change. @throws Refusal conflict: the report has gone up */
+/**
+ * Locks an engagement so that a team member can change its work programme.
+ * @throws Refusal conflict: the report has been submitted
+ */
 export async function programmeFor(tx: Tx, id: string): Promise<EngagementTable> {
   const engagement = await engagementOfTeam(tx, id)
   if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
   return engagement
 }
 
-/** @throws Refusal invalid at `officialId`: neither on the team from today on nor assigned already, or gone when it is due */
+/**
+ * Validates a procedure's assignee, unless the assignee is unchanged.
+ * @throws Refusal invalid at `officialId`: the auditor is not a current or future team member, or leaves before the due
+ * date
+ */
 async function assertOnTeam(
   tx: Tx,
   engagement: EngagementTable,
@@ -57,7 +64,10 @@ export async function addProcedure(
   return procedures.add(tx, row, 'procedure-added', {unitId: engagement.unitId})
 }
 
-/** @throws Refusal conflict with `theirs`, the present row: changed meanwhile; invalid at `officialId` */
+/**
+ * @throws Refusal conflict, with the current row as `theirs`: the procedure has changed meanwhile; invalid at
+ * `officialId`
+ */
 export async function changeProcedure(
   tx: Tx,
   engagementId: string,
@@ -72,7 +82,10 @@ export async function changeProcedure(
   await approveWhereFree(tx, engagement)
 }
 
-/** Records who changed the text. A new assignee or due date does not count. */
+/**
+ * Returns the change that adds the actor to a procedure's authors, if its text has changed. A new assignee or due date
+ * does not count.
+ */
 function redrafted(tx: Tx, before: AuditProcedureTable, input: ProcedureTexts): Partial<AuditProcedureTable> {
   const {accountId} = tx.actor
   if (JSON.stringify(labelsOf(before)) === JSON.stringify(labelsOf(input))) return {}
@@ -102,7 +115,10 @@ export async function moveProcedure(
   recordProgrammeEvent(tx, engagement, 'procedure-moved', {after})
 }
 
-/** @throws Refusal conflict: it has working papers */
+/**
+ * Removes a procedure from the work programme.
+ * @throws Refusal conflict: the procedure has working papers
+ */
 export const procedureWithdrawal = procedures.withdrawal({
   parent: programmeFor,
   version: 'none',
@@ -113,7 +129,7 @@ export const procedureWithdrawal = procedures.withdrawal({
   },
 })
 
-/** Marks a procedure as not done, with the reason. With null, it is to be done after all. */
+/** Marks a procedure as not performed, with the reason. A null reason reinstates the procedure. */
 export async function leaveUndone(
   tx: Tx,
   engagementId: string,
@@ -127,10 +143,14 @@ export async function leaveUndone(
   await procedures.change(tx, row, {notDoneReason: reason}, verb, {unitId, ...(reason === null ? {} : {reason})})
 }
 
-/** A procedure from elsewhere, with the day it had there. */
+/** A procedure to be copied into a work programme, with its original due date if it had any. */
 export type Brought = ProcedureTexts & Partial<Pick<AuditProcedureTable, 'dueOn'>>
 
-/** Adds those of `some` that the programme does not have yet, with days that fit this engagement. @returns how many */
+/**
+ * Appends the procedures that the work programme does not have yet, with due dates in the engagement's remaining
+ * period.
+ * @returns how many procedures were added
+ */
 export async function appendProcedures(
   tx: Tx,
   engagement: EngagementTable,
@@ -151,7 +171,10 @@ export async function appendProcedures(
   return missing.length
 }
 
-/** The same, and says where they come from. @throws Refusal conflict: the programme has them all */
+/**
+ * Appends the procedures that the work programme lacks, and records their source in the audit trail.
+ * @throws Refusal conflict: the programme already has them all
+ */
 export async function appendMissing(
   tx: Tx,
   engagement: EngagementTable,

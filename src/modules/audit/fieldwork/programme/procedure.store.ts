@@ -16,15 +16,18 @@ export const procedures = withEvents('auditProcedure', {
   own: ['version'],
   as: {subject: 'auditSubject', what: 'procedure', officialId: 'auditorId'},
   known: ['subject'],
-  // puts rows in order; who wrote it is said by the event, and why it is left out is the event's reason
+  // Left out of the audit trail: `position` only sorts the rows, and the event itself records the author and the
+  // reason.
   unlogged: ['position', 'draftedBy', 'redraftedBy', 'notDoneReason'],
 })
 
-/** An event about the programme as a whole. */
+/** Records an audit trail event about the work programme as a whole. */
 export const recordProgrammeEvent = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: EventExtras) =>
   procedures.tell(tx, {engagementId: id, unitId}, verb, more)
 
-/** Leaves the version alone, so that somebody who is editing the text meanwhile can still save it. */
+/**
+ * Sets a procedure's position without increasing its version, so that a user who is editing its text can still save.
+ */
 export const placeProcedure = (db: Writer, id: string, position: number) =>
   db.updateTable('auditProcedure').set({position}).where('id', '=', id).execute()
 

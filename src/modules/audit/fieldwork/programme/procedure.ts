@@ -21,15 +21,15 @@ export const labelsOf = ({subject, purpose, what, population, sample}: Procedure
   sample,
 })
 
-/** A programme begins with the subject and the objective of its engagement. */
+/** Returns default form values for a work programme's first procedure: the engagement's title and first objective. */
 export const firstProcedure = ({engagement, small, procedures}: EngagementFile) =>
   procedures.length === 0 ? {subject: engagement.title, purpose: small.objective[0]?.words} : {}
 
-/** Procedures count as the same if subject and work are the same. */
+/** Whether two procedures have the same subject and description. */
 export const sameProcedure = (one: ProcedureTexts, other: ProcedureTexts): boolean =>
   one.subject === other.subject && one.what === other.what
 
-/** The accounts that wrote part of its text. */
+/** Returns the ids of the accounts that wrote or edited a procedure's text. */
 export const draftersOf = ({
   draftedBy,
   redraftedBy,
@@ -38,7 +38,8 @@ export const draftersOf = ({
 ]
 
 /**
- * 'done': all its working papers are reviewed; 'not-done': left out for a reason; 'late': no paper yet, and overdue.
+ * A procedure's progress. 'done': all its working papers are reviewed. 'not-done': it was skipped with a reason.
+ * 'late': it is overdue and has no working paper.
  */
 export type Progress = 'done' | 'under-way' | 'not-done' | 'late' | 'to-do'
 

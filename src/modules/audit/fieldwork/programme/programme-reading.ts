@@ -1,4 +1,4 @@
-// What the pages of programmes, meetings and hours read of a request, and who may write there.
+// Request loaders and permission checks shared by the routes for work programmes, meetings and hours.
 
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, orNotFound} from '#lib'
@@ -8,7 +8,7 @@ import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.
 import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
 import {programmePath} from './procedure.ts'
 
-/** The engagement named by the address, if this reader may see it. */
+/** Loads the engagement named in the URL. Throws not-found if the user may not see it. */
 export async function engagementOf(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
   return orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
@@ -21,8 +21,8 @@ export async function fileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
 }
 
 /**
- * Only the team of the day and the head of the unit, and only until the engagement is over. The same rule as
- * `requireTeam`.
+ * Whether the user may work on the engagement: only current team members and the chief audit executive may, until it is
+ * closed or cancelled. Matches the team check that the actions make.
  */
 export function mayWork({engagement, small}: EngagementFile, {ability, actor, today}: PersonalReader): boolean {
   if (isOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
@@ -30,7 +30,10 @@ export function mayWork({engagement, small}: EngagementFile, {ability, actor, to
   return actor.officialId !== null && teamOf(small, today).some(({who}) => who === actor.officialId)
 }
 
-/** Forms are shown only to those who may submit them. @throws Refusal forbidden */
+/**
+ * Checks that the user may work on the engagement, so that a form is shown only to users who can submit it.
+ * @throws Refusal forbidden
+ */
 export function assertWorks({engagement, file}: FileRead, reader: PersonalReader): void {
   if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
   assertNotOver(engagement)
@@ -41,7 +44,10 @@ export function assertNotOver(engagement: EngagementRow): void {
   if (isOver(engagement)) throw forbidden('engagement.problem.over')
 }
 
-/** As `assertWorks`, but it lets a form reach an engagement that is over, whose action answers with a conflict. */
+/**
+ * Like `assertCanWorkOnEngagement`, but accepts a closed or cancelled engagement, so that the form's action can respond
+ * with a conflict.
+ */
 export function assertOnTeam(ctx: Ctx, deps: Deps, read: FileRead): FileRead {
   const reader = readerOf(ctx, deps)
   if (!can(reader.ability, 'work', 'Engagement', read.engagement)) throw forbidden()

@@ -1,4 +1,5 @@
-// The signatures on a programme: the preparer's and the reviewer's. It takes effect as soon as nothing prevents that.
+// Actions that sign a work programme as preparer or reviewer. An approved programme takes effect as soon as all other
+// preconditions are met.
 
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
@@ -30,8 +31,8 @@ const sign = (tx: Tx, file: EngagementFile, signature: Signature) =>
   })
 
 /**
- * Signs the programme as its preparer and submits it for review.
- * @throws Refusal forbidden: impaired; conflict: nothing to sign, or signed already
+ * Signs the work programme as its preparer and submits it for review.
+ * @throws Refusal forbidden: the actor's independence is impaired; conflict: the programme is empty or already signed
  */
 export async function submitProgramme(tx: Tx, id: string): Promise<void> {
   const engagement = await engagementOfTeam(tx, id)
@@ -51,9 +52,10 @@ export type Review = {note: string | null; checks: string[]; content: string}
 export type Return = {note: string; content: string}
 
 /**
- * Signs the programme as its reviewer saw it. It then takes effect, unless a gate prevents that.
- * @throws Refusal not-found; forbidden: not a reviewer, wrote part of it, or impaired; conflict: changed since he saw
- * it, not submitted, too early for a second look, or signed already
+ * Approves the version of the work programme that the reviewer saw. The programme then takes effect, unless a
+ * precondition is unmet.
+ * @throws Refusal not-found; forbidden: the actor is not a reviewer, is an author, or is impaired; conflict: the
+ * programme has changed since it was shown, is not submitted or is already signed, or it is too early for a self-check
  */
 export async function reviewProgramme(tx: Tx, id: string, {note, checks, content}: Review): Promise<void> {
   const {engagement, file, way} = await reviewed(tx, id, content)
@@ -76,7 +78,10 @@ export async function returnProgramme(tx: Tx, id: string, {note, content}: Retur
   recordProgrammeEvent(tx, engagement, 'returned', {after: {edition: editionOf(file), way}, reason: note})
 }
 
-/** The programme as its reviewer saw it, and the way in which he may sign or return it. */
+/**
+ * Locks the engagement, checks that the work programme is unchanged since the reviewer saw it, and returns the review
+ * method available to the actor.
+ */
 async function reviewed(tx: Tx, id: string, content: string) {
   const engagement = await engagementFor(tx, id, 'review', null)
   const file = await readEngagementFile(tx.db, engagement, tx.today)
@@ -87,7 +92,10 @@ async function reviewed(tx: Tx, id: string, content: string) {
   return {engagement, file, way: method}
 }
 
-/** Moves the engagement to its next state if the signature is valid and no gate prevents it. */
+/**
+ * Moves the engagement to 'programme-approved' if the programme's approval is valid and all preconditions are met.
+ * Returns whether the status changed.
+ */
 export async function approveWhereFree(tx: Tx, {id}: Pick<EngagementTable, 'id'>): Promise<boolean> {
   const engagement = await engagements.locked(tx, id, null)
   if (nextState(engagement) !== 'programme-approved') return false
@@ -98,8 +106,8 @@ export async function approveWhereFree(tx: Tx, {id}: Pick<EngagementTable, 'id'>
 }
 
 /**
- * Puts a programme into effect that was signed while a gate still prevented it.
- * @throws Refusal conflict: a gate prevents it
+ * Puts into effect a work programme that was approved while a precondition was still unmet.
+ * @throws Refusal conflict: a precondition is still unmet
  */
 export async function effectProgramme(tx: Tx, id: string): Promise<void> {
   const engagement = await engagementOfTeam(tx, id)

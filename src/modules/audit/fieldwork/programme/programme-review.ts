@@ -1,4 +1,4 @@
-// Who may approve a programme as it is now: its signatures, its authors, and the way of review that is open.
+// Derives a work programme's review status from its sign-offs and authors, and decides who may approve it.
 
 import {createHash} from 'node:crypto'
 import {conflict, forbidden, Refusal} from '#lib'
@@ -8,33 +8,45 @@ import {draftersOf} from './procedure.ts'
 import {contentOf, programmeApproval, type Signed} from './programme.ts'
 import {type ReviewMethod, type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
 
-/** The checklist for a second look at one's own programme. Words `programme.check.<item>`. */
+/**
+ * The checklist for a self-check, in which an auditor reviews their own work programme. The labels have the message
+ * keys `programme.check.<item>`.
+ */
 export const checklist = ['objectives', 'risks', 'criteria', 'sample', 'evidence', 'time'] as const
 
 export const programmeSignOffs = ({signOffs}: Signed): SignOffTable[] =>
   signOffs.filter(({subject}) => subject === 'programme')
 
-/** The preparer's signature on the programme as it is now. None if it has been returned since. */
+/**
+ * Finds the preparer's signature on the work programme's current content. Returns undefined if the programme has since
+ * been returned.
+ */
 export function submissionOf(signed: Signed): SignOffTable | undefined {
   const content = contentOf(signed)
   const last = programmeSignOffs(signed).findLast((each) => each.role !== 'reviewer' && each.content === content)
   return last?.role === 'preparer' ? last : undefined
 }
 
-/** The reason it was last returned for, until the next version is signed. */
+/**
+ * Finds the sign-off that returned the work programme, with the reason. Returns undefined once a later version has been
+ * signed.
+ */
 export function returnOf(signed: Signed): SignOffTable | undefined {
   const last = programmeSignOffs(signed).at(-1)
   return last?.role === 'returner' ? last : undefined
 }
 
-/** Everybody who wrote part of it or of its matrix, or signed it as its preparer. */
+/** Lists the accounts that wrote part of the work programme or its matrix, or signed it as preparer. */
 export function preparersOf(signed: Signed): string[] {
   const submitted = submissionOf(signed)
   const drafters = [...signed.procedures.flatMap(draftersOf), ...(signed.matrix ?? []).flatMap(handsOf)]
   return [...new Set([...drafters, ...(submitted?.accountId ? [submitted.accountId] : [])])]
 }
 
-/** 'returned': and not changed since; 'changed': differs from what was signed. */
+/**
+ * The review status of a work programme. 'returned': returned by the reviewer and unchanged since. 'changed': edited
+ * after it was signed.
+ */
 export type ProgrammeState = 'empty' | 'draft' | 'submitted' | 'returned' | 'approved' | 'changed'
 
 export function programmeState(signed: Signed): ProgrammeState {
@@ -45,20 +57,22 @@ export function programmeState(signed: Signed): ProgrammeState {
   return programmeSignOffs(signed).length > 0 ? 'changed' : 'draft'
 }
 
-/** The number of different versions signed so far, including this one. */
+/**
+ * Returns the work programme's version number: the count of distinct signed versions, including the current content.
+ */
 export function editionOf(signed: Signed): number {
   const contents = programmeSignOffs(signed).map(({content}) => content)
   return new Set([...contents, contentOf(signed)]).size
 }
 
-/** Identifies the version of the programme a form was shown with. */
+/** Hashes the work programme's content, to detect changes made after a form was shown. */
 export const fingerprint = (signed: Omit<Signed, 'signOffs'>): string =>
   createHash('sha256').update(contentOf(signed)).digest('hex')
 
 /**
- * The way in which this account may approve the programme as it is now.
- * @throws Refusal conflict: not submitted, signed already, or too early for a second look; forbidden: wrote part of it,
- * or is not a reviewer
+ * Returns the review method by which this account may approve the work programme.
+ * @throws Refusal conflict: the programme is not submitted or is already signed, or it is too early for a self-check;
+ * forbidden: the user is an author or is not a reviewer
  */
 export function requireReviewMethod(signed: Signed, params: ReviewParams, accountId: string | null): ReviewMethod {
   const state = programmeState(signed)
@@ -68,7 +82,8 @@ export function requireReviewMethod(signed: Signed, params: ReviewParams, accoun
   if (method) return method
   if (accountId === null || !params.preparerIds.includes(accountId)) throw forbidden('programme.problem.notReviewer')
   const second = reviewMethods(params).find((found) => found.way === 'second-look')
-  // a second look only needs time, but everybody else is told why he may never approve it
+  // An author who only has to wait for a self-check is given the date. Other authors may never approve their own
+  // programme.
   if (second?.reason.key === 'reviewWay.closed.tooEarly') throw new Refusal('conflict', second.reason)
   throw forbidden('programme.problem.ownProgramme')
 }

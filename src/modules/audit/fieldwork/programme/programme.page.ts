@@ -20,7 +20,7 @@ import {above, type FileRead, mayWork} from './programme-reading.ts'
 import {type ProgrammeState, preparersOf, programmeSignOffs, programmeState, returnOf} from './programme-review.ts'
 import {type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
 
-/** The latest first, each marked as valid or not for the present text. */
+/** Lists the work programme's signatures, latest first, each marked with whether it is valid for the current text. */
 function signaturesOf(file: EngagementFile, t: Translate) {
   const content = contentOf(file)
   return programmeSignOffs(file)
@@ -127,7 +127,8 @@ const methodRow = ({way, open, reason}: ReturnType<typeof reviewMethods>[number]
 })
 
 /**
- * Signed, and nothing prevents it from taking effect any more: the last obstacle may have been removed on another page.
+ * Whether an approved work programme can now be put into effect. The last unmet precondition may have been resolved on
+ * another page.
  */
 const takesEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
   nextState(file.engagement) === 'programme-approved' && blocksBefore('programme-approved', file, today).length === 0
@@ -150,7 +151,10 @@ export function programmeNotice(file: EngagementFile, {today, t}: Pick<PersonalR
   return {tone: 'attention', title: t('programme.blocked'), text: null, items}
 }
 
-/** `writes`: the reader can start working papers now. */
+/**
+ * The engagement file and the user's permissions for a procedure's row: to edit it (`edits`), save it to the library
+ * (`keeps`) and create working papers (`writes`).
+ */
 type Around = {file: EngagementFile; edits: boolean; keeps: boolean; writes: boolean}
 
 function procedureOf(

@@ -74,7 +74,9 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     const row = orNotFound(read.file.procedures.find(({id}) => id === ctx.params.procedure))
     return {...read, row}
   }
-  /** Whoever has the procedure already stays a choice after he has left the team. */
+  /**
+   * Builds the assignee options: the current team, plus the procedure's current assignee even after leaving the team.
+   */
   function assignees({file}: FileRead, officialId?: string | null) {
     const team = teamOf(file.small, deps.clock.today())
     const before = file.small.member.find(({who}) => who === officialId)
@@ -220,7 +222,10 @@ async function offered(ctx: Ctx, {db}: Deps) {
   return {filter, rows: await listTemplates(db, ability, filter, {after: null, limit: mostOffered})}
 }
 
-/** `reviewWay` refuses a reader to whom no way of review is open, so that he is never shown the form. */
+/**
+ * Loads the work programme for the review forms. The returned `reviewWay` throws if no review method is available to
+ * the user, so that the form is never shown.
+ */
 async function toReview(ctx: Ctx, deps: Deps) {
   const {engagement, file} = await fileOf(ctx, deps)
   const {ability, actor} = ctx.state.caller

@@ -7,8 +7,9 @@ import type {AuditProcedureTable, SignOffTable} from '../engagement/tables.ts'
 import {type MatrixRow, plannedOf} from '../matrix/matrix.ts'
 
 /**
- * The text a signature covers: the procedures and the matrix they rest on. Assignees and due dates are not part of it
- * and may change later. Without a matrix it is the list of procedures alone, as signatures on record have it.
+ * Serialises the content that a work programme's signature covers: the procedures and the matrix. Assignees and due
+ * dates are excluded, so they may change later. Without a matrix, the content is just the list of procedures, to match
+ * existing signatures.
  */
 export function programmeContent(all: readonly AuditProcedureTable[], matrix: readonly MatrixRow[] = []): string {
   const procedures = all.map(({id, subject, purpose, what, population, sample}) => ({
@@ -46,7 +47,10 @@ export function programmeApproval(signed: Signed): SignOffTable | undefined {
 
 export const isProgrammeApproved = (signed: Signed): boolean => programmeApproval(signed) !== undefined
 
-/** Whether the matrix is the one that was approved. So it is where there never was one. */
+/**
+ * Whether the matrix is unchanged since the work programme was last approved. Also true if the engagement never had a
+ * matrix.
+ */
 export function isMatrixApproved(signed: Signed): boolean {
   const approved = readSignedProgramme(approvalsOf(signed).at(-1)?.content ?? '[]')
   const matrix = Array.isArray(approved) ? [] : approved.matrix

@@ -1,38 +1,39 @@
-// Who may review work: another auditor of the unit, a peer from outside, or the preparer himself in a second look.
+// Decides who may review audit work: another auditor of the unit, an outside peer, or the preparer in a self-check
+// ('second-look').
 import type {Message} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {SignOffMethod} from '../engagement/tables.ts'
 
 export type ReviewMethod = Exclude<SignOffMethod, 'own' | 'paper'>
 
-/** Somebody who can sign: his account, and the official it belongs to, if any. */
+/** A user who can sign: the account, and the official linked to it, if any. */
 export type Signer = {accountId: string; officialId: string | null}
 
 export type ReviewParams = {
   /** The unit's auditors who are in service on the day and can sign. */
   auditors: readonly Signer[]
-  /** The accounts or officials (or both) of everybody who helped to prepare it. */
+  /** The account ids and official ids of everyone who helped to prepare the work. */
   preparerIds: readonly string[]
   /** The peer reviewers of this engagement on the day. */
   peers: readonly {accountId: string}[]
-  /** The day the preparer signed it. Null if he has not. */
+  /** The date on which the preparer signed the work, or null if it is unsigned. */
   preparedOn: Day | null
   today: Day
-  /** How many days must pass before a second look at one's own work. Set by the office. */
+  /** The number of days that a preparer must wait before a self-check. The office sets it. */
   secondLookDays: number
   /** How many auditors are missing from `auditors` because their objectivity is impaired. */
   barred?: number
-  /** How many are missing because they have no account with the role. */
+  /** How many auditors are missing from `auditors` because they have no account with an auditor's role. */
   withoutAccount?: number
 }
 
-/** `reason`: who can review if the way is open, otherwise why it is not. */
+/** Whether a review method is available. `reason` explains who can review by this method, or why no one can. */
 export type MethodStatus = {way: ReviewMethod; open: boolean; reason: Message}
 
 /**
- * All ways, open or not, with the reason. A second look is open only if all auditors in service helped to prepare the
- * work (as with a single auditor) and there is no peer. So there is always a way forward, even if it is to wait or to
- * ask a peer.
+ * Lists every review method, with whether it is available and why. A self-check is available only if all auditors in
+ * service helped to prepare the work (as in a one-auditor unit) and there is no peer. A review is therefore always
+ * possible, if necessary by waiting or appointing a peer.
  */
 export function reviewMethods(params: ReviewParams): MethodStatus[] {
   if (params.preparedOn === null) return methods.map((method) => closed(method, 'notPrepared'))
@@ -63,7 +64,7 @@ function secondLook(params: ReviewParams, preparedOn: Day): MethodStatus {
   return params.today < from ? closed(method, 'tooEarly', values) : opened(method, 'secondLook', values)
 }
 
-/** The way that is open to this person, or null. */
+/** Returns the review method available to this account, or null if there is none. */
 export function reviewMethodOf(params: ReviewParams, accountId: string | null): ReviewMethod | null {
   const open = (method: ReviewMethod) => reviewMethods(params).some((found) => found.way === method && found.open)
   const among = (some: readonly {accountId: string}[]) => some.some((each) => each.accountId === accountId)
@@ -73,8 +74,8 @@ export function reviewMethodOf(params: ReviewParams, accountId: string | null): 
 }
 
 /**
- * Whether this person can be a reviewer at all: he did not help to prepare the work, and is an auditor of the unit or a
- * peer.
+ * Whether the account is eligible to review: an auditor of the unit or a peer reviewer who did not help to prepare the
+ * work.
  */
 export const isReviewer = (params: ReviewParams, accountId: string | null): boolean =>
   [...colleagues(params), ...outsiders(params)].some((each) => each.accountId === accountId)

@@ -1,4 +1,4 @@
-// The people whose review of a programme would count on a day.
+// Loads the people who may review a work programme on a given date.
 import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -8,7 +8,10 @@ import {impairmentsOf} from '../team/impairment.store.ts'
 import {preparersOf, submissionOf} from './programme-review.ts'
 import type {ReviewParams} from './review-method.ts'
 
-/** Takes a constant number of queries. Auditors whose objectivity is impaired in this engagement are left out. */
+/**
+ * Loads the data that decides who may review a work programme, with a constant number of queries. Auditors whose
+ * objectivity is impaired in this engagement are left out.
+ */
 export async function requestedProgrammeReview(db: Reader, file: EngagementFile, today: Day): Promise<ReviewParams> {
   const {engagement} = file
   const hands = preparersOf(file)
@@ -21,7 +24,7 @@ export async function requestedProgrammeReview(db: Reader, file: EngagementFile,
   const auditors = all.filter(({officialId}) => officialId === null || !barred.has(officialId))
   return {
     auditors,
-    // one person may have had two accounts
+    // Include the official ids, because one person may have had two accounts.
     preparerIds: [...hands, ...(await officialsOf(db, hands))],
     peers: await peersOn(db, engagement.id, today),
     preparedOn: submissionOf(file)?.signedOn ?? null,

@@ -13,14 +13,18 @@ import {distributionsOf, type OrderRow, ordersOf, reportsOf} from './report.stor
 import {isDecided, reportPath} from './report.ts'
 import {orderBlocks} from './report-document.ts'
 
-/** The entry of the distribution list that gives the letter its number and day: the edition in force went to the agency. */
+/**
+ * Finds the distribution entry for sending the report's current version to the audited agency. That entry gives the
+ * covering letter its number and date.
+ */
 export async function sendingToAgency(db: Reader, id: string) {
   const engagement = await engagementById(db, id)
   const decisionId = (await reportsOf(db, id)).find(isDecided)?.decisionId
   if (!engagement || !decisionId) return undefined
-  // the agency may have been renamed since
+  // Also match the recipient in the archived letter, because the agency may have been renamed since.
   const archived = await lastModel<{sentTo: string}>(db, coveringLetter.name, id)
-  // ids ascend with time, so a lower one belongs to an earlier edition; mail enters '-' for want of a number
+  // Ids increase with time, so an entry with an id below the decision's belongs to an earlier version. Emails without a
+  // letter number are recorded as '-'.
   return (await distributionsOf(db, id)).find(
     (entry) =>
       entry.paper === 'report' &&
@@ -108,7 +112,7 @@ export const coveringLetter: DocumentTemplate = {
     const isDraft = !(await sendingToAgency(db, id))
     return {record: engagementRecord(engagement), href: coveringLetterPath(id), stage: isDraft ? 'draft' : 'frozen'}
   },
-  // reports that were sent before there was this letter went with one that the office wrote itself
+  // Nothing is left to archive: reports sent before this template existed had a letter that the office wrote itself.
   unkept: async () => [],
 }
 
@@ -122,7 +126,10 @@ async function deciderSignature(deps: Deps, db: Reader, decisionId: string, day:
   return hasLeft ? [] : readSignatureLines(step.signature ?? '[]')
 }
 
-/** The head of the audited agency, and of each other one that has an order. */
+/**
+ * Returns the letter's addressees: the head of the audited agency, and the head of every other agency that receives an
+ * order.
+ */
 async function addressees(deps: Deps, db: Reader, engagement: EngagementRow, orders: readonly OrderRow[]) {
   const ids = new Set([engagement, ...orders].map(({agencyId}) => agencyId))
   return (await Promise.all([...ids].map((agencyId) => addresseeOf(deps, db, {agencyId})))).join(', ')

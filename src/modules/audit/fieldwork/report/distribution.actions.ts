@@ -13,9 +13,9 @@ import {distributions, distributionsOf} from './report.store.ts'
 const longest = 240
 
 /**
- * Records the recipients of an issued paper, one or several in a single step.
- * @throws Refusal not-found, forbidden; conflict: not issued yet, or over; invalid: no recipient, or a day before the
- * issue
+ * Records that an issued document was sent to one or more recipients.
+ * @throws Refusal not-found, forbidden; conflict: the document is not issued yet, or the engagement has ended; invalid:
+ * there is no recipient, or the date is before the issue date
  */
 export async function distribute(
   tx: Tx,
@@ -26,7 +26,7 @@ export async function distribute(
 ): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
   await requireTeam(tx, engagement)
-  // papers about the follow-up are also sent after an engagement is closed
+  // Follow-up reports can still be sent after the engagement is closed.
   if (
     engagement.state === 'cancelled' ||
     engagement.destroyedOn ||
@@ -68,7 +68,10 @@ export async function distribute(
   )
 }
 
-/** @throws Refusal not-found, forbidden; conflict: a step of the engagement made it */
+/**
+ * Removes an entry from the distribution list.
+ * @throws Refusal not-found, forbidden; conflict: the entry was created by issuing the notice or the draft report
+ */
 export const distributionWithdrawal = distributions.withdrawal({
   async parent(tx, id) {
     const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
@@ -85,7 +88,10 @@ export const distributionWithdrawal = distributions.withdrawal({
   },
 })
 
-/** Archives the covering letter if another entry than before gives it its number. Copies to others leave it as it is. */
+/**
+ * Archives the covering letter if the distribution entry that gives its number has changed. Sending copies to other
+ * recipients does not affect the letter.
+ */
 async function archiveLetter(tx: Tx, deps: Deps, id: string, entryBefore: string | undefined): Promise<void> {
   const entry = await sendingToAgency(tx.db, id)
   if (entry && entry.id !== entryBefore) await archiveIssued(tx, deps, coveringLetter, id, {on: entry.sentOn})

@@ -1,4 +1,5 @@
-// The letters of an audit by mail. What the server took enters the distribution list.
+// Sends an engagement's issued documents by email. Each email that the mail server accepts is added to the distribution
+// list.
 import {can, canSome, type Deps, translator} from '#core'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
 import {issuedEnclosure, lastEdition} from '#services/documents'
@@ -13,14 +14,14 @@ import {reportMatter} from './report.ts'
 
 const thai = translator('th')
 
-/** The papers of the distribution list, with their names among the kept ones. */
+/** Pairs each document type of the distribution list with its name in the document archive. */
 const archivedDocuments = [
   ['notice', 'audit-notice'],
   ['draft-report', 'draft-report'],
   ['report', reportMatter],
 ] as const
 
-/** The covering letter goes along once it has its number. */
+/** Returns the covering letter as an enclosure, once the letter has a number and has been archived. */
 const numberedLetter = async (deps: Deps, id: string) =>
   (await sendingToAgency(deps.db, id)) && (await lastEdition(deps.db, coveringLetter.name, id)) > 0
     ? [await issuedEnclosure(deps, coveringLetter.name, id)]

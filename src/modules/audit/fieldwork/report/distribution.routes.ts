@@ -119,15 +119,18 @@ type DistributionPageData = {
   usual: ReadonlyMap<IssuedDocumentKind, string[]>
 }
 
-/** The usual recipients by name; the agency under its own name. */
+/** Returns the usual recipients, with the placeholder for the audited agency replaced by the agency's name. */
 export const namedRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
   usual.map((name) => (name === theAgency ? agencyName : name))
 
-/** Those who have not received a paper yet. Usual recipients are named without the province. */
+/**
+ * Returns the usual recipients who have not received a document yet. Matches by prefix, because their names omit the
+ * province.
+ */
 const notYetReceived = (named: readonly string[], received: readonly string[]): string[] =>
   named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))
 
-/** `/audit/engagements/:id/distribution` */
+/** Builds the page of an engagement's distribution list (`/audit/engagements/:id/distribution`). */
 function distributionPage({engagement, rows, usual}: DistributionPageData, {ability, lang, t}: PageReader) {
   const path = distributionPath(engagement.id)
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
@@ -143,7 +146,7 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
       paper: documentKind,
       label: t(`distribution.paper.${documentKind}`),
       issued: since !== null,
-      // a follow-up report is written anew each time it is sent
+      // A follow-up report has no issue date, because it is generated again each time it is sent.
       issuedOn: since === null || documentKind === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
       rows: sent.map((row) => ({
         recipient: row.recipient,

@@ -1,15 +1,16 @@
-// Who received which issued paper: the kinds of papers, when each can be sent, and the ways of sending.
+// The distribution list of an engagement: the types of issued document, when each can be sent, and the delivery
+// channels.
 import type {SettingKey} from '#services/settings'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {DistributionTable, EngagementTable} from '../engagement/tables.ts'
 
 export const distributionPath = (engagementId: string): string => `${engagementPath(engagementId)}/distribution`
 
-/** Words `distribution.paper.<paper>`. */
+/** The types of document that an engagement issues. Their labels have the message keys `distribution.paper.<type>`. */
 export const issuedDocumentKinds = ['notice', 'draft-report', 'report', 'follow-up-report'] as const
 export type IssuedDocumentKind = (typeof issuedDocumentKinds)[number]
 
-/** Words `distribution.way.<way>`. */
+/** The channels by which a document can be sent. Their labels have the message keys `distribution.way.<channel>`. */
 export const channels = ['letter', 'circular', 'e-document', 'e-mail', 'by-hand'] as const
 
 export const isIssuedDocumentKind = (word: string): word is IssuedDocumentKind =>
@@ -19,10 +20,10 @@ export const usualRecipients = (
   documentKind: IssuedDocumentKind,
 ): `audit.distribution.${IssuedDocumentKind}` & SettingKey => `audit.distribution.${documentKind}`
 
-/** Stands for the agency of the engagement in a list of usual recipients. */
+/** The placeholder for the audited agency in a list of usual recipients. */
 export const theAgency = 'หน่วยรับตรวจ'
 
-/** The day from which a paper can be sent. Null if it does not exist yet. */
+/** Returns the date from which a document can be sent, or null if it has not been issued yet. */
 export const issuedSince = (engagement: EngagementTable, documentKind: IssuedDocumentKind): string | null =>
   ({
     notice: engagement.notifiedOn,
@@ -36,6 +37,9 @@ export const allRecipients = ({recipients, others}: {recipients: string[]; other
   ...new Set([...recipients, ...(others ?? '').split('\n')].map((name) => name.trim()).filter(Boolean)),
 ]
 
-/** The entry that the step of the notice or of the draft report made. It is put right with that step. */
+/**
+ * Finds the distribution entry that was created by issuing the notice or the draft report. That entry is corrected
+ * through the engagement's step, not separately.
+ */
 export const sentWithStep = (rows: readonly DistributionTable[], paper: string): DistributionTable | undefined =>
   paper === 'notice' || paper === 'draft-report' ? rows.find((row) => row.paper === paper) : undefined

@@ -18,7 +18,10 @@ import {reportPath} from './report.ts'
 
 export const draftLetterPath = (id: string): string => `${reportPath(id)}/draft-letter`
 
-/** The letter can be drafted during fieldwork, because one form ends fieldwork and records the signed letter. */
+/**
+ * Whether the letter for the draft report can be drafted. This is already possible during fieldwork, because one form
+ * both ends fieldwork and records the signed letter.
+ */
 export const isDraftLetterOpen = (engagement: EngagementRow): boolean =>
   !isConsulting(engagement) && !engagement.draftIssuedOn && ['fieldwork', 'draft-report'].includes(engagement.state)
 

@@ -1,4 +1,5 @@
-// A finding has one deadline, its `dueOn`. The governor's order sets it, as a step of the follow-up.
+// Applies the governor's orders to findings. A finding has a single due date (`dueOn`), which an order sets through a
+// follow-up step.
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {decisionsOf} from '#services/approvals'
@@ -14,7 +15,10 @@ import type {WrittenDay} from './report.fields.ts'
 import {orders, ordersOf, reportsOf} from './report.store.ts'
 import {isAbout, isDecided} from './report.ts'
 
-/** Brings the open findings, or `only` some, in line with the edition that was decided on this day. */
+/**
+ * Applies the orders of the report decided on `onDay` to the engagement's open findings, or only to the findings in
+ * `only`.
+ */
 export async function applyOrders(tx: Tx, engagementId: string, onDay: Day, only?: FindingTable[]): Promise<void> {
   const report = (await reportsOf(tx.db, engagementId)).find(isDecided)
   const signedOrders = report?.state === 'ordered' ? await ordersOf(tx.db, report.id) : []
@@ -30,7 +34,10 @@ export async function applyOrders(tx: Tx, engagementId: string, onDay: Day, only
   }
 }
 
-/** Takes back what a wrongly recorded decision did to the findings. Ids ascend with time, so its steps have higher ones. */
+/**
+ * Undoes the effect of a wrongly recorded decision on the findings. Ids increase with time, so the decision's follow-up
+ * steps have ids above `decisionId`.
+ */
 export async function withdrawOrders(tx: Tx, rows: FindingTable[], decisionId: string): Promise<void> {
   for (const {id} of rows) {
     const finding = await findings.locked(tx, id, null)
@@ -42,7 +49,10 @@ export async function withdrawOrders(tx: Tx, rows: FindingTable[], decisionId: s
   }
 }
 
-/** Records the day that the governor wrote for an order; null restores the proposed one. It counts from his signature. */
+/**
+ * Records the due date that the governor wrote for an order, effective from the date of signature. Null restores the
+ * proposed due date.
+ */
 export async function recordWrittenDay(tx: Tx, id: string, orderId: string, {writtenDay, reason}: WrittenDay) {
   const {unitId} = await engagementFor(tx, id, 'propose', null)
   const [report] = await reportsOf(tx.db, id)

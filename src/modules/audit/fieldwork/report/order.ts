@@ -1,4 +1,5 @@
-// What the governor's orders mean for their findings. The record, the report and the letter all ask here.
+// Calculates how the governor's orders affect the due dates of findings. The follow-up record, the report and the
+// covering letter all use this calculation.
 import {type Reader, translator} from '#core'
 import type {Day} from '#thai'
 import {balanceOf} from '../../follow-up/finding/balance.ts'
@@ -11,7 +12,10 @@ import {isAbout} from './report.ts'
 
 export const orderedDay = ({writtenDay, byWhen}: ReportOrderTable): Day | null => writtenDay ?? byWhen
 
-/** What signing these orders on a day does to a finding; null if nothing. A draft has no day yet. */
+/**
+ * Calculates how signing these orders on `onDay` changes a finding's due date. Returns null if the orders do not affect
+ * the finding. `onDay` is null for a draft report.
+ */
 export async function effectOf(db: Reader, finding: FindingTable, orders: readonly OrderRow[], onDay: Day | null) {
   const own = orders.filter((order) => isAbout(order, finding))
   const steps = await standingSteps(db, finding.id)
@@ -21,9 +25,10 @@ export async function effectOf(db: Reader, finding: FindingTable, orders: readon
   const unordered = settersOf(steps.filter((step) => !isOrderStep(step))).dueOn?.newDueOn ?? earlier[0]?.wasDueOn
   const days = own.flatMap((order) => orderedDay(order) ?? []).sort()
   const day = days.at(-1) ?? (setter && isOrderStep(setter) ? unordered : null) ?? null
-  // nobody can meet a day that had passed when it was ordered
+  // Ignore a due date that had already passed when the order was signed.
   const hasPassed = days.length > 0 && days.every((each) => each < (onDay ?? ''))
-  // an extension outlasts an order that is only repeated, or that was signed before it and is recorded late
+  // A granted extension takes precedence over an order that is merely repeated, or that was signed before the extension
+  // but recorded later.
   const isRepeated = day === earlier.at(-1)?.newDueOn && !own.some(({writtenDay}) => writtenDay === day)
   const newDueOn = hasPassed || isRepeated ? null : day
   const isOvertaken = onDay && setter && setter.onDay > onDay && (finding.dueOn ?? '') > (newDueOn ?? '')
@@ -32,8 +37,9 @@ export async function effectOf(db: Reader, finding: FindingTable, orders: readon
 }
 
 /**
- * Each order beside these findings. `day` is null where all its findings have another deadline, which `about` gives.
- * `isDone`: its findings were closed after it was given.
+ * Combines each order with the status of its findings, described in `about`. `day` is the order's due date, or null if
+ * all its findings are closed or have another due date. `isDone` is true if all its findings were closed after the
+ * order.
  */
 export function ordersWithFindings(
   db: Reader,

@@ -42,7 +42,10 @@ const shippedReport = `
   {วิธีสอบทาน}
   จึงเรียนมาเพื่อโปรดทราบ {คำขอให้สั่งการ}`
 
-/** The report with all its parts, as it is now. Its deadlines are those that signing it `on` that day would give. */
+/**
+ * Builds the report's body from the current records. Due dates are shown as they would be if the report were signed on
+ * the date `on`.
+ */
 export async function reportBody(db: Reader, file: EngagementFile, report: Report, on: Day | null) {
   const {engagement} = file
   const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
@@ -102,7 +105,7 @@ export async function reportBody(db: Reader, file: EngagementFile, report: Repor
   })
 }
 
-/** Why there was an audit: the plan, or an order. */
+/** Builds the paragraph that states the audit's origin: the annual plan, or a special order. */
 export async function originBlocks(db: Reader, engagement: EngagementTable): Promise<DocumentBlock[]> {
   const {planItemId, fiscalYear, specialReason, specialLetter, specialDueOn} = engagement
   const parts = planItemId
@@ -119,7 +122,10 @@ export async function originBlocks(db: Reader, engagement: EngagementTable): Pro
   return labelled('ที่มา', parts.filter(Boolean).join(' '))
 }
 
-/** What the team itself can still correct while the report is up. No agency can hold it up by a late answer. */
+/**
+ * Builds the parts of the report that the team can still change while it awaits a decision. Agency responses are
+ * excluded, so that a late response cannot delay the report.
+ */
 export const correctableBlocks = (file: EngagementFile): DocumentBlock[] => [
   ...typedBlocks(file.engagement.scope),
   ...(isConsulting(file.engagement)
@@ -163,13 +169,15 @@ const adviceBody = ({engagement, small}: EngagementFile, agency: string, {summar
     },
   })
 
-/** Left out where it would only repeat the conclusion on the one objective above it. */
+/**
+ * Builds the overall conclusion. It is omitted if it only repeats the conclusion on the engagement's single objective.
+ */
 function conclusionBlocks({engagement: {conclusion}, small: {objective}}: EngagementFile): DocumentBlock[] {
   const isRepeated = objective.length === 1 && objective[0]?.more === conclusion
   return conclusion && !isRepeated ? [heading('สรุปผลโดยรวม'), ...typedBlocks(conclusion)] : []
 }
 
-/** The lead first. Whoever left the team before the work began, or joined after the report, did none of it. */
+/** Formats the team's names, lead first. Omits members who left before fieldwork began or joined after the report. */
 function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>, on: Day | null): string {
   const day = engagement.reportSubmittedOn ?? on
   const members = placesUntil(small, day).filter(
@@ -182,7 +190,7 @@ function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'sma
   return [...(lead ? [`${lead.whoName} (หัวหน้าคณะ)`] : []), ...others].join('\n') || 'ไม่ได้บันทึก'
 }
 
-/** Tells beside the summary what the further pages are about. */
+/** Builds the table of findings that accompanies the executive summary. */
 function overviewBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
   const rows = findings.map(({number, title, severity}) => [figure(String(number)), cell(title), cell(severity)])
   return rows.length === 0 ? [] : [{kind: 'table', head: [figure('ที่'), cell('ข้อตรวจพบ'), cell('ระดับ')], rows}]
@@ -216,7 +224,7 @@ const moneyHeads = {
 } as const
 
 function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
-  // an amount that nobody recorded must not read as none
+  // Omit a column if no finding records that amount, so that an unknown amount is not shown as zero.
   const parts = moneyParts.filter((part) => findings.some((row) => row[part] !== null))
   const sums = parts.map((part) => findings.reduce((sum, row) => sum + (row[part] ?? 0), 0))
   if (sums.every((sum) => sum === 0)) return []
@@ -230,7 +238,10 @@ function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
   ]
 }
 
-/** One paragraph each, unless it was typed as more. Agencies are named if any is not the audited one. */
+/**
+ * Builds the numbered orders, each as one paragraph unless it was entered as several. Agencies are named only if some
+ * order is for an agency other than the auditee.
+ */
 export async function orderBlocks(db: Reader, {agencyId}: EngagementTable, orders: OrderRow[], findings: FindingRow[]) {
   const namesAgency = orders.some((order) => order.agencyId !== agencyId)
   return (await ordersWithFindings(db, orders, findings)).flatMap(({number, agencyName, what, day, about, isDone}) => {
@@ -241,9 +252,11 @@ export async function orderBlocks(db: Reader, {agencyId}: EngagementTable, order
   })
 }
 
-// The samples on which a report rests, as its working papers hold them.
 
-/** A sample of a ledger that was put into no working paper was only tried out, and is not named. */
+/**
+ * Builds the report's section on the samples in the working papers. A ledger sample that is attached to no working
+ * paper was only a trial, and is omitted.
+ */
 export async function sampleBlocks(db: Reader, engagementId: string): Promise<DocumentBlock[]> {
   const ofLedgers = await ledgerSamplesOf(db, engagementId)
   const samples = (await paperSamplesOf(db, engagementId)).flatMap((paper) => {
@@ -264,7 +277,7 @@ export async function sampleBlocks(db: Reader, engagementId: string): Promise<Do
     const attached = ofLedgers.filter(({id}) => resultsIn(paper).some((result) => result.id === id))
     return [
       ...(own ? [entry(ownSample, paper.title, `paper.sample.method.${own.method}`, [own.count, own.size])] : []),
-      // samples of earlier versions have no `population`, and were drawn from all rows
+      // Samples stored by earlier releases have no `population`, and were drawn from all ledger rows.
       ...attached.map(({id, title, kind, count, size, summary}) =>
         entry(id, title, `analysis.kind.${kind}.name`, [summaryOf({summary}).population?.count ?? count, size]),
       ),

@@ -1,4 +1,5 @@
-// What happened to findings after a paper about them went out. It stands beside the paper, never within it.
+// Notes on what has happened to findings since a report or letter was issued. The notes are shown beside the document,
+// which itself never changes.
 
 import {canSome, type Module, type Reader, type Translate, translator} from '#core'
 import {knownDecision, openDecision} from '#services/approvals'
@@ -16,7 +17,7 @@ import {reportPath} from './report.ts'
 
 type Reported = Pick<EngagementTable, 'id' | 'reportSubmittedOn'>
 
-/** The findings whose latest answer the report does not have. */
+/** Lists the findings whose latest agency response is not included in the submitted report. */
 async function answersSince(db: Reader, {id, reportSubmittedOn}: Reported) {
   if (reportSubmittedOn === null) return []
   const latest = new Map((await answersIn(db, id)).map((answer) => [answer.findingId, answer]))
@@ -29,13 +30,16 @@ async function answersSince(db: Reader, {id, reportSubmittedOn}: Reported) {
 const lateAnswerText = ({finding, answer}: Awaited<ReturnType<typeof answersSince>>[number], t: Translate): string =>
   t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''})
 
-/** The amendments and withdrawals that the governor approved after he had decided on the report. */
+/** Lists the amendments and withdrawals of findings that the governor approved after deciding on the report. */
 export const editionsSince = async (db: Reader, engagementId: string, t: Translate) =>
   (await editionsIssuedIn(db, engagementId))
     .filter(({way}) => way === 'governor')
     .map((each) => ({...editionNote(each, t), findingId: each.findingId}))
 
-/** The same with the orders whose day is not the proposed one, and a reminder while his remark may hold another. */
+/**
+ * Lists notes on changes since the decision on the report: amended findings, and orders whose due date differs from the
+ * proposal. Adds a reminder if the governor's comment may contain a due date that has not been recorded.
+ */
 export async function sinceDecision(db: Reader, id: string, t: Translate) {
   const [report] = await reportsOf(db, id)
   const orders = report?.state === 'ordered' ? await ordersOf(db, report.id) : []
@@ -49,7 +53,7 @@ export async function sinceDecision(db: Reader, id: string, t: Translate) {
   return [...(await editionsSince(db, id, t)), ...texts.map((text) => ({text, href: `${reportPath(id)}#orders`}))]
 }
 
-/** The answers and editions that the report does not have. */
+/** Lists notes on the agency responses, amendments and changed due dates that the submitted report does not include. */
 export async function sinceReport(db: Reader, engagement: Reported, t: Translate) {
   if (engagement.reportSubmittedOn === null) return []
   const answers = (await answersSince(db, engagement)).map((late) => ({
@@ -59,13 +63,16 @@ export async function sinceReport(db: Reader, engagement: Reported, t: Translate
   return [...answers, ...(await sinceDecision(db, engagement.id, t))]
 }
 
-/** Describes the answers that the report lacks, with the agency's reasons, for a signer who sees only the paper. */
+/**
+ * Describes the agency responses that the report lacks, with their reasons, for a signer who sees only the printed
+ * report.
+ */
 export const lateAnswerWarnings = async (db: Reader, engagement: Reported, t: Translate): Promise<string[]> =>
   (await answersSince(db, engagement)).map((late) =>
     [lateAnswerText(late, t), late.answer.reasons, late.answer.action].filter(Boolean).join(' '),
   )
 
-/** While the report waits for its decision, whoever reads it also reads the answers that it does not have. */
+/** Builds the panel that shows approvers the agency responses missing from a report that awaits their decision. */
 export const lateAnswerPanels: NonNullable<Module['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
   if (subject !== 'Engagement' || !canSome(ability, 'decide', 'DecisionStep')) return []
   const approvalRequest = await openDecision(db, subject, id)

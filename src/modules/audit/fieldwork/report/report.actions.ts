@@ -28,8 +28,8 @@ import {reportBody} from './report-document.ts'
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
 
 /**
- * The edition being written, or undefined if there is none yet.
- * @throws Refusal; conflict: it has gone up, or is decided
+ * Locks the engagement and its draft report. `report` is undefined if no report has been written yet.
+ * @throws Refusal; conflict: the report has been submitted or decided
  */
 async function draftOf(tx: Tx, engagementId: string, action: 'work' | 'propose') {
   const engagement = await engagementFor(tx, engagementId, action, null)
@@ -54,7 +54,10 @@ export async function writeReport(tx: Tx, engagementId: string, input: ReportTex
   await reports.add(tx, first, 'report-written')
 }
 
-/** The edition whose orders change. @throws Refusal conflict: nothing is written yet */
+/**
+ * Locks the engagement and its existing draft report, for changing the proposed orders.
+ * @throws Refusal conflict: no report has been written yet
+ */
 async function writtenDraft(tx: Tx, engagementId: string) {
   const {engagement, report} = await draftOf(tx, engagementId, 'work')
   if (!report) throw conflict('report.problem.notWritten')
@@ -71,12 +74,13 @@ export async function putOrder(
   const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   const found = await findingsOf(tx.db, engagementId)
-  // a finding stays with its agency after a merger, and the successor answers for both finding and order
+  // A closed agency is accepted if it has findings: they stay with it after a merger, and its successor is responsible
+  // for both finding and order.
   if (agency.closedOn !== null && !found.some(({agencyId}) => agencyId === agency.id))
     throw invalidField('agencyId', 'audit.problem.agencyClosed')
   const {id: reportId} = report
   const before = orderId === null ? null : await orders.locked(tx, orderId, null, {reportId})
-  // rewording an overdue order must not force a new deadline
+  // Rewording an overdue order must not force a new due date.
   const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
   if (input.byWhen !== null && input.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
   const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
@@ -97,9 +101,8 @@ export async function removeOrder(tx: Tx, engagementId: string, orderId: string)
 }
 
 /**
- * Sends the report to the governor. The engagement enters the state of the final report, and the facts the rules check
- * are frozen.
- * @throws Refusal conflict: nothing is written, fieldwork has not ended, or a gate prevents it
+ * Submits the report to the governor, moves the engagement to 'final-report' and freezes its compliance facts.
+ * @throws Refusal conflict: no report is written, fieldwork has not ended, or a precondition is unmet
  */
 export async function proposeReport(
   tx: Tx,
@@ -119,7 +122,8 @@ export async function proposeReport(
   const body = await reportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
   const document = await inOfficeWording(tx.db, body, engagementId)
   await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
-  // an amended report passes the same gate, but the days and facts that the rules judge stay those of the first
+  // An amended report must meet the same preconditions, but the compliance rules keep the dates and facts of the first
+  // report.
   if (engagement.reportDecidedOn !== null) {
     const blocks = blocksBefore('final-report', file, tx.today)
     if (blocks.length > 0) throw blocked(blocks)
@@ -144,7 +148,10 @@ export async function proposeReport(
   return decisionId
 }
 
-/** Applies what the governor did with the report, or its recall, to the engagement. */
+/**
+ * Updates the report and its engagement when the approval request ends: the report is noted, ordered, returned or
+ * recalled.
+ */
 export async function reportEnded(tx: Tx, engagementId: string, ended: Ended): Promise<void> {
   const engagement = await engagements.locked(tx, engagementId, null)
   const [latest, ...earlier] = await reportsOf(tx.db, engagementId)
@@ -183,7 +190,7 @@ async function decided(tx: Tx, engagement: EngagementTable, {on}: Ended): Promis
   await beginRemedies(tx, engagement.id)
 }
 
-/** A report that was sent back is kept as it was. The next edition starts with its text and orders. */
+/** Marks a returned report as superseded, and creates the next version as a draft with the same text and orders. */
 async function nextEdition(tx: Tx, report: EngagementReportTable, {decisionId}: Ended): Promise<void> {
   await reports.update(tx, report, {state: 'superseded', decisionId})
   await copyAsDraft(tx, report)
@@ -207,7 +214,10 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
   )
 }
 
-/** Drafts the next edition of a decided report, which stays in force until that one is decided. @throws Refusal conflict */
+/**
+ * Creates a draft amendment of a decided report. The decided version stays in force until the amendment is decided.
+ * @throws Refusal conflict
+ */
 export async function reviseReport(tx: Tx, engagementId: string, reason: string): Promise<void> {
   const engagement = await engagementFor(tx, engagementId, 'propose', null)
   const [latest] = await reportsOf(tx.db, engagementId)
@@ -216,7 +226,10 @@ export async function reviseReport(tx: Tx, engagementId: string, reason: string)
   engagements.tell(tx, engagement, 'report-revised', {after: {edition: latest.edition + 1}, reason})
 }
 
-/** Gives up an amendment. What the governor sent back of it stays among the decisions. @throws Refusal conflict */
+/**
+ * Discards the draft amendment of a report. Versions that the governor returned remain in the approval history.
+ * @throws Refusal conflict
+ */
 export async function dropRevision(tx: Tx, engagementId: string, reason: string): Promise<void> {
   const {engagement} = await draftOf(tx, engagementId, 'propose')
   const all = await reportsOf(tx.db, engagementId)
@@ -229,9 +242,11 @@ export async function dropRevision(tx: Tx, engagementId: string, reason: string)
   }
 }
 
-// Takes back the governor's decision on a report, whose signature was recorded wrongly from paper.
 
-/** @throws Refusal conflict: it was sent back, or something rests on the decision */
+/**
+ * Undoes the governor's decision on a report, when the signature was wrongly recorded from paper.
+ * @throws Refusal conflict: the report was returned, or later records depend on the decision
+ */
 export async function reopenReport(tx: Tx, id: string): Promise<void> {
   const engagement = await engagements.locked(tx, id, null)
   const [latest, ...earlier] = await reportsOf(tx.db, id)
@@ -243,7 +258,7 @@ export async function reopenReport(tx: Tx, id: string): Promise<void> {
   await withdrawOrders(tx, await findingsOf(tx.db, id), decision.id)
   for (const order of (await ordersOf(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
     await orders.change(tx, order, {writtenDay: null}, 'order-changed', {subjectId: id, unitId: engagement.unitId})
-  // the edition that it amended is in force again, and the engagement keeps the days of that one
+  // If this report amended an earlier version, that version is in force again, and the engagement keeps its dates.
   for (const report of earlier) {
     const state = decisions.find((each) => each.id === report.decisionId)?.state
     if (state !== 'noted' && state !== 'ordered') continue

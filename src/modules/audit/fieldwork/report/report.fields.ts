@@ -24,7 +24,7 @@ export const writtenDayFields = {
 }
 export type WrittenDay = Input<typeof writtenDayFields>
 
-/** One or more recipients: `others` has one on each line. */
+/** The fields for recording that a document was sent. `others` lists additional recipients, one per line. */
 export const distributionFields = {
   recipients: field.custom(
     {kind: 'checkboxes', label: 'distribution.form.recipients', help: 'distribution.form.usualHelp', optional: true},

@@ -33,7 +33,7 @@ export const crumbsTo = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Tr
   {label: title, href: engagementPath(id)},
 ]
 
-/** `/audit/engagements/:id/report` */
+/** Builds the page of an engagement's report (`/audit/engagements/:id/report`). */
 export function reportPage(read: ReportRead, reader: PageReader) {
   const {ability, lang, t} = reader
   const {engagement, file, reports, orders} = read
@@ -134,7 +134,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
   }
 }
 
-/** The same address for a report from paper: its mark and scan, and nothing that was typed here. */
+/** Builds the report page for a report recorded from paper. It shows only the paper entry and its scan. */
 export const paperReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
   ...pageHead(reader.t('report.one'), ...crumbsTo(engagement, reader.t)),
   tabs: engagementTabs(engagement, reader, 'report'),
@@ -142,7 +142,7 @@ export const paperReportPage = (engagement: EngagementRow, panels: Panel[], read
   importFindings: can(reader.ability, 'lead', 'Engagement', engagement) ? `${findingsPath}/import` : null,
 })
 
-/** What became of the proposed orders. */
+/** Returns whether the report's orders are still proposed, were given by the governor, or were not given. */
 const ordersStand = (report: EngagementReportTable | undefined) =>
   report?.state === 'ordered' ? 'given' : report?.state === 'noted' ? 'notGiven' : 'proposed'
 

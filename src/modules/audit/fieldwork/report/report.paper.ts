@@ -1,4 +1,4 @@
-// The report as a paper for the governor.
+// The engagement report as a memorandum to the governor, and its approval type.
 
 import type {Reader} from '#core'
 import {type ApprovalKind, type ApprovalRequest, decisionsOf, missingLines, ownDuty} from '#services/approvals'
@@ -42,7 +42,7 @@ export const reportApproval: ApprovalKind = {
   async drifted(_deps, db, {subjectId, document}, on) {
     const engagement = await engagementById(db, subjectId)
     if (!engagement) return []
-    // advice, and a report that an earlier version sent up, have no origin
+    // Consulting reports, and reports submitted by earlier releases, have no paragraph on the audit's origin.
     const hasOrigin = document.blocks.some((block) => block.kind === 'labelled' && block.label === 'ที่มา')
     const origin = hasOrigin ? await originBlocks(db, engagement) : []
     return missingLines(document, [...origin, ...correctableBlocks(await readEngagementFile(db, engagement, on))])
@@ -58,7 +58,10 @@ export const reportApproval: ApprovalKind = {
   reopen: reopenReport,
 }
 
-/** The latest edition: as it was proposed or, before that, as it is now. */
+/**
+ * Builds the approval request for the report's latest version, from its frozen text if it was submitted, or else from
+ * the current records.
+ */
 async function drawReport(db: Reader, engagementId: string): Promise<ApprovalRequest | null> {
   const engagement = await engagementById(db, engagementId)
   const [report] = await reportsOf(db, engagementId)
@@ -75,7 +78,10 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
   }
 }
 
-/** The subject does not repeat the verb of the engagement's title, unless an edition was proposed with such a subject. */
+/**
+ * Builds the report's subject line without repeating a verb that starts the engagement's title. If a version was
+ * already submitted with the repeated verb, that wording is kept.
+ */
 async function reportTitle(db: Reader, engagement: EngagementRow): Promise<string> {
   const {id, title} = engagement
   const verb = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'

@@ -1,4 +1,4 @@
-// The report: its page and prints, and the forms that write it and its orders, and send it up.
+// Routes for an engagement's report: its page and printouts, and the forms that edit its text and orders and submit it.
 import {type Action, can, type Deps, type Translate, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {contentOf, decisionsOf, isIssuedState} from '#services/approvals'
@@ -164,7 +164,7 @@ const textsOf = ({summary, rating}: EngagementReportTable, t: Translate) => [
   ...(rating ? [{label: t('report.rating'), text: rating}] : []),
 ]
 
-/** The engagement with the latest edition of its report, for those who may do this with it. */
+/** Loads the engagement with the latest version of its report, and requires the permission for `action`. */
 async function withReport(ctx: Ctx, deps: Deps, action: Action<'Engagement'>) {
   const engagement = await inspectedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
@@ -184,7 +184,7 @@ async function findingChoices({db}: Deps, engagementId: string, t: Translate) {
   return options.length > 0 ? {options} : null
 }
 
-/** For the first finding that has none. */
+/** Suggests an order for the first open finding that has a recommendation but no order yet. */
 async function nextOrder({db, clock}: Deps, engagementId: string, reportId: string) {
   const orders = await ordersOf(db, reportId)
   const finding = (await findingsOf(db, engagementId))
@@ -219,7 +219,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/report/show', reportPage(read, readerOf(ctx, deps)))
 }
 
-/** The report as it is now, or an earlier edition as it was sent up. */
+/** Shows the printable report: the current version, or an earlier version as it was submitted. */
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   const wanted = Number(queryOf(ctx).edition)

@@ -11,7 +11,8 @@ export const reports = withEvents('engagementReport', {
   event: 'audit.engagement',
   as: {summary: 'length'},
   long: ['summary'],
-  // the event's type; the paper and what the governor decided about it
+  // Left out of the audit trail: the event's type shows the status, and the approval request holds the document and the
+  // governor's decision.
   unlogged: ['state', 'disclosure', 'document', 'governorWords', 'decisionId'],
 })
 
@@ -21,11 +22,11 @@ export const orders = withEvents('reportOrder', {
   event: 'audit.engagement',
   own: [],
   known: ['what'],
-  // the findings are told by their numbers
+  // The event records the findings' numbers instead of their ids.
   unlogged: ['position', 'findingIds'],
 })
 
-/** All editions, the latest first. */
+/** Lists all versions of an engagement's report, latest first. */
 export const reportsOf = (db: Reader, engagementId: string): Promise<EngagementReportTable[]> =>
   db
     .selectFrom('engagementReport')
@@ -86,10 +87,10 @@ export const distributions = withEvents('distribution', {
   as: {paper: 'issuedPaper', way: 'sendingWay'},
 })
 
-/** In the order they were recorded. */
+/** Lists an engagement's distribution entries in the order they were recorded. */
 export const distributionsOf = (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   db.selectFrom('distribution').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
-/** The entries that rest on the governor's decision. */
+/** Lists the distribution entries of the report and the follow-up reports, which depend on the governor's decision. */
 export const reportsSent = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   (await distributionsOf(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')

@@ -1,4 +1,4 @@
-// The report of an engagement: how it discloses the review of the work.
+// Rules for an engagement's report: how orders relate to findings, and how the report discloses who reviewed the work.
 
 import type {Day} from '#thai'
 import type {FindingResponseTable, FindingTable} from '../../follow-up/finding/tables.ts'
@@ -12,8 +12,8 @@ export const reportMatter = 'engagement-report'
 export const reportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
 
 /**
- * An order from a finding's recommendation, in Thai like the report. The agency knows best who will do it; the day is
- * the finding's, by which it is followed up, unless that has passed.
+ * Drafts an order in Thai from a finding's recommendation. The responsible person comes from the agency's response, if
+ * it names anyone. The due date is the finding's or, if that has passed, the response's.
  */
 export function draftedOrder(finding: FindingTable, response: FindingResponseTable | null, today: Day) {
   return {
@@ -24,7 +24,10 @@ export function draftedOrder(finding: FindingTable, response: FindingResponseTab
   }
 }
 
-/** An order that names no finding is about those whose recommendation it quotes. */
+/**
+ * Whether an order concerns a finding. An order that names no findings concerns the findings whose recommendation it
+ * quotes.
+ */
 export const isAbout = (
   {agencyId, what, findingIds}: Pick<ReportOrderTable, 'agencyId' | 'what' | 'findingIds'>,
   finding: FindingTable,
@@ -32,7 +35,7 @@ export const isAbout = (
   agencyId === finding.agencyId &&
   (findingIds?.includes(finding.id) ?? (finding.recommendation !== null && what.includes(finding.recommendation)))
 
-/** The latest review of each thing that was signed. */
+/** Returns the latest reviewer sign-off for the work programme and for each working paper. */
 const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
   const latest = new Map<string, SignOffTable>()
   for (const each of signOffs) if (each.role === 'reviewer') latest.set(`${each.subject} ${each.subjectId}`, each)
@@ -40,8 +43,8 @@ const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
 }
 
 /**
- * How the work was reviewed if no other auditor of the unit could do it: by a peer from outside, or in a second look by
- * the preparer himself. Thai text for the report. Null if colleagues reviewed everything.
+ * Builds the report's Thai disclosure of work that was reviewed by an outside peer or by the preparer's self-check.
+ * Returns null if other auditors of the unit reviewed everything.
  */
 export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): string | null {
   const reviews = latestReviews(signOffs)

@@ -15,8 +15,8 @@ import {requests, visibleRequest} from './document-request.store.ts'
 import {linesOf, requestSubject} from './document-request.ts'
 
 /**
- * Only the team can request documents.
- * @throws Refusal not-found, forbidden; conflict: over, or the agency is not notified yet
+ * Locks the engagement and checks that the actor, as a team member, may request documents.
+ * @throws Refusal not-found, forbidden; conflict: the engagement has ended, or the agency has not been notified yet
  */
 async function askingOf(tx: Tx, engagementId: string): Promise<EngagementTable> {
   const engagement = await engagementFor(tx, engagementId, 'read', null)
@@ -26,7 +26,10 @@ async function askingOf(tx: Tx, engagementId: string): Promise<EngagementTable> 
   return engagement
 }
 
-/** Makes one request for each line. @returns how many */
+/**
+ * Creates one document request for each line of `what`.
+ * @returns the number of requests
+ */
 export async function askForDocuments(tx: Tx, engagementId: string, params: RequestsInput): Promise<number> {
   const {agencyId, unitId, provinceId, notifiedOn} = await askingOf(tx, engagementId)
   const {what, letter, askedOn, dueOn} = params
@@ -45,7 +48,10 @@ export async function askForDocuments(tx: Tx, engagementId: string, params: Requ
   return lines.length
 }
 
-/** @throws Refusal not-found; conflict: changed meanwhile, withdrawn, or delivered */
+/**
+ * Locks a pending document request.
+ * @throws Refusal not-found; conflict: the request has changed meanwhile, or is withdrawn or delivered
+ */
 async function openRequest(tx: Tx, engagementId: string, id: string, version: number | null) {
   await askingOf(tx, engagementId)
   const row = await requests.locked(tx, id, null, {engagementId})
@@ -70,8 +76,10 @@ export async function recordDelivery(tx: Tx, engagementId: string, id: string, {
 }
 
 /**
- * Sends the agency's answer to a request, all or nothing. More can follow until the engagement is over.
- * @throws Refusal not-found; invalid: neither text nor files, or files that are not accepted; conflict: withdrawn, over
+ * Saves the files and note that an agency delivers for a request, either all or none. The agency can add more until the
+ * engagement ends.
+ * @throws Refusal not-found; invalid: there is neither a note nor a file, or a file is not accepted; conflict: the
+ * request is withdrawn, or the engagement has ended
  */
 export async function deliver(
   tx: Tx,
@@ -98,7 +106,10 @@ export async function deliver(
   return attached
 }
 
-/** The request waits again, and can be withdrawn itself. Files that the agency sent stay with it. */
+/**
+ * Withdraws a recorded delivery, so that the request is pending again and can itself be withdrawn. The agency's files
+ * stay attached.
+ */
 export const deliveryWithdrawal = requests.withdrawal({
   parent: askingOf,
   of: 'engagementId',
@@ -108,7 +119,10 @@ export const deliveryWithdrawal = requests.withdrawal({
   },
 })
 
-/** The receipt and its day stay; `deliveryWithdrawal` takes them back. */
+/**
+ * Removes files that were delivered by mistake. The delivery and its date stay recorded, and `deliveryWithdrawal`
+ * withdraws those.
+ */
 export async function removeDeliveredFiles(tx: Tx, engagementId: string, id: string, input: WrongFiles) {
   await askingOf(tx, engagementId)
   await requests.locked(tx, id, null, {engagementId})

@@ -28,7 +28,7 @@ export function checkRequests({what, askedOn, dueOn}: Partial<RequestsInput>): P
   ]
 }
 
-/** What was delivered by hand or by letter, and by whom. */
+/** The fields for recording documents that were delivered by hand or by letter. */
 export const handDeliveryFields = {
   deliveredOn: field.actDay({label: 'auditee.handForm.deliveredOn'}),
   deliveredByName: field.text(240, {label: 'auditee.handForm.by'}),

@@ -9,7 +9,7 @@ import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {requestsPath, requestTones, standingOf} from './document-request.ts'
 
-/** The state of a request in words. */
+/** Builds the status badge of a document request. */
 export function requestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
   const {state, days} = standingOf(row, today)
   const key = days === 0 && state !== 'withdrawn' ? `${state}Now` : state
@@ -25,7 +25,10 @@ type ListRead = {
   engagement: EngagementRow
   rows: DocumentRequestTable[]
   files: ReadonlyMap<string, ShownFile[]>
-  /** What can be done, or why nothing can be requested. */
+  /**
+   * `ask` is true if the user may request documents. `notNotified` is true if requests are blocked because the agency
+   * has not been notified of the audit.
+   */
   may: {ask: boolean; notNotified: boolean}
 }
 

@@ -25,7 +25,7 @@ const one = `${all}/:request`
 
 type WithRequest = EngagementRow & {entry: DocumentRequestTable}
 
-/** Once the engagement is over no form is shown, not even a refused one. */
+/** Throws forbidden if the engagement has ended, so that no form is shown, not even to display errors. */
 function requireRunning(engagement: EngagementRow): void {
   if (isOver(engagement)) throw forbidden()
 }
@@ -124,7 +124,7 @@ const mayAsk = (ctx: Ctx, {unitId}: EngagementRow) => can(ctx.state.caller.abili
 async function loadList(ctx: Ctx, deps: Deps) {
   const engagement = await engagementOf(ctx, deps)
   const reader = readerOf(ctx, deps)
-  // a peer from outside reviews the papers and sees nothing else
+  // A peer reviewer may see the working papers, but not the document requests.
   if (!can(reader.ability, 'read', 'DocumentRequest', engagement)) throw notFound()
   const rows = await requestsOf(deps.db, reader.ability, engagement.id)
   const files = await filesForMany(deps, requestSubject, idsOf(rows), reader.t)

@@ -3,7 +3,10 @@ import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
-/** Both sides can read a request and its answer. Every download of a file is recorded. */
+/**
+ * The document request entity. Both the audit unit and the agency can read a request and its delivery. Every file
+ * download is recorded.
+ */
 export const requests = entity('documentRequest', {
   subject: 'DocumentRequest',
   event: 'audit.request',
@@ -11,7 +14,7 @@ export const requests = entity('documentRequest', {
   page: {label: 'auditee.request.one', table: 'document_request', confidential: true},
   as: {deliveryNote: 'note'},
   known: ['what'],
-  // where it stands, and the event's reason
+  // Left out of the audit trail: the engagement's id, and the reason, which the event itself records.
   unlogged: ['engagementId', 'withdrawnReason'],
 })
 
@@ -60,7 +63,7 @@ const firstOwed = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; l
     .limit(limit),
 )
 
-/** What an agency has yet to send, the most urgent first. */
+/** Lists the document requests that the user's agency has not delivered yet, earliest due date first. */
 export const owedRequests = async (db: Reader, ability: Ability, limit: number): Promise<RequestRow[]> =>
   (await firstOwed(db, {rows: visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'), limit})).map(
     withAgency,
@@ -86,8 +89,8 @@ const owedCounts = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition;
 )
 
 /**
- * How many requests that the reader may do this with are not delivered, in all and by engagement.
- * With `before`, only those due before that day.
+ * Counts the undelivered document requests on which the user may perform `action`, in total and by engagement. With
+ * `before`, counts only requests due before that date.
  */
 export async function countOwed(db: Reader, ability: Ability, action: Action<'DocumentRequest'>, before?: Day) {
   const rows = await owedCounts(db, {rows: visible(ability, action, 'DocumentRequest', 'documentRequest'), before})

@@ -7,7 +7,7 @@ export const requestsPath = (engagementId: string): string => `${engagementPath(
 
 export const requestSubject = 'DocumentRequest'
 
-/** One request for each line that is not blank. */
+/** Splits text into trimmed, non-blank lines. Each line becomes one document request. */
 export const linesOf = (text: string): string[] =>
   text
     .split('\n')

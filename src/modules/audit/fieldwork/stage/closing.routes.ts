@@ -1,4 +1,5 @@
-// One page after the governor's decision: sending the report out, verifying and closing findings, and closing the audit.
+// The combined form used after the governor's decision: it distributes the report, verifies and closes findings, and
+// closes the engagement.
 import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
 import {duplicateNumberQuestions, originalFields} from '#services/documents'
@@ -131,7 +132,7 @@ export function closingRoutes(router: Routes, deps: Deps): void {
 
 function problemsOf({id, needsFile}: Finding, {outcome, words, returned, files}: Verdict) {
   const at = (name: string, key: string) => [problemAt(rowField(name, id), key)]
-  // What was typed about a finding that is left for later would be lost.
+  // Reject input for a finding that is left for later, because that input would not be saved.
   if (outcome === 'later') return words || returned || files.length > 0 ? at('outcome', 'stage.problem.noVerdict') : []
   return [
     ...(words === null ? at('words', 'form.required') : []),

@@ -1,12 +1,19 @@
-// Runs several actions for one form, so that the problems of all of them come back together.
+// Runs several actions for one form, and reports the validation errors of all of them together.
 import type {Tx} from '#core'
 import {type Problem, Refusal} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 
-/** Runs one action. `fieldOf` gives the form's name for a field that the action names. */
+/**
+ * Runs one action and collects its validation errors. `fieldOf` maps the action's field names to the form's field
+ * names.
+ */
 export type Attempt = (action: () => Promise<unknown>, fieldOf?: (field: string) => string) => Promise<void>
 
-/** @throws Refusal invalid, with `detail`, if any action was; the transaction then undoes the others */
+/**
+ * Runs several actions and collects their validation errors.
+ * @throws Refusal invalid, with `detail`, if any action's input was invalid. The transaction then rolls back all the
+ * actions.
+ */
 export async function compose(actions: (attempt: Attempt) => Promise<void>, detail: Refusal['detail'] = {}) {
   const problems = new Map<string, Problem>()
   await actions(async (action, fieldOf = (field) => field) => {
@@ -14,7 +21,8 @@ export async function compose(actions: (attempt: Attempt) => Promise<void>, deta
       await action()
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      // A gate that is shut because an earlier action failed would only hide that action's problem.
+      // After a validation error, ignore other refusals. They may result from the failed action, and would hide its
+      // error.
       if (error.kind !== 'invalid' && problems.size === 0) throw error
       for (const {field, message} of error.problems) {
         const problem = {field: fieldOf(field), message}
@@ -25,6 +33,9 @@ export async function compose(actions: (attempt: Attempt) => Promise<void>, deta
   if (problems.size > 0) throw new Refusal('invalid', {key: 'refusal.invalid'}, [...problems.values()], detail)
 }
 
-/** The engagement's version after the actions so far. The one that the person saw is compared before the first. */
+/**
+ * Returns the engagement's version after the actions run so far. The version that the user saw is checked before the
+ * first action.
+ */
 export const versionNow = async (tx: Tx, id: string): Promise<number> =>
   (await engagements.locked(tx, id, null)).version

@@ -1,4 +1,5 @@
-// The two ends of fieldwork: its start with the opening meeting, and its end with the closing meeting and the draft.
+// The combined forms that start fieldwork (with the opening meeting) and end it (with the closing meeting and the draft
+// report).
 import type {Deps, Translate} from '#core'
 import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, field, type Routes} from '#web'
@@ -55,7 +56,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     messages: 'programme.meeting',
     version: (read: {version: number}) => read.version,
   }
-  /** Says what shuts the gate before anybody types minutes. */
+  /** Throws if a precondition of the step is unmet, so that the user finds out before entering the minutes. */
   function requireFree({file}: FileRead, to: 'fieldwork' | 'draft-report'): void {
     const blocks = blocksBefore(to, file, today())
     if (blocks.length > 0) throw blocked(blocks)

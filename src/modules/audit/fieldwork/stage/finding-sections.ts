@@ -1,4 +1,4 @@
-// Findings as sections of a form: what was found and answered stands above the fields about it.
+// Builds a form section for each finding, showing the finding's text and the agency's response above its fields.
 import type {Deps, Translate} from '#core'
 import {filesForMany} from '#services/files'
 import {shownAnswer} from '../../follow-up/finding/answer/answer.page.ts'
@@ -26,6 +26,6 @@ export async function findingSections(deps: Deps, findings: readonly Answered[],
   )
 }
 
-/** Each finding with the latest of these responses to it. */
+/** Attaches to each finding its latest response, or null if it has none. */
 export const withResponses = <F extends FindingTable>(findings: readonly F[], all: readonly FindingResponseTable[]) =>
   findings.map((finding) => ({...finding, response: all.findLast(({findingId}) => findingId === finding.id) ?? null}))

@@ -1,4 +1,4 @@
-// The main button of an engagement: the page on which this reader gets furthest now.
+// Chooses the main button on an engagement's page, which leads to the most useful next step for this user.
 import {can} from '#core'
 import type {Day} from '#thai'
 import type {PersonalReader} from '#web'
@@ -13,7 +13,10 @@ import {preparersOf, programmeState} from '../programme/programme-review.ts'
 
 const reportBlocks = ['repliesMissing', 'objectivesUnconcluded', 'noConclusion', 'noReport']
 
-/** The blocks of a gate that a step puts right. Listing them would lead people to the single forms. */
+/**
+ * For each step, the unmet preconditions that the step's own form resolves. They are not listed, because their links
+ * would lead users to the separate forms instead.
+ */
 const settledBy: Record<string, string[]> = {
   preparation: ['noObjectives', 'noScope', 'noLead'],
   procedure: ['noProcedures', 'programmeNotReviewed'],
@@ -24,14 +27,17 @@ const settledBy: Record<string, string[]> = {
   closing: ['findingsOpen', 'notDistributed'],
 }
 
-/** What else shuts the next gate. */
+/** Lists the unmet preconditions of the engagement's next status that the form of `step` does not resolve. */
 export function blocksBeside(step: string, file: EngagementFile, today: Day): Block[] {
   const to = nextState(file.engagement)
   const settled = settledBy[step]?.map((key) => `engagement.block.${key}`) ?? []
   return to ? blocksBefore(to, file, today).filter(({message}) => !settled.includes(message.key)) : []
 }
 
-/** Words `stage.next.<name>`. `path` lies below the engagement's, unless it begins with a slash. */
+/**
+ * A suggested step, labelled by the messages `stage.next.<name>`. `path` is relative to the engagement's path, unless
+ * it begins with a slash.
+ */
 type Step = {name: string; path: string}
 type Standing = PersonalReader & {leads: boolean; isFree: boolean}
 
@@ -95,7 +101,10 @@ const stepsIn: Partial<Record<EngagementState, (file: EngagementFile, standing: 
   'follow-up': (file) => when(!isReportSent(file) || file.findings.some(isOpen), 'closing', 'closing'),
 }
 
-/** Null where the gate's own button is all that this reader has. `isFree`: he could pass the gate now. */
+/**
+ * Builds the user's suggested next step, or returns null if only the standard button for the next status applies.
+ * `isFree` is true if the user could advance the engagement now.
+ */
 export function nextStep(file: EngagementFile, isFree: boolean, reader: PersonalReader) {
   const {engagement} = file
   const {ability, today, t} = reader

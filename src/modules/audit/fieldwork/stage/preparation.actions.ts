@@ -36,19 +36,22 @@ export const preparationFields = {
 }
 type Preparation = Input<typeof preparationFields>
 
-/** A warning of the schedule about one auditor. Ticking its `value` accepts it. */
+/** A scheduling warning about one auditor. The user accepts it by ticking the checkbox with this `value`. */
 export type TeamWarning = Warning & {officialId: string; value: string}
 
 export const presentMembers = ({small}: EngagementFile, today: string) =>
   small.member.filter((member) => isOnFrom(member, today))
 
-/** Days that passed before the audit was even notified have to be scheduled again. */
+/**
+ * Whether an auditor has scheduled days on or after `day`. Days that passed before the audit was notified must be
+ * scheduled again.
+ */
 export const hasDaysFrom = ({slot}: EngagementFile['small'], officialId: string, day: string): boolean =>
   slot.some(({who, toDay}) => who === officialId && (toDay ?? '') >= day)
 
 /**
- * Sets the team, its days and the scope, and notifies the agency if that is ticked.
- * @throws Refusal as these actions do; invalid has the schedule's `warnings` in its detail
+ * Saves the team, its audit dates and the scope, and issues the notice to the agency if `notify` is ticked.
+ * @throws Refusal from the underlying actions; an invalid refusal carries the schedule's `warnings` in its detail
  */
 export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, input: Preparation): Promise<void> {
   const {id, version, personDays: planned} = file.engagement
@@ -64,7 +67,8 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
         const personDays = Math.max(1, Math.min(working, Math.ceil(planned / team.length)))
         const hasDays = (each: string) => hasDaysFrom(file.small, each, fromDay < tx.today ? fromDay : tx.today)
         const lastDayOf = await lastDays(tx.db, team)
-        // this form cannot take a member off the team
+        // Skip existing members who leave the unit before the audit, because this form cannot remove them from the
+        // team.
         const leavesBefore = (each: string) =>
           file.small.member.some(({who}) => who === each) && isGoneOn(lastDayOf(each, file.engagement.unitId), fromDay)
         for (const officialId of team.filter((each) => !hasDays(each) && !leavesBefore(each)))
@@ -88,7 +92,7 @@ async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Pre
   const {id} = file.engagement
   const present = presentMembers(file, tx.today)
   const isLed = present.some(({more: role}) => role === 'lead')
-  // The team exists on the day of its notice.
+  // Backdate new memberships to the notice's date, so that the team exists on that date.
   const fromDay = onDay && onDay < tx.today ? onDay : tx.today
   for (const officialId of team.filter((each) => !present.some(({who}) => who === each))) {
     const role = officialId === leadId && !isLed ? 'lead' : 'member'
@@ -105,7 +109,10 @@ async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Pre
   )
 }
 
-/** Tries first with nothing accepted, so that a refused form also shows the warnings that were ticked already. */
+/**
+ * Schedules an auditor's days. The first attempt accepts no warnings, so that a rejected form shows all warnings,
+ * including those already ticked.
+ */
 async function placeDays(tx: Tx, id: string, slot: Placing, {accept, reason}: Preparation, warnings: TeamWarning[]) {
   const {officialId} = slot
   const place = (accepted: Warning[]) =>

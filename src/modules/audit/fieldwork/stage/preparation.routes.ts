@@ -1,4 +1,4 @@
-// One page for the team, the audit days, the scope and the notice.
+// The combined form that prepares an engagement: its team, audit dates, scope and notice.
 
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
@@ -102,7 +102,7 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The plan's auditors, unless the schedule or the head has made a team already. */
+/** Suggests the annual plan's auditors as the team, unless the engagement already has members. */
 function firstTeam({members, auditors, plannedAuditors}: Loaded) {
   if (members.length > 0) return {leadId: members.find(({more: role}) => role === 'lead')?.who}
   const team = plannedAuditors.filter((id) => auditors.some(({value, isBarred}) => value === id && !isBarred))
@@ -123,7 +123,7 @@ function warningWidgets({auditors}: Loaded, {detail, values}: FormState, t: Tran
     help: t(message.key, message.values),
   }))
   if (options.length > 0) return {accept: {options}}
-  // A form that was refused before the schedule was asked keeps the answers to its warnings.
+  // If the form was rejected before the schedule was checked, keep the user's earlier answers to the warnings.
   return {accept: {kind: 'hidden' as const}, reason: values?.reason ? {} : null}
 }
 

@@ -1,4 +1,5 @@
-// One page for the conclusions, the replies to objections, the report with its orders, and sending it up.
+// The combined form for the conclusions, the replies to the agency's objections, the report with its orders, and its
+// submission.
 import type {Deps, Translate, Tx} from '#core'
 import {proposalFor} from '#services/approvals'
 import {readSetting} from '#services/settings'
@@ -84,7 +85,10 @@ async function load(ctx: Ctx, deps: Deps) {
   }
 }
 
-/** The conclusion on the only objective is that of the engagement, unless they were written apart. */
+/**
+ * Whether the conclusion on the only objective also serves as the overall conclusion. False if the two were written
+ * separately.
+ */
 const hasOneConclusion = ({objectives, engagement: {conclusion}}: Loaded): boolean =>
   objectives.length === 1 && (conclusion === null || conclusion === objectives[0]?.conclusion)
 
@@ -135,7 +139,10 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** A conclusion may wait until the report goes up, but none is taken back. */
+/**
+ * Lists the conclusion fields that are required but empty. A conclusion is required when the report is submitted, and a
+ * saved conclusion cannot be cleared.
+ */
 function missingConclusions({propose, objectives = [], conclusion}: Partial<Input<typeof fields>>, read: Loaded) {
   const isNeeded = (record: {conclusion: string | null}) => propose || record.conclusion !== null
   return [

@@ -1,4 +1,5 @@
-// One response to all findings of an audit: from the agency itself, or typed by an auditor from its letter.
+// The forms for responding to all findings of an audit at once, filled in by the agency or by an auditor from the
+// agency's letter.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
@@ -46,7 +47,10 @@ export function responsesRoutes(router: Routes, deps: Deps): void {
   letterRoutes(router, deps)
 }
 
-/** A finding may concern another agency than the one that got the notice, so either opens the form. */
+/**
+ * Loads the findings that await the agency's response. Access to either the notice or a finding is enough, because a
+ * finding may concern an agency that did not receive the notice.
+ */
 async function loadForAgency({params: {id = ''}, state}: Ctx, {db, clock}: Deps) {
   const {ability} = state.caller
   if (!idPattern.test(id)) throw notFound()
@@ -107,7 +111,10 @@ function agencyRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** A response that the head leaves as it was prepared is only confirmed, so that it keeps the name of its writer. */
+/**
+ * Saves the response to one finding. A prepared response that the agency's head leaves unchanged is only confirmed, so
+ * that it keeps its author's name.
+ */
 async function respond(tx: Tx, finding: Answered, {files, ...typed}: Input<typeof agencyFields>, confirm: boolean) {
   const {id, response} = finding
   const version = response?.version ?? 0
@@ -132,7 +139,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
       const {engagement, file} = await fileOf(ctx, deps)
       if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)) throw forbidden()
       const unanswered = file.findings.filter(({state}) => state === 'issued')
-      // A letter comes from one agency.
+      // A letter comes from a single agency, so include only the audited agency's findings.
       const findings = unanswered.filter(({agencyId}) => agencyId === engagement.agencyId)
       return {engagement, file, findings: withResponses(findings, []), version: jointVersion(findings)}
     },

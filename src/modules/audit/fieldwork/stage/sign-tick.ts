@@ -2,11 +2,14 @@ import type {Tx} from '#core'
 import {forbidden} from '#lib'
 import {field} from '#web'
 
-/** Signs what a form saves, so that the signature needs no form of its own. */
+/** Builds the checkbox that signs what the form saves, so that signing needs no separate form. */
 export const signTick = (what: 'programme' | 'paper') =>
   field.checkbox({label: `stage.sign.${what}`, help: `stage.sign.${what}Help`})
 
-/** Tokens may send these forms, but only people sign. @throws Refusal forbidden */
+/**
+ * Rejects requests made with an API token. Tokens may submit these forms, but only people may sign.
+ * @throws Refusal forbidden
+ */
 export function requirePerson({actor}: Tx): void {
   if (actor.token) throw forbidden()
 }

@@ -1,4 +1,4 @@
-// What the forms share that take a whole stage of an engagement on one page.
+// Shared code for the combined forms, each of which completes a whole stage of an engagement on one page.
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idsOf} from '#lib'
@@ -24,11 +24,17 @@ export function requireState({engagement}: FileRead, ...states: EngagementState[
   if (!states.includes(engagement.state)) throw conflict('engagement.problem.notNext')
 }
 
-/** One version for a form that shows several records. It changes when any of them changes, comes or goes. */
+/**
+ * Derives one version number for a form that shows several records. It changes whenever a record is changed, added or
+ * removed.
+ */
 export const jointVersion = (...records: unknown[]): number =>
   Number.parseInt(hash('sha256', JSON.stringify(records)).slice(0, 12), 16)
 
-/** The actions then compare the version of each loaded record under its lock. */
+/**
+ * Throws a conflict if the records have changed since the form was shown. The actions later check each record's version
+ * again under its lock.
+ */
 export function requireSeen(loaded: {version: number}, version: number): void {
   if (loaded.version !== version) throw conflict('refusal.changed')
 }
@@ -36,7 +42,7 @@ export function requireSeen(loaded: {version: number}, version: number): void {
 export const futureDays = (days: Record<string, Day | null | undefined>, today: Day) =>
   Object.entries(days).flatMap(([name, day]) => (day && day > today ? problemAt(name, 'audit.problem.notYet') : []))
 
-/** Refuses a signed original that would be lost because its letter is not recorded with it. */
+/** Returns an error if a signed original is uploaded without recording its letter, because the upload would be lost. */
 export const originalProblems = ({scan, signerChanges}: OriginalInput, recordsLetter: boolean | undefined) =>
   !recordsLetter && (scan || signerChanges) ? [problemAt('scan', 'stage.problem.scanWithoutLetter')] : []
 
@@ -44,11 +50,17 @@ export const originalProblems = ({scan, signerChanges}: OriginalInput, recordsLe
 export const draftLinks = (t: Translate, name: string, id: string, printHref?: string) =>
   draftCallout(t, name, id, printHref).items.map(({text, href}) => ({label: text, href}))
 
-/** The record of a row that was sent. Rows are read by the keys of the loaded records, so there is one. */
+/**
+ * Returns the loaded record for a submitted row's key. It always exists, because rows are parsed by the ids of the
+ * loaded records.
+ */
 export const recordOf = <R extends {id: string}>(records: readonly R[], key: string) =>
   records.find(({id}) => id === key) as R
 
-/** The fields once for each record, with its number in their labels so that the list of errors tells them apart. */
+/**
+ * Repeats a set of fields for each record. The labels include the record's number, so that the error summary
+ * distinguishes them.
+ */
 export const numberedRows = <F extends Fields>(fields: F, records: readonly {id: string; number: number}[] = []) =>
   field.rows({
     keys: idsOf(records),
@@ -62,7 +74,7 @@ export const numberedRows = <F extends Fields>(fields: F, records: readonly {id:
     },
   })
 
-/** Values or widgets of repeated rows, under the names of their fields. */
+/** Flattens the values or widgets of repeated rows into one object, keyed by each row's field names. */
 export const byRow = <R extends {id: string}, V>(rows: readonly R[], valuesOf: (row: R) => Record<string, V>) =>
   Object.fromEntries(
     rows.flatMap((row) => Object.entries(valuesOf(row)).map(([name, value]) => [rowField(name, row.id), value])),
@@ -70,7 +82,7 @@ export const byRow = <R extends {id: string}, V>(rows: readonly R[], valuesOf: (
 
 export type Section = {
   title: string
-  /** The names of its fields, and the keys of its rows. */
+  /** The names of the section's fields, and the keys of its repeated rows. */
   fields: string[]
   note?: string | null
   texts?: {label: string; text: string | null}[]
@@ -78,7 +90,7 @@ export type Section = {
   links?: {label: string; href: string}[]
 }
 
-/** The part of a form that shows its fields under headings. A section with nothing in it is left out. */
+/** Returns the form options that display the fields in titled sections. Empty sections are omitted. */
 export const inSections = <R>(sectionsOf: (record: R, t: Translate) => Section[] | Promise<Section[]>) => ({
   view: 'audit/engagement/stage',
   async model(record: R, shown: ShownForm, ctx: Ctx) {

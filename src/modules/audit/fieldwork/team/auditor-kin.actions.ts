@@ -6,7 +6,10 @@ import {type AuditorRow, visibleAuditor} from '../../planning/auditor/auditor.st
 import {kin} from './auditor-kin.store.ts'
 import type {NewKin} from './team.fields.ts'
 
-/** @throws Refusal not-found: no auditor this reader may see; forbidden */
+/**
+ * Loads an auditor and checks that the actor may perform `action` on the auditor's relatives.
+ * @throws Refusal not-found: the auditor does not exist or is hidden from the actor; forbidden
+ */
 async function auditorFor(tx: Tx, officialId: string, action: Action<'AuditorKin'>): Promise<AuditorRow> {
   const row = orNotFound(await visibleAuditor(tx.db, tx.ability, officialId))
   tx.require(action, 'AuditorKin', {officialId, unitId: row.unitId})
@@ -21,7 +24,10 @@ export async function recordKin(tx: Tx, officialId: string, input: NewKin): Prom
   await kin.add(tx, {officialId, ...input}, 'recorded', {unitId})
 }
 
-/** Records the last day on which the relative worked there. @throws Refusal conflict: changed meanwhile */
+/**
+ * Records the last date on which an auditor's relative worked at the agency.
+ * @throws Refusal conflict: the record has changed meanwhile
+ */
 export async function endKin(
   tx: Tx,
   officialId: string,
@@ -33,7 +39,8 @@ export async function endKin(
 }
 
 /**
- * Records in the auditor's history that somebody else looked at his relatives. Looking at one's own is not recorded.
+ * Records in an auditor's history that another user viewed the auditor's relatives. Auditors viewing their own
+ * relatives are not recorded.
  */
 export async function noteKinViewed(tx: Tx, officialId: string): Promise<void> {
   const row = await auditorFor(tx, officialId, 'read')

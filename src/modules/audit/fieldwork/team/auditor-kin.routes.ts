@@ -53,7 +53,7 @@ function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: Pag
 
 const kin = `${auditorsPath}/:id/kin`
 
-/** The relatives of an auditor, shown to him and to the head of his unit. */
+/** Routes for an auditor's relatives, which only that auditor and the chief audit executive may see. */
 export function auditorKinRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<AuditorRow>(router, deps, {
     messages: 'team',
@@ -73,7 +73,7 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     flash: 'team.said.kinRecorded',
   })
   const loadRelative = loadEntry(deps, (ctx) => auditorOf(ctx, deps, 'edit'), kinOf, 'kin')
-  // The name is left out, since only the list records who has seen it.
+  // This form omits the relative's name, because only the list page records who has seen the name.
   form('withdrawal', {
     path: `${kin}/:kin/mistake`,
     load: loadRelative,
@@ -98,7 +98,7 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * The auditor named by the address, for those who may see or keep his relatives.
+ * Loads the auditor named in the URL, and requires the permission for `action` on the auditor's relatives.
  * @throws Refusal not-found, forbidden
  */
 async function auditorOf(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Promise<AuditorRow> {

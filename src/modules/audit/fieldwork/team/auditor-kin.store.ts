@@ -1,4 +1,4 @@
-// All statements on `auditor_kin`.
+// Queries on `auditor_kin`, the table of auditors' relatives who work at agencies.
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import {type Day, fullName} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
@@ -7,7 +7,8 @@ export const kin = withEvents('auditorKin', {
   subject: 'AuditorKin',
   event: 'audit.auditor-kin',
   as: {endedOn: 'toDay'},
-  // by whom the record is named; the event's reason
+  // Left out of the audit trail: the record is already named after the auditor, and the event itself records the
+  // reason.
   unlogged: ['officialId', 'withdrawnReason'],
 })
 
@@ -41,7 +42,7 @@ export const visibleKinIds = (db: Reader, ability: Ability) =>
     .select('kin.id')
     .where(visible(ability, 'read', 'AuditorKin', 'kin'))
 
-/** The auditor each relative belongs to, by the relative's id. */
+/** Maps the id of each relative's record to the name of the auditor concerned. */
 export async function kinNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('auditorKin')

@@ -1,4 +1,5 @@
-// Places on a team and scheduled days end with their auditor's last day in the unit, also when nobody has ended them.
+// Treats team memberships and scheduled days as ending on the auditor's last day in the unit, even if no one has ended
+// them.
 import type {Reader} from '#core'
 import {isGoneOn, type LastDayOf, lastDays} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
@@ -12,7 +13,7 @@ export const lastDaysOf = (db: Reader, rows: readonly {officialId: string}[]) =>
     rows.map(({officialId}) => officialId),
   )
 
-/** Slots without the days after their auditors have left. */
+/** Shortens or drops schedule slots so that none extends beyond its auditor's last day in the unit. */
 export async function staffedSlots<S extends Placing>(
   db: Reader,
   unitId: string,
@@ -30,7 +31,10 @@ export async function staffedSlots<S extends Placing>(
   return staffed
 }
 
-/** For the search for free days: the part of a period in which each of these auditors is gone. */
+/**
+ * Returns, for each departing auditor, the dates from the departure to the end of the period. The search for free days
+ * treats them as unavailable.
+ */
 export async function daysGone(db: Reader, unitId: string, officialIds: readonly string[], {toDay}: Span) {
   const lastDayOf = await lastDays(db, officialIds)
   return officialIds.flatMap((officialId) => {

@@ -11,7 +11,11 @@ import type {Disclosure} from './team.fields.ts'
 
 type Draft = Pick<Disclosure, 'safeguard' | 'version'>
 
-/** @throws Refusal not-found, forbidden; conflict: earlier work always bars, or the impairment is disclosed already */
+/**
+ * Loads an undisclosed impairment of the actor.
+ * @throws Refusal not-found, forbidden; conflict: the impairment is recent work at the agency, which disclosure cannot
+ * cure, or it is already disclosed
+ */
 async function loadUndisclosed(tx: Tx, engagementId: string, key: string) {
   const engagement = await engagementFor(tx, engagementId, 'lead', null)
   const officialId = tx.actor.officialId ?? ''
@@ -24,7 +28,10 @@ async function loadUndisclosed(tx: Tx, engagementId: string, key: string) {
   return {engagement, impairment}
 }
 
-/** An impairment that was found in the records has no row until its disclosure is drafted or recorded. */
+/**
+ * Saves a drafted or signed disclosure. An impairment detected from other records has no row yet, so a row is inserted
+ * for it.
+ */
 async function saveDisclosure(
   tx: Tx,
   {engagement, impairment}: Awaited<ReturnType<typeof loadUndisclosed>>,
@@ -43,7 +50,8 @@ async function saveDisclosure(
 }
 
 /**
- * Saves the safeguard, so that the memorandum can be printed for signing. A draft lifts no bar.
+ * Saves the safeguard, so that the memorandum can be printed for signing. The auditor stays barred while the disclosure
+ * is a draft.
  * @returns the id of the record from which the memorandum is printed
  */
 export async function draftDisclosure(tx: Tx, engagementId: string, key: string, input: Draft): Promise<string> {

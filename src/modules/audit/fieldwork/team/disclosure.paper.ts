@@ -69,6 +69,7 @@ export const disclosureMemo: DocumentTemplate = {
       stage: isOver(engagement) || (await lastEdition(db, disclosureMemo.name, id)) > 0 ? 'frozen' : 'draft',
     }
   },
-  // Disclosures of earlier releases are shown from their record. Archiving them afterwards would drop the office's wording.
+  // Disclosures recorded by earlier releases are rendered from their record, because archiving them now would lose the
+  // office's own wording.
   unkept: async () => [],
 }

@@ -1,4 +1,4 @@
-// The impairments of each auditor, as far as the reader may know them.
+// Builds the rows that show each auditor's impairments, with only the details that the user may see.
 import {type Action, can} from '#core'
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
@@ -6,7 +6,10 @@ import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {kinPath} from './auditor-kin.ts'
 import {type Impairment, keyOf, personal} from './impairment.ts'
 
-/** `open`: changes are still possible; `ownId`: the reader's own id as an official. */
+/**
+ * The context for showing impairments. `open` is true while the engagement can still be changed, and `ownId` is the
+ * user's official id.
+ */
 export type ImpairmentPlace = {engagement: EngagementRow; address: string; open: boolean; ownId: string | null}
 
 export const impairmentRows = (all: readonly Impairment[], place: ImpairmentPlace, reader: PageReader) =>
@@ -18,7 +21,7 @@ function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}:
   const whose = {officialId, unitId: engagement.unitId}
   const may = (action: Action<'Impairment' | 'AuditorKin'>, subject: 'Impairment' | 'AuditorKin' = 'Impairment') =>
     can(ability, action, subject, whose)
-  // only the auditor himself, the head of the unit and the governor see what he declared
+  // Only the auditor concerned, the chief audit executive and the governor may see the text of a declaration.
   const reason = kind !== 'declared' || may('read') ? message : personal
   const shown = kind === 'kin' && !may('read', 'AuditorKin') ? 'declared' : kind
   const isOwn = open && officialId === ownId
@@ -52,7 +55,7 @@ function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}:
   }
 }
 
-/** A private tie that another module knows of. */
+/** Builds the warning row for a possible conflict of interest that another module has recorded. */
 export const privateTieRow = (t: PageReader['t']) => ({
   kind: t('team.kind.personal'),
   text: t('interest.tied.declare'),

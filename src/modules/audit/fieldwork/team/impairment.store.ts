@@ -1,4 +1,4 @@
-// Reads the records from which impairments are worked out, with one query for any number of auditors.
+// Loads the records from which impairments are derived, with one query for any number of auditors.
 import {sql} from 'kysely'
 import {type Reader, withEvents} from '#core'
 import {holders} from '#services/accounts'
@@ -9,19 +9,20 @@ import {findImpairments, type Impairment, type ImpairmentOf, type ImpairmentReco
 export type {Impairment} from './impairment.ts'
 
 /**
- * The details are in the history of the impairment, which few may read. The history of the engagement only says that
- * there is one.
+ * The impairment records. Their details go into the impairment's own history, which few users may read. The
+ * engagement's history only mentions that an impairment exists.
  */
 export const impairments = withEvents('impairment', {
   subject: 'Impairment',
   event: 'audit.impairment',
   as: {declaredOn: 'day', endedOn: 'toDay', disclosedOn: 'day', disclosureLetter: 'letter'},
   known: ['what'],
-  // where it stands and by whom it is named; the record it was found in; the event's reason
+  // Left out of the audit trail: the ids of the engagement and the auditor, the impairment's source, and the reasons,
+  // which the event itself records.
   unlogged: ['engagementId', 'officialId', 'kind', 'reference', 'endReason', 'withdrawnReason'],
 })
 
-/** The impairments of these officials on a day, found or declared. */
+/** Lists the declared and detected impairments of the given officials in an engagement, as of a date. */
 export async function impairmentsOf(
   db: Reader,
   engagement: ImpairmentOf,
@@ -32,7 +33,7 @@ export async function impairmentsOf(
   return found
 }
 
-/** The same for several engagements, in their order and still with one query. */
+/** Lists the officials' impairments for each of several engagements, in the order given, with one query. */
 export async function impairmentsInEach(
   db: Reader,
   engagements: readonly ImpairmentOf[],
@@ -43,7 +44,9 @@ export async function impairmentsInEach(
   return engagements.map((engagement) => findImpairments(records(engagement), engagement, today))
 }
 
-/** The records of each engagement, for those who ask about many days. */
+/**
+ * Loads the source records for impairments and returns a lookup by engagement, for callers that evaluate many dates.
+ */
 export async function impairmentRecords(
   db: Reader,
   engagements: readonly ImpairmentOf[],
@@ -106,7 +109,7 @@ function recordsOf(found: readonly Found[], engagement: ImpairmentOf): Impairmen
 
 type Kind = 'impairment' | 'posting' | 'unit' | 'duty' | 'kin' | 'advised' | 'slot' | 'chief'
 
-/** One record. Columns that its kind does not use are null. */
+/** A row of the combined query for impairment source records. Columns that its `kind` does not use are null. */
 type Found = {
   kind: Kind
   officialId: string
@@ -118,7 +121,7 @@ type Found = {
   toDay: Day | null
 } & {[own in Own]: ImpairmentTable[own] | null}
 
-/** Set only for an impairment that is on record. */
+/** The columns of the combined query that are set only for rows of the `impairment` table. */
 const ownColumns = [
   'engagementId',
   'endReason',

@@ -1,4 +1,4 @@
-// Impairments of an auditor's objectivity. They are worked out from the records for a given day and never stored as
+// Impairments of an auditor's objectivity. They are derived from the records for a given date, and never stored as
 // facts.
 import {translator} from '#core'
 import type {Message} from '#lib'
@@ -9,10 +9,11 @@ import type {AuditorKinTable, EngagementTable, ImpairmentKind, ImpairmentTable} 
 import {type UnitState, unitsConcerned} from './units-concerned.ts'
 
 /**
- * `bars`: the auditor may neither join nor stay on the work. Earlier work at the agency always bars. Other impairments
- * stop barring the chief auditor once he has disclosed them to the governor with a safeguard. `row`: the declaration or
- * disclosure on record, if any. `message`: the reason in the reader's language; `what`: the same in Thai, or the
- * auditor's own words. For relatives, both say only that there is a personal reason.
+ * An impairment of an auditor in an engagement. If `bars` is true, the auditor may neither join nor stay on the team.
+ * Recent work at the agency always bars. Other impairments stop barring the chief audit executive once disclosed to the
+ * governor with a safeguard. `row` is the stored declaration or disclosure, if any. `message` is the translatable
+ * reason, and `what` is the reason in Thai or as the auditor wrote it. For a relative, both state only that there is a
+ * personal reason.
  */
 export type Impairment = {
   officialId: string
@@ -25,7 +26,7 @@ export type Impairment = {
   row: ImpairmentTable | null
 }
 
-/** A posting of an official, from a day (null: as far back as is known) until his next row. */
+/** An official's posting, valid from `validFrom` (null if the start is unknown) until the official's next posting. */
 export type Posting = {
   officialId: string
   unitId: string
@@ -45,8 +46,8 @@ type Advised = {
 }
 
 /**
- * The records of some officials. `firstSlot`: the first day planned for the engagement; `chiefs`: the heads of the
- * unit.
+ * The records from which officials' impairments are derived. `firstSlot` is the engagement's first scheduled date, and
+ * `chiefs` are the ids of the officials who head the audit unit.
  */
 export type ImpairmentRecords = {
   postings: Posting[]
@@ -56,14 +57,15 @@ export type ImpairmentRecords = {
   advised: Advised[]
   firstSlot: Day | null
   chiefs: string[]
-  /** Declared or disclosed for this engagement. */
+  /** The stored declarations and disclosures for this engagement. */
   rows: ImpairmentTable[]
 }
 
 export type ImpairmentOf = Pick<EngagementTable, 'id' | 'agencyId' | 'startedOn' | 'unitId' | 'kind'>
 
 /**
- * Work in the year before the engagement began, or since: he would audit what he did himself (look-back of one year).
+ * The one-year cooling-off window. It runs from `since`, a year before the engagement's `start`, to `until`. Auditors
+ * who worked at the agency in this window would audit their own work.
  */
 type Window = {since: Day; start: Day; until: Day}
 
@@ -83,7 +85,10 @@ export function findImpairments(records: ImpairmentRecords, engagement: Impairme
   return [...declared.map((row) => ofRow(row, records)), ...found.map((each) => ofRecord(each, records))]
 }
 
-/** From twelve months before the work starts (or is planned to start, or today) until today. */
+/**
+ * Calculates the cooling-off window, from twelve months before the engagement's start until `day` or the start,
+ * whichever is later. The start is the actual date, or else the first scheduled date, or else `day`.
+ */
 export function windowOf({startedOn}: Pick<EngagementTable, 'startedOn'>, firstSlot: Day | null, day: Day): Window {
   const start = startedOn ?? firstSlot ?? day
   return {since: addMonths(start, -12), start, until: start > day ? start : day}
@@ -113,9 +118,9 @@ function lookBacks(postings: readonly Posting[], concerned: ReadonlySet<string>,
 }
 
 /**
- * A duty the auditor would have to audit himself bars him at the agency concerned, or everywhere if no agency is given.
- * Membership of a committee is only a warning. Duties that no auditor may have are checked elsewhere, whatever he
- * audits.
+ * Finds impairments from an auditor's other duties. An incompatible duty bars the auditor at the agency concerned, or
+ * everywhere if it names no agency. A committee seat is only a warning. Duties forbidden to all auditors are checked
+ * elsewhere, regardless of the engagement.
  */
 const duties = (all: ImpairmentRecords['duties'], concerned: ReadonlySet<string>, window: Window): Found[] =>
   all
@@ -133,7 +138,7 @@ const kin = (all: ImpairmentRecords['kin'], concerned: ReadonlySet<string>, {sta
     .filter(({agencyId, endedOn}) => concerned.has(agencyId) && (endedOn === null || endedOn >= start))
     .map(({id, officialId}) => ({officialId, kind: 'kin', reference: id, message: personal}))
 
-/** What others are told of a personal reason. */
+/** The generic message that other users see in place of an impairment's private details. */
 export const personal: Message = {key: 'team.impairment.personal'}
 
 const advice = (all: readonly Advised[], concerned: ReadonlySet<string>, {id}: ImpairmentOf, window: Window): Found[] =>
@@ -175,7 +180,10 @@ function ofRecord({warns, ...found}: Found, {rows, chiefs}: ImpairmentRecords): 
   return {...found, what: thai(message.key, message.values), bars: warns !== true && !lifted, disclosed, row}
 }
 
-/** Identifies an impairment in an address: by its declaration, or by what was found and where. */
+/**
+ * Returns the key that identifies an impairment in a URL: the declaration's id, or the type and source record of a
+ * detected impairment.
+ */
 export const keyOf = ({kind, reference, row}: Pick<Impairment, 'kind' | 'reference' | 'row'>): string =>
   kind === 'declared' ? (row?.id ?? '') : `${kind}.${reference}`
 
@@ -185,6 +193,9 @@ type Of = {impairments: readonly Pick<Impairment, 'officialId' | 'kind' | 'bars'
 export const auditorsWithinLookBack = ({impairments}: Of): number =>
   new Set(impairments.filter(({kind}) => kind === 'look-back').map(({officialId}) => officialId)).size
 
-/** For the report: impairments on the team that bar and were not disclosed to the governor. */
+/**
+ * Counts the team's impairments that bar an auditor and have not been disclosed to the governor, for the report's
+ * compliance facts.
+ */
 export const impairmentsUndisclosed = ({impairments}: Of): number =>
   impairments.filter(({bars, disclosed}) => bars && !disclosed).length

@@ -8,8 +8,8 @@ import {lastDaysOf} from './departure.store.ts'
 import {members} from './team.store.ts'
 
 /**
- * Adds somebody who works on an engagement to its team, from today or from the day he worked. The first member becomes
- * its lead.
+ * Adds an auditor who works on an engagement to its team, from today or from an earlier date of work. The auditor
+ * becomes the lead if the team has none.
  */
 export async function joinTeam(
   tx: Tx,
@@ -22,7 +22,7 @@ export async function joinTeam(
   const team = await teamFrom(tx.db, engagement.id, since)
   const own = team.filter((each) => each.officialId === officialId)
   if (own.some((each) => each.toDay === null || each.toDay >= toDay)) return
-  // he had left the team, so he rejoins it on the day after
+  // An auditor who had left the team rejoins on the day after the earlier membership ended.
   const left = own
     .map((each) => each.toDay ?? '')
     .sort()
@@ -36,7 +36,10 @@ export async function joinTeam(
   })
 }
 
-/** Ends the places of those who are gone from the unit on a day. By default only the lead's, so that another can lead. */
+/**
+ * Ends the memberships of auditors who have left the unit by `day`. By default only the lead's membership is checked,
+ * so that another auditor can become lead.
+ */
 export async function endDeparted(tx: Tx, {id, unitId}: EngagementTable, day: Day, places?: EngagementMemberTable[]) {
   const team = places ?? (await teamFrom(tx.db, id, day)).filter(({role}) => role === 'lead')
   const lastDayOf = await lastDaysOf(tx.db, team)

@@ -17,9 +17,9 @@ export type TeamRead = {
   auditors: AuditorRow[]
   /** The impairments of the unit's auditors. */
   impairments: Impairment[]
-  /** The official behind each account that prepared papers. */
+  /** Maps each account that prepared working papers to its official's id. */
   preparers: Map<string, string | null>
-  /** By official, the day on which he affirmed his independence. */
+  /** Maps each official's id to the date on which that official affirmed their independence. */
   affirmed: Map<string, Day>
 }
 
@@ -40,7 +40,10 @@ export async function readTeam(db: Reader, ability: Ability, engagement: Engagem
   }
 }
 
-/** The ids of those who have a private tie to the agency. It bars nobody until he declares an impairment. */
+/**
+ * Returns the ids of the auditors with a possible conflict of interest at the agency. Such a conflict bars an auditor
+ * only once declared as an impairment.
+ */
 export const tiedAuditors = async (deps: Deps, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
   isOver(engagement)
     ? new Set<string>()
@@ -50,7 +53,7 @@ export const tiedAuditors = async (deps: Deps, engagement: EngagementRow, audito
         {agencyId: engagement.agencyId},
       )
 
-/** How many of somebody's tasks are not finished. */
+/** The counts of a team member's unfinished procedures, draft working papers and remaining schedule slots. */
 export type LeftOpen = {procedures: number; papers: number; slots: number}
 
 export function leftOpenBy(

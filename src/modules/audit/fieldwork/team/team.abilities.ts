@@ -1,10 +1,9 @@
 import type {DefineAbilities} from '#core'
 
 /**
- * An auditor declares his own impairments and records which of his relatives work where. The chief auditor sees both,
- * and records the relatives of all. The governor sees what was declared or disclosed, but never the relatives. The
- * chief auditor discloses his own impairments to the governor, and can ask a peer from outside to review an engagement
- * of his unit.
+ * Permissions for impairments and relatives. Auditors declare their own impairments and record their own relatives. The
+ * chief audit executive sees both, records relatives for all auditors, discloses their own impairments to the governor,
+ * and appoints outside peer reviewers. The governor sees declarations and disclosures, but never the relatives.
  */
 export const teamAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return

@@ -1,4 +1,5 @@
-// The team of an engagement: who joins, leads and leaves it, the reviewer from outside, and what its members declare.
+// Actions on an engagement's team: adding and removing members, changing the lead, appointing peer reviewers, and
+// declaring impairments.
 
 import {type Actor, assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
@@ -39,7 +40,10 @@ export async function assignMember(tx: Tx, id: string, input: NewMember): Promis
   await members.add(tx, {engagementId: id, ...input}, 'member-assigned', {unitId: row.unitId, after})
 }
 
-/** With what bars him. @throws Refusal invalid at `officialId`: no auditor of this unit on that day */
+/**
+ * Loads a candidate for the team, with a validation error for each impairment that bars the candidate.
+ * @throws Refusal invalid at `officialId`: the official is not an auditor of this unit on that date
+ */
 async function candidate(tx: Tx, row: EngagementTable, officialId: string, day: Day) {
   const auditor = await visibleAuditor(tx.db, tx.ability, officialId)
   if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'schedule.problem.notInService')
@@ -53,7 +57,11 @@ async function candidate(tx: Tx, row: EngagementTable, officialId: string, day: 
   return {auditor, problems}
 }
 
-/** A successor's place on the team. One who has it already passes the same checks. @throws Refusal as `assignMember` */
+/**
+ * Returns a successor's team membership, and creates it if necessary. An existing member must pass the same checks as a
+ * new member.
+ * @throws Refusal as `assignTeamMember`
+ */
 export async function ensureMember(
   tx: Tx,
   id: string,
@@ -91,7 +99,7 @@ export async function changeLead(
   })
 }
 
-/** Gives a member another role from a day. His earlier role is kept on record. */
+/** Changes a member's team role from the given date. The earlier role stays on record. */
 async function standAs(tx: Tx, member: EngagementMemberTable, role: MemberRole, day: Day): Promise<void> {
   const {engagementId, officialId, fromDay, toDay} = member
   const isNew = fromDay >= day
@@ -100,7 +108,7 @@ async function standAs(tx: Tx, member: EngagementMemberTable, role: MemberRole, 
 }
 
 /**
- * Removes a member after a day, with a reason. His papers and signatures are kept.
+ * Ends a team membership on `toDay`, with a reason. The member's working papers and signatures are kept.
  * @throws Refusal invalid at `toDay`
  */
 export async function removeMember(
@@ -118,7 +126,10 @@ export async function removeMember(
 
 type MemberDays = {fromDay: Day; toDay: Day | null; reason: string}
 
-/** @throws Refusal invalid at `fromDay`: he would be on the team twice, or it would have two leads */
+/**
+ * Corrects the dates of a team membership.
+ * @throws Refusal invalid at `fromDay`: the auditor would be on the team twice, or the team would have two leads
+ */
 export const memberCorrection = members.correction({
   parent: (tx, id) => engagementFor(tx, id, 'lead', null),
   async apply(tx, member, {reason, ...days}: MemberDays, {parent: {unitId}}) {
@@ -134,7 +145,11 @@ export const memberCorrection = members.correction({
   },
 })
 
-/** @throws Refusal conflict: he has worked on it, so the checks of independence must go on seeing him */
+/**
+ * Deletes a team membership that was entered by mistake.
+ * @throws Refusal conflict: the auditor has worked on the engagement, and so must remain subject to the independence
+ * checks
+ */
 export const memberWithdrawal = members.withdrawal({
   parent: (tx, id) => engagementFor(tx, id, 'lead', null),
   version: 'none',
@@ -160,8 +175,9 @@ const namesOf = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<st
 const role = 'peer-reviewer'
 
 /**
- * Opens the engagement to an auditor from outside, through the account the administrator created for him.
- * @throws Refusal invalid at `accountName`: no such account, one of this unit or of the agency, or a reviewer already
+ * Appoints an outside auditor as the engagement's peer reviewer, using an account that the administrator has created.
+ * @throws Refusal invalid at `accountName`: the account does not exist, belongs to this unit or the audited agency, or
+ * is already a reviewer
  */
 export async function namePeer(tx: Tx, id: string, input: NewPeer): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', null)
@@ -182,8 +198,8 @@ export async function namePeer(tx: Tx, id: string, input: NewPeer): Promise<void
 }
 
 /**
- * Ends a peer's access to the engagement, even if that is closed. His reviews are kept.
- * @throws Refusal conflict: changed meanwhile
+ * Ends a peer reviewer's access, even if the engagement is closed. The peer's reviews are kept.
+ * @throws Refusal conflict: the appointment has changed meanwhile
  */
 export async function endPeer(
   tx: Tx,
@@ -205,7 +221,10 @@ export async function endPeer(
   await peers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
 }
 
-/** Removes a peer who was named by mistake. @throws Refusal conflict: a review of his rests on it */
+/**
+ * Removes a peer reviewer who was appointed by mistake.
+ * @throws Refusal conflict: the peer has already signed a review
+ */
 export const peerWithdrawal = peers.withdrawal({
   parent: (tx, id) => engagements.lockForUpdate(tx, id, 'lead', null),
   async apply(tx, peer, {reason}: Reasoned, {parent}) {
@@ -217,11 +236,16 @@ export const peerWithdrawal = peers.withdrawal({
   },
 })
 
-// A member's own word that he knows of nothing that impairs him. What the records show bars him all the same.
-
+/**
+ * The checkbox by which a team member affirms knowing of no impairment. Impairments detected from the records still bar
+ * the member.
+ */
 export const independenceTick = field.checkbox({label: 'stage.independence.text', help: 'stage.independence.help'})
 
-/** The actor's place on the team, if he has yet to affirm and has no impairment that bars him or had to be disclosed. */
+/**
+ * Returns the actor's team membership if the actor can still affirm independence. Returns null if the actor has already
+ * affirmed it, or has a barring or disclosed impairment.
+ */
 export async function unaffirmedMember(
   db: Reader,
   engagement: EngagementTable,
@@ -245,10 +269,9 @@ export async function affirmIndependence(tx: Tx, id: string): Promise<void> {
   await members.change(tx, member, {affirmedOn: tx.today}, 'independence-affirmed', event)
 }
 
-// Impairments that auditors declare themselves.
 
 /**
- * Declares an impairment of the auditor's own objectivity. Nobody can do this for him.
+ * Declares an impairment of the actor's own objectivity. No one can declare on another auditor's behalf.
  * @throws Refusal forbidden; invalid at `declaredOn`
  */
 export async function declareImpairment(
@@ -283,7 +306,10 @@ export async function endImpairment(
   engagements.tell(tx, row, 'impairment-ended', {after: {auditor: tx.actor.name, toDay: endedOn}})
 }
 
-/** Withdraws the auditor's own declaration or disclosure. What the records show bars him again. */
+/**
+ * Withdraws the auditor's own declaration or disclosure. Without its disclosure, an impairment detected from the
+ * records bars the auditor again.
+ */
 export const impairmentWithdrawal = impairments.withdrawal({
   parent: (tx, id) => engagementFor(tx, id, 'work', null),
   of: 'engagementId',

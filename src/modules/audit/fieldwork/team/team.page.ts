@@ -67,7 +67,7 @@ export function teamPage(
 
 const isNow = ({fromDay, toDay}: SmallRecord, today: string) => isOn({fromDay: fromDay ?? '', toDay}, today)
 
-/** The members who have to leave the team. */
+/** Builds the notice that names the current members who are barred by an impairment and must leave the team. */
 function noticesOf({file, impairments}: TeamRead, {today, t}: PageReader) {
   const barred = new Set(impairments.filter(({bars}: Impairment) => bars).map(({officialId}) => officialId))
   const names = file.small.member
@@ -84,7 +84,7 @@ function noticesOf({file, impairments}: TeamRead, {today, t}: PageReader) {
   ]
 }
 
-/** Present members first, then future ones, then those who left. */
+/** Builds the team's rows: current members first, then future members, then former members. */
 function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader) {
   const {member} = read.file.small
   const path = teamPath(read.engagement.id)

@@ -1,4 +1,4 @@
-// Lets the few who may see impairments and relatives read their history.
+// Registers impairments and auditors' relatives as record types, so that users who may see them can read their history.
 import {type Ability, canSome, type Reader, type RecordKind, visible} from '#core'
 import {fullName} from '#thai'
 import {kinNames, visibleKinIds} from './auditor-kin.store.ts'

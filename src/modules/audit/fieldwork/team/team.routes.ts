@@ -96,7 +96,8 @@ export function teamRoutes(router: Routes, deps: Deps): void {
       toDay: field.omissible(field.date({label: 'team.field.lastDay'})),
       reason: correctionReason,
     },
-    // leaving and rejoining have their own forms, which check what bars him
+    // A correction cannot add or remove an end date. Leaving and rejoining have their own forms, which check for
+    // impairments.
     adapt: ({entry}) => (entry.toDay === null ? {toDay: null} : {}),
     values: ({entry: {fromDay, toDay}}) => ({fromDay, toDay}),
     page: ({entry}) => ({lead: entry.name}),
@@ -214,7 +215,7 @@ async function namedMembers(db: Reader, engagementId: string) {
   return rows.map((row) => ({...row, name: names?.get(row.officialId) ?? ''}))
 }
 
-/** The engagement, for a reader who may do this with an impairment of his own. */
+/** Loads the engagement, and requires that the user may perform `action` on their own impairments. */
 async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment'>): Promise<EngagementRow> {
   const {ability, actor} = ctx.state.caller
   const engagement = await engagementOf(ctx, deps)
@@ -230,7 +231,7 @@ async function loadOwnImpairment(ctx: Ctx, deps: Deps) {
   return {...engagement, impairment: orNotFound(own.find((each) => keyOf(each) === ctx.params.impairment))}
 }
 
-/** Shows what bars each auditor before anybody chooses him. */
+/** Builds the options for choosing team members. Each option shows any impairment that bars the auditor. */
 export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
   const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
   const lastDayOf = await lastDays(deps.db, idsOf(all))
@@ -272,7 +273,7 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await impairmentById(deps.db, engagement.id, String(ctx.params.impairment))
   const {ability} = ctx.state.caller
   if (!row) throw notFound()
-  // Only its author reads a draft.
+  // Only the author may read a draft disclosure.
   const action = row.disclosedOn ? 'read' : 'disclose'
   if (!can(ability, action, 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})) throw notFound()
   await showIssued(ctx, deps, disclosureMemo, row.id, {isProposed: row.disclosedOn !== null})

@@ -8,7 +8,7 @@ export const members = withEvents('engagementMember', {
   of: 'engagementId',
   event: 'audit.engagement',
   as: {role: 'teamRole', affirmedOn: 'day'},
-  // told by name, and as the event's reason
+  // The event records the auditor's name instead of the id, and has its own field for the reason.
   unlogged: ['officialId', 'reason'],
 })
 
@@ -18,7 +18,7 @@ export const peers = withEvents('engagementPeer', {
   event: 'audit.engagement',
   as: {name: 'peer'},
   known: ['name'],
-  // told by name, and as the event's reason
+  // The event records the peer's name instead of the account id, and has its own field for the reason.
   unlogged: ['accountId', 'reason'],
 })
 
@@ -47,7 +47,7 @@ export const membersOf = (db: Reader, engagementId: string): Promise<EngagementM
 export const peersOf = (db: Reader, engagementId: string): Promise<EngagementPeerTable[]> =>
   db.selectFrom('engagementPeer').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
-/** The official an account belongs to, with the unit he is posted to. Null if it belongs to none. */
+/** Loads an account's name, its linked official and that official's unit. The ids are null if no official is linked. */
 export const officialOfAccount = (db: Reader, accountId: string) =>
   db
     .selectFrom('account')
@@ -56,7 +56,7 @@ export const officialOfAccount = (db: Reader, accountId: string) =>
     .where('account.id', '=', accountId)
     .executeTakeFirst()
 
-/** The official behind each account that prepared papers of an engagement. */
+/** Maps each account that prepared working papers in an engagement to its official's id. */
 export async function preparersOf(db: Reader, engagementId: string): Promise<Map<string, string | null>> {
   const rows = await db
     .selectFrom('account')

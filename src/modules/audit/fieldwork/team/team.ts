@@ -1,4 +1,4 @@
-// Who works on an engagement: its team on the day, and whoever leads the unit's engagements.
+// Decides who may work on an engagement: its current team members and the chief audit executive.
 import {can, type Tx} from '#core'
 import {forbidden} from '#lib'
 import type {Day} from '#thai'
@@ -7,7 +7,10 @@ import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.
 import {isMember} from './team.store.ts'
 import {requireUnimpaired} from './unimpaired.ts'
 
-/** @throws Refusal forbidden, with the reason: neither an unimpaired member of the team today nor head of the unit */
+/**
+ * @throws Refusal forbidden, with the reason: the actor is neither a current, unimpaired team member nor the chief
+ * audit executive
+ */
 export async function requireTeam(tx: Tx, engagement: EngagementTable): Promise<void> {
   if (can(tx.ability, 'lead', 'Engagement', engagement)) return
   if (!(await isMember(tx.db, engagement.id, tx.actor.officialId, tx.today))) throw forbidden('team.problem.notMember')
@@ -20,7 +23,7 @@ type Dated = Pick<EngagementMemberTable, 'fromDay' | 'toDay'>
 
 export const isOn = ({fromDay, toDay}: Dated, day: Day): boolean => fromDay <= day && (toDay === null || day <= toDay)
 
-/** On the team on a day or later. */
+/** Whether a membership is still running on `day` or starts later. */
 export const isOnFrom = ({toDay}: Pick<Dated, 'toDay'>, day: Day): boolean => toDay === null || day <= toDay
 
 /** Whether two periods overlap. */

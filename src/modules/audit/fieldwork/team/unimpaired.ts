@@ -5,7 +5,8 @@ import type {EngagementTable} from '../engagement/tables.ts'
 import {impairmentsOf} from './impairment.store.ts'
 
 /**
- * Whoever may not audit the agency may not sign any work on it, whether his own or another's, even as head of the unit.
+ * Checks that no impairment bars the actor from auditing the agency. A barred auditor, even the chief audit executive,
+ * may not sign as preparer or reviewer.
  * @throws Refusal forbidden
  */
 export async function requireUnimpaired(tx: Tx, engagement: EngagementTable): Promise<void> {

@@ -2,7 +2,9 @@
 // into any of them.
 import type {Day} from '#thai'
 
-/** The place of a unit in the tree from a day (null: as far back as is known) until its next row. */
+/**
+ * A unit's position in the hierarchy, valid from `validFrom` (null if the start is unknown) until the unit's next row.
+ */
 export type UnitState = {
   unitId: string
   parentId: string | null
@@ -27,12 +29,15 @@ export function unitsConcerned(
     for (const above of abovesOf(rows, since, until)) under.set(above, [...(under.get(above) ?? []), unit])
   }
   const concerned = new Set([agencyId])
-  // the set grows during this loop, which also visits what is added
+  // The loop also visits the units that it adds, so it collects all descendants.
   for (const each of concerned) for (const unit of under.get(each) ?? []) concerned.add(unit)
   return concerned
 }
 
-/** Mergers count for ever, because whoever worked in a merged unit did the work of the present agency. */
+/**
+ * Lists the units that a unit belonged or reported to during the period, or was merged into. A merger counts however
+ * old it is, because the merged unit's staff did the present agency's work.
+ */
 function abovesOf(rows: readonly UnitState[], since: Day, until: Day): string[] {
   const own = [...rows].sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? -1 : 1))
   return own.flatMap(({parentId, reportsToId, mergedIntoId, validFrom}, at) => {

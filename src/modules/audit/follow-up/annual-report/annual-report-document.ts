@@ -1,4 +1,4 @@
-// The annual report as a paper, always in Thai.
+// Builds the text of the audit unit's annual report, always in Thai.
 
 import {translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, lines} from '#services/approvals'
@@ -13,7 +13,9 @@ const t = translator('th')
 
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 
-/** A sum over no entries is not a zero that somebody stated. */
+/**
+ * Formats a sum, or returns 'not recorded' in Thai if the sum is zero, because a lack of entries is not a stated zero.
+ */
 const recorded = (sum: number, format: (sum: number) => string): string => (sum > 0 ? format(sum) : 'ไม่มีบันทึก')
 
 const shipped = `
@@ -68,7 +70,7 @@ const resultBlocks = (figures: Figures): DocumentBlock[] => [
   },
 ]
 
-/** How the year's work was reviewed. Second looks are named as such. */
+/** Builds the sentence that counts the year's reviews by colleagues, by peers and by self-check. */
 const reviewSentence = ({colleagueReviews, peerReviews, secondLooks}: Figures): string =>
   `สอบทานโดยผู้ตรวจสอบภายในคนอื่น ${colleagueReviews} ครั้ง โดยผู้ตรวจสอบจากหน่วยงานอื่น ${peerReviews} ครั้ง และโดยการทบทวนซ้ำด้วยตนเองเนื่องจากไม่มีผู้อื่นสอบทานได้ ${secondLooks} ครั้ง`
 

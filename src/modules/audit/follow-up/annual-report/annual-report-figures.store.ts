@@ -18,18 +18,21 @@ import {tortTotals} from '../tort/tort-totals.store.ts'
 import {findLastAnnualClosing} from './annual-report.store.ts'
 import {type AuditOutcome, ageOf, ages, type Counted, type Figures, type Span} from './annual-report.ts'
 
-/** What became of each audit that a year owed. Every count of audits in the annual report is taken from this list. */
+/**
+ * Lists the outcome of each audit that was due in a fiscal year. All of the annual report's audit counts are derived
+ * from this list.
+ */
 async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
   const {items, dropped} = await planned(db, span, year)
   const listed = [...items, ...dropped]
   const lineageIds = listed.map(({lineageId}) => lineageId)
   const found = await engagementsThen(deps, db, span, year, lineageIds)
-  // an audit that was carried over and then finished in its own year after all is not counted again
+  // Do not count a carried-over audit that was finished in its original year after all.
   const all = found.filter((row) => row.fiscalYear === year || (row.reportedOn ?? span.from) >= span.from)
   const own = all.filter((row) => row.fiscalYear === year || lineageIds.includes(planLineageOf(row)))
   const fates = await fatesIn(db, span.unitId, year + 1)
   function outcomeOf(line: Omit<AuditOutcome, 'origin'>, origin: AuditOutcome['origin'], id: string): AuditOutcome {
-    // unlike an item of the plan, other work ends with its cancellation
+    // An engagement outside the plan ends when it is cancelled, whereas a plan item remains due.
     const hasEnded = line.outcome === 'cancelled' && found.some((row) => row.id === id)
     const fate =
       line.outcome.startsWith('reported') || (hasEnded && fates.get(id)?.outcome === 'carried')
@@ -73,7 +76,10 @@ async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
   }
 }
 
-/** The plan in force on the day, and what amendments had taken out of it. An amendment after that day changes neither. */
+/**
+ * Loads the items of the annual plan in force on `asOf`, and the items that amendments had dropped by then. Later
+ * amendments are ignored.
+ */
 async function planned(db: Reader, {unitId, asOf}: Span, year: number) {
   const plan = await planOfYear(db, unitId, year)
   const approved = (await editionsOfPlans(db, plan ? [plan.id] : [])).filter(({approvedOn}) => approvedOn !== null)
@@ -84,7 +90,10 @@ async function planned(db: Reader, {unitId, asOf}: Span, year: number) {
   return {items, dropped: [...dropped.values()]}
 }
 
-/** Those of the year, earlier ones that still owed their report when it began, and any that began an audit of its plan. */
+/**
+ * Loads, with their outcomes as of `asOf`: the year's engagements, earlier engagements still unreported when the year
+ * began, and any engagement that started an item of the year's plan.
+ */
 async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Span, year: number, lineageIds: string[]) {
   const rows = await db
     .selectFrom('engagement')
@@ -128,7 +137,10 @@ async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Spa
   })
 }
 
-/** The figures of a unit's fiscal year, with the same few queries however much there is. */
+/**
+ * Calculates the annual report's figures for a unit's fiscal year. The number of queries does not grow with the amount
+ * of work.
+ */
 export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: number, today: Day): Promise<Figures> {
   const end = fiscalYearEnd(year)
   const span = {unitId, from: fiscalYearStart(year), asOf: today < end ? today : end}
@@ -170,13 +182,13 @@ async function findings(db: Reader, span: Span) {
   }
 }
 
-/** The highest number first. */
+/** Counts how often each label occurs, most frequent first. */
 const counted = (labels: string[]): Counted[] =>
   [...Map.groupBy(labels, (word) => word)]
     .map(([label, some]) => ({label, count: some.length}))
     .sort((a, b) => b.count - a.count || (a.label < b.label ? -1 : 1))
 
-/** The gravest first. A word that is no longer in the office's list comes last. */
+/** Sorts counts by severity, most severe first. A severity that is no longer in the office's list comes last. */
 const byRank = (counts: Counted[], severities: readonly string[]): Counted[] => {
   const rank = ({label}: Counted) => (severities.includes(label) ? severities.indexOf(label) : severities.length)
   return counts.toSorted((a, b) => rank(a) - rank(b))

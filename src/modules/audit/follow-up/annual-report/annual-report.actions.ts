@@ -10,7 +10,10 @@ import {annualReportMatter, isFromPaper, missingOf} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
-/** @throws Refusal invalid at `year`: it has a report, or has not begun */
+/**
+ * Creates the draft annual report for a fiscal year.
+ * @throws Refusal invalid at `year`: the year already has a report, or has not begun
+ */
 export async function beginAnnualReport(tx: Tx, unitId: string, year: number): Promise<string> {
   tx.require('draft', 'AnnualAuditReport', {unitId})
   if (year > fiscalYearOf(tx.today)) throw invalidField('year', 'annualReport.problem.notBegun')
@@ -18,7 +21,7 @@ export async function beginAnnualReport(tx: Tx, unitId: string, year: number): P
   return insertOrRefuse({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
 }
 
-/** @throws Refusal not-found, forbidden; conflict: it has gone up, or is decided */
+/** @throws Refusal not-found, forbidden; conflict: the report has been submitted or decided */
 async function draftOf(tx: Tx, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
   const row = await annualReports.lockForUpdate(tx, id, action, null)
   if (row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
@@ -49,7 +52,10 @@ export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input:
   return decisionId
 }
 
-/** A report that is sent back becomes a draft again, because a year has only one report. */
+/**
+ * Updates the annual report when its approval request ends. A returned report becomes a draft again, because a year has
+ * only one report.
+ */
 export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
   const row = await annualReports.locked(tx, id, null)
   const {state, on, decisionId} = ended
@@ -58,7 +64,10 @@ export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promi
   await annualReports.change(tx, row, {decisionId, ...changes}, state, {after: {day: on}})
 }
 
-/** A noted report becomes a draft that goes up again. The signed paper and its day stay. @throws Refusal conflict */
+/**
+ * Turns a report that the governor has noted into a draft for resubmission. The signed document and its date are kept.
+ * @throws Refusal conflict
+ */
 export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Promise<void> {
   const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'noted') throw conflict('auditCorrection.problem.notNoted')
@@ -66,7 +75,10 @@ export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Pr
   await annualReports.change(tx, row, {state: 'draft', document: null, figures: null}, 'revised', {reason})
 }
 
-/** Takes back a signature that was recorded wrongly. @throws Refusal conflict: it was sent back, or is being amended */
+/**
+ * Undoes the governor's signature on an annual report, when it was recorded wrongly.
+ * @throws Refusal conflict: the report was returned, or is being amended
+ */
 export async function reopenAnnualReport(tx: Tx, id: string): Promise<void> {
   const row = await annualReports.locked(tx, id, null)
   if (row.state !== 'noted' || isFromPaper(row)) throw conflict('decision.problem.tookEffect')

@@ -32,7 +32,7 @@ const badgeOf = ({state}: AnnualAuditReportTable, t: Translate) => ({
 
 export const aboveReports = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsPath}]
 
-/** `/audit/annual-reports` */
+/** The list of annual reports (`/audit/annual-reports`). */
 export const annualReportList = (deps: Deps) =>
   plainList(deps, {
     path: annualReportsPath,
@@ -71,7 +71,7 @@ export type AnnualReportRead = {
   history: History
 }
 
-/** The bars of one figure. Lengths are in percent of the longest. */
+/** Converts counts to the bars of a chart. Widths are percentages of the longest bar. */
 const bars = (rows: readonly Counted[]) => {
   const most = Math.max(1, ...rows.map(({count}) => count))
   return rows.map(({label, count}) => ({
@@ -84,7 +84,9 @@ const bars = (rows: readonly Counted[]) => {
 
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 
-/** The page without figures and text, which is all there is of a report from paper. */
+/**
+ * Builds the annual report's page without figures and text. For a report recorded from paper, this is the whole page.
+ */
 export const annualReportFrame = ({row, papers, panels, history}: AnnualReportRead, t: Translate) => ({
   ...pageHead(nameOf(row, t), ...aboveReports(t)),
   badge: badgeOf(row, t),
@@ -93,7 +95,7 @@ export const annualReportFrame = ({row, papers, panels, history}: AnnualReportRe
   ...historyModel(history),
 })
 
-/** `/audit/annual-reports/:id` */
+/** Builds the page of one annual report (`/audit/annual-reports/:id`). */
 export function annualReportPage(read: AnnualReportRead, figures: Figures, reader: PageReader) {
   const {row} = read
   const {ability, lang, t} = reader

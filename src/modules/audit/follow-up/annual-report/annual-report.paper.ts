@@ -1,4 +1,4 @@
-// The annual report as a paper for the governor.
+// The annual report as a memorandum to the governor, and its approval type.
 
 import type {Deps, Reader} from '#core'
 import {type ApprovalKind, type ApprovalRequest, changedLines} from '#services/approvals'
@@ -41,7 +41,7 @@ export const annualReportApproval: ApprovalKind = {
     if (!row?.figures) return []
     const frozen = readAnnualFigures(row.figures)
     const now = await figuresOf(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
-    // an agency or an auditor that was only renamed is no difference
+    // Compare without names, so that renaming an agency or an auditor does not count as a change.
     const unnamed = (rows: object[] = []) =>
       rows
         .map((each) => JSON.stringify({...each, label: ''}))
@@ -63,7 +63,7 @@ export const annualReportApproval: ApprovalKind = {
   reopen: reopenAnnualReport,
 }
 
-/** The paper as it was proposed. There is none before that. */
+/** Builds the approval request from the report's text as submitted. Returns null before submission. */
 async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest | null> {
   const row = await annualReportById(db, id)
   if (!row?.document) return null
@@ -76,7 +76,7 @@ async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest
 const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
   `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
-/** The report as it was proposed or, before that, as it would be today. */
+/** Returns the report's body as submitted or, for a draft, as calculated today. */
 async function bodyToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day) {
   if (row.document) return {document: readDocumentBody(row.document)}
   return annualReportBody(row, await figuresOf(deps, db, row.unitId, row.fiscalYear, today))

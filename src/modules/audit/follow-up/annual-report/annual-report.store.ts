@@ -9,15 +9,15 @@ export const annualReports = entity('annualAuditReport', {
   event: 'audit.annual-report',
   name: 'fiscalYear',
   page: {label: 'annualReport.one', table: 'annual_audit_report', href: annualReportPath},
-  // the event's type and day, and the paper as it went up
+  // Left out of the audit trail: the status and date, which the event shows, and the frozen text and figures.
   unlogged: ['state', 'notedOn', 'document', 'figures'],
 })
 
-/** One for each year, the latest first. */
+/** Lists the annual reports that the user may read, latest fiscal year first. */
 export const visibleAnnualReports = (db: Reader, ability: Ability): Promise<AnnualAuditReportTable[]> =>
   annualReports.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id').execute()
 
-/** For a document, so without checking what the reader may see. */
+/** Loads an annual report without a permission check, for generating documents. */
 export const annualReportById = (db: Reader, id: string) => rowById(db, 'annualAuditReport', id)
 
 export const annualReportOfYear = (db: Reader, unitId: string, year: number) =>

@@ -16,7 +16,8 @@ export const annualReportsPath = '/audit/annual-reports'
 export const annualReportPath = (id: string): string => `${annualReportsPath}/${id}`
 
 /**
- * The required parts of the report on risk management and internal control (IA-09). Words `annualReport.part.<part>`.
+ * The legally required parts of the report on risk management and internal control (IA-09). Their labels have the
+ * message keys `annualReport.part.<part>`.
  */
 export const lawParts = [
   'significantRisks',
@@ -31,7 +32,7 @@ export const typedParts = ['overview', ...lawParts] as const
 export const missingOf = (row: Pick<AnnualAuditReportTable, (typeof lawParts)[number]>) =>
   lawParts.filter((part) => (row[part] ?? '') === '')
 
-/** A report that went up from here keeps its document; one from paper has only its scan. */
+/** Whether the annual report was recorded from paper. Such a report has only a scan, and no stored document. */
 export const isFromPaper = ({state, document}: AnnualAuditReportTable): boolean =>
   state === 'noted' && document === null
 
@@ -39,7 +40,7 @@ export const isFirstDraft = ({state, notedOn}: AnnualAuditReportTable): boolean 
 
 export type Counted = {label: string; count: number}
 
-/** The age of open findings, in days since their issue. Words `annualReport.age.<age>`. */
+/** The age bands of open findings, in days since issue. Their labels have the message keys `annualReport.age.<age>`. */
 export const ages = ['to30', 'to90', 'to180', 'over180'] as const
 
 export const ageOf = (days: number): (typeof ages)[number] =>
@@ -47,7 +48,10 @@ export const ageOf = (days: number): (typeof ages)[number] =>
 
 export type Span = {unitId: string; from: Day; asOf: Day}
 
-/** `label` is the agency. Words `annualReport.origin.<origin>` and `annualReport.outcome.<outcome>`. */
+/**
+ * An audit's origin and outcome in the annual report. `label` is the agency's name. The message keys are
+ * `annualReport.origin.<origin>` and `annualReport.outcome.<outcome>`.
+ */
 export type AuditOutcome = {
   title: string
   label: string
@@ -70,19 +74,22 @@ export const auditLines = ({audits = []}: Figures, t: Translate) =>
       (fate ? ` (${fateText(fate, t)})` : ''),
   }))
 
-/** Under the law's limit. A report that is overdue counts against the unit like one that came late. */
+/**
+ * Counts the reports measured against the legal time limit: those submitted, plus those overdue. An overdue report
+ * counts against the unit just as a late report does.
+ */
 export const reportsDue = ({submitted, reportsOverdue = 0, overdueByOrderOnly = 0}: Figures): number =>
   submitted + reportsOverdue - overdueByOrderOnly
 
 /**
- * The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. Reports that were proposed with
- * earlier versions lack the optional ones.
+ * The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. Reports submitted with earlier
+ * releases lack the optional fields.
  */
 export type Figures = {
   asOf: Day
-  /** They lack what was destroyed. */
+  /** Set if the figures are incomplete because engagements of the period have been destroyed. */
   gap?: true
-  /** Where the cycle of quality assessments stands. Reports of earlier versions lack it. */
+  /** The status of the quality assessment cycle. Absent in reports from earlier releases. */
   unitStatus?: UnitStatus[]
   plannedItems: number
   plannedDays: number
@@ -95,7 +102,7 @@ export type Figures = {
   inTime: number
   reportsOverdue?: number
   overdueByOrderOnly?: number
-  /** Audits with an ordered last day that are reported or past it. */
+  /** The number of audits with a due date set by order that have been reported or are overdue. */
   ordered?: number
   orderedInTime?: number
   audits?: AuditOutcome[]

@@ -1,4 +1,4 @@
-// What internal audit did in a year, as a live page: counts of what was issued, and no agency's name.
+// A live page that summarises a year of internal audit. It shows only counts, and names no agency.
 import type {LivePage} from '#services/live-pages'
 import {formatNumber} from '#thai'
 import {auditUnits} from '../../planning/auditor/auditor.store.ts'
@@ -14,7 +14,7 @@ const tables = {
 export const auditResults: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const unit = (await auditUnits(db)).find((each) => each.provinceId === provinceId)
   const report = unit && (await annualReportOfYear(db, unit.id, fiscalYear))
-  // the records hold at most a part of a year that was reported on paper
+  // Show nothing for a year reported on paper, because Mukda's records cover at most part of that year.
   if (report && isFromPaper(report)) return null
   const figures = unit && (await figuresOf(deps, db, unit.id, fiscalYear, on))
   if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null

@@ -23,11 +23,10 @@ import {
 import {mayAnswerAnew} from './response.actions.ts'
 import {currentOf} from './response.ts'
 
-// What the page of a finding says about a completion that the head of the agency has yet to confirm, or has returned.
-
+/** The data for showing a reported completion that the agency's head has yet to confirm, or has returned. */
 type CompletionPageData = {finding: FindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
 
-/** Any of these steps settles what was returned before. */
+/** The types of follow-up step that supersede an earlier returned completion. */
 const settling = new Set<FollowUpKind>(['progress', 'done-returned', 'verified', 'not-verified', 'reopened'])
 
 function completionOf({finding, followUps, headed}: CompletionPageData, {ability, t}: PageReader) {
@@ -60,17 +59,20 @@ export type AgencyFindingRead = {
   finding: FindingRow
   responses: FindingResponseTable[]
   followUps: FollowUpTable[]
-  /** Only those that were issued. */
+  /** The finding's issued amendments and withdrawals, without drafts. */
   editions: FindingEditionTable[]
   files: ReadonlyMap<string, ShownFile[]>
   successor: Successor | null
-  /** Whether anybody can confirm in the name of the agency. */
+  /** Whether the agency has a head who can confirm on its behalf. */
   headed: boolean
-  /** The findings of its audit that await the agency's response. */
+  /** The findings of the same audit that await the agency's response. */
   unanswered: {id: string}[]
 }
 
-/** Steps whose text is meant for the agency. Of the others it learns only that they happened. */
+/**
+ * The types of follow-up step whose text the agency may read. For other types, the agency sees only that the step
+ * happened.
+ */
 const kindsWithText = new Set<FollowUpKind>([
   'ordered',
   'progress',
@@ -83,7 +85,10 @@ const kindsWithText = new Set<FollowUpKind>([
   'reopened',
 ])
 
-/** The agency's own steps show the names of its people; the auditors appear as their unit. */
+/**
+ * The types of follow-up step that the agency takes. These show the person's name, while auditors' steps show only the
+ * audit unit.
+ */
 const own = new Set<FollowUpKind>(['progress', 'done-confirmed', 'done-returned', 'extension-asked'])
 
 function stepOf(row: FollowUpTable, files: ReadonlyMap<string, ShownFile[]>, {t}: PageReader) {
@@ -165,7 +170,7 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
   }
 }
 
-/** What the agency must not overlook: the finding was withdrawn, or it has yet to answer an amendment. */
+/** Returns a warning for the agency if the finding was withdrawn, or was amended and needs a new response. */
 function changedText({finding, editions}: AgencyFindingRead, t: PageReader['t']): string | null {
   const last = editions.at(-1)
   if (!last || (last.kind === 'amendment' && finding.state !== 'issued')) return null

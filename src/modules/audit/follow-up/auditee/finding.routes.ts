@@ -39,7 +39,10 @@ const lead = ({dueOn}: FindingRow, _: Translate, ctx: Ctx) => ({
 
 const maxQuotedLength = 300
 
-/** Today opens the forms directly, so they show which finding is answered and lead to its whole text. */
+/**
+ * Builds the callout that identifies the finding and links to its full text. The forms need it because the Today page
+ * links to them directly.
+ */
 function findingCallout({id, title}: FindingRow, quoted: string | null, t: Translate) {
   const text = quoted && quoted.length > maxQuotedLength ? `${quoted.slice(0, maxQuotedLength)}…` : quoted
   return {tone: 'info', title, text, items: [{text: t('auditee.finding.readWhole'), href: agencyFindingPath(id)}]}
@@ -72,13 +75,13 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     widgets: (finding, _, ctx) => (confirms(ctx, finding) ? {} : {confirm: null}),
     async values(finding) {
       const {waiting, confirmed} = await responsesTo(finding)
-      // A further answer begins with the text of the last.
+      // A further response is prefilled with the text of the previous response.
       return waiting ?? confirmed ?? suggestedRemedy(finding, deps.clock.today())
     },
     suggest: () => ({confirm: true}),
     version: async (finding) => (await responsesTo(finding)).waiting?.version ?? 0,
     lead,
-    // a refused form carries the present edition too, so that it can be sent again
+    // A rejected form also gets the finding's current version, so that it can be resubmitted.
     page: (finding, t) => ({
       hidden: [{name: 'edition', value: String(editionOf(finding))}],
       callout: findingCallout(finding, finding.conditionFound, t),

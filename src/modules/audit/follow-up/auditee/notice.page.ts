@@ -20,7 +20,7 @@ import {
 } from './notice.ts'
 
 export const noticePageSize = 50
-/** How many waiting items the page shows at once. */
+/** The maximum number of pending document requests, and of open findings, on the agency's start page. */
 export const mostWaiting = 100
 
 const badgeOf = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageReader) => {
@@ -77,7 +77,9 @@ type ListRead = {
   onFirst: boolean
 }
 
-/** The agency's start page: the audits it was notified of, and what it is asked for. */
+/**
+ * Builds the agency's start page: the audits it was notified of, its pending document requests and its open findings.
+ */
 export function noticesPage({notices, requests, findings, owing, onFirst}: ListRead, reader: PageReader) {
   const {t} = reader
   const shown = notices.slice(0, noticePageSize)
@@ -112,7 +114,10 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
   }
 }
 
-/** A note that the agency was merged into another, which now answers for it. Null if it was not. */
+/**
+ * Formats the note that an agency was closed, or merged into a successor that now responds for it. Returns null if the
+ * agency still exists.
+ */
 export const mergedText = (
   {agencyName, agencyClosedOn}: {agencyName: string; agencyClosedOn: string | null},
   successor: Successor | null,

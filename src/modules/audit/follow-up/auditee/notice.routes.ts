@@ -101,7 +101,7 @@ async function requestPage(ctx: Ctx, deps: Deps, row: RequestRow, {form, state: 
   }
 }
 
-/** The agency's side: the audits it was notified of, the documents it is asked for, and the findings. */
+/** Routes for the audited agency: its audit notices, document requests and findings. */
 export function auditeeRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: noticesPath, view: 'audit/auditee/index', page: (ctx) => loadList(ctx, deps)})
   agencyRequestRoutes(router, deps)

@@ -11,7 +11,9 @@ import {balanceOf} from '../finding/balance.ts'
 import {balanceColumns, findingsOf} from '../finding/finding.store.ts'
 import {notDone, openStates} from '../finding/follow-up/follow-up.ts'
 
-/** Only what the agency was told about an engagement. */
+/**
+ * Builds the query for engagements as the audited agency sees them, with only the columns that it has been notified of.
+ */
 const notices = (db: Reader, ability: Ability) =>
   db
     .selectFrom('engagement')
@@ -41,7 +43,7 @@ const notices = (db: Reader, ability: Ability) =>
 
 export type NoticeRow = Awaited<ReturnType<typeof listNotices>>[number]
 
-/** The latest first, continued after a place. */
+/** Lists one page of the agency's audit notices, latest first, after the cursor `before`. */
 export async function listNotices(
   db: Reader,
   ability: Ability,
@@ -60,11 +62,16 @@ export async function visibleNotice(db: Reader, ability: Ability, id: string): P
   return row && withAgency(row)
 }
 
-/** The day by which the agency has to answer a finding or, once it has answered, to put it right. */
+/**
+ * The SQL for a finding's next due date: that of the agency's response or, once it has responded, that of the
+ * corrective action.
+ */
 const nextDueOn = sql<Day | null>`case when ${sql.ref('finding.state')} = 'issued' or ${sql.ref('waiting.id')} is not null
   then coalesce(${sql.ref('finding.answerDueOn')}, ${sql.ref('engagement.responseDueOn')}, ${sql.ref('finding.dueOn')}) else ${sql.ref('finding.dueOn')} end`
 
-/** Only what was issued of a finding, with the response that waits for the head, if any. */
+/**
+ * Builds the query for findings as the agency sees them, each with any response that awaits its head's confirmation.
+ */
 const findings = (db: Reader, rows: SqlCondition) =>
   db
     .selectFrom('finding')
@@ -107,7 +114,7 @@ const openFindings = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition
   findings(db, rows).where('finding.state', 'in', openStates).orderBy('nextDueOn').orderBy('finding.id').limit(limit),
 )
 
-/** What an agency has yet to answer or to put right, the most urgent first. */
+/** Lists the findings that the user's agency still has to respond to or correct, earliest due date first. */
 export const openFindingsOf = async (db: Reader, ability: Ability, limit: number) =>
   (await openFindings(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), limit})).map(withAgency)
 
@@ -125,7 +132,7 @@ export async function findingsOfNotice(
   return rows.map(withAgency)
 }
 
-/** Those that were closed with money to return, until it is back. */
+/** Lists the agency's closed findings that still have money outstanding. */
 export async function owingFindingsOf(db: Reader, ability: Ability) {
   const rows = await findings(db, visible(ability, 'answer', 'Finding', 'finding'))
     .select(['finding.toReturn', 'finding.returned', ...balanceColumns()])
@@ -157,7 +164,7 @@ const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
   return db
     .selectFrom('finding')
     .select([
-      // a response that waits for the head does not need another answer
+      // A finding whose response awaits the head's confirmation does not count as unanswered.
       sum(sql`${ref('finding.state')} = 'issued' and not ${prepared}`).as('toAnswer'),
       sum(prepared).as('toConfirm'),
       sum(sql`${ref('finding.doneAwaitsHeadOn')} is not null`).as('doneToConfirm'),
@@ -169,7 +176,10 @@ const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
     .where('finding.state', 'in', openStates)
 })
 
-/** Counts of what waits for an agency. `confirms`: the reader heads it. */
+/**
+ * Counts the agency's findings that need a response, need confirmation or are overdue. `confirms` is true if the user
+ * heads the agency.
+ */
 export async function agencyCounts(db: Reader, ability: Ability, today: Day, confirms: boolean): Promise<AgencyCounts> {
   const [counts] = await countWaiting(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), today})
   return {
@@ -181,8 +191,8 @@ export async function agencyCounts(db: Reader, ability: Ability, today: Day, con
 }
 
 /**
- * Whether anybody with an open account may confirm in the name of the agency: the head of it, of a unit it reports to,
- * or of one it was merged into.
+ * Whether anyone with an active account may confirm on the agency's behalf: the head of the agency, of a unit it
+ * reports to, or of a unit it was merged into.
  */
 export async function isHeaded(db: Reader, agencyId: string, today: Day): Promise<boolean> {
   const head = await db

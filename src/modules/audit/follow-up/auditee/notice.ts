@@ -1,5 +1,5 @@
-// An audit as the agency sees it: from the notice onwards, in its own words, and without anything the auditors have not
-// yet told it.
+// The statuses of audits and findings as the audited agency sees them. They begin with the notice, and reveal nothing
+// that the auditors have not yet communicated.
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
@@ -25,7 +25,10 @@ const states = {
   cancelled: 'cancelled',
 } as const satisfies Record<EngagementTable['state'], NoticeState>
 
-/** A report that is still on its way to the governor is not shown to anybody else. Words `auditee.state.<state>`. */
+/**
+ * Returns the audit's status as shown to the agency, labelled by `auditee.state.<state>`. A report that awaits the
+ * governor's decision is not revealed.
+ */
 export const noticeState = ({
   state,
   kind,
@@ -43,7 +46,7 @@ export const noticeTones = {
   cancelled: 'neutral',
 } as const satisfies Record<NoticeState, string>
 
-/** What the agency has to do next about a finding. Words `auditee.finding.state.<state>`. */
+/** What the agency must do next about a finding. The labels have the message keys `auditee.finding.state.<state>`. */
 export type AgencyFindingState =
   | 'to-answer'
   | 'to-confirm'
@@ -57,7 +60,7 @@ export type AgencyFindingState =
 
 type Standing = Pick<FindingTable, 'state' | 'doneAwaitsHeadOn' | 'doneReportedOn' | 'verifiedOn'>
 
-/** `response`: the one that is not confirmed yet, if any. */
+/** Returns a finding's status as shown to the agency. `response` is the agency's unconfirmed response, if any. */
 export function agencyFindingState(
   {state, doneAwaitsHeadOn, doneReportedOn, verifiedOn}: Standing,
   response: {returnedOn: string | null} | null,
@@ -71,7 +74,7 @@ export function agencyFindingState(
   return doneReportedOn !== null ? 'being-checked' : 'to-act'
 }
 
-/** Whether a response to it has yet to be written or confirmed. */
+/** Whether the agency still has to write or confirm a response to the finding. */
 export const wantsResponse = ({state, waitingId}: Pick<FindingTable, 'state'> & {waitingId: string | null}): boolean =>
   state === 'issued' || (waitingId !== null && isFollowedUp({state}))
 
@@ -87,6 +90,9 @@ export const agencyFindingTones = {
   withdrawn: 'neutral',
 } as const satisfies Record<AgencyFindingState, string>
 
-/** The progress as the agency sees it. The auditors are not told of the last step until its head has confirmed it. */
+/**
+ * Returns the progress percentage as the agency sees it. A reported completion shows as 100 here, although the auditors
+ * see it only after the agency's head confirms it.
+ */
 export const percentWithin = ({percent, doneAwaitsHeadOn}: Pick<FindingTable, 'percent' | 'doneAwaitsHeadOn'>) =>
   doneAwaitsHeadOn === null ? percent : 100

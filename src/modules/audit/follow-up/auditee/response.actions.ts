@@ -24,8 +24,8 @@ async function requestedFinding(tx: Tx, id: string, action: 'answer' | 'confirm'
 }
 
 /**
- * A confirmed answer is part of the report, so it is fixed once the report has gone up. A first answer to an
- * edition is never too late.
+ * Whether the agency may submit a response now. A confirmed response is part of the report, so it is final once the
+ * report is submitted. The first response to any version of the finding is always accepted.
  */
 export const mayAnswerAnew = (
   {state, reportSubmittedOn}: Pick<FindingRow, 'state' | 'reportSubmittedOn'>,
@@ -33,9 +33,10 @@ export const mayAnswerAnew = (
 ): boolean => !confirmed || state === 'issued' || reportSubmittedOn === null
 
 /**
- * Prepares an answer, or corrects it before it is confirmed. The head of the agency can confirm it in the same step.
- * @throws Refusal conflict: changed or amended meanwhile, or the report with the confirmed answer has gone up; invalid
- * at `files`
+ * Saves the agency's response to a finding, or corrects it before it is confirmed. The agency's head can confirm it in
+ * the same step.
+ * @throws Refusal conflict: the response or finding has changed meanwhile, or the report with the confirmed response
+ * has been submitted; invalid at `files`
  */
 export async function giveResponse(
   tx: Tx,
@@ -69,7 +70,10 @@ export async function giveResponse(
   return attached
 }
 
-/** Takes a file out of an answer that is not confirmed. Whoever read the answer before reads it again to confirm it. */
+/**
+ * Removes a file from an unconfirmed response. This changes the response's version, so the agency's head must reload it
+ * before confirming.
+ */
 export async function removeFromResponse(tx: Tx, id: string, fileId: string): Promise<void> {
   const {finding} = await requestedFinding(tx, id, 'answer')
   const {waiting} = currentOf(await responsesOf(tx.db, id))
@@ -90,7 +94,10 @@ async function makeOfficial(tx: Tx, finding: FindingTable, response: FindingResp
   await findings.change(tx, finding, changes, 'response-confirmed', {after: {...payload.after, stance, givenByName}})
 }
 
-/** @throws Refusal conflict: nothing to confirm, or changed since it was read */
+/**
+ * Loads the response that awaits the head's confirmation.
+ * @throws Refusal conflict: there is none, or it has changed since it was read
+ */
 async function waitingResponse(tx: Tx, id: string, version: number): Promise<FindingResponseTable> {
   const {waiting} = currentOf(await responsesOf(tx.db, id))
   if (!waiting || waiting.returnedOn !== null) throw conflict('auditee.problem.nothingToConfirm')
@@ -121,9 +128,12 @@ export async function returnResponse(
   await answers.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: text})
 }
 
-// The head of an agency confirms that a finding is put right, as its contact reported, or returns the report.
 
-/** @throws Refusal not-found, forbidden; conflict: nothing waits for the head, or it changed since it was read */
+/**
+ * Locks a finding whose reported completion awaits the agency head's confirmation.
+ * @throws Refusal not-found, forbidden; conflict: no completion is waiting, or the finding has changed since it was
+ * read
+ */
 async function findingDone(tx: Tx, id: string, version: number): Promise<FindingTable> {
   const {finding} = await requestedFinding(tx, id, 'confirm')
   if (finding.doneAwaitsHeadOn === null) throw conflict('auditee.problem.noCompletion')
@@ -131,14 +141,16 @@ async function findingDone(tx: Tx, id: string, version: number): Promise<Finding
   return finding
 }
 
-/** Says in the name of the agency that the finding is put right, so that an auditor is asked to check. */
+/**
+ * Confirms on the agency's behalf that the corrective action is complete, so that the auditors are asked to verify it.
+ */
 export async function confirmCompletion(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
   const finding = await findingDone(tx, id, version)
   const confirmed = {percent: 100, doneReportedOn: tx.today, doneAwaitsHeadOn: null}
   await saveFollowUp(tx, finding, 'done-confirmed', {onDay: tx.today, words: ''}, confirmed)
 }
 
-/** Returns the report with a reason, which stays within the agency. */
+/** Returns a reported completion to the agency's contact, with a reason that only the agency can read. */
 export async function returnCompletion(
   tx: Tx,
   id: string,
@@ -148,7 +160,10 @@ export async function returnCompletion(
   await saveFollowUp(tx, finding, 'done-returned', {onDay: tx.today, words: text}, {doneAwaitsHeadOn: null})
 }
 
-/** A finding whose answer has been confirmed, so that the agency can work on it. @throws Refusal conflict */
+/**
+ * Locks a finding whose response is confirmed, so that the agency can report on its corrective action.
+ * @throws Refusal conflict
+ */
 async function findingUnderWay(tx: Tx, id: string) {
   const {finding} = await requestedFinding(tx, id, 'answer')
   if (!isUnderWay(finding)) throw conflict('auditee.problem.answerFirst')
@@ -156,20 +171,21 @@ async function findingUnderWay(tx: Tx, id: string) {
 }
 
 /**
- * What a report of progress changes. Only the head of the agency can say in its name that the finding is put right; what
- * its contact reports as such waits for him.
+ * Returns the changes that a progress report makes to a finding. Only the agency's head can declare completion, so a
+ * contact's report of 100 per cent awaits the head's confirmation.
  */
 function changesBy({ability, today}: Tx, finding: FindingTable, percent: number): Partial<FindingTable> {
   if (percent < 100) return {percent, doneReportedOn: null, doneAwaitsHeadOn: null}
   if (can(ability, 'confirm', 'Finding', finding))
     return {percent, doneReportedOn: finding.doneReportedOn ?? today, doneAwaitsHeadOn: null}
-  // after his confirmation, a contact only adds to it
+  // Once the head has confirmed the completion, a contact's further report needs no new confirmation.
   return finding.doneReportedOn === null ? {doneAwaitsHeadOn: today} : {}
 }
 
 /**
- * Reports progress, with evidence. At 100 percent, an auditor is asked to check once the head of the agency stands by it.
- * @throws Refusal conflict: not answered yet, or verified already; invalid at `files`
+ * Records the agency's progress on a finding, with evidence. At 100 per cent, the auditors are asked to verify once the
+ * agency's head has confirmed.
+ * @throws Refusal conflict: the agency has not responded yet, or the finding is already verified; invalid at `files`
  */
 export async function reportProgress(
   tx: Tx,
@@ -191,8 +207,9 @@ export async function reportProgress(
 }
 
 /**
- * Asks for an extension.
- * @throws Refusal invalid at `newDueOn`: not later than the due date; conflict: asked already
+ * Requests an extension of a finding's due date.
+ * @throws Refusal invalid at `newDueOn`: it is not later than the current due date; conflict: a request is already
+ * pending
  */
 export async function askExtension(
   tx: Tx,

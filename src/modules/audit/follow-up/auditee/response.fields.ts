@@ -36,7 +36,7 @@ export const responseFields = {
     help: 'auditee.responseForm.confirmHelp',
     optional: true,
   }),
-  /** Of the finding, as it was read. */
+  /** The version of the finding that the user saw when responding. */
   edition: field.hidden(z.coerce.number().int().min(1).optional().catch(undefined)),
 }
 export type ResponseInput = Omit<Versioned<typeof responseFields>, 'files' | 'edition'> & {edition?: number | undefined}

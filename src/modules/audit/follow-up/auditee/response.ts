@@ -11,13 +11,19 @@ export function currentOf(rows: readonly FindingResponseTable[]) {
 
 type Remedy = Pick<FindingTable, 'owner' | 'dueOn'>
 
-/** A response begins with the owner and the day of its finding. A day before `earliest` is left out. */
+/**
+ * Returns a response's default values: the finding's responsible person and due date. A due date before `earliest` is
+ * omitted.
+ */
 export const suggestedRemedy = ({owner, dueOn}: Remedy, earliest: Day = '') => ({
   owner,
   actionDueOn: dueOn !== null && dueOn >= earliest ? dueOn : null,
 })
 
-/** An agency that will do nothing has not promised the owner and the day that its form began with. */
+/**
+ * Clears the prefilled responsible person and due date from a response that states no action, because the agency has
+ * not committed to them.
+ */
 export const withoutSuggestion = <R extends Pick<FindingResponseTable, 'action' | 'owner' | 'actionDueOn'>>(
   response: R,
   {owner, dueOn}: Remedy,

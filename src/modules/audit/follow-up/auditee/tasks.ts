@@ -1,4 +1,4 @@
-// What the auditors ask of an agency, each with its day.
+// The audited agency's tasks: its pending document requests and open findings, each with its due date.
 import {canSome} from '#core'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
 import {countOwed, owedRequests} from '../../fieldwork/request/document-request.store.ts'
@@ -47,7 +47,7 @@ export const agencyTasks: ReadTasks = async ({db, clock}, {ability}) => {
     ...findings.flatMap(({id, title, state, nextDueOn}) => {
       if (state !== 'to-answer' && state !== 'returned' && state !== 'to-act') return []
       const href = agencyFindingPath(id)
-      // a returned response begins on the page of the finding, which has the remark of the agency's head
+      // A returned response links to the finding's page, which shows the comment of the agency's head.
       const form = {'to-answer': `${href}/response`, 'to-act': `${href}/progress`, returned: href}[state]
       return {...task(state, title, href, nextDueOn), form}
     }),

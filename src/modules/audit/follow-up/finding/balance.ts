@@ -1,14 +1,18 @@
-// The one balance of a finding, for every page, paper and workbook.
+// Calculates how much money a finding has recovered and still owes. All pages, documents and workbooks use this
+// calculation.
 
 import type {Translate} from '#core'
 import {invalidField} from '#lib'
 import {type Day, formatBaht} from '#thai'
 import type {FindingTable} from './tables.ts'
 
-/** `recovered`: paid in its tort case. */
+/** A finding's amounts to return and returned. `recovered` is the amount paid in its tort case. */
 export type Repaid = Pick<FindingTable, 'toReturn' | 'returned'> & {recovered: number | null}
 
-/** What came back in either way, and what is still owed. Null where no amount is recorded. */
+/**
+ * Calculates a finding's total repaid (returned directly or paid in its tort case) and the amount outstanding. Each is
+ * null if no amount is recorded.
+ */
 export function balanceOf({toReturn, returned, recovered}: Repaid) {
   const back = recovered ? (returned ?? 0) + Number(recovered) : returned
   return {returned: back, outstanding: toReturn === null ? null : Math.max(0, toReturn - (back ?? 0))}
@@ -18,11 +22,14 @@ export function assertWithinDebt({toReturn}: FindingTable, returned: number | nu
   if (toReturn !== null && (returned ?? 0) > toReturn) throw invalidField('returned', 'finding.problem.returnedMore')
 }
 
-/** What comes back then is recorded as a follow-up too. */
+/** Whether a closed finding still has money outstanding. Its later repayments are still recorded as follow-ups. */
 export const owesAfterClosure = (row: FindingTable & Repaid): boolean =>
   row.state === 'closed' && Boolean(balanceOf(row).outstanding)
 
-/** A finding that still has money to return. `label` is its agency; `reason`, why it was closed all the same. */
+/**
+ * A finding with money outstanding. `label` is the agency's name, and `reason` explains why the finding was closed
+ * despite the debt.
+ */
 export type Unreturned = {title: string; label: string; amount: number; closedOn: Day | null; reason: string | null}
 
 type Named = Repaid & Pick<Unreturned, 'title' | 'closedOn' | 'reason'> & {agencyName: string}
@@ -41,7 +48,10 @@ export const whyUnreturned = ({closedOn, reason}: Pick<Unreturned, 'closedOn' | 
     ? t('followUp.unreturned.open')
     : t('followUp.unreturned.closed', {day: closedOn, reason: reason ?? t('followUp.unreturned.noReason')})
 
-/** The amounts that are recorded, in the order shown. The rest is left out while it only repeats what is to be returned. */
+/**
+ * Formats a finding's recorded amounts in display order. The outstanding amount is omitted while it would only repeat
+ * the amount to return.
+ */
 export function amountsOf(row: FindingTable & Repaid & Pick<Unreturned, 'reason'>, t: Translate) {
   const {damage, wronglyPaid, toReturn, closedOn} = row
   const {returned, outstanding} = balanceOf(row)
@@ -52,7 +62,10 @@ export function amountsOf(row: FindingTable & Repaid & Pick<Unreturned, 'reason'
   })
 }
 
-/** Owed in open tort cases. `counted`: the part that their findings owe too; `unjudged`: the part without a ruling. */
+/**
+ * The total outstanding in open tort cases. `counted` is the part also counted as owed on their findings, and
+ * `unjudged` is the part without a ruling.
+ */
 export type TortTotals = {outstanding: number; counted: number; unjudged: number}
 
 export function tortLines(totals: TortTotals | undefined, t: Translate) {

@@ -1,4 +1,5 @@
-// What bars an auditor from judging whether a finding was put right, today or since the audit it comes from.
+// Finds the impairments that bar an auditor from verifying a finding's correction, as of today and as of the start of
+// its audit.
 
 import {can, hasRole, type Reader, type Tx} from '#core'
 import {forbidden} from '#lib'
@@ -11,15 +12,15 @@ import type {FindingTable} from './tables.ts'
 type Of = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
 
 /**
- * What bars this auditor with regard to the agency or the one it was merged into: a posting there within a year before
- * today or before the audit began, or an undisclosed impairment declared for the audit.
+ * Lists the impairments that bar an auditor from a finding of an agency or its successor, such as a posting there
+ * within a year before today or before the audit began, or an undisclosed impairment declared for the audit.
  */
 export async function barsOf(db: Reader, finding: Of, officialId: string, today: Day): Promise<Impairment[]> {
   const [bars = []] = await barsInEach(db, [finding], [officialId], today)
   return bars
 }
 
-/** The same for several findings, in their order, and several auditors. */
+/** Lists several auditors' barring impairments for each of several findings, in the order of the findings. */
 export async function barsInEach(db: Reader, findings: readonly Of[], officialIds: readonly string[], today: Day) {
   const agencyIds = [...new Set(findings.map(({agencyId}) => agencyId))]
   const [engagements, successors] = await Promise.all([
@@ -37,7 +38,10 @@ export async function barsInEach(db: Reader, findings: readonly Of[], officialId
   return views.map(({length}): Impairment[] => found.splice(0, length).flatMap((all) => all.filter(({bars}) => bars)))
 }
 
-/** The finding's audit for its agency and its successor, each as seen today and when it began. */
+/**
+ * Builds the engagement variants to check for a finding: for its agency and any successor, each as of today and as of
+ * the audit's start.
+ */
 function viewsOf({agencyId, unitId}: Of, engagement: EngagementStart | undefined, successorId: string | undefined) {
   const of = {id: engagement?.id ?? '', unitId, kind: engagement?.kind ?? 'follow-up'}
   const starts = [null, ...(engagement?.startedOn ? [engagement.startedOn] : [])]
@@ -47,8 +51,9 @@ function viewsOf({agencyId, unitId}: Of, engagement: EngagementStart | undefined
 }
 
 /**
- * An impaired auditor leaves a finding and its damage to his colleagues. The head of the unit goes on, since nobody
- * else may be there to do it. @throws Refusal forbidden
+ * Checks that no impairment bars the actor from handling a finding or its tort case. The chief audit executive is
+ * exempt, because there may be no one else.
+ * @throws Refusal forbidden
  */
 export async function requireUnbarred(
   {db, actor, ability, today}: Pick<Tx, 'actor' | 'ability' | 'today'> & {db: Reader},

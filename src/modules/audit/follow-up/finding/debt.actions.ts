@@ -4,8 +4,9 @@ import {findingById, findings} from './finding.store.ts'
 import {followUps} from './follow-up/follow-up.store.ts'
 
 /**
- * Makes a change to repayments. If a closed finding then owes more, that gets a reason and an alert, like a debt at the
- * closure. The reason is not the typed one, because the agency reads it and must learn nothing of a tort case.
+ * Runs a change to a finding's repayments. If a closed finding then owes more, records a reason and raises an alert, as
+ * when a finding is closed with a debt. The reason is generated instead of taken from the user, because the agency
+ * reads it and must not learn of a tort case.
  */
 export async function watchingDebt<Result>(tx: Tx, id: string, change: () => Promise<Result>): Promise<Result> {
   const before = await findingById(tx.db, id)

@@ -1,4 +1,4 @@
-// What the forms below a finding share.
+// Loaders, breadcrumbs and options shared by the forms under a finding's URL.
 import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
@@ -7,7 +7,9 @@ import {findingOf} from './finding.routes.ts'
 import type {FindingRow} from './finding.store.ts'
 import {findingPath, findingsPath} from './finding.ts'
 
-/** A `load` for the finding that `:id` names, for those who may do this with it. */
+/**
+ * Creates a form's `load` function, which loads the finding named by `:id` and requires the permission for `action`.
+ */
 export const loadFinding = (deps: Deps, action: Action<'Finding'>) => async (ctx: Ctx) => {
   const row = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Finding', row)) throw forbidden()
@@ -23,7 +25,7 @@ export const findingForms = (router: Routes, deps: Deps) =>
     above: crumbsToFinding,
   })
 
-/** The part of a form that carries the finding's version and has its name as the lead. */
+/** Form options that carry the finding's version and show its name as the page's introduction. */
 export const aboutFinding = {
   version: (row: FindingRow) => row.version,
   page: (row: FindingRow, t: Translate) => ({lead: findingName(row, t)}),
@@ -37,6 +39,9 @@ export const crumbsFromBoard = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t
   {label: title, href: findingPath(id)},
 ]
 
-/** A letter's form asks why once it has a number. Sent without that field, it is a stale first entry, which conflicts. */
+/**
+ * Removes the reason field from a letter's form unless an existing number is being corrected. A POST without that field
+ * is a stale first entry, which then causes a conflict.
+ */
 export const reasonIfNumbered = (letter: string | null, {method, state}: Ctx) =>
   letter === null || (method === 'POST' && state.body.reason === undefined) ? {reason: null} : {}

@@ -13,8 +13,8 @@ import {severityBadge} from './severity.ts'
 type Known = {severities: readonly string[]; names: ReadonlyMap<string, {name: string}>}
 
 /**
- * The findings of an engagement as lines, for its page and for their list. `names` are the agencies by id. Without
- * `severities`, all findings look the same.
+ * Builds the rows of an engagement's findings. `names` holds the agencies by id. If `severities` is empty, all severity
+ * badges have the same colour.
  */
 export const findingsOfEngagement = (
   findings: readonly (FindingTable & Heard)[],
@@ -32,11 +32,11 @@ export const findingsOfEngagement = (
     dueOn: row.dueOn === null ? null : formatDay(row.dueOn, lang, 'short'),
     missing: row.state === 'draft' ? missingText(row, t) : null,
     heard: heardText(row, t),
-    /** The governor must be informed and has not been. */
+    /** True for a serious finding that has not yet been reported to the governor. */
     urgent: row.seriousNotedOn !== null && row.seriousReportedOn === null && row.state !== 'withdrawn',
   }))
 
-/** What became of it since it went to the agency, and what waits for the auditors. */
+/** Summarises an issued finding's status: its version, the agency's stance, and any pending reply or amendment. */
 const heardText = (row: FindingTable & Heard, t: Translate): string | null =>
   [
     editionOf(row) > 1 && row.state !== 'withdrawn' && t('edition.number', {edition: editionOf(row)}),
@@ -54,7 +54,7 @@ const missingText = (row: FindingTable, t: Translate): string | null =>
 
 type Listed = {engagement: EngagementTable; rows: (FindingRow & Heard)[]; severities: readonly string[]}
 
-/** `/audit/engagements/:id/findings` */
+/** Builds the list page of an engagement's findings (`/audit/engagements/:id/findings`). */
 export function engagementFindingsPage({engagement, rows, severities}: Listed, reader: PageReader) {
   const {ability, t} = reader
   const names = new Map(rows.map(({agencyId, agencyName}) => [agencyId, {name: agencyName}]))

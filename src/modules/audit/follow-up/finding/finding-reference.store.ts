@@ -4,7 +4,7 @@ import type {CrossReferenceTable} from '../../tables.ts'
 
 export type PaperReference = {id: string; reference: string; title: string}
 
-/** The papers that can be cited, by reference. */
+/** Lists the engagement's working papers that a finding can cite, ordered by reference. */
 export const papersToCite = (db: Reader, engagementId: string): Promise<PaperReference[]> =>
   db
     .selectFrom('workingPaper')
@@ -13,7 +13,7 @@ export const papersToCite = (db: Reader, engagementId: string): Promise<PaperRef
     .orderBy('reference')
     .execute()
 
-/** The papers that refer to the finding or that it refers to, by reference. */
+/** Lists the working papers cross-referenced with a finding in either direction, ordered by reference. */
 export const papersOfFinding = (db: Reader, engagementId: string, findingId: string): Promise<PaperReference[]> =>
   db
     .selectFrom('workingPaper')

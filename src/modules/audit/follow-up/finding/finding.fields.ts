@@ -12,7 +12,10 @@ export const severityField = field.custom(
   requiredText(60),
 )
 
-/** Choices in the office's own words. The `current` one stays although the office has dropped it. */
+/**
+ * Builds select options from values that the office has defined. The `current` value stays available even if the office
+ * has removed it.
+ */
 export const wordOptions = (values: readonly string[], current?: string | null): Option[] =>
   (current && !values.includes(current) ? [...values, current] : values).map((word) => ({value: word, label: word}))
 
@@ -25,7 +28,10 @@ export const repeatField = field.custom(
 
 const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
 
-/** Only title, severity and agency are required. The page shows what is still missing. */
+/**
+ * The fields of a draft finding. Only the title, severity and agency are required, and the finding's page shows what is
+ * still missing.
+ */
 export const findingFields = {
   title: titleField,
   severity: severityField,
@@ -44,10 +50,10 @@ export const findingFields = {
 type Part = 'repeatOf' | (typeof longParts)[number] | (typeof moneyParts)[number]
 type FindingValues = Versioned<typeof findingFields>
 
-/** A part without a value can be left out. */
+/** The input for a draft finding. Text parts and amounts without a value can be omitted. */
 export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValues, Part>>
 
-/** Nobody can have repaid more than was to be repaid. */
+/** Checks that the repaid amount does not exceed the amount to return. */
 export const checkFinding = ({toReturn, returned}: Partial<Input<typeof findingFields>>): Problem[] =>
   returned != null && toReturn !== undefined && returned > (toReturn ?? 0)
     ? [problemAt('returned', 'finding.problem.returnedMore')]

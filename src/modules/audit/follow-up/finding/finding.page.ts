@@ -23,7 +23,7 @@ export type FindingRead = {
   urgent: UrgentStanding | null
   papers: PaperReference[]
   files: Files
-  /** They belong to other findings of the same letter. */
+  /** True if `files` are attached to other findings that were reported in the same letter. */
   filesOfLetter: boolean
   editions: FindingEditionTable[]
   panels: Panel[]
@@ -101,9 +101,9 @@ export function findingPage(read: FindingRead, reader: PageReader) {
     correctReport: drafts && row.seriousReportedOn !== null ? `${path}/urgent-report` : null,
     memo: urgent === null ? null : `${path}/urgent-report/print`,
     print: `${path}/print`,
-    /** The head of the page shows the decisions that the follow-up waits for. */
+    /** The follow-up panel's model, so that the page header can show its pending decisions. */
     followUp: sections.find(({view}) => view === followUpView)?.model ?? null,
-    /** The follow-up is part of the main column; everything else stands beside it. */
+    /** The audit module's own panels, such as the follow-up, which go in the main column. Other panels go beside it. */
     sections,
     panels: read.panels.filter((panel) => !sections.includes(panel)),
     ...historyModel(read.history),

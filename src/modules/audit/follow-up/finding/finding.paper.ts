@@ -20,7 +20,10 @@ export function moneyBlocks(row: FindingRow): DocumentBlock[] {
   return rows.length === 0 ? [] : [{kind: 'table', head: [cell('จำนวนเงินที่เกี่ยวข้อง'), figure('บาท')], rows}]
 }
 
-/** Money stays in the reports until it is back, whether or not its finding is closed. */
+/**
+ * Builds the table of findings with money outstanding. A finding stays in the table until it is repaid, even after
+ * closure.
+ */
 export function unreturnedBlocks(all: readonly Unreturned[]): DocumentBlock[] {
   if (all.length === 0) return []
   const head = [cell('ข้อตรวจพบ'), cell('หน่วยรับตรวจ'), cell('สถานะ'), figure('บาท')]

@@ -19,13 +19,13 @@ import {urgentClock, urgentStanding} from './urgent/urgent.ts'
 
 const one = `${findingsPath}/:id`
 
-/** The page of a finding, and its sheet. */
+/** Routes for a finding's page and its printout. */
 export function findingRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showFinding(ctx, deps))
   router.get(`${one}/print`, (ctx) => showSheet(ctx, deps))
 }
 
-/** The finding named by the address, for those who may see all of it. */
+/** Loads the finding named in the URL. Throws not-found unless the user may inspect it. */
 export async function findingOf(ctx: Ctx, deps: Deps): Promise<FindingRow> {
   return orNotFound(await inspectedFinding(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
@@ -38,7 +38,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const clock = row.seriousNotedOn === null ? null : await urgentClock(deps, db, today)
   const files = await filesFor(deps, 'Finding', id, translatorFor(ctx))
-  // the scan of a letter is sent once, with one of its findings
+  // A letter's scan is uploaded with only one of its findings, so look for it among the letter's other findings.
   const siblings = engagementId === null && files.length === 0 ? await ofSameLetter(db, row) : []
   const ofSiblings = await filesForMany(
     deps,

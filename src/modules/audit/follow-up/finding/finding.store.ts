@@ -41,7 +41,7 @@ const withNames = (db: Reader) =>
     .select(balanceColumns())
     .select('engagement.title as engagementTitle')
 
-/** The finding as the audit unit and the governor see it, before and after its issue. */
+/** Loads a draft or issued finding in full, if the user may inspect it, as the audit unit and the governor may. */
 export async function inspectedFinding(db: Reader, ability: Ability, id: string): Promise<FindingRow | undefined> {
   const row = await withNames(db)
     .where('finding.id', '=', id)
@@ -65,13 +65,13 @@ export async function inspectedFindingsOf(
   return rows.map(withAgency)
 }
 
-/** For a document, so without checking what the reader may see. */
+/** Loads a finding without a permission check, for generating documents. */
 export async function findingById(db: Reader, id: string): Promise<FindingRow | undefined> {
   const row = await withNames(db).where('finding.id', '=', id).executeTakeFirst()
   return row && withAgency(row)
 }
 
-/** For a document, so without checking what the reader may see. */
+/** Lists an engagement's findings that are not withdrawn, without a permission check, for generating documents. */
 export async function findingsOf(db: Reader, engagementId: string): Promise<FindingRow[]> {
   const rows = await withNames(db)
     .where('finding.engagementId', '=', engagementId)
@@ -108,8 +108,8 @@ const urgentCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /**
- * How many of them the reader has to report as head of the audit unit, and since when the first has waited. `id` and
- * `title` hold only for a count of one.
+ * Counts the serious findings that the user, as chief audit executive, must still report to the governor. `since` is
+ * the earliest date noted. `id` and `title` are meaningful only if the count is 1.
  */
 export const countUrgent = async (db: Reader, ability: Ability) => {
   const [found] = await urgentCount(db, {rows: visible(ability, 'issue', 'Finding', 'finding')})
@@ -132,7 +132,7 @@ export const lockedFindingsOf = (
       .orderBy('id'),
   ).execute()
 
-/** The number after the last one in the engagement. The engagement must be locked. */
+/** Returns the next finding number of an engagement. The engagement must be locked. */
 export async function nextFindingNumber(db: Writer, engagementId: string): Promise<number> {
   const {last} = await db
     .selectFrom('finding')
@@ -142,11 +142,15 @@ export async function nextFindingNumber(db: Writer, engagementId: string): Promi
   return (last ?? 0) + 1
 }
 
-/** For the `finding` of a query, up to a day: what was paid in its tort case, and why it was closed with money owed. */
+/**
+ * Builds two columns for a query of findings, as of `day`: the amount paid in the tort case (`recovered`), and the
+ * `reason` for closing with money outstanding.
+ */
 export const balanceColumns = (day: Day = '9999-12-31') =>
   [
     recoveredBy(day).as('recovered'),
-    // a repayment that is withdrawn later is missing on this day too
+    // A repayment that is withdrawn later is also missing on `day`, so fall back to the reason recorded when the debt
+    // was raised.
     sql<string | null>`coalesce((select unreturned_reason from follow_up where follow_up.finding_id = finding.id
       and follow_up.kind in ('closed', 'debt-raised') and on_day <= ${day} order by follow_up.id desc limit 1),
       (select words from follow_up where follow_up.finding_id = finding.id
@@ -157,6 +161,6 @@ export const recoveredBy = (day: Day) => sql<number | null>`(select sum(tort_ste
   join tort_step on tort_step.case_id = tort_case.id where tort_case.finding_id = finding.id
   and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null and tort_step.on_day <= ${day})`
 
-/** What had been returned before the first step that says so. */
+/** The SQL for the amount that had been repaid before the first follow-up step that records a repayment. */
 export const returnedAtIssue = sql<number | null>`(select was_returned from follow_up
   where follow_up.finding_id = finding.id and follow_up.returned is not null order by follow_up.id limit 1)`

@@ -7,7 +7,10 @@ export const findingsPath = '/audit/findings'
 export const findingPath = (id: string): string => `${findingsPath}/${id}`
 export const findingsOfPath = (engagementId: string): string => `${engagementPath(engagementId)}/findings`
 
-/** The parts a finding needs before it is issued (internal audit practice). Words `finding.field.<part>`. */
+/**
+ * The parts that a finding needs before it is issued (internal audit practice). Their labels have the message keys
+ * `finding.field.<part>`.
+ */
 const findingParts = [
   'criteria',
   'conditionFound',
@@ -18,15 +21,20 @@ const findingParts = [
   'dueOn',
 ] as const satisfies readonly (keyof FindingTable)[]
 
-/** Texts that the form, both pages, the paper and the report show in this order. Words `finding.field.<part>`. */
+/**
+ * A finding's long text fields, in the order that all forms, pages and documents show them. Their labels have the
+ * message keys `finding.field.<part>`.
+ */
 export const longParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
 
-/** Where empty parts are left out, a finding also says which one it repeats. */
+/**
+ * The fields shown in views that omit empty fields: the earlier finding that this finding repeats, then the long texts.
+ */
 export const shownParts = ['repeatOf', ...longParts] as const
 
 export type FindingPart = (typeof findingParts)[number]
 
-/** The parts that are still missing, in order. */
+/** Lists the required parts of a finding that are still empty, in display order. */
 export const missingParts = (finding: Pick<FindingTable, FindingPart>): FindingPart[] =>
   findingParts.filter((part) => (finding[part] ?? '') === '')
 

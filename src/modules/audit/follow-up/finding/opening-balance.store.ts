@@ -8,7 +8,10 @@ import {balanceColumns, returnedAtIssue} from './finding.store.ts'
 import type {Balance, PeriodBalances, SentBalance} from './opening-balance.ts'
 import {findingThen, followUpsOf} from './rule-subject/rule-subject.store.ts'
 
-/** Each finding as it stood on the day: what was closed, reopened or repaid later does not count. */
+/**
+ * Loads an audit unit's issued findings with their status as of `asOf`. Later closures, reopenings and repayments are
+ * ignored.
+ */
 export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
   const found = await db
     .selectFrom('finding')
@@ -30,7 +33,8 @@ export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
   const histories = await followUpsOf(db, idsOf(found))
   return found.map(withAgency).map((row) => {
     const steps = histories.get(row.id) ?? []
-    // the annual report outlasts the audit's file, so it keeps none of the finding's words
+    // The annual report is kept longer than the engagement's records, so it names the finding by number and quotes none
+    // of its text.
     const title =
       row.audit === null
         ? row.title
@@ -44,11 +48,16 @@ const sumBalance = (findings: Awaited<ReturnType<typeof readFindingsOn>>): Balan
   amount: findings.reduce((sum, finding) => sum + (balanceOf(finding).outstanding ?? 0), 0),
 })
 
-/** Reads the balance at the end of a day, by today's records. */
+/**
+ * Calculates an audit unit's open findings and outstanding money at the end of `day`, according to the current records.
+ */
 export const readBalance = async (db: Reader, unitId: string, day: Day): Promise<Balance> =>
   sumBalance(await readFindingsOn(db, unitId, day))
 
-/** Reads a period's balances. A finding counts by its state at both ends, whatever happened in between. */
+/**
+ * Calculates a period's opening and closing balances. Each finding counts by its status at the start and at the end,
+ * whatever happened in between.
+ */
 export async function readPeriodBalances(
   db: Reader,
   {unitId, from, asOf}: {unitId: string; from: Day; asOf: Day},

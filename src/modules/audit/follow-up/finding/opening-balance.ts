@@ -11,7 +11,10 @@ export type SentBalance = {until: Day; count: number; amount: number | null}
 export type PeriodBalances = Record<'opening' | 'added' | 'closing', Balance> & {
   reopened: number
   closed: number
-  /** `recounted` is the balance of that report's last day by today's records. */
+  /**
+   * The closing balance of the last report sent. `recounted` is the balance for the same date according to the current
+   * records.
+   */
   lastReport: (SentBalance & {recounted: Balance}) | null
 }
 

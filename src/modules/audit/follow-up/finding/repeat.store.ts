@@ -1,11 +1,15 @@
-// A repeated finding cites the earlier one in words, which stay true when that audit's file is destroyed.
+// A repeat finding cites the earlier finding as text, so the citation survives when the earlier audit's file is
+// destroyed.
 import {type Ability, type Reader, visible} from '#core'
 import type {Problem} from '#lib'
 import {problemAt} from '#web/fields'
 
 type Repeating = {engagementId: string | null; agencyId: string; repeatOf?: string | null | undefined}
 
-/** The findings that the same agency was issued outside this engagement, the latest first, and the one cited now. */
+/**
+ * Lists the earlier findings that a finding can cite: those issued to the same agency outside this engagement, latest
+ * first. The current citation is always included.
+ */
 async function repeatOptions(db: Reader, ability: Ability, {engagementId, agencyId, repeatOf}: Repeating) {
   const rows = await db
     .selectFrom('finding')
@@ -35,7 +39,7 @@ export async function repeatWidget(db: Reader, ability: Ability, finding: Repeat
   return options.length > 0 ? {options} : null
 }
 
-/** `finding` has the citation that is stored, which may stay. */
+/** Validates the chosen citation of an earlier finding. The citation already stored in `finding` is always accepted. */
 export async function repeatProblems(
   {db, ability}: {db: Reader; ability: Ability},
   finding: Repeating,

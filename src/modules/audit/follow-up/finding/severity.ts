@@ -1,15 +1,18 @@
-// The severity of findings, in the office's own words, the gravest first. The gravest must be reported to the governor
-// at once.
+// The severity levels of findings, as named by the office, with the most severe first. A finding of the highest level
+// must be reported to the governor at once.
 import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 
 export const severitiesOn = (db: Reader, day: Day): Promise<string[]> => readSetting(db, 'audit.severities', day)
 
-/** The severity that must be reported at once: the first in the list. */
+/** Whether a severity is the highest level (the first in the list), which must be reported to the governor at once. */
 export const isSerious = (severity: string, severities: readonly string[]): boolean => severity === severities[0]
 
-/** The two gravest are marked. A word that is no longer in the list comes last. */
+/**
+ * Returns the badge tone for a severity. The two highest levels are highlighted, and a level that is no longer in the
+ * list is neutral.
+ */
 function toneOf(severity: string, severities: readonly string[]): 'attention' | 'info' | 'neutral' {
   const rank = severities.indexOf(severity)
   if (rank < 0) return 'neutral'

@@ -16,16 +16,22 @@ declare module '#core' {
   }
 }
 
-/** `issued`, `responded` and `in-progress` are open. Only the audit unit sees a draft. */
+/** The status of a finding. `issued`, `responded` and `in-progress` count as open. Only the audit unit sees a draft. */
 export type FindingState = 'draft' | 'issued' | 'responded' | 'in-progress' | 'closed' | 'withdrawn'
 
 /**
- * A finding of an engagement, or one of another body that was registered here (`engagementId` null). Amounts are in
- * satang. The agency sees it from `issuedOn`. The follow-up: `percent` is the agency's latest figure, without a completion
- * that waits for its head; `doneAwaitsHeadOn`, its contact reported it as put right, which its head has yet to confirm;
- * `doneReportedOn`, the agency reported it as put right; `extensionAskedOn`, a request for more time is waiting;
- * `verifiedOn`, an auditor confirmed that it was put right. Null until it is amended: `edition`; `answerDueOn`, the
- * agency's time to answer that edition; `reissuedOn`, the last amendment that came before its first answer.
+ * A finding of an engagement, or a registered finding of another body (`engagementId` is null). Amounts are in satang.
+ * The agency sees the finding from `issuedOn`.
+ * Follow-up columns:
+ * - `percent`: the agency's latest progress figure, ignoring a completion that its head has not confirmed.
+ * - `doneAwaitsHeadOn`: when the agency's contact reported a completion that its head has yet to confirm.
+ * - `doneReportedOn`: when the agency reported completion.
+ * - `extensionAskedOn`: the date of a pending request for an extension.
+ * - `verifiedOn`: when an auditor verified the completion.
+ * Columns that are null until the finding is amended:
+ * - `edition`: the number of the current version.
+ * - `answerDueOn`: the due date of the agency's response to that version.
+ * - `reissuedOn`: the date of the last amendment before the agency's first response.
  */
 export type FindingTable = Recorded & {
   id: string
@@ -34,10 +40,13 @@ export type FindingTable = Recorded & {
   engagementId: string | null
   source: string
   sourceLetter: string | null
-  /** Only for a finding of another body: its subject in the universe, in the fiscal year in which it was chosen. */
+  /**
+   * The auditable area that another body's finding concerns, in the version of the fiscal year in which the area was
+   * chosen. Not used for other findings.
+   */
   auditableId: string | null
   receivedOn: string | null
-  /** When the reply that is still owed to that body is due. Null if none is owed. */
+  /** The due date of the reply owed to the body that reported the finding. Null if no reply is owed. */
   replyDueOn: string | null
   agencyId: string
   number: number
@@ -47,7 +56,7 @@ export type FindingTable = Recorded & {
   cause: string | null
   effect: string | null
   recommendation: string | null
-  /** The citation of the earlier finding that it repeats. */
+  /** The citation of the earlier finding that this finding repeats. */
   repeatOf: string | null
   severity: string
   owner: string | null
@@ -77,8 +86,8 @@ export type FindingTable = Recorded & {
 }
 
 /**
- * An amendment or the withdrawal of an issued finding. It is `proposed` until a second person issues or drops it, and
- * `with-governor` where that person is the governor. `content` is JSON: the finding as it stood, and what changes.
+ * An amendment or withdrawal of an issued finding. Its status is `proposed` until a second person issues or drops it,
+ * or `with-governor` if that person is the governor. `content` is JSON with the previous finding and the changes.
  */
 export type FindingEditionTable = Recorded & {
   id: string
@@ -100,9 +109,9 @@ export type FindingEditionTable = Recorded & {
 }
 
 /**
- * The agency's response to a finding. It counts once the head of the agency has confirmed it; until then he can return
- * it. `edition` is the finding's edition that it answers, null for the first; `reply` is what the auditors say to it;
- * `reportedOn`, it went to the governor in a report.
+ * The agency's response to a finding. The response counts once the agency's head confirms it, and until then the head
+ * can return it. `edition` is the version of the finding that is answered (null for the first), `reply` is the
+ * auditors' reply, and `reportedOn` is when the response went to the governor in a report.
  */
 export type FindingResponseTable = {
   id: string
@@ -150,8 +159,9 @@ export type FollowUpKind =
   | 'withdrawn'
 
 /**
- * The history of a finding since its issue. Rows are only added: a mistaken one is named by a later `withdrawsId`.
- * `wasDueOn` and `wasReturned` are what the step replaced; steps of earlier versions lack them.
+ * One step in the history of an issued finding. Rows are only appended: a mistaken step is withdrawn by a later row
+ * that names it in `withdrawsId`. `wasDueOn` and `wasReturned` hold the values that the step replaced, and are null in
+ * rows written by older versions of Mukda.
  */
 export type FollowUpTable = Recorded & {
   id: string
@@ -159,7 +169,7 @@ export type FollowUpTable = Recorded & {
   kind: FollowUpKind
   withdrawsId: string | null
   onDay: string
-  /** The date from which the round that the follow-up answers counts. Null if no round was chosen. */
+  /** The start date of the follow-up round to which this step belongs. Null if no round was chosen. */
   roundCountsFrom: string | null
   words: string
   percent: number | null
@@ -172,23 +182,28 @@ export type FollowUpTable = Recorded & {
   officialId: string | null
 }
 
-/** A letter in reply to the body that reported a finding. One that was recorded by mistake has a `withdrawnReason`. */
+/** A reply letter to the body that reported a finding. A reply recorded by mistake has a `withdrawnReason`. */
 export type SourceReplyTable = Recorded & {
   id: string
   findingId: string
   letter: string
   sentOn: string
-  /** The date from which the round that the reply answers counts. Null if no round was chosen. */
+  /** The start date of the reporting round to which this reply belongs. Null if no round was chosen. */
   roundCountsFrom: string | null
   wasDueOn: string | null
   words: string | null
   withdrawnReason: string | null
 }
 
-/** `noted`: the governor took note of the report; `ordered`: he also gave the orders it proposed. */
+/**
+ * The status of an audit report. `noted` means that the governor took note of it, and `ordered` that the governor also
+ * gave the proposed orders.
+ */
 export type ReportState = 'draft' | 'proposed' | 'noted' | 'ordered' | 'superseded'
 
-/** The final report of an engagement to the governor. `document` is the paper as JSON, stored when it was proposed. */
+/**
+ * The final report of an engagement to the governor. `document` is the report's content as JSON, frozen at submission.
+ */
 export type EngagementReportTable = Recorded & {
   id: string
   engagementId: string
@@ -204,7 +219,10 @@ export type EngagementReportTable = Recorded & {
   version: number
 }
 
-/** What the governor is asked to order an agency to do, and by when. `findingIds` (JSON) get that day as their deadline. */
+/**
+ * An order to an agency that a report proposes to the governor. The order's due date becomes the due date of the
+ * findings in `findingIds` (JSON).
+ */
 export type ReportOrderTable = {
   id: string
   reportId: string
@@ -212,14 +230,14 @@ export type ReportOrderTable = {
   agencyId: string
   what: string
   byWhen: string | null
-  /** The day that he wrote instead when he signed. */
+  /** The due date that the governor wrote when signing, in place of the proposed `byWhen`. */
   writtenDay: string | null
   findingIds: Json<string[]> | null
 }
 
 /**
- * The audit unit's annual report, with the four parts required by law. Its figures come from the records until it is
- * proposed.
+ * The audit unit's annual report, with the four parts required by law. Its figures are calculated from the records
+ * until the report is submitted.
  */
 export type AnnualAuditReportTable = Recorded & {
   id: string

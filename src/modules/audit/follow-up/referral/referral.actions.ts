@@ -6,7 +6,10 @@ import type {Referral} from './referral.ts'
 
 type ReferralInput = Pick<Referral, 'kind' | 'particulars' | 'arisesOn' | 'settledOn' | 'letter'>
 
-/** Also one that is over, because what it left open must still reach the governor. */
+/**
+ * Locks the engagement of a referral. An engagement that has ended is accepted, because its open referrals must still
+ * reach the governor.
+ */
 async function lockEngagement(tx: Tx, id: string) {
   const engagement = await engagements.lockForUpdate(tx, id, 'lead', null)
   if (engagement.destroyedOn) throw notFound()

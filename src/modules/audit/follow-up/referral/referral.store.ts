@@ -9,7 +9,7 @@ export const referrals = withEvents('auditReferral', {
   known: ['kind'],
 })
 
-/** Oldest first. */
+/** Lists the referrals of these engagements, oldest first. */
 export const referralsOf = (db: Reader, engagementIds: readonly string[]): Promise<Referral[]> =>
   db
     .selectFrom('auditReferral')

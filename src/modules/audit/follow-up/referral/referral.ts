@@ -1,4 +1,5 @@
-// What an engagement has to put before the governor apart from its report.
+// Referrals are what an engagement puts before the governor apart from its report: an obstruction, an accepted risk, or
+// the use of an expert.
 import type {Day} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import type {Recorded} from '../../paper-columns.ts'
@@ -17,9 +18,15 @@ export type Referral = Recorded & {
   unitId: string
   kind: (typeof referralKinds)[number]
   particulars: string
-  /** When it was noted. For an expert, the first day of his work, which may lie ahead. */
+  /**
+   * The date on which the obstruction or accepted risk was noted. For an expert, the start date of the work, which may
+   * be in the future.
+   */
   arisesOn: Day
-  /** When it was reported to the governor. For an expert, when the governor approved his terms. */
+  /**
+   * The date on which the referral was reported to the governor. For an expert, the date on which the governor approved
+   * the terms.
+   */
   settledOn: Day | null
   letter: string | null
   version: number
@@ -27,7 +34,10 @@ export type Referral = Recorded & {
 
 export const referralsPath = (engagementId: string): string => `${engagementPath(engagementId)}/referrals`
 
-/** An office's own rules see one referral of each kind: the oldest that is open on that day, or else the last. */
+/**
+ * Builds the referral facts for office-defined rules. One referral of each type is used: the oldest that is open on
+ * `day`, or else the latest.
+ */
 export function referralFacts(rows: readonly Referral[], day: Day) {
   const isOpen = ({settledOn}: Referral) => settledOn === null || settledOn > day
   const noted = (kind: Referral['kind']) => {

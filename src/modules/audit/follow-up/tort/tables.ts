@@ -8,7 +8,7 @@ declare module '#core' {
   }
 }
 
-/** The follow-up of one finding's damage, from its first step on. `auditorId` is in charge of it. */
+/** A tort case, which tracks the liability for one finding's damage. `auditorId` is the auditor in charge. */
 export type TortCaseTable = Recorded & {
   id: string
   unitId: string
@@ -32,9 +32,9 @@ export type StepKind =
   | 'closed'
 
 /**
- * What the agency or the Ministry of Finance did. `amount` is in satang. `persons` (who may be liable) and `words` are
- * confidential. `nextDueOn`: the day its letter sets for what follows. A step that was recorded by mistake stays, with
- * its `withdrawnReason`, and no longer counts.
+ * A step that the agency or the Ministry of Finance took in a tort case. `amount` is in satang. `persons` (who may be
+ * liable) and `words` are confidential. `nextDueOn` is the due date that the step's letter sets for the next step. A
+ * step recorded by mistake is kept with a `withdrawnReason` and no longer counts.
  */
 export type TortStepTable = Recorded & {
   id: string

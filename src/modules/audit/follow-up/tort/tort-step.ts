@@ -1,4 +1,4 @@
-// What is recorded of each kind of step, and which values fit together.
+// The fields of each type of tort step, and their validation.
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
@@ -10,7 +10,7 @@ export const outcomes = ['liable', 'not-liable'] as const
 export type Part = 'letter' | 'occurredOn' | 'outcome' | 'amount' | 'persons' | 'nextDueOn' | 'words'
 export type StepInput = Pick<TortStepTable, 'onDay' | Part>
 
-/** Besides its day and files. True: it is required. */
+/** The fields of each type of step, besides its date and files. True means required, and false means optional. */
 export const fieldsOfStep: Record<StepKind, Partial<Record<Part, boolean>>> = {
   reported: {letter: true, amount: true, occurredOn: false, nextDueOn: false, words: false},
   committee: {letter: true, nextDueOn: false, words: false},
@@ -25,7 +25,7 @@ export const fieldsOfStep: Record<StepKind, Partial<Record<Part, boolean>>> = {
   closed: {letter: false, words: true},
 }
 
-/** The steps that count, before and after the one in the form. */
+/** The active (not withdrawn) steps before and after the step being validated. */
 type Around = {before: readonly Step[]; later: readonly Step[]; today: Day}
 
 export function aroundStep(taken: readonly Step[], step: Step, today: Day): Around {
@@ -43,7 +43,10 @@ export const stepProblems = (kind: StepKind, input: TortStepValues, around: Arou
 const wrong = (holds: unknown, field: string, key: string, values?: Record<string, string | number>): Problem[] =>
   holds ? [problemAt(field, `tort.problem.${key}`, values)] : []
 
-/** Steps follow each other in time. A payment only lies between the report and the closing. */
+/**
+ * Validates a step's dates. Steps must be in date order, except that a payment may fall anywhere between the damage
+ * report and the closing of the case.
+ */
 function dayProblems(
   kind: StepKind,
   {onDay, occurredOn, nextDueOn}: TortStepValues,
@@ -73,7 +76,7 @@ function amountProblems(
   {outcome, amount, persons}: TortStepValues,
   {before, later}: Around,
 ): Problem[] {
-  // a payment is measured against what was owed at its time, or is owed now if that is more
+  // A payment is limited by the amount owed at its time or the amount owed now, whichever is greater.
   const then = moneyOf({damage: null}, before)
   const now = moneyOf({damage: null}, [...before, ...later])
   const most = Math.max(0, Math.max(then.amount, now.amount) - now.recovered)

@@ -5,7 +5,10 @@ import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import {findingsInTort} from './tort.store.ts'
 import {moneyOf} from './tort.ts'
 
-/** The cases that were open on a day, against that day's balances. Only sums: a report has more readers than a case. */
+/**
+ * Sums the outstanding amounts of the tort cases open on a date, and how much of them the findings' balances already
+ * include. Only totals are returned, because more people may read a report than a case.
+ */
 export async function tortTotals(db: Reader, unitId: string, day: Day, findings: (Repaid & {id: string})[]) {
   const rows = await findingsInTort(db)
     .select(['tortCase.id as caseId', 'damage', 'issuedOn', 'state'])

@@ -18,8 +18,9 @@ type WithReason = {reason: string; version: number}
 type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
 
 /**
- * Locks the finding, which has at most one case. Whoever records the first step is in charge of it.
- * @throws Refusal not-found; forbidden: not in charge, or not independent of the agency; conflict: changed meanwhile
+ * Locks a finding and loads its tort case, if any. The auditor who records the first step takes charge of the case.
+ * @throws Refusal not-found; forbidden: the user is not in charge, or not independent of the agency; conflict: the case
+ * has changed meanwhile
  */
 async function lockForUpdate(
   tx: Tx,
@@ -47,26 +48,33 @@ async function open(tx: Tx, finding: FindingTable): Promise<TortCaseTable> {
   return cases.locked(tx, id, null)
 }
 
-/** Closing a finding does not end the liability for its damage: whoever closes it is in charge, unless somebody is. */
+/**
+ * Opens a tort case for a finding with damage, unless one exists, and puts the current user in charge. Called when a
+ * finding is closed, because closing does not end the liability.
+ */
 export async function ensureTortCase(tx: Tx, finding: FindingTable): Promise<void> {
   if (!hasDamage(finding) || (await caseOf(tx.db, tx.ability, finding.id))) return
   await cases.add(tx, null, {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId}, 'opened')
 }
 
-/** The files of a step name who may be liable, so they are encrypted. */
+/** A step's uploads and the keys to encrypt them, because the files name people who may be liable. */
 type StepFiles = {uploads: readonly Upload[]; keys: Keys}
 
 const attach = (tx: Tx, {unitId}: TortCaseTable, subjectId: string, {uploads, keys}: StepFiles) =>
   attachAll(tx, uploads, {subject: stepFiles, subjectId, unitId, sealWith: keys})
 
-/** A ruling is copied without its signer, so the overseers are told of one that frees somebody. It names nobody. */
+/**
+ * Builds the alert to the oversight officers about a step that removes or reduces a liability. The alert is needed
+ * because a ruling is entered without its signer taking part. It names no person.
+ */
 const relieved = (kind: StepKind, {onDay: day}: StepInput) => ({
   alert: {key: 'auditPaper.alert.tortRelieved', values: {step: {key: `tort.kind.${kind}`}, day}},
 })
 
 /**
- * Records a step, if it fits the steps before it.
- * @throws Refusal conflict: not a step that can come now; forbidden: only the head ends a case early; invalid
+ * Records the next step of a tort case, and opens the case if necessary.
+ * @throws Refusal conflict: this type of step is not allowed now; forbidden: only the chief audit executive may close a
+ * case early; invalid
  */
 export async function recordStep(
   tx: Tx,
@@ -91,8 +99,8 @@ export async function recordStep(
 }
 
 /**
- * Corrects what was mistyped in a step, or adds files to it, with a reason.
- * @throws Refusal not-found; conflict: nothing differs; invalid
+ * Corrects a tort step or adds files to it, with a reason.
+ * @throws Refusal not-found; conflict: nothing has changed; invalid
  */
 export async function correctStep(
   tx: Tx,
@@ -116,7 +124,7 @@ export async function correctStep(
   return attach(tx, row, stepId, files)
 }
 
-/** Withdraws the last step, which stays to be read. Withdrawing the closing opens the case again. */
+/** Withdraws the last step of a tort case. The step remains visible. Withdrawing the closing step reopens the case. */
 export async function withdrawStep(tx: Tx, findingId: string, {reason, version}: WithReason) {
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.at(-1)
@@ -125,7 +133,10 @@ export async function withdrawStep(tx: Tx, findingId: string, {reason, version}:
   await cases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...payload, reason})
 }
 
-/** Puts another auditor in charge. @throws Refusal invalid: not of this unit, or not independent of the agency */
+/**
+ * Puts another auditor in charge of a tort case.
+ * @throws Refusal invalid: the auditor is not in this audit unit, or not independent of the agency
+ */
 export async function handOver(
   tx: Tx,
   findingId: string,

@@ -1,4 +1,4 @@
-// The pages of tort cases, and where cases stand, in words: as a list, and on the page of a finding.
+// Page models for tort cases: the list, the page of one case, and the panel on a finding's page.
 import {type Action, can, type Translate, translator} from '#core'
 import type {ShownFile} from '#services/files'
 import {type History, historyModel} from '#services/history'
@@ -39,7 +39,10 @@ export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Da
   return tort.caseId ? {tone: 'info', label: t('tort.state.open')} : {tone: 'neutral', label: t('tort.state.waiting')}
 }
 
-/** A case goes on when its finding is withdrawn or loses its damage, because only the agency can end it. */
+/**
+ * Returns a warning if the case's finding was withdrawn or no longer states any damage. The case continues, because
+ * only the agency can end it.
+ */
 const groundlessText = (finding: Pick<Tort, 'state' | 'damage'>, t: Translate): string | null =>
   hasDamage(finding) ? null : t(`tort.groundless.${finding.state === 'withdrawn' ? 'withdrawn' : 'amended'}`)
 
@@ -60,7 +63,7 @@ export type TortList = {torts: readonly Tort[]; closed: boolean; agencies: Reado
 /** The day on which a case was closed, or else the day on which its next step is due. */
 export const listedDay = (tort: Tort): Day | null => tort.closedOn ?? tort.due?.on ?? null
 
-/** Open cases begin with the one that is due first, and closed cases with the latest. */
+/** Sorts open cases by earliest due date, and closed cases by latest closing date. */
 export const sortTortsByDay = (torts: readonly Tort[], closed: boolean): Tort[] =>
   torts.toSorted(
     (one, other) => (closed ? -1 : 1) * (listedDay(one) ?? endOfTime).localeCompare(listedDay(other) ?? endOfTime),
@@ -118,7 +121,10 @@ export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}:
   return listPage(place, 'finding.one', items, columns, t)
 }
 
-/** The panel on the page of a finding with damage. A draft or a closed one without a case only leads to its page. */
+/**
+ * Builds the tort panel on the page of a finding with damage. For a draft or closed finding without a case, the panel
+ * only links to the tort page.
+ */
 export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id}, lang) => {
   const finding = subject === 'Finding' ? await findings.one(db, ability, id) : undefined
   if (!finding) return []
@@ -142,13 +148,16 @@ export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
   return [{view: 'audit/tort/_panel', model}]
 }
 
-/** `steps` includes those that were withdrawn. `of` is what abilities are asked about, also before the first step. */
+/**
+ * A tort case with its finding and all its steps, including withdrawn steps. `of` is the record for permission checks,
+ * and exists even before the case is opened.
+ */
 export type TortRead = {
   finding: FindingRow
   row: TortCaseTable | undefined
   of: Pick<TortCaseTable, 'unitId' | 'auditorId'>
   steps: TortStepTable[]
-  /** What impairs the auditor in charge today. */
+  /** The current impairment to the independence of the auditor in charge, if any. */
   bar: string | null
 }
 
@@ -164,7 +173,10 @@ export const tortCrumb = (t: Translate) => ({label: t('tort.many'), href: tortsP
 const limitValue = (name: Limit, limits: Limits, t: Translate) =>
   t(`setting.known.audit.tort.${name}.unit`, {count: limits[name]})
 
-/** One case. Without 'confide' it holds nothing of who may be liable. */
+/**
+ * Builds the page of a tort case. Details of who may be liable are omitted unless the user has the `confide`
+ * permission.
+ */
 export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const {finding, row, of, steps} = read
   const {ability, lang, today, t} = reader
@@ -259,7 +271,7 @@ function nextOf({next, due}: Standing, limits: Limits, {today, t}: PageReader) {
   }
 }
 
-/** The stages for the partial `way`, without those that this case went past. */
+/** Lists a case's stages for the progress indicator (the partial `way`), omitting stages that the case skipped. */
 function pathOf(taken: readonly TortStepTable[], next: Stage | null, {lang, t}: PageReader) {
   const all = Object.keys(stages) as Stage[]
   const stepOf = (stage: Stage) => taken.findLast(({kind}) => (stages[stage] as readonly StepKind[]).includes(kind))

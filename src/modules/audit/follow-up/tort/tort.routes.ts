@@ -20,9 +20,11 @@ import {caseOf, cases, limitsOn, stepFiles, stepsOf, tortsOf} from './tort.store
 import {counting, hasDamage, moneyOf, nextStage, possibleSteps, stepKinds, tortPath, tortsPath} from './tort.ts'
 import {aroundStep, fieldsOfStep, outcomes, type Part, stepProblems} from './tort-step.ts'
 
-// The fields of a step, which depend on its kind.
 
-/** What the kind does not have is null, and so is its value. */
+/**
+ * Builds the form fields for one type of tort step. A field that the type does not use is null, and so is its submitted
+ * value.
+ */
 export function stepFieldsOf(kind: StepKind) {
   const parts = fieldsOfStep[kind]
   const absent = Object.keys(stepFields).filter((name) => name !== 'onDay' && !(name in parts))
@@ -70,7 +72,6 @@ function allFields(kind: StepKind) {
 /** Every field that a step can have. */
 const stepFields = allFields('reported')
 
-// The forms that record, correct and withdraw a step of a case, and hand the case over.
 
 const one = tortPath(':id')
 
@@ -96,7 +97,7 @@ function requirePossible(ctx: Ctx, tort: TortRead, kind: StepKind): void {
     throw forbidden('tort.problem.endsEarly')
 }
 
-/** The cases of tort liability. Each stands under the address of its finding. */
+/** Registers the routes of tort liability cases. A case's address is nested under its finding's address. */
 export function tortRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: tortsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(`${tortsPath}/:id`, (ctx) => leadToCase(ctx, deps))
@@ -114,14 +115,15 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     async load(ctx) {
       const kind = orNotFound(stepKinds.find((each) => each === ctx.params.kind))
       const tort = await readTort(ctx, deps)
-      // Whoever was second to begin a case is not in charge of it, and still gets back what he typed.
+      // If two auditors open a case at once, the second is not in charge. A stale form skips this check, so that it is
+      // shown again with the user's input.
       if (!isStale(tort, ctx)) inCharge(ctx, tort, 'edit')
       return {...tort, kind, taken: counting(tort.steps)}
     },
     requireOpen: (tort, ctx) => requirePossible(ctx, tort, tort.kind),
     fields: {...stepFields, files},
     adapt: ({kind}) => stepFieldsOf(kind),
-    // The report and the order begin with the amount and the persons known so far.
+    // Prefills the damage report and the order to pay with the amount and the liable persons known so far.
     async suggest(tort, ctx) {
       if (tort.kind === 'reported') return {amount: moneyOf(tort.finding, tort.taken).amount}
       if (tort.kind !== 'order') return null
@@ -141,7 +143,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
       }
     },
     check(input, tort, ctx) {
-      // The action refuses a stale form as a conflict, which these rules would hide.
+      // A stale form skips validation, because validation errors would hide the conflict that the action reports.
       if (isStale(tort, ctx)) return []
       requirePossible(ctx, tort, tort.kind)
       return stepProblems(tort.kind, input, {before: tort.taken, later: [], today: deps.clock.today()})
@@ -154,7 +156,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     path: `${one}/steps/:step`,
     async load(ctx) {
       const tort = await editable(ctx)
-      // A step that was withdrawn meanwhile still gets back what was typed.
+      // A stale form also finds a step that was withdrawn meanwhile, so that the user's input is not lost.
       const step = (isStale(tort, ctx) ? tort.steps : counting(tort.steps)).find(({id}) => id === ctx.params.step)
       if (!step) throw notFound()
       return {...tort, step}
@@ -218,7 +220,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   return unit ? await sayingGap(page, deps.db, {unitId: unit.id}, reader.t) : page
 }
 
-/** The trail knows a case by its own id. */
+/** Redirects from a case's ID, which the audit trail uses in links, to the case's page under its finding. */
 async function leadToCase(ctx: Ctx, deps: Deps): Promise<void> {
   const row = orNotFound(await cases.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
   ctx.status = 303
@@ -242,7 +244,6 @@ async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/tort/show', tortPage(read, beside, reader))
 }
 
-// What the page and the forms of a case read of a request.
 
 async function readTort(ctx: Ctx, deps: Deps): Promise<TortRead> {
   const {ability, actor} = ctx.state.caller
@@ -256,7 +257,7 @@ async function readTort(ctx: Ctx, deps: Deps): Promise<TortRead> {
   return {finding, row, of: subject, bar: bar?.what ?? null, steps: row ? await stepsOf(deps.db, row.id) : []}
 }
 
-/** Whoever is shown a name is on record. */
+/** Records in the audit trail that the user viewed the names of people who may be liable. */
 async function noteViewed(ctx: Ctx, deps: Deps, {row, steps}: TortRead): Promise<void> {
   const {caller} = ctx.state
   if (row && can(caller.ability, 'confide', 'TortCase', row) && steps.some(({persons}) => persons !== null))

@@ -24,7 +24,7 @@ declare module '#core' {
   }
 }
 
-/** A case is known by the title of its finding. */
+/** Loads the display name of each tort case, which is the title of its finding. */
 async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('tortCase')
@@ -35,15 +35,20 @@ async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>
   return new Map(rows.map(({id, title}) => [id, title]))
 }
 
-/** Ties, by the ids of findings: cases that are closed to an auditor, and those whose auditor in charge is impaired. */
+/**
+ * The keys of two lists of finding IDs that permissions depend on. `barredTortsKey` lists the tort cases that an
+ * auditor may not access, and `tortsToHandOverKey` the cases whose auditor in charge has impaired independence.
+ */
 export const barredTorts = 'audit.barred-torts'
 export const tortsToHandOver = 'audit.torts-to-hand-over'
 
 /**
- * The audit unit and the governor see where each case stands, and its money. 'confide': who may be liable, the notes,
- * the files and the history are for the governor, the head of the unit and the one auditor in charge. The agency sees
- * nothing, since its own head or contact may be the one. 'settle': handing a case over, and ending it early. An
- * auditor who is impaired with regard to the agency sees nothing of its cases.
+ * The tort case entity and its permissions. The audit unit and the governor can read each case's status and amounts.
+ * `confide` covers who may be liable, the notes, the files and the history. It is for the governor, the chief audit
+ * executive and the auditor in charge.
+ * `settle` covers handing a case over and closing it early.
+ * The agency has no access, because its own head or contact may be liable. An auditor who is not independent of the
+ * agency has no access to its cases either.
  */
 export const cases = entity('tortCase', {
   subject: 'TortCase',
@@ -76,7 +81,7 @@ export const steps = withEvents('tortStep', {
   event: 'audit.tort',
   own: ['recordedAt', 'recordedByName'],
   known: ['kind'],
-  // the event's reason
+  // The event already stores this value as its reason.
   unlogged: ['withdrawnReason'],
 })
 
@@ -102,7 +107,7 @@ export const tortRecords: Record<string, RecordKind> = {
 export const caseOf = (db: Reader, ability: Ability, findingId: string): Promise<TortCaseTable | undefined> =>
   cases.all(db, ability).where('findingId', '=', findingId).executeTakeFirst()
 
-/** In the order in which they were recorded, with those that were withdrawn. */
+/** Lists the steps of a tort case in recording order, including withdrawn steps. */
 export const stepsOf = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
   db.selectFrom('tortStep').selectAll().where('caseId', '=', caseId).orderBy('id').execute()
 
@@ -124,7 +129,7 @@ const findingColumns = [
   'finding.receivedOn',
 ] as const
 
-/** Open cases, closed ones, or those of these findings. */
+/** Selects the open tort cases, the closed cases, or the cases of the given finding IDs. */
 export type Which = 'open' | 'closed' | readonly string[]
 
 type Begun = {rows: SqlCondition; ids: readonly string[] | undefined}
@@ -149,7 +154,10 @@ const begun = (db: Reader, {rows, ids}: Begun) =>
     .where(rows)
     .$if(ids !== undefined, (query) => query.where('tortCase.findingId', 'in', ids ?? []))
 
-/** Damage in an open finding is followed up from its issue, before anybody has recorded a step. */
+/**
+ * Builds a query for open findings that state damage but have no tort case yet. The damage is tracked from the
+ * finding's issue, before any step is recorded.
+ */
 const notBegun = (db: Reader, {rows, findings, ids}: NotBegun) =>
   db
     .selectFrom('finding')
@@ -167,7 +175,7 @@ const notBegun = (db: Reader, {rows, findings, ids}: NotBegun) =>
       not(exists(selectFrom('tortCase').select('tortCase.id').whereRef('tortCase.findingId', '=', 'finding.id'))),
     )
 
-/** All findings that have a case or may get one, whoever asks. */
+/** Builds a query for all findings that have a tort case or state damage. Does not check permissions. */
 export const findingsInTort = (db: Reader) =>
   db
     .selectFrom('finding')
@@ -183,7 +191,9 @@ export async function countOpenTorts(db: Reader, ability: Ability): Promise<numb
   return Number(open.count) + Number(waiting.count)
 }
 
-/** `id` is the finding's. `caseId` is null until a step was recorded. */
+/**
+ * A tort case's status for lists and panels. `id` is the finding's ID, and `caseId` is null until the case is opened.
+ */
 export type Tort = Standing &
   Pick<FindingTable, 'state' | 'damage'> & {
     id: string
@@ -212,7 +222,10 @@ const stepRows = cachedQuery((db: Reader, which: Begun) =>
 
 const waitingRows = cachedQuery((db: Reader, which: NotBegun) => notBegun(db, which).select(findingColumns))
 
-/** Where the cases stand, with nothing that is confidential. All its queries are asked at once. */
+/**
+ * Lists the statuses of the tort cases that the user may read, without confidential details. The queries run
+ * concurrently.
+ */
 export async function tortsOf(db: Reader, ability: Ability, which: Which, today: Day): Promise<Tort[]> {
   if (which.length === 0) return []
   const begun = begunOf(ability, which)

@@ -1,4 +1,5 @@
-// Keeps the cases of an agency from auditors who are impaired with regard to it, through their abilities.
+// Supplies the data with which permissions hide an agency's tort cases from auditors who are not independent of that
+// agency.
 import {cachedQuery, hasRole, type Listener, type Reader, type Recorded, type TiesOf} from '#core'
 import {holders, invalidateAbility} from '#services/accounts'
 import {barsInEach} from '../finding/bars.ts'
@@ -6,7 +7,10 @@ import {barredTorts, findingsInTort, tortsToHandOver} from './tort.store.ts'
 
 const allInTort = cachedQuery(findingsInTort)
 
-/** The head of the unit is barred from no case, because only he hands one over. He gets those that need it. */
+/**
+ * Lists the tort cases that an auditor may not access. The chief audit executive is never barred, because nobody else
+ * can hand a case over, and instead gets the list of cases that need a handover.
+ */
 export const tortTies: TiesOf = async (db, actor, day) => {
   const isHead = hasRole(actor, 'chief-auditor')
   if (!isHead && !hasRole(actor, 'auditor')) return {}
@@ -20,7 +24,7 @@ export const tortTies: TiesOf = async (db, actor, day) => {
   return isHead ? {[tortsToHandOver]: ids} : {[barredTorts]: ids}
 }
 
-/** Abilities are cached, so those of auditors are renewed when a record changes from which these ties follow. */
+/** Invalidates the auditors' cached permissions when a record that affects their access to tort cases changes. */
 export const renewTortTies: Listener = {
   hears: ['Impairment', 'AuditorKin', 'Auditor', 'Official', 'Engagement', 'Finding', 'TortCase'],
   async listen({db, today}, events) {
@@ -46,7 +50,8 @@ async function concerns(db: Reader, changes: Recorded[], auditors: {officialId: 
   if (changes.some(({subjectId}) => auditors.some(({officialId}) => officialId === subjectId))) return true
   const ids = changes.flatMap(({subject, subjectId}) => (subject !== 'Official' && subjectId) || [])
   if (ids.length === 0) return false
-  // of the teams, only one that advises an agency impairs its members
+  // A change of team matters only in a consulting engagement, because advising an agency impairs the members'
+  // independence.
   const advice = db.selectFrom('engagement').select('id').where('id', 'in', ids).where('kind', '=', 'consulting')
   const damage = findingsInTort(db).where('finding.id', 'in', ids)
   return Boolean((await advice.executeTakeFirst()) ?? (await damage.executeTakeFirst()))

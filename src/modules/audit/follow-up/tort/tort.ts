@@ -1,4 +1,5 @@
-// Tort liability for a finding's damage. The agency and the Ministry of Finance take the steps; the auditors follow them.
+// Tort liability for the damage stated in a finding. The agency and the Ministry of Finance conduct the case, and the
+// auditors track its steps.
 
 import {addDays, addYears, type Day} from '#thai'
 import {findingPath} from '../finding/finding.ts'
@@ -8,7 +9,10 @@ import type {StepKind, TortStepTable} from './tables.ts'
 export const tortsPath = '/audit/torts'
 export const tortPath = (findingId: string): string => `${findingPath(findingId)}/tort`
 
-/** The time limits, which are all settings `audit.tort.<limit>`: none of them was read in the law. */
+/**
+ * The time limits of a tort case. Each is a setting, `audit.tort.<limit>`, because none has been verified against the
+ * text of the law.
+ */
 export const limitNames = [
   'reportDays',
   'committeeDays',
@@ -26,12 +30,15 @@ export const limitNames = [
 export type Limit = (typeof limitNames)[number]
 export type Limits = Record<Limit, number>
 
-/** A step that counts, without what is confidential. */
+/** The non-confidential columns of a tort step that has not been withdrawn. */
 export type Step = Pick<TortStepTable, 'kind' | 'onDay' | 'outcome' | 'amount' | 'occurredOn' | 'nextDueOn'>
 
 export type Damaged = Pick<FindingTable, 'damage' | 'issuedOn' | 'receivedOn'>
 
-/** The stages of a case in order, each with the steps of which one completes it. Words `tort.stage.<stage>`. */
+/**
+ * The stages of a tort case in order, each with the step types that can complete it. Their labels are the messages
+ * `tort.stage.<stage>`.
+ */
 export const stages = {
   report: ['reported'],
   committee: ['committee'],
@@ -72,8 +79,9 @@ const lastOf = (steps: readonly Step[], ...kinds: StepKind[]) => steps.findLast(
 const decisionOf = (steps: readonly Step[]) => lastOf(steps, ...stages.order)
 
 /**
- * `amount` is that of the order in force; before it, of the latest who judged it; before them, the damage. A case that
- * was closed before anybody judged it leaves nothing owed.
+ * Calculates the amounts owed, recovered and outstanding in a tort case. The amount owed comes from the order in force,
+ * or else the latest report, ruling or opinion, or else the finding's damage. Nothing is outstanding in a case that was
+ * closed before any ruling.
  */
 export function moneyOf({damage}: Pick<Damaged, 'damage'>, steps: readonly Step[]) {
   const basis = decisionOf(steps) ?? lastOf(steps, 'reported', 'ruling', 'opinion')
@@ -84,14 +92,17 @@ export function moneyOf({damage}: Pick<Damaged, 'damage'>, steps: readonly Step[
   return {amount, basis: basis?.kind ?? null, recovered, outstanding: Math.max(0, amount - recovered)}
 }
 
-/** The step the case rests on. Payments move nothing, nor does a late opinion that agrees with the order. */
+/**
+ * Returns the step that determines the case's current stage. Ignores payments, and a ministry opinion that arrives
+ * after the order and agrees with it.
+ */
 function reachedIn(steps: readonly Step[]): Step | undefined {
   const last = steps.findLast(({kind}) => kind !== 'payment')
   const decision = decisionOf(steps)
   return last?.kind === 'opinion' && decision && decision.amount === last.amount ? decision : last
 }
 
-/** What comes next. Null once the case is closed. */
+/** Returns the next stage of a tort case, or null if the case is closed. */
 export function nextStage(finding: Pick<Damaged, 'damage'>, steps: readonly Step[]): Stage | null {
   const reached = reachedIn(steps)
   if (!reached || reached.kind === 'payment') return 'report'
@@ -100,8 +111,9 @@ export function nextStage(finding: Pick<Damaged, 'damage'>, steps: readonly Step
 }
 
 /**
- * The steps that can be recorded now, those of the next stage first. Money may come at any time; an order need not wait
- * for the ministry, and can be replaced; a case can end early.
+ * Lists the step types that can be recorded now, starting with those of the next stage. Also allowed out of sequence
+ * are a payment, a late ministry opinion, an order that precedes that opinion or replaces an earlier order, and an
+ * early closing.
  */
 export function possibleSteps(finding: Pick<Damaged, 'damage'>, steps: readonly Step[]): StepKind[] {
   const next = nextStage(finding, steps)
@@ -118,7 +130,7 @@ export function possibleSteps(finding: Pick<Damaged, 'damage'>, steps: readonly 
 
 export type Limitation = {limit: Limit; from: Day; endsOn: Day}
 
-/** The limitation periods that run, the one that ends first at the front. They stop with the order. */
+/** Lists the running limitation periods, earliest end date first. They stop running once an order to pay is made. */
 function limitationsOf(steps: readonly Step[], limits: Limits): Limitation[] {
   if (lastOf(steps, 'closed') || decisionOf(steps)?.kind === 'order') return []
   if (reachedIn(steps)?.kind === 'no-liability') return []
@@ -135,7 +147,10 @@ function limitationsOf(steps: readonly Step[], limits: Limits): Limitation[] {
     .sort((one, other) => one.endsOn.localeCompare(other.endsOn))
 }
 
-/** `by`: the setting from which the day follows, or null where a letter set it. */
+/**
+ * A due date in a tort case. `by` names the time limit from which the date is calculated, or is null if a letter set
+ * the date.
+ */
 export type Due = {on: Day; by: Limit | null}
 
 function dueOf(finding: Damaged, steps: readonly Step[], next: Stage | null, limits: Limits): Due | null {
@@ -150,7 +165,10 @@ function dueOf(finding: Damaged, steps: readonly Step[], next: Stage | null, lim
   return from === null ? null : {on: addDays(from, limits[by]), by}
 }
 
-/** Where a case stands: its money, what is next and by when. Nothing is due later than a limitation period ends. */
+/**
+ * Calculates a tort case's amounts, next stage and due date. The due date is never later than the end of a limitation
+ * period.
+ */
 export function standingOf(finding: Damaged, steps: readonly Step[], limits: Limits) {
   const next = nextStage(finding, steps)
   const limitations = limitationsOf(steps, limits)

@@ -1,4 +1,5 @@
-// The occurrences of an auditor's yearly duties: the code of ethics and the hours of training.
+// Lists the occurrences of an auditor's yearly duties: acknowledging the code of ethics, and completing the training
+// hours.
 import type {Occurrence} from '#core/rules'
 import {
   allocateActs,
@@ -18,7 +19,7 @@ export type AuditorService = {
   /** The fiscal years for which the office keeps audit records, oldest first. */
   years: readonly number[]
   recordsBeginOn: Day | null
-  /** For a date after today, the answer is that of today. */
+  /** Whether the official was an auditor on a date. A future date is treated as today. */
   isAuditorOn(day: Day): boolean
   law: Deadlines<'ethics', 'hours'>
 }
@@ -28,7 +29,10 @@ const servedYears = ({years, isAuditorOn}: AuditorService) => years.filter((year
 const withYearsOfActs = (years: readonly number[], acts: readonly YearlyAct[]): number[] =>
   [...new Set([...years, ...acts.map(({day, forYear}) => forYear ?? fiscalYearOf(day))])].sort((a, b) => a - b)
 
-/** A year is judged if it has an acknowledgement, or if the official was an auditor on its deadline. */
+/**
+ * Lists the years in which the ethics rule is checked: years with an acknowledgement, and years on whose deadline the
+ * official was an auditor.
+ */
 export function ethicsOccurrences(service: AuditorService, rows: readonly AuditorAcknowledgementTable[]): Occurrence[] {
   const {today, isAuditorOn, law} = service
   const acts = rows.map((row) => ({day: row.acknowledgedOn, forYear: row.fiscalYear})).filter(({day}) => day <= today)
@@ -50,7 +54,10 @@ export function ethicsOccurrences(service: AuditorService, rows: readonly Audito
 const totalHours = (trainings: readonly {minutes: number}[]) =>
   hoursOf(trainings.reduce((sum, {minutes}) => sum + minutes, 0))
 
-/** A year is judged if its hours were reached, or if the official was an auditor at its end. */
+/**
+ * Lists the years in which the training rule is checked: years in which the required hours were reached, and years at
+ * whose end the official was an auditor.
+ */
 export function trainingOccurrences(service: AuditorService, rows: readonly AuditorTrainingTable[]): Occurrence[] {
   const {today, isAuditorOn, law} = service
   const acts = rows

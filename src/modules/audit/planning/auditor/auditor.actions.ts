@@ -15,7 +15,10 @@ import {
 } from './auditor.store.ts'
 import {ethicsRule, hoursOf, independenceRule, minutesOf} from './auditor.ts'
 
-/** @throws Refusal not-found: no auditor this reader may see; forbidden */
+/**
+ * Loads an auditor and checks the permission for `action`.
+ * @throws Refusal not-found: the auditor does not exist or is not visible to the user; forbidden
+ */
 async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promise<AuditorRow> {
   const row = orNotFound(await visibleAuditor(tx.db, tx.ability, id))
   tx.require(action, 'Auditor', row)
@@ -24,7 +27,7 @@ async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promis
 
 /**
  * Records a duty that an auditor has besides auditing.
- * @throws Refusal invalid at `agencyId`: no agency the actor may see
+ * @throws Refusal invalid at `agencyId`: unknown agency
  */
 export async function recordDuty(tx: Tx, id: string, duty: Duty): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'record')
@@ -33,7 +36,10 @@ export async function recordDuty(tx: Tx, id: string, duty: Duty): Promise<void> 
   await duties.add(tx, {officialId: id, ...duty}, 'duty-recorded', {unitId})
 }
 
-/** Sets or changes the last day of a duty. @throws Refusal invalid at `toDay`; conflict when changed meanwhile */
+/**
+ * Sets or changes the end date of an auditor's other duty.
+ * @throws Refusal invalid at `toDay`; conflict: the duty has changed meanwhile
+ */
 export async function finishDuty(tx: Tx, id: string, dutyId: string, end: {toDay: Day; version: number}) {
   const {unitId} = await auditorFor(tx, id, 'record')
   const duty = await duties.locked(tx, dutyId, null, {officialId: id})
@@ -42,7 +48,7 @@ export async function finishDuty(tx: Tx, id: string, dutyId: string, end: {toDay
   await duties.change(tx, duty, {toDay: end.toDay}, 'duty-ended', {unitId})
 }
 
-/** Unlike a duty that has ended, one that was entered by mistake bars nobody for a year. */
+/** Deletes a duty that was entered by mistake. Unlike ending a duty, this leaves no one-year cooling-off period. */
 export const dutyWithdrawal = duties.withdrawal({
   parent: (tx, id) => auditorFor(tx, id, 'record'),
   version: 'none',
@@ -50,13 +56,17 @@ export const dutyWithdrawal = duties.withdrawal({
     duties.remove(tx, duty, 'duty-withdrawn', {unitId, reason}),
 })
 
-/** @throws Refusal invalid at `heldOn`: in the future */
+/**
+ * Records a training course that an auditor attended.
+ * @throws Refusal invalid at `heldOn`: the date is in the future
+ */
 export async function recordTraining(tx: Tx, id: string, input: Training): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'train')
   const {topic, heldOn, hours} = input
   const act = {dateField: 'heldOn', day: heldOn, fiscalYear: input.fiscalYear}
   validateYearlyAct(tx, act)
-  // A whole course must not go to an earlier year that lacks a few hours, unless somebody says so.
+  // By default a course counts for the year in which it was held. Otherwise a whole course could be allocated to an
+  // earlier year that lacks only a few hours.
   const fiscalYear = input.fiscalYear ?? fiscalYearOf(heldOn)
   const row = {officialId: id, topic, heldOn, fiscalYear, minutes: minutesOf(hours)}
   await trainings.add(tx, row, 'training-recorded', {unitId, after: {hours}})
@@ -69,7 +79,7 @@ export const trainingWithdrawal = trainings.withdrawal({
     trainings.remove(tx, row, 'training-removed', {unitId, before: {hours: hoursOf(row.minutes)}}),
 })
 
-/** A correction that states no year keeps the stored year. */
+/** The input for correcting the date of a yearly act. A null `fiscalYear` keeps the stored year. */
 type CorrectedAct<DateField extends string> = Reasoned & Record<DateField, Day> & {fiscalYear: number | null}
 
 export const trainingCorrection = trainings.correction({
@@ -83,7 +93,7 @@ export const trainingCorrection = trainings.correction({
   },
 })
 
-/** Records that an auditor knows and keeps the code of ethics. Nobody can declare this for him. */
+/** Records an auditor's acknowledgement of the code of ethics. Nobody can do this on the auditor's behalf. */
 export async function acknowledgeEthics(tx: Tx, deps: Deps, id: string, input: Acknowledgement): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'acknowledge')
   const act = {dateField: 'acknowledgedOn', day: input.acknowledgedOn ?? tx.today, fiscalYear: input.fiscalYear}
@@ -109,7 +119,10 @@ export const acknowledgementWithdrawal = acknowledgements.withdrawal({
     acknowledgements.remove(tx, row, 'acknowledgement-withdrawn', {unitId, reason}),
 })
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Loads an audit unit and checks that the user may confirm its independence.
+ * @throws Refusal not-found, forbidden
+ */
 async function unitToConfirm(tx: Tx, unitId: string) {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()

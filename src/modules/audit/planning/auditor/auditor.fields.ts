@@ -20,7 +20,7 @@ export const checkPeriod = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null
 
 const mostHours = 400
 
-/** Hours as typed (`6`, `1.5`), in steps of a quarter. */
+/** Parses a number of hours, such as `6` or `1.5`, which must be a multiple of a quarter of an hour. */
 const hours = z
   .string()
   .nullish()

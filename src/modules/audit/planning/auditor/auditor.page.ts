@@ -19,7 +19,7 @@ type UnitRead = {
 
 type ListRead = {rows: AuditorRow[]; standings: Map<string, Standing>; units: UnitRead[]; isUnlisted: boolean}
 
-/** The independence of the audit unit and of its auditors. */
+/** Builds the page on the independence of the audit unit and its auditors. */
 export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ability, lang, today, t}: PageReader) {
   const title = t('audit.auditors.title')
   return {
@@ -94,7 +94,7 @@ type OneRead = {
   history: History
 }
 
-/** One auditor: other duties, training, and the code of ethics. */
+/** Builds the page of one auditor, with other duties, training and acknowledgements of the code of ethics. */
 export function auditorPage({row, standing, records, panels, history}: OneRead, {ability, lang, today, t}: PageReader) {
   const path = auditorPath(row.id)
   const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)

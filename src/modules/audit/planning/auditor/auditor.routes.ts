@@ -57,13 +57,16 @@ const group = {messages: 'audit', keyOf: (name: string) => `audit.${name}`}
 const listCrumb = (t: Translate) => ({label: t('audit.auditors.title'), href: auditorsPath})
 const correctionFields = {fiscalYear: correctedYearField, reason: correctionReason}
 
-/** The help of a yearly act's date, with the number of months that the rule allows until the next act. */
+/**
+ * Builds the help text for the date field of a yearly duty. The text states how many months the rule allows until the
+ * duty is due again.
+ */
 async function nextDueHelp(deps: Deps, rule: string, help: string) {
   const law = await deadlines(deps, deps.db, {}, {months: {rule, name: 'months'}})
   return {help, values: {months: law.number('months', deps.clock.today())}}
 }
 
-/** The independence of the audit unit and of each of its auditors. */
+/** Registers the pages and forms on the independence of the audit unit and its auditors. */
 export function auditorRoutes(router: Routes, deps: Deps): void {
   const auditorFor = (action: Action<'Auditor'>) => async (ctx: Ctx) => {
     const row = await auditorOf(ctx, deps)
@@ -228,7 +231,7 @@ async function loadAuditors(ctx: Ctx, deps: Deps) {
   return auditorsPage({rows, standings: found, units, isUnlisted}, readerOf(ctx, deps))
 }
 
-/** The auditor named by the address, if this reader may see it. */
+/** Loads the auditor whose ID is in the URL, if the user may see that auditor. */
 async function auditorOf(ctx: Ctx, deps: Deps): Promise<AuditorRow> {
   return orNotFound(await visibleAuditor(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }

@@ -15,7 +15,10 @@ import {auditorForm} from './resolving-forms.ts'
 
 type Official = Awaited<ReturnType<typeof everPostedAuditors>>[number]
 
-/** Officials posted to an audit unit. A former auditor keeps the results of the years in the unit. */
+/**
+ * Supplies the compliance rules with facts about officials posted to an audit unit. A former auditor keeps the results
+ * for the years spent in the unit.
+ */
 export const auditorRuleSubject: RuleSubject = {
   subject: auditor,
   record: 'Auditor',
@@ -30,7 +33,7 @@ export const auditorRuleSubject: RuleSubject = {
     return fullBatch(which, select, (officials) => readAuditors(deps, officials, on))
   },
   mend: auditorForm,
-  // A change of the personnel file may say that an official has joined or left the unit.
+  // A change to a personnel file triggers a new check, because the official may have joined or left the unit.
   touchedBy: {
     hears: ['Official'],
     async ids(db, events) {
@@ -72,7 +75,8 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     const isOwn = ({officialId}: {officialId: string}) => officialId === id
     const ethics = ethicsOccurrences(service, records.acknowledgements.filter(isOwn))
     const training = trainingOccurrences(service, records.trainings.filter(isOwn))
-    // A recorded duty is excused only by a posting whose date shows that the official joined the unit later.
+    // For other duties, an undated posting counts from the first appointment. A duty is therefore excused only if a
+    // dated posting shows that the official joined the unit later.
     const tenure = {today, judgedFrom, isAuditorOn: (day: Day) => isPostedOn(day, enteredOn)}
     const duties = records.duties.filter(isOwn)
     const seats = duties.filter(({kind}) => kind === 'committee')
@@ -103,9 +107,11 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
   })
 }
 
-/** Lists the past fiscal years since `beginsOn` at whose end the audit module was on, and the running year. */
+/**
+ * Lists the current fiscal year, and each past fiscal year since `beginsOn` at whose end the audit module was enabled.
+ */
 async function yearsInUse({db}: Deps, beginsOn: Day, today: Day): Promise<number[]> {
-  // A check of an earlier year finds no duty that the office's records could have answered.
+  // No yearly duties are checked for a year before the office's records begin.
   if (fiscalYearOf(today) < fiscalYearOf(beginsOn)) return []
   const years: number[] = []
   for (const year of fiscalYearsBetween(beginsOn, today).slice(0, -1)) {

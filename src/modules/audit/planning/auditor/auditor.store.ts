@@ -22,7 +22,7 @@ const ofAuditor = {subject: 'Auditor', of: 'officialId', event: 'audit.auditor'}
 const recorded = ['recordedAt', 'recordedByName'] as const
 
 export const duties = withEvents('auditorDuty', {...ofAuditor, as: {kind: 'dutyKind'}, known: ['what']})
-/** Their events say the hours. */
+/** The auditors' training records. Their events log hours instead of the stored minutes. */
 export const trainings = withEvents('auditorTraining', {...ofAuditor, own: recorded, unlogged: ['minutes']})
 export const acknowledgements = withEvents('auditorAcknowledgement', {
   ...ofAuditor,
@@ -37,7 +37,10 @@ export const confirmations = withEvents('independenceConfirmation', {
   as: {confirmedOn: 'day'},
 })
 
-/** Officials in service who are posted to an internal audit unit. An account with the role makes nobody an auditor. */
+/**
+ * Builds a query for serving officials who are posted to an internal audit unit. The posting makes someone an auditor,
+ * not the role of their account.
+ */
 export const postedAuditors = (db: Reader) =>
   db
     .selectFrom('official')
@@ -45,7 +48,7 @@ export const postedAuditors = (db: Reader) =>
     .where('unit.kind', '=', 'audit-unit')
     .where('official.status', '<>', leftService)
 
-/** The same without those past their day of retirement, as a subquery. */
+/** Builds a subquery for the IDs of posted auditors who have not reached their retirement date. */
 export const presentAuditorIds = (db: Reader, today: Day) =>
   postedAuditors(db)
     .select('official.id')
@@ -65,7 +68,7 @@ const columns = [
 
 export type AuditorRow = Awaited<ReturnType<typeof visibleAuditors>>[number]
 
-/** Ordered by name. */
+/** Lists the auditors that the user may read, ordered by name. */
 export const visibleAuditors = (db: Reader, ability: Ability) =>
   postedAuditors(db)
     .select(columns)
@@ -81,7 +84,10 @@ export const visibleAuditor = (db: Reader, ability: Ability, id: string): Promis
     .where(visible(ability, 'read', 'Auditor', 'official'))
     .executeTakeFirst()
 
-/** As a subquery. Former auditors too, or their results would vanish from past days and years when they leave. */
+/**
+ * Builds a subquery for the IDs of auditors that the user may read. Former auditors are included, so that their past
+ * compliance results stay visible.
+ */
 export function visibleAuditorIds(db: Reader, ability: Ability) {
   const postings = db
     .selectFrom('officialPosting')
@@ -95,14 +101,17 @@ export function visibleAuditorIds(db: Reader, ability: Ability) {
     .where(visible(ability, 'read', 'Auditor', 'auditor'))
 }
 
-/** For a check: the auditors with these ids, or the next ones after an id. */
+/** Loads a batch of current auditors for a compliance check, either by ID or as the next page after an ID. */
 export async function auditorsToJudge(db: Reader, which: Batch): Promise<AuditorRow[]> {
   if ('ids' in which)
     return readInBatches(which.ids, (ids) => postedAuditors(db).select(columns).where('official.id', 'in', ids))
   return readBatch(postedAuditors(db).select(columns), 'official.id', which)
 }
 
-/** The same for another day: officials who were then posted to the units that are audit units today. */
+/**
+ * Loads a batch of auditors for a compliance check as of `day`: the officials who were then posted to the units that
+ * are audit units today.
+ */
 export async function auditorsToJudgeOn(db: Reader, which: Batch, day: Day) {
   const units = await auditUnits(db, day)
   const unitIds = units.map(({id}) => id)
@@ -136,7 +145,10 @@ export const acknowledgementsOfPosted = (db: Reader, id: string) =>
     .where('official.id', '=', id)
     .execute()
 
-/** Lists an auditor's trainings, latest first, with the same conventions as `acknowledgementsOfPosted`. */
+/**
+ * Lists an auditor's trainings, latest first. An auditor without any has one row of nulls, and a former auditor has no
+ * row.
+ */
 export const trainingsOfPosted = (db: Reader, id: string) =>
   postedAuditors(db)
     .leftJoin('auditorTraining as act', 'act.officialId', 'official.id')
@@ -166,7 +178,7 @@ export type AuditUnit = {
   unitId: string
   provinceId: string
   name: string
-  /** The unit that an audit unit reports to. */
+  /** The name of the unit that the audit unit reports to. */
   aboveName: string | null
   aboveKind: string | null
   confirmedOn: Day | null
@@ -190,11 +202,16 @@ const openUnits = cachedQuery((db: Reader, {day}: {day: Day | undefined}) =>
     .orderBy('unit.id'),
 )
 
-/** All open internal audit units; a province has one. With a day, `confirmedOn` is as it was on that day. */
+/**
+ * Lists the open internal audit units, of which a province has one. If `day` is given, `confirmedOn` is the last
+ * confirmation of independence up to that date.
+ */
 export const auditUnits = async (db: Reader, day: Day | null = null): Promise<AuditUnit[]> =>
   (await openUnits(db, {day: day ?? undefined})).map((row) => ({...row, unitId: row.id}))
 
-/** The records of these auditors, with a constant number of queries. */
+/**
+ * Loads the other duties, trainings and ethics acknowledgements of these auditors, with a constant number of queries.
+ */
 export async function recordsOf(db: Reader, ids: string[]): Promise<AuditorRecords> {
   if (ids.length === 0) return {duties: [], trainings: [], acknowledgements: []}
   return awaitAll({

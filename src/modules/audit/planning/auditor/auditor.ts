@@ -1,11 +1,11 @@
-// An auditor: an official posted to an internal audit unit, with everything that affects his independence and
-// proficiency.
+// Definitions for the independence and proficiency of auditors. An auditor is an official posted to an internal audit
+// unit.
 import type {AuditorDutyTable} from '../../tables.ts'
 
 /** Duties that an auditor may not have (internal audit rule of the Ministry of Finance). */
 export const incompatibleDuties = ['finance', 'accounting', 'procurement', 'core-mission'] as const
 
-/** Membership of a committee should be avoided. */
+/** All types of duty besides auditing: the forbidden duties, and committee membership, which is only discouraged. */
 export const dutyKinds = [...incompatibleDuties, 'committee'] as const
 export type DutyKind = (typeof dutyKinds)[number]
 
@@ -19,12 +19,12 @@ export const ethicsRule = 'comptroller-general/code-of-ethics-acknowledged'
 export const trainingRule = 'internal-auditors/auditor-training-hours'
 export const independenceRule = 'internal-auditors/independence-confirmed-yearly'
 
-/** Whether somebody has a duty on a day. */
+/** Whether the period of a duty includes the date. */
 export const isHeldOn = ({fromDay, toDay}: Pick<AuditorDutyTable, 'fromDay' | 'toDay'>, day: string): boolean =>
   fromDay <= day && (toDay === null || day <= toDay)
 
-/** Hours as stored. Exact, because only quarters are accepted. */
+/** Converts hours to minutes for storage. The result is a whole number, because only quarter hours are accepted. */
 export const minutesOf = (hours: number): number => hours * 60
 
-/** Minutes as hours, exact to two decimals. */
+/** Converts stored minutes to hours. The result has at most two decimals. */
 export const hoursOf = (minutes: number): number => minutes / 60

@@ -1,4 +1,5 @@
-// The duties that an official held besides auditing. Each duty stays a breach after it has ended.
+// The duties that an auditor has had besides auditing, for the compliance rules. A duty remains a breach after it has
+// ended.
 import {translator} from '#core'
 import type {Occurrence} from '#core/rules'
 import {addDays, type Day} from '#thai'
@@ -6,7 +7,9 @@ import type {AuditorDutyTable} from '../../tables.ts'
 
 type Service = {today: Day; judgedFrom: Day; isAuditorOn(day: Day): boolean}
 
-/** Leaves room for the auditor's name and the dates in the label of a result. */
+/**
+ * Limits a duty's description, so that the auditor's name and the dates also fit in the label of a compliance result.
+ */
 const maxDescriptionLength = 100
 
 /** Returns one occurrence for each duty that the official held as an auditor between `judgedFrom` and today. */

@@ -1,4 +1,4 @@
-// The forms that resolve the results of auditors and of the unit's independence.
+// Finds the forms that resolve compliance results about auditors and about the audit unit's independence.
 import {type Action, can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {findActFor} from '#modules/compliance'

@@ -53,7 +53,7 @@ export async function charterEnded(tx: Tx, id: string, ended: Ended): Promise<vo
 
 /**
  * Records the letter that published the charter to all audited agencies.
- * @throws Refusal invalid: before its approval, or in the future
+ * @throws Refusal invalid: the date is before the charter's approval, or in the future
  */
 export async function publishCharter(tx: Tx, id: string, input: Publication): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'propose', input.version)

@@ -5,14 +5,14 @@ export const textFields = {
   text: field.textarea(60_000, {label: 'audit.charter.text', help: 'audit.charter.textHelp', rows: 24}),
 }
 
-/** The day and letter by which something was sent to the agencies. */
+/** The date and number of the letter that published a charter or plan to the agencies. */
 export const publicationFields = {
   publishedOn: field.actDay({label: 'audit.publishedOn'}),
   publishedLetter: field.text(120, {label: 'audit.publishedLetter', help: 'audit.publishedLetterHelp'}),
 }
 export type Publication = Versioned<typeof publicationFields>
 
-/** The yearly review. */
+/** The fields of the charter's yearly review. */
 export const reviewFields = {
   reviewedOn: field.actDay({label: 'audit.charter.reviewedOn'}),
   fiscalYear: countedYearField,

@@ -1,4 +1,4 @@
-// The charter as a paper for the governor.
+// The memorandum that submits the charter to the governor for approval.
 
 import type {Reader} from '#core'
 import {type ApprovalKind, type ApprovalRequest, nameFreezer, text, whenAmended} from '#services/approvals'

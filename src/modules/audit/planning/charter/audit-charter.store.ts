@@ -7,7 +7,7 @@ const eventOptions = {subject: 'AuditCharter', event: 'audit.charter'} as const
 
 export const charters = entity('auditCharter', {
   ...eventOptions,
-  // whoever sees a charter because it was published does not see its drafts
+  // The history needs `inspect`, so that readers of the published charter do not see its drafts.
   historyReadBy: 'inspect',
   name: namesFrom('auditCharter', ({edition}) => `กฎบัตรการตรวจสอบภายใน ฉบับที่ ${edition}`),
   page: {label: 'audit.record.charter', table: 'audit_charter', href: charterPath},
@@ -21,17 +21,17 @@ export const reviews = withEvents('auditCharterReview', {
   of: 'charterId',
   own: ['recordedAt', 'recordedByName'],
   as: {result: 'reviewResult'},
-  // stands in the event as its reason
+  // The event already stores the note as its reason.
   unlogged: ['note'],
 })
 
-/** All editions, the latest first. */
+/** Lists the charter editions that the user may read, latest first. */
 export const visibleCharters = (db: Reader, ability: Ability): Promise<AuditCharterTable[]> =>
   charters.all(db, ability).orderBy('edition', 'desc').orderBy('id', 'desc').execute()
 
 export const charterById = (db: Reader, id: string) => rowById(db, 'auditCharter', id)
 
-/** All editions of these units, the latest first. */
+/** Lists all charter editions of these audit units, latest first. */
 export const chartersOf = (db: Reader, unitIds: string[]): Promise<AuditCharterTable[]> =>
   db.selectFrom('auditCharter').selectAll().where('unitId', 'in', unitIds).orderBy('edition', 'desc').execute()
 
@@ -44,7 +44,10 @@ export const reviewsOf = (db: Reader, charterId: string): Promise<AuditCharterRe
     .orderBy('id', 'desc')
     .execute()
 
-/** Lists a unit's editions, each once for every review. `requestId` is the approval request that awaits a signature. */
+/**
+ * Lists a unit's charter editions joined with their reviews, one row per review. `requestId` is the edition's pending
+ * approval request, if any.
+ */
 export const editionsWithReviews = (db: Reader, unitId: string) =>
   db
     .selectFrom('auditCharter')
@@ -84,8 +87,8 @@ export const supersedeCharters = (db: Writer, {id, unitId}: AuditCharterTable) =
     .execute()
 
 /**
- * For a check: of each audit unit, the charter in force or, if there is none, the draft. Either for these ids, or for
- * the next units after an id.
+ * Loads a batch of charters for a compliance check: each audit unit's charter in force, or else its latest edition. The
+ * batch is selected by ID or as the next page after an ID.
  */
 export async function chartersToJudge(db: Reader, which: Batch): Promise<(AuditCharterTable & {unitName: string})[]> {
   const rows = await db

@@ -26,7 +26,10 @@ const auditCharter: Subject = {
   },
 }
 
-/** The charter in force of each audit unit or, if there is none, the draft, as the rules check it. */
+/**
+ * Supplies the compliance rules with facts about each audit unit's charter in force, or about its draft if no charter
+ * is in force.
+ */
 export const charterRuleSubject: RuleSubject = {
   subject: auditCharter,
   record: 'AuditCharter',

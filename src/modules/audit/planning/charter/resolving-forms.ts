@@ -1,4 +1,5 @@
-// The forms that resolve the results of the audit charter. A plain path belongs to the head of the audit unit.
+// Finds the forms that resolve compliance results about the audit charter. A form returned as a plain path, without a
+// role, is for the chief audit executive.
 
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {findActFor} from '#modules/compliance'
@@ -8,7 +9,7 @@ import {withCountedYear} from '../../yearly-act.ts'
 import {charterActs, type EditionWithReview, editionsWithReviews} from './audit-charter.store.ts'
 import {charterPath, chartersPath} from './audit-charter.ts'
 
-/** The next step towards an approved new edition. */
+/** Returns the form for the next step towards an approved charter edition: drafting, submitting or signing. */
 async function approvalForm(editions: readonly EditionWithReview[], context: MendContext): Promise<ResolvingForm> {
   const pending = editions.find(({state}) => state === 'draft' || state === 'proposed')
   if (!pending) return `${chartersPath}/new`

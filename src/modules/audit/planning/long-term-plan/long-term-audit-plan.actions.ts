@@ -54,8 +54,8 @@ export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermP
 }
 
 /**
- * The draft, locked, if the actor may do this.
- * @throws Refusal not-found, forbidden; conflict: no draft, or changed since
+ * Locks a draft long-term plan and checks the permission for `action`.
+ * @throws Refusal not-found, forbidden; conflict: the plan is not a draft, or has changed meanwhile
  */
 export async function longTermPlanFor(
   tx: Tx,
@@ -70,7 +70,8 @@ export async function longTermPlanFor(
 }
 
 /**
- * @throws Refusal invalid at `fromYear` or `toYear`: another plan covers these years, or an item needs a year outside
+ * Changes the years and strategy of a draft long-term plan.
+ * @throws Refusal invalid at `fromYear` or `toYear`: another plan covers these years, or an item is planned outside
  * them
  */
 export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanInput & {version: number}) {
@@ -88,7 +89,7 @@ export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanIn
   await longTermPlans.change(tx, row, {fromYear, toYear, strategy, edition}, 'edited')
 }
 
-/** A plan cannot lose a year for which it has items. */
+/** Asserts that all items of the plan fall within its new range of years. */
 async function assertItemsFit(tx: Tx, id: string, span: Span): Promise<void> {
   const years = new Set(yearsOf(span))
   const outside = (await itemsOf(tx.db, id)).flatMap((item) =>
@@ -103,9 +104,9 @@ async function assertItemsFit(tx: Tx, id: string, span: Span): Promise<void> {
 }
 
 /**
- * Creates the next edition as a draft with the same items. This edition stays in force until the new one is approved. A
- * rejected edition can be continued too, so that its work is not lost.
- * @throws Refusal conflict: it is waiting for a decision
+ * Creates the next edition as a draft with the same items. The current edition stays in force until the new one is
+ * approved. A rejected edition can also be copied, so that its work is not lost.
+ * @throws Refusal conflict: the edition is neither approved nor rejected, or another plan covers its years
  */
 export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
   const seen = orNotFound(await longTermPlans.one(tx.db, tx.ability, id))
@@ -135,7 +136,10 @@ export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
   return planId
 }
 
-/** Sends the plan to the governor. @throws Refusal conflict: no draft, empty, or items of closed agencies */
+/**
+ * Submits a long-term plan to the governor.
+ * @throws Refusal conflict: the plan is not a draft, has no items, or has items of closed agencies
+ */
 export async function proposeLongTermPlan(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const row = await longTermPlanFor(tx, id, 'propose')
   const why = whyNotProposed(await itemsOf(tx.db, id))
@@ -154,8 +158,8 @@ export async function longTermPlanEnded(tx: Tx, id: string, ended: Ended): Promi
 }
 
 /**
- * The agency must be open and not the audit unit itself, but an earlier choice may stay. The years must be those of the
- * plan.
+ * Validates a long-term plan item. Its years must be within the plan. Its agency must be open and not the audit unit
+ * itself, unless the agency is unchanged.
  */
 async function check(
   tx: Tx,
@@ -184,7 +188,10 @@ const columnsOf = ({what, agencyId, auditableId, kind, years, why}: LongTermItem
   why,
 })
 
-/** @throws Refusal not-found, forbidden; conflict: no draft; invalid at `agencyId` or `years` */
+/**
+ * Adds an item to a draft long-term plan.
+ * @throws Refusal not-found, forbidden; conflict: the plan is not a draft; invalid at `agencyId` or `years`
+ */
 export async function addLongTermItem(tx: Tx, planId: string, input: LongTermItemInput): Promise<string> {
   const plan = await longTermPlanFor(tx, planId, 'draft')
   await check(tx, plan, input, null)
@@ -192,7 +199,10 @@ export async function addLongTermItem(tx: Tx, planId: string, input: LongTermIte
   return items.add(tx, {planId, position, ...columnsOf(input)}, 'item-added', {unitId: plan.unitId})
 }
 
-/** An item of a draft, locked. @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
+/**
+ * Locks a draft long-term plan and one of its items.
+ * @throws Refusal not-found, forbidden; conflict: the plan is not a draft, or the item has changed meanwhile
+ */
 async function itemOf(tx: Tx, planId: string, id: string, version: number | null) {
   const plan = await longTermPlanFor(tx, planId, 'draft')
   return {plan, row: await items.locked(tx, id, version, {planId})}

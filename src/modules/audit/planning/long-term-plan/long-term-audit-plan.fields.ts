@@ -6,7 +6,7 @@ import {auditKinds} from '../../audit-kind.ts'
 const fewestYears = 3
 const mostYears = 5
 
-/** A year of the Buddhist Era. Years of another era are refused with an explanation. */
+/** Builds a field for a fiscal year in the Buddhist Era. A year of another era is rejected with an explanation. */
 const fiscalYear = (name: string) =>
   field.custom(
     {kind: 'number', label: `audit.longTerm.${name}`, help: `audit.longTerm.${name}Help`, max: 4},
@@ -26,7 +26,7 @@ export function checkSpan({fromYear, toYear}: Partial<LongTermPlanInput>): Probl
   return years < fewestYears || years > mostYears ? [problemAt('toYear', 'audit.longTerm.problem.span')] : []
 }
 
-/** At least one of the years of a plan. */
+/** Builds the checkboxes for the years in which an item is audited. At least one year is required. */
 export const yearsField = (years: readonly string[]) =>
   field.custom(
     {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: plainOptions(years)},

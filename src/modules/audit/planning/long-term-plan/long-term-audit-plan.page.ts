@@ -22,12 +22,11 @@ import {
 } from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
 
-// The plan as a table of items and years.
 
-/** `track`: that of its thing in the universe, if it has one. */
+/** A long-term plan item with the audit history (`track`) of its auditable area, if it has an area. */
 type TrackedItem = LongTermItem & {track: TrackRecord | null}
 
-/** `marks` and `totals` are in the order of `years`. */
+/** Builds the table of a plan's items by fiscal year. `marks` and `totals` are in the order of `years`. */
 function matrixOf(row: LongTermAuditPlanTable, items: readonly TrackedItem[], drafts: boolean, t: Translate) {
   const years = yearsOf(row)
   const rows = items.map((item) => rowOf(item, years, drafts, t))
@@ -99,7 +98,7 @@ export const longTermPlanList = (deps: Deps) =>
 type LongTermAuditPlanPageData = {
   row: LongTermAuditPlanTable
   items: TrackedItem[]
-  /** All editions that begin in the same first year. */
+  /** All editions of the plan, which are identified by having the same first year. */
   editions: LongTermAuditPlanTable[]
   papers: ApprovalRef[]
   panels: Panel[]
@@ -158,7 +157,7 @@ function factsOf(row: LongTermAuditPlanTable, lang: PageReader['lang'], t: Trans
   ]
 }
 
-/** What prevents a draft from being proposed, or a note about agencies that no longer exist. */
+/** Builds a warning that lists a draft's items whose agencies have been closed. Such items prevent submission. */
 function noticeOf(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: boolean, t: Translate) {
   const orphans = orphaned(items)
   if (row.state !== 'draft' || orphans.length === 0) return null
@@ -173,7 +172,7 @@ function noticeOf(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: bo
   }
 }
 
-/** A new edition can be started if no other is being written or decided. */
+/** Builds the button that starts a new edition. Returns null while another edition is a draft or awaits a decision. */
 function nextOf(row: LongTermAuditPlanTable, editions: LongTermAuditPlanTable[], may: boolean, t: Translate) {
   const ended = row.state === 'approved' || row.state === 'rejected'
   const making = editions.some((each) => isLive(each) && each.state !== 'approved')

@@ -1,4 +1,4 @@
-// The long-term plan as a paper for the governor.
+// The memorandum that submits the long-term plan to the governor for approval.
 
 import {type Reader, translator} from '#core'
 import {

@@ -173,10 +173,13 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
 
 const items = `${one}/items`
 
-/** `item` is null for a new one. `auditable` is the one that a submitted form names. */
+/**
+ * The record of the item form. `item` is null for a new item, and `auditable` is the auditable area chosen in the
+ * submitted form.
+ */
 type PlanWithItem = LongTermAuditPlanTable & {item: LongTermItem | null; auditable: AuditableRow | undefined}
 
-/** The items of a long-term plan, in its draft and in a copy from paper. */
+/** Registers the forms for a long-term plan's items. They edit a draft, and also correct a plan recorded from paper. */
 export function longTermItemRoutes(router: Routes, deps: Deps): void {
   const form = withCorrection(longTermForms(router, deps), deps, longTermCorrection)
   const itemForm = {

@@ -3,7 +3,7 @@ import {decided} from '../../approval.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {longTermPlanPath} from './long-term-audit-plan.ts'
 
-/** What the trail tells of a long-term plan, and of its items. */
+/** The subject and event prefix under which the audit trail records a long-term plan and its items. */
 export const eventOptions = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
 
 export const longTermPlans = entity('longTermAuditPlan', {
@@ -41,14 +41,17 @@ export async function visibleLongTermPlans(
   return rows.map((row) => ({...row, items: Number(row.items)}))
 }
 
-/** The editions that begin in the same year, the latest first. */
+/** Lists the editions of a long-term plan, latest first. Editions of one plan have the same first year. */
 export const editionsOf = (db: Reader, {unitId, fromYear}: LongTermAuditPlanTable): Promise<LongTermAuditPlanTable[]> =>
   plans(db).where('unitId', '=', unitId).where('fromYear', '=', fromYear).orderBy('edition', 'desc').execute()
 
 export const longTermPlanById = (db: Reader, id: string): Promise<LongTermAuditPlanTable | undefined> =>
   plans(db).where('id', '=', id).executeTakeFirst()
 
-/** All plans of a unit, locked so that nobody else can create one for the same years. */
+/**
+ * Locks the audit unit and lists all its long-term plans. The lock prevents two plans from being created for the same
+ * years.
+ */
 export async function lockedLongTermPlans(db: Writer, unitId: string): Promise<LongTermAuditPlanTable[]> {
   await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
   return plans(db).where('unitId', '=', unitId).orderBy('edition').execute()

@@ -19,15 +19,18 @@ export const itemYears = ({years}: {years: string}): number[] => readJson<number
 
 type StoredPlan = Span & Pick<LongTermAuditPlanTable, 'id' | 'state'>
 
-/** In force, or waiting for a decision. */
+/** Whether a plan is a draft, submitted or in force, as opposed to rejected or superseded. */
 export const isLive = ({state}: Pick<StoredPlan, 'state'>): boolean =>
   state === 'approved' || state === 'proposed' || state === 'draft'
 
-/** The plan in force that an edition beginning in this year replaces. */
+/** Finds the approved plan that starts in `fromYear`. A new edition with that first year replaces it. */
 export const inForceFrom = <P extends StoredPlan>(plans: readonly P[], fromYear: number): P | undefined =>
   plans.find((plan) => plan.state === 'approved' && plan.fromYear === fromYear)
 
-/** The first current plan that covers some of these years already. */
+/**
+ * Finds a draft, submitted or approved plan that already covers any of these years, ignoring the plans in
+ * `excludedIds`.
+ */
 export const overlappingPlan = <P extends StoredPlan>(
   plans: readonly P[],
   {fromYear, toYear}: Span,
@@ -36,11 +39,11 @@ export const overlappingPlan = <P extends StoredPlan>(
 
 type Listed = {what: string; agencyName: string; agencyClosedOn: string | null}
 
-/** Items of agencies that have been closed or merged since. */
+/** Returns the items whose agency has been closed or merged. */
 export const orphaned = <I extends Listed>(items: readonly I[]): I[] =>
   items.filter(({agencyClosedOn}) => agencyClosedOn !== null)
 
-/** What prevents a draft from being proposed, or null. */
+/** Returns the reason why a draft long-term plan cannot be submitted, or null if it can. */
 export function whyNotProposed(items: readonly Listed[]): Message | null {
   if (items.length === 0) return {key: 'audit.longTerm.problem.noItems'}
   const orphans = orphaned(items)

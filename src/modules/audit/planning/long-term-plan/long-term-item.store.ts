@@ -34,9 +34,11 @@ export async function itemsOf(db: Reader, planId: string): Promise<LongTermItem[
   return rows.map(withAgency)
 }
 
-// The things of the universe that a long-term plan is about.
 
-/** The unit's latest universe, and the things of earlier years that these items name. */
+/**
+ * Lists the auditable areas for a long-term plan: those of the unit's latest audit universe, and those of earlier years
+ * that the items refer to.
+ */
 export async function subjectsFor(
   db: Reader,
   {unitId}: LongTermAuditPlanTable,
@@ -50,7 +52,10 @@ export async function subjectsFor(
   return [...latest, ...(await ofUnit.selectAll().where('id', 'in', named).where('fiscalYear', '<', year).execute())]
 }
 
-/** The latest year's row of the thing that an item names or, if it names none, of the one with its agency and name. */
+/**
+ * Finds the latest version of the auditable area that an item refers to. An item without such a reference is matched by
+ * agency and name.
+ */
 export function subjectOf(item: LongTermItemTable, things: readonly AuditableTable[]): AuditableTable | undefined {
   const named = things.find(({id}) => id === item.auditableId)
   if (named) return things.find((thing) => lineageOf(thing) === lineageOf(named))

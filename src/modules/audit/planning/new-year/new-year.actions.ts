@@ -17,7 +17,7 @@ import {suggestedItems} from './suggestions.ts'
 
 const thai = translator('th')
 
-/** A new plan, whose capacity is worked out as last year's was. */
+/** Creates the year's plan, and copies the capacity settings from last year's approved plan. */
 async function planAsLastYear(tx: Tx, {unitId, year}: NewYear): Promise<string> {
   const id = await makePlan(tx, unitId, year)
   const lastPlan = await planOfYear(tx.db, unitId, year - 1)
@@ -30,7 +30,10 @@ async function planAsLastYear(tx: Tx, {unitId, year}: NewYear): Promise<string> 
   return id
 }
 
-/** Locks the year's draft, after making the plan and its universe if there are none. @throws Refusal conflict */
+/**
+ * Locks the year's draft plan, first creating the plan and copying last year's audit universe if they are missing.
+ * @throws Refusal conflict
+ */
 async function openDraft(tx: Tx, before: NewYearRead) {
   const {edition} = await draftOf(tx, before.edition?.planId ?? (await planAsLastYear(tx, before)))
   if (before.copiesUniverse) await copyFromLastYear(tx, before.unitId, before.year)
@@ -38,7 +41,10 @@ async function openDraft(tx: Tx, before: NewYearRead) {
 }
 type Draft = Awaited<ReturnType<typeof openDraft>>
 
-/** Those of its auditors who are still in the unit and may do this audit, or else all who are and may. */
+/**
+ * Returns the audit's previous auditors who are still in the unit and not barred from the audit. If none remain,
+ * returns all auditors who are not barred.
+ */
 async function defaultAuditors(tx: Tx, {unitId, year, auditorIds}: Draft, audit: StaffedAudit): Promise<string[]> {
   const [judged] = await withBarred(tx.db, {unitId, fiscalYear: year}, [{...audit, auditors: auditorIds}], tx.today)
   const free = auditorIds.filter((id) => !judged?.barred.includes(id))
@@ -88,9 +94,10 @@ function isChange(decision: Decision, {carried, drop, isDecided}: UnfinishedAudi
 const auditOf = ({unfinished}: NewYearRead, {key}: Decision) => orNotFound(unfinished.find(({id}) => id === key))
 
 /**
- * Writes into the draft of the year's plan what becomes of unfinished audits. An approved plan gets a new edition.
- * @returns the plan's id; null if nothing changes
- * @throws Refusal invalid; conflict: the plan awaits a decision, or somebody else has decided meanwhile
+ * Records in the year's draft plan whether each unfinished audit is carried over or dropped. An approved plan gets a
+ * new edition.
+ * @returns the plan's ID, or null if nothing changed
+ * @throws Refusal invalid; conflict: the plan awaits approval, or someone else has decided on an audit meanwhile
  */
 export async function decideUnfinished(tx: Tx, before: NewYearRead, decisions: Decision[]): Promise<string | null> {
   const changes = decisions.filter((each) => isChange(each, auditOf(before, each)))
@@ -155,7 +162,11 @@ async function carry(tx: Tx, draft: Draft, audit: UnfinishedAudit, decision: Dec
 
 type Drafting = {items: string[]; scoresReason: string | null; omissionReason: string | null}
 
-/** Adds the ticked suggestions to the year's draft. @returns the plan's id @throws Refusal invalid, conflict */
+/**
+ * Adds the selected suggested items to the year's draft plan.
+ * @returns the plan's ID
+ * @throws Refusal invalid, conflict
+ */
 export async function draftPlan(tx: Tx, before: NewYearRead, input: Drafting): Promise<string> {
   const draft = await openDraft(tx, before)
   const {unitId, year, edition, basis} = draft

@@ -1,4 +1,5 @@
-// The two forms that begin a year's plan, in either order: unfinished audits, and the draft.
+// The two forms that start a year's plan: one decides on unfinished audits, and the other drafts the plan from
+// suggestions. They can be used in either order.
 
 import {can, type Deps, type Translate} from '#core'
 import {conflict, notFound, readJson} from '#lib'
@@ -16,7 +17,7 @@ import {daysLeftOf, type NewYearRead, readNewYear, twinOf} from './new-year.stor
 import {proposeMonths} from './proposed-months.store.ts'
 import {sourceOf, suggestedItems} from './suggestions.ts'
 
-/** Only this fiscal year and the next are planned so. */
+/** Loads the planning data for the requested year, which must be the current or the next fiscal year. */
 async function loadYear(ctx: Ctx, deps: Deps): Promise<NewYearRead> {
   const unitId = await loadOwnUnit(deps, 'draft', 'AnnualAuditPlan')(ctx)
   const today = deps.clock.today()
@@ -93,7 +94,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
       year: read.year,
       ...byRow<Unfinished['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft, ...audit}) => {
         const item = carried ?? twin
-        // what was left open at an earlier saving stays so
+        // An audit that was left undecided when the form was last saved stays undecided by default.
         const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
         return {
           outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',

@@ -1,4 +1,4 @@
-// What the plan of a new year is drafted from.
+// Loads the data from which a new fiscal year's audit plan is drafted.
 
 import type {Ability, Reader} from '#core'
 import {idsOf, readJson} from '#lib'
@@ -26,7 +26,10 @@ import {leftToCopy} from '../universe/universe-import.store.ts'
 
 export type NewYear = {unitId: string; year: number}
 
-/** An empty universe reads as the copy of last year's that either form makes on saving. */
+/**
+ * Loads everything needed to draft a year's plan. If the year's audit universe is empty, returns last year's areas,
+ * which the carry-over and draft forms copy when saved.
+ */
 export async function readNewYear(db: Reader, ability: Ability, {unitId, year}: NewYear, today: Day) {
   const plan = await planOfYear(db, unitId, year)
   const [edition] = await editionsOfPlans(db, plan ? [plan.id] : [])
@@ -53,14 +56,18 @@ export async function readNewYear(db: Reader, ability: Ability, {unitId, year}: 
     basis: await basisOfYear(db, unitId, year),
     agencies: await agenciesById(db),
     postedIds: idsOf(auditors),
-    // whoever leaves during the year is named by hand, for the months that he has
+    // Auditors who leave during the year are not assigned by default. The user can assign them manually for their
+    // remaining months.
     auditorIds: staying.length > 0 ? staying : idsOf(auditors),
   }
 }
 
 export type NewYearRead = Awaited<ReturnType<typeof readNewYear>>
 
-/** The item that somebody has typed or imported for the same audit. It becomes the carried one. */
+/**
+ * Finds a plan item that was entered or imported for the same audit as an unfinished one. Carrying the audit over
+ * reuses that item.
+ */
 export const twinOf = ({planned}: NewYearRead, audit: UnfinishedAudit) =>
   audit.carried || audit.isFieldworkOver
     ? undefined
@@ -68,7 +75,7 @@ export const twinOf = ({planned}: NewYearRead, audit: UnfinishedAudit) =>
 
 type Item = {auditableId: string | null; agencyId: string; what: string}
 
-/** Finds among the year's things the one that an item of any year is about. */
+/** Returns a function that finds this year's auditable area for a plan item of any year. */
 async function thingFinder(db: Reader, things: AuditableTable[], items: Item[]) {
   const ids = items.flatMap(({auditableId}) => auditableId ?? [])
   const rows = ids.length > 0 ? await db.selectFrom('auditable').selectAll().where('id', 'in', ids).execute() : []
@@ -81,13 +88,16 @@ async function thingFinder(db: Reader, things: AuditableTable[], items: Item[]) 
   }
 }
 
-/** Its team, or else the auditors whom last year's plan named. */
+/** Lists the current team of an unfinished audit, or else the auditors named in last year's plan. */
 export async function auditorsOf(db: Reader, {engagement, item}: UnfinishedAudit, today: Day): Promise<string[]> {
   const members = engagement ? (await membersOf(db, engagement.id)).filter((each) => isOnFrom(each, today)) : []
   return members.length > 0 ? members.map(({officialId}) => officialId) : readJson(item?.auditors ?? '[]')
 }
 
-/** The planned person-days less the hours recorded before the new year, and at least one. */
+/**
+ * Estimates the person-days left for an unfinished audit: the planned days less the time recorded before the new year,
+ * and at least one.
+ */
 export async function daysLeftOf(db: Reader, {engagement, item}: UnfinishedAudit, year: number): Promise<number> {
   if (!engagement) return item?.personDays ?? 1
   const {minutes} = await db
@@ -99,7 +109,7 @@ export async function daysLeftOf(db: Reader, {engagement, item}: UnfinishedAudit
   return Math.max(1, Math.ceil(engagement.personDays - daysOfMinutes(Number(minutes ?? 0))))
 }
 
-/** How far the unit is with the plan of a year. */
+/** Loads the unit's progress in preparing a year's audit plan. */
 export async function newYearProgress(db: Reader, {unitId, year}: NewYear, today: Day) {
   const plan = await planOfYear(db, unitId, year)
   const [edition] = await editionsOfPlans(db, plan ? [plan.id] : [])
@@ -112,7 +122,7 @@ export async function newYearProgress(db: Reader, {unitId, year}: NewYear, today
     undecided: unfinished.filter(({isDecided}) => !isDecided).length,
     isDrafted: planned.some(({carriedFromYear}) => carriedFromYear === null),
     isPublished: Boolean(plan?.publishedOn),
-    // a day recorded from paper concludes it without any score
+    // The scores are counted too, because an assessment recorded from paper can be finalised without any.
     isRiskConcluded: isConcluded(assessment) && assessment?.assessed === assessment?.things,
   }
 }

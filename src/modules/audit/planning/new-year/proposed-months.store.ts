@@ -1,4 +1,4 @@
-// The months that the two forms of a new year propose for unfinished audits and for the items of the draft.
+// Proposes the months of carried-over audits and suggested items in a new year's plan.
 import type {Reader} from '#core'
 import {holidayCalendar} from '#services/settings'
 import {daysGone} from '../../fieldwork/team/departure.store.ts'
@@ -26,9 +26,10 @@ async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYea
 }
 
 /**
- * Undecided audits of earlier years come first, also in the draft, because the two forms can be sent in either order.
- * Suggestions that are not ticked come last, so that they take no months from the ticked ones.
- * @returns functions that give the months for the id of an unfinished audit or of a suggestion
+ * Proposes months for unfinished audits and suggested items. Undecided audits of earlier years are always placed first,
+ * because the carry-over form may be submitted after the draft form. Unselected suggestions are placed last, so that
+ * they take no months from the selected ones.
+ * @returns functions that return the months for the ID of an unfinished audit or a suggestion
  */
 export async function proposeMonths(db: Reader, read: NewYearRead, suggestions: readonly Suggestion[] = []) {
   const {unitId, year, today, postedIds} = read
@@ -39,7 +40,8 @@ export async function proposeMonths(db: Reader, read: NewYearRead, suggestions: 
     const judged = audits.length > 0 ? await withBarred(db, {unitId, fiscalYear: year}, staffed, today) : []
     return audits.map((audit, at) => {
       const barred = judged[at]?.barred ?? []
-      // An audit that nobody may do today still needs months, and will be staffed in another way.
+      // If every auditor is barred, the bars are ignored: the audit still needs months, and will be staffed in another
+      // way.
       return {...audit, barred: barred.length < postedIds.length ? barred : []}
     })
   }
@@ -51,7 +53,7 @@ export async function proposeMonths(db: Reader, read: NewYearRead, suggestions: 
     const personDays = await daysLeftOf(db, audit, year)
     unfinished.push({id, lineageId: id, what, agencyId, kind, personDays, months: [], times: 1, isUrgent: true})
   }
-  // A suggestion can have the same id as the unfinished audit that it repeats.
+  // The ID is prefixed, because a suggestion can have the same ID as the unfinished audit that it repeats.
   const suggested = await withBars(
     suggestions.map(({id, isTicked, values}) => ({...values, id: `suggestion.${id}`, isTicked, isUrgent: false})),
   )

@@ -12,7 +12,10 @@ type Demand = {
   months: readonly number[]
 }
 
-/** `isUrgent`: the audit takes the first months with room instead of the emptiest months. */
+/**
+ * An audit that still needs months. If `isUrgent`, it gets the earliest months with free capacity instead of the least
+ * loaded months.
+ */
 export type NewDemand = Demand & {id: string; times: number; isUrgent: boolean}
 
 /** `fits` is false if the rest of the year has too few working days. The audit then gets all remaining months. */
@@ -20,7 +23,10 @@ type ChosenMonths = {months: number[]; fits: boolean}
 
 type Cell = MonthlyCapacity & {load: number}
 
-/** Months are filled to this share first, which leaves room for leave, follow-up and ordered audits. */
+/**
+ * The share of each month's capacity that is filled first. The rest is left for leave, follow-up and specially ordered
+ * audits.
+ */
 const comfortableShare = 0.8
 
 const cellsFor = (cells: readonly Cell[], {barred}: Demand, months: readonly number[]) =>
@@ -49,7 +55,8 @@ function findMonths(cells: readonly Cell[], openMonths: readonly number[], audit
   )
   return (
     runs
-      // The schedule divides the months of an audit with several rounds among these rounds, so it needs the whole year.
+      // An audit with several rounds gets all remaining months, because the schedule divides its months among the
+      // rounds.
       .filter(({months}) => audit.times === 1 || months.length === openMonths.length)
       .filter((run) => roomIn(run.cells, share) >= audit.personDays)
       .sort(
@@ -69,9 +76,10 @@ type Year = {
 }
 
 /**
- * Chooses months for audits, batch after batch, around the audits that are planned already. An audit keeps last year's
- * months if they have room. Every other audit gets the shortest run of months with room, and of those the emptiest.
- * @returns the months by the id of the audit
+ * Chooses months for audits, one batch after another, allowing for the audits already planned. An audit keeps last
+ * year's months if they have enough capacity. Otherwise it gets the shortest, and then least loaded, run of months with
+ * enough capacity.
+ * @returns the months, keyed by audit ID
  */
 export function spreadOverMonths(
   {openMonths, capacity, planned}: Year,

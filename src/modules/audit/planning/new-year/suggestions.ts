@@ -1,4 +1,4 @@
-// The items that a new plan is offered, from the long-term plan, the high risks and last year's plan.
+// Suggests items for a new annual plan from the long-term plan, the high-risk areas and last year's plan.
 import {type Translate, translator} from '#core'
 import {readJson} from '#lib'
 import {fiscalYearOf, monthOf} from '#thai'
@@ -8,10 +8,10 @@ import {isSameAudit} from '../plan/plan-matching.ts'
 import {lineageOf} from '../universe/auditable.ts'
 import type {NewYearRead} from './new-year.store.ts'
 
-/** For an audit that last year's plan did not have, in a unit without such a plan. */
+/** The person-days suggested for an audit when the unit has no plan from last year to estimate from. */
 const usualPersonDays = 20
 
-/** What goes into the plan is Thai, whatever the reader's language. */
+/** Text stored in the plan is always Thai, whatever the user's language. */
 const thai = translator('th')
 
 export const monthsLeft = ({year, today}: NewYearRead): number[] =>
@@ -23,7 +23,10 @@ type Candidate = Subject & {id: string; source: Source; thing: AuditableTable | 
 
 export const sourceOf = (source: Source, t: Translate): string => t(`planDraft.source.${source}`)
 
-/** A high risk has no kind of audit, so any audit of its subject covers it. */
+/**
+ * Whether a plan item already covers a candidate. A high-risk candidate has no audit type, so any audit of its area
+ * covers it.
+ */
 const covers = ({thingOf}: NewYearRead, item: Subject, candidate: Candidate): boolean =>
   isSameAudit(item, candidate) ||
   (candidate.thing !== undefined && thingOf(item) === candidate.thing && (candidate.kind ?? item.kind) === item.kind)
@@ -36,7 +39,8 @@ function candidatesOf(read: NewYearRead): Candidate[] {
     .map((item): Candidate => ({...item, source: 'longTerm', thing: thingOf(item)}))
   const isNew = (candidate: Candidate) => !longTerm.some((item) => covers(read, item, candidate))
   const high = things.filter((thing) => riskOf(thing) >= basis.highFrom).sort((a, b) => riskOf(b) - riskOf(a))
-  // an order was for its own year, and what was carried into that year belongs to the one before
+  // Last year's specially ordered and carried-over audits are not suggested again: an order applies to one year only,
+  // and a carried-over audit belongs to an earlier year.
   const repeated = read.lastItems
     .filter(({orderedBy, carriedFromYear}) => orderedBy === null && carriedFromYear === null)
     .map((item): Candidate => {
@@ -57,13 +61,13 @@ function candidatesOf(read: NewYearRead): Candidate[] {
 export type Suggestion = ReturnType<typeof suggestedItems>[number]
 
 /**
- * Returns the items that the plan does not have yet. An audit keeps last year's values. Its `months` are last year's too,
- * and `proposeMonths` decides whether it can keep them.
+ * Lists the suggested items that the plan does not contain yet. A repeated audit keeps last year's values, including
+ * its `months`, which `proposeMonths` may change.
  */
 export function suggestedItems(read: NewYearRead) {
   const {year, planned, lastItems, unfinished, omissions} = read
   const days = lastItems.map(({personDays}) => personDays).sort((a, b) => a - b)
-  // an audit that only owes its report does not stand for the new year's
+  // A carried-over audit with only its report left does not count as the new year's audit of that area.
   const toCome = planned.filter(({lineageId}) => !unfinished.some((it) => it.id === lineageId && it.isFieldworkOver))
   return candidatesOf(read).flatMap((candidate) => {
     const {id, source, thing, agencyId} = candidate
@@ -88,7 +92,8 @@ export function suggestedItems(read: NewYearRead) {
       auditors: readJson(last?.auditors ?? '[]'),
       budget: last?.budget ?? 0,
     }
-    // a long-term plan says itself which audits come again
+    // Last year's items are preselected only without a long-term plan, because that plan already says which audits
+    // recur.
     const isWanted = source !== 'lastYear' || read.longTermItems.length === 0
     return [{id, source, values, isUnfinished, isTicked: isWanted && !isUnfinished && !isLeftOut}]
   })

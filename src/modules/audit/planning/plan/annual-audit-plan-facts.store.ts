@@ -82,7 +82,7 @@ async function plansToJudge(db: Reader, which: Batch): Promise<PlanRow[]> {
 const editionsOf = (db: Reader, unitIds: string[]): Promise<PlanEditionTable[]> =>
   db.selectFrom('planEdition').selectAll().where('unitId', 'in', unitIds).orderBy('number').execute()
 
-/** The edition in force or, if there is none, the draft. */
+/** Returns each plan's edition in force, or else its latest edition, keyed by plan ID. */
 function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditionTable> {
   const toEvaluate = new Map<string, PlanEditionTable>()
   for (const edition of editions) {
@@ -92,7 +92,7 @@ function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditi
   return toEvaluate
 }
 
-/** By plan, the high-risk items within the unit's remit that are neither in the edition nor left out with a reason. */
+/** Counts, for each plan, the high-risk areas within the unit's remit that its edition omits without a reason. */
 async function leftOut(
   db: Reader,
   plans: PlanRow[],
@@ -111,7 +111,7 @@ async function leftOut(
   return counts
 }
 
-/** Selects the subjects within the unit's remit that these editions leave out without a reason. */
+/** Builds a query for the auditable areas within the unit's remit that these editions omit without a reason. */
 export const unexplainedSubjects = (db: Reader, editionIds: string[]) =>
   db
     .selectFrom('planEdition')
@@ -148,7 +148,7 @@ export const unexplainedSubjects = (db: Reader, editionIds: string[]) =>
       ),
     )
 
-/** A province has one plan a year, so there are few. */
+/** Lists the IDs of all annual plans. The list is short, because a province has one plan a year. */
 export async function allPlanIds(db: Reader): Promise<string[]> {
   const rows = await db.selectFrom('annualAuditPlan').select('id').execute()
   return idsOf(rows)

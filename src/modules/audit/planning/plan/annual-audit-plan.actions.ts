@@ -19,15 +19,18 @@ import {isSameAudit} from './plan-matching.ts'
 import {hasStayingAuditor, headcount, listsOf, staffProblems, withHeadcount} from './plan-staff.store.ts'
 
 /**
- * Days on which an auditor does no audits, until the unit enters its own numbers: leave, about 40 hours of training,
- * and other work of the unit.
+ * The default days per auditor that are unavailable for audits: leave, about 40 hours of training, and other work. The
+ * unit can enter its own numbers.
  */
 const usual = {leaveDays: 10, trainingDays: 6, otherDays: 20, reserveDays: 0, reserveBudget: 0}
 
 const notEarlier = {earlierOn: null, earlierBy: null, earlierLetter: null}
 const undecided = {state: 'draft', approvedOn: null, approvedBy: null, decisionId: null} as const
 
-/** Creates the plan of a year with its first edition as a draft. @throws Refusal invalid at `year`: it has a plan */
+/**
+ * Creates a year's annual plan with its first edition as a draft.
+ * @throws Refusal invalid at `year`: the year already has a plan
+ */
 export async function makePlan(tx: Tx, unitId: string, year: number): Promise<string> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
@@ -51,7 +54,10 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
 
 type DraftPlan = {plan: AnnualAuditPlanTable; edition: PlanEditionTable}
 
-/** The plan and its draft edition, locked. @throws Refusal not-found, forbidden; conflict: there is no draft */
+/**
+ * Locks an annual plan and its draft edition.
+ * @throws Refusal not-found, forbidden; conflict: the plan has no draft
+ */
 export async function draftOf(tx: Tx, planId: string, action: 'draft' | 'propose' = 'draft'): Promise<DraftPlan> {
   const plan = await plans.lockForUpdate(tx, planId, action, null)
   const [latest] = await editionsOfPlans(tx.db, [planId])
@@ -68,15 +74,17 @@ export async function settleFoundation(tx: Tx, planId: string, {version, ...inpu
   if (input.longTermPlanId !== null && !known.some(({id}) => id === input.longTermPlanId))
     throw invalidField('longTermPlanId', 'form.choiceUnknown')
   if (input.earlierOn !== null && input.earlierOn > tx.today) throw invalidField('earlierOn', 'audit.problem.notYet')
-  // only a first edition can have been approved before the office used this program
+  // Only a first edition can have been approved before the office started using Mukda.
   const changes = edition.number === 1 ? input : {...input, ...notEarlier}
-  // compared with what the form showed, so that the trail tells whether the number of auditors was typed
+  // Compares with the headcount that the form showed, so that the audit trail records the number of auditors only if
+  // the user changed it.
   await editions.change(tx, await withHeadcount(tx.db, plan, edition), changes, 'foundation-settled')
 }
 
 /**
- * Sends the draft to the governor and freezes the risks it is based on.
- * @throws Refusal conflict: the plan is empty, names closed agencies or leavers, or calls a finished audit unfinished
+ * Submits the draft plan to the governor and freezes its risk assessment.
+ * @throws Refusal conflict: the plan has no items, names closed agencies or departing auditors, or treats a finished
+ * audit as unfinished
  */
 export async function proposePlan(tx: Tx, deps: Deps, planId: string, input: Routing): Promise<string> {
   const {plan, edition} = await draftOf(tx, planId, 'propose')
@@ -91,7 +99,7 @@ export async function proposePlan(tx: Tx, deps: Deps, planId: string, input: Rou
     const remedy = {label: 'carryOver.title', href: `${carryOverPath}?year=${plan.fiscalYear}`}
     throw conflict('carryOver.problem.outdated', {remedy})
   }
-  // a plan that was approved earlier is recorded as it was
+  // A plan approved before the office used Mukda is recorded unchanged, even if it names auditors who have left.
   const namesLeaver = !edition.earlierOn && (await staffProblems(tx.db, plan, planned.map(listsOf))).length > 0
   if (namesLeaver && (await hasStayingAuditor(tx.db, plan))) throw conflict('auditHandover.items')
   await freezeAssessment(tx, plan)
@@ -112,7 +120,7 @@ export async function planEnded(tx: Tx, planId: string, ended: Ended): Promise<v
   await editions.update(tx, edition, changes)
   if (changes.state === 'approved') {
     await supersedeEditions(tx.db, edition)
-    // an approval by somebody without the power to give it does not prevent a valid one
+    // An earlier approval by an unauthorised person is replaced by this approval.
     if (plan.approvedOn === null || plan.approvedBy === 'other')
       await plans.update(tx, plan, {approvedOn: changes.approvedOn, approvedBy: changes.approvedBy})
   } else if (plan.approvedOn === null) await thawAssessment(tx, plan)
@@ -120,8 +128,8 @@ export async function planEnded(tx: Tx, planId: string, ended: Ended): Promise<v
 }
 
 /**
- * A plan approved before the office used this program keeps its original date and signatory. Today's decision only
- * confirms them.
+ * Keeps the original approval date and approver of a plan that was approved before the office used Mukda. The new
+ * decision only confirms them.
  */
 const recordedAs = (edition: PlanEditionTable, changes: ReturnType<typeof changesOf>) =>
   changes.state === 'approved' && edition.earlierOn !== null
@@ -156,7 +164,7 @@ export async function beginEdition(tx: Tx, planId: string, {reason}: {reason: st
 
 /**
  * Records the letter that published the plan to the agencies.
- * @throws Refusal invalid: before its approval, or in the future
+ * @throws Refusal invalid: the date is before the plan's approval, or in the future
  */
 export async function publishPlan(
   tx: Tx,
@@ -170,7 +178,10 @@ export async function publishPlan(
   await plans.change(tx, plan, {publishedOn, publishedLetter}, 'published')
 }
 
-/** Checks what the form alone cannot tell. @throws Refusal invalid, with all fields at once */
+/**
+ * Validates a plan item against the stored agencies, auditable areas, auditors and carried-over audits.
+ * @throws Refusal invalid, with all field errors together
+ */
 async function assertKnown(
   tx: Tx,
   {plan, edition}: DraftPlan,
@@ -192,7 +203,8 @@ async function assertKnown(
   const carried = (await itemsOf(tx.db, edition.id)).filter(({carriedFromYear}) => carriedFromYear !== null)
   const isNewName = !current || !isSameAudit(current, input)
   if (isNewName && carried.some((item) => isSameAudit(item, input))) wrong('what', 'carryOver.problem.twin')
-  // its engagement would pass for the audit of another agency; only a merger moves it
+  // A carried-over item keeps its agency unless that agency was closed or merged. Otherwise its engagement would count
+  // as an audit of another agency.
   if (carried.some((item) => item.id === current?.id && item.agencyId !== input.agencyId && !item.agencyClosedOn))
     wrong('agencyId', 'carryOver.problem.agency')
   const people = new Set((await visibleAuditors(tx.db, tx.ability)).map(({id}) => id))
@@ -210,7 +222,7 @@ const columnsOf = ({months, auditors, ...rest}: PlanItemValues) => ({
 
 const ofPlan = ({plan}: DraftPlan) => ({subjectId: plan.id, unitId: plan.unitId})
 
-/** Adds an audit to the plan. If its item had been left out with a reason, that reason is removed. */
+/** Adds an audit to the draft plan, and deletes any recorded reason for omitting its auditable area. */
 export async function addItem(tx: Tx, planId: string, {version: _version, ...input}: PlanItemInput): Promise<string> {
   const draft = await draftOf(tx, planId)
   await assertKnown(tx, draft, input, null)
@@ -236,7 +248,7 @@ export async function removeItem(tx: Tx, planId: string, itemId: string): Promis
   await items.remove(tx, item, 'item-removed', ofPlan(draft))
 }
 
-/** Saves why a high-risk item is not in the plan. Replaces an earlier reason. */
+/** Records why a high-risk area is not in the plan, replacing any earlier reason. */
 export async function leaveOut(tx: Tx, planId: string, auditableId: string, {reason}: {reason: string}) {
   const {plan, edition} = await draftOf(tx, planId)
   const thing = await visibleAuditable(tx.db, tx.ability, auditableId)

@@ -1,4 +1,4 @@
-// The fields of a plan's foundation and of its items.
+// The form fields of an annual plan's basis and capacity (its foundation), and of its items.
 
 import {field, type Input, type Versioned} from '#web'
 import {anyTicked, problemAt} from '#web/fields'
@@ -8,7 +8,7 @@ import {fiscalMonths} from './annual-audit-plan.ts'
 
 const foundation = 'audit.planForm.foundation'
 
-/** Days are working days of one auditor. */
+/** The fields of a plan's basis and capacity. Leave, training and other days are working days per auditor. */
 export const foundationFields = {
   foundation: field.textarea(8000, {
     label: `${foundation}.text`,
@@ -34,7 +34,7 @@ export const foundationFields = {
 }
 export type PlanFoundation = Versioned<typeof foundationFields>
 
-/** An earlier approval is entered whole or not at all. */
+/** Validates that the date, approver and letter of an earlier approval are either all entered or all empty. */
 export function checkEarlier(input: Partial<PlanFoundation>) {
   const names = ['earlierOn', 'earlierBy', 'earlierLetter'] as const
   if (names.every((name) => input[name] == null)) return []
@@ -76,7 +76,7 @@ export const itemFields = {
 export type PlanItemValues = Input<typeof itemFields>
 export type PlanItemInput = Versioned<typeof itemFields>
 
-/** An ordered audit names both who ordered it and the letter. */
+/** Validates that a specially ordered audit states both who ordered it and the order's letter number. */
 export function checkOrder({orderedBy, orderLetter, orderedOn}: Partial<PlanItemValues>) {
   if (orderedBy && orderLetter === null) return [problemAt('orderLetter', 'audit.problem.letter')]
   return orderedBy === null && (orderLetter || orderedOn) ? [problemAt('orderedBy', 'audit.problem.orderer')] : []

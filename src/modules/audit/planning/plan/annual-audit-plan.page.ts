@@ -27,7 +27,7 @@ import type {DropRow, UnfinishedAudit} from './carry-over.store.ts'
 import type {LeftOut, PlanItemRow} from './plan-item.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 
-/** One audit of the plan, on the plan's page. */
+/** Builds the row of one planned audit for the plan's page. */
 function itemOf(
   item: PlanItemRow,
   at: number,
@@ -74,7 +74,7 @@ function itemOf(
   }
 }
 
-/** A high-risk item that is not in the plan. */
+/** Builds the row of a high-risk area that the plan omits. */
 const leftOutOf = (each: LeftOut, basis: PlanningBasis, path: string, edits: boolean, t: Translate) => ({
   name: each.name,
   href: auditablePath(each.id),
@@ -100,7 +100,7 @@ export type PlanRead = {
   names: ReadonlyMap<string, string>
   workingDays: {days: number; certain: boolean}
   basis: PlanningBasis
-  /** Set for those who may see drafts. Null for readers of published plans. */
+  /** Internal details for users who may see drafts. Null for users who may read only the published plan. */
   inner: {
     assessment: RiskAssessmentTable | undefined
     longTerm: {href: string; name: string} | null
@@ -108,7 +108,7 @@ export type PlanRead = {
     staffWarnings: string[]
     leftOut: LeftOut[]
     drops: DropRow[]
-    /** What the next year's plan does with its items. */
+    /** Whether next year's plan carries over or drops each unfinished item, keyed by lineage ID. */
     fates: ReadonlyMap<string, Fate>
     unfinished: UnfinishedAudit[]
     papers: ApprovalRef[]
@@ -185,7 +185,7 @@ const latestFirst = (editions: PlanEditionTable[], each: PlanEditionTable) => ed
 
 type Inner = NonNullable<PlanRead['inner']>
 
-/** The facts from which a plan's warnings follow. They do not depend on the reader. */
+/** The data from which a plan's warnings are derived. It is the same for every user. */
 type CheckedPlan = Pick<PlanRead, 'plan' | 'edition' | 'items' | 'workingDays'> & {inner: Omit<Inner, 'panels'> | null}
 
 function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | null {
@@ -267,9 +267,11 @@ function capacityBars({edition, items, workingDays, inner}: CheckedPlan, t: Tran
   }
 }
 
-// What speaks against a draft of the annual plan, each with the place where it is put right.
 
-/** `things`: the agency of the thing that each item was taken from, by the item's id. Null if nothing does. */
+/**
+ * Builds the warnings about a draft annual plan, each with a link to where it can be fixed. Returns null if there are
+ * none. `areasByItem` maps each item's ID to its auditable area.
+ */
 export function objectionsTo(
   read: CheckedPlan,
   things: ReadonlyMap<string, {agencyId: string}>,

@@ -1,5 +1,5 @@
-// An edition of the annual plan as a paper for the governor, with its reasons, its capacity and the risks it leaves
-// out.
+// The memorandum that submits an edition of the annual plan to the governor, with its reasons, its capacity and the
+// high risks that it omits.
 
 import {type Reader, translator} from '#core'
 import {idsOf, readJson} from '#lib'
@@ -58,9 +58,9 @@ export const planApproval: ApprovalKind = {
   requireAuthor: planSheet.requireAuthor,
   async stake(typing, id) {
     const [latest, ...earlier] = await editionsOfPlans(typing.db, [id])
-    // this signature also confirms an earlier approval, of which there is neither name nor scan
+    // This signature also confirms an earlier approval, for which neither a signer's name nor a scan is stored.
     if (latest?.earlierOn) return ownDuty(typing)
-    // dropping an audit amends the plan of its year
+    // Dropping an unfinished audit counts as amending the earlier plan that contained it.
     if (latest && (await dropsOf(typing.db, latest.id)).length > 0) return ownDuty(typing)
     return whenAmended(
       typing,
@@ -84,23 +84,38 @@ export const planApproval: ApprovalKind = {
   reopen: reopenPlan,
 }
 
-/** Official papers are in Thai, whatever the reader's language. */
+/** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
 
-/** Kept with a paper that tells of unscored things. One that went up without that row is drawn without it again. */
+/**
+ * The key stored with an approval request whose memorandum mentions unscored areas. A memorandum submitted without that
+ * row is regenerated without it.
+ */
 const gapKey = 'unscored'
 
-/** Kept with a paper that claims no risk assessment. One that went up with the claim is drawn with it again. */
+/**
+ * The key stored with an approval request whose memorandum does not claim to be based on a risk assessment. A
+ * memorandum submitted with that claim is regenerated with it.
+ */
 const unassessedKey = 'unassessed'
 
-/** Kept with a paper: the audits that it leaves undecided. Finishing one of them does not hold up the signature. */
+/**
+ * The key under which an approval request stores the unfinished audits that the plan leaves undecided. The list is
+ * frozen, so that finishing one of them does not block the signature.
+ */
 const undecidedKey = 'undecided'
 const maxUndecided = 30
 
-/** Kept with a paper: the audits whose contrary step had been taken when it went up. */
+/**
+ * The key under which an approval request stores the audits whose progress already contradicted the plan at submission
+ * (see `findContradictingStepDate`).
+ */
 const contraryKey = 'contrary'
 
-/** A dropped audit began, or the engagement of a carried one was cancelled. The proposer may mean it all the same. */
+/**
+ * Returns the date on which a dropped audit was started or a carried-over audit was cancelled. Either contradicts the
+ * plan, although the submitter may intend it.
+ */
 const contraryStepOn = ({drop, carried, engagement}: UnfinishedAudit) =>
   drop ? engagement?.startedOn : carried && engagement?.cancelledOn
 
@@ -121,7 +136,7 @@ const shipped = `
   {งานค้างของปีก่อน}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป`
 
-/** The edition that is being written or decided, which is always the latest. */
+/** Builds the approval request for the plan's latest edition, which is the edition being drafted or decided. */
 async function drawPlan(
   db: Reader,
   planId: string,

@@ -49,7 +49,6 @@ import {itemsOf, omissionsOf, thingsOfItems} from './plan-item.store.ts'
 import {barWarnings, leaversOf, listsOf, staffProblems, staffWarnings, withHeadcount} from './plan-staff.store.ts'
 import {planOf, readComparison, readPlan} from './read-plan.ts'
 
-// What the forms of an annual plan share.
 
 /** A plan with its latest edition. */
 export type LoadedPlan = AnnualAuditPlanTable & {edition: PlanEditionTable}
@@ -140,7 +139,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     check: checkEarlier,
     run: (tx, {id}, input, {version}) => settleFoundation(tx, id, {...input, version}),
     flash: 'audit.said.edited',
-    // the day and the signer of the approval are corrected at its mark
+    // The approval's date and signer are corrected on its paper entry, not in this form.
     inCorrection: {adapt: () => ({earlierOn: null, earlierBy: null, earlierLetter: null})},
   })
   form('edition', {
@@ -242,7 +241,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 const thingOf = async (ctx: Ctx, {db}: Deps, id: unknown) =>
   idPattern.test(String(id)) ? visibleAuditable(db, ctx.state.caller.ability, String(id)) : undefined
 
-/** What the forms of a new and of an existing item share. */
+/** The options shared by the forms that add and edit a plan item. */
 const itemForm = (deps: Deps) => ({
   requireOpen(plan: LoadedPlan, ctx: Ctx) {
     requireDraft(plan)
@@ -275,7 +274,8 @@ const itemForm = (deps: Deps) => ({
       },
     }
   },
-  // Only asked, because a plan that was signed on paper may name him. Proposing it is refused.
+  // A departing or barred auditor only prompts for confirmation here, because a plan signed on paper may name one.
+  // Departing auditors are rejected when the plan is submitted.
   questions: async (plan: LoadedPlan & {item?: {lineageId: string}}, input: PlanItemValues) => [
     ...(await staffProblems(deps.db, plan, [input])).map(({message}) => message),
     ...(await barWarnings(deps.db, plan, [{...input, lineageId: plan.item?.lineageId}], deps.clock.today())),
@@ -286,7 +286,7 @@ const itemForm = (deps: Deps) => ({
   ],
 })
 
-/** The items of the draft edition, and the reasons for leaving out high risks. */
+/** Registers the forms for the draft's items and for the reasons for omitting high-risk areas. */
 function planItemRoutes(router: Routes, deps: Deps): void {
   const form = withCorrection(planForms(router, deps), deps, planCorrection)
   const draftable = loadPlan(deps, 'draft')

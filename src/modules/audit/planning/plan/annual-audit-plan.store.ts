@@ -3,12 +3,12 @@ import {decided} from '../../approval.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {planPath} from './annual-audit-plan.ts'
 
-/** What the trail tells of a plan, its editions and their items. */
+/** The subject and event prefix under which the audit trail records an annual plan, its editions and their items. */
 export const eventOptions = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
 
 export const plans = entity('annualAuditPlan', {
   ...eventOptions,
-  // whoever sees a plan because it was published does not see its drafts
+  // The history needs `inspect`, so that readers of the published plan do not see its drafts.
   historyReadBy: 'inspect',
   name: namesFrom('annualAuditPlan', ({fiscalYear}) => `แผนการตรวจสอบประจำปี พ.ศ. ${fiscalYear}`),
   page: {label: 'audit.record.plan', table: 'annual_audit_plan', href: planPath},
@@ -19,7 +19,7 @@ export const editions = withEvents('planEdition', {
   ...eventOptions,
   of: 'planId',
   as: {number: 'edition', longTermPlanId: 'longTermAuditPlanId'},
-  // a change stands in the event with its reason
+  // The event already stores `changeReason` as its reason.
   unlogged: [...decided, 'changeReason'],
 })
 
@@ -61,7 +61,10 @@ export const supersedeEditions = (db: Writer, {id, planId}: PlanEditionTable) =>
     .where('id', '<>', id)
     .execute()
 
-/** An item of the edition in force, by its lineage, with its plan: the latest, if it was carried over. */
+/**
+ * Finds an item of an approved edition by its lineage ID, with its plan. For a carried-over audit, returns the item in
+ * the latest plan.
+ */
 export async function approvedItem(
   db: Reader,
   lineageId: string,
@@ -79,13 +82,13 @@ export async function approvedItem(
   return plan && item && {plan, item}
 }
 
-/** The id of a year's plan while an edition of it is a draft. */
+/** Returns the ID of a year's plan if its latest edition is a draft, and null otherwise. */
 export async function draftedOfYear(db: Reader, unitId: string, year: number): Promise<string | null> {
   const plan = await planOfYear(db, unitId, year)
   const [latest] = plan ? await editionsOfPlans(db, [plan.id]) : []
   return latest?.state === 'draft' ? latest.planId : null
 }
 
-/** Cancelled engagements count too. */
+/** Whether any engagement was opened for the plan, including cancelled engagements. */
 export const hasEngagements = async (db: Reader, planId: string): Promise<boolean> =>
   (await db.selectFrom('engagement').select('id').where('planId', '=', planId).executeTakeFirst()) !== undefined

@@ -10,11 +10,11 @@ export const planPath = (id: string): string => `${plansPath}/${id}`
 export const carryOverPath = `${plansPath}/carry-over`
 export const planDraftPath = `${plansPath}/draft`
 
-/** From July on, the unit plans the coming fiscal year. */
+/** Returns the fiscal year being planned: the next year from July to September, and the current year otherwise. */
 export const yearPlanned = (today: Day): number =>
   fiscalYearOf(today) + (monthOf(today) >= 7 && monthOf(today) <= 9 ? 1 : 0)
 
-/** What the plan of `year`, approved on `day`, does with an audit that was left unfinished. */
+/** The decision to carry over or drop an unfinished audit, made in the plan of `year` and approved on `day`. */
 export type Fate = {outcome: 'carried' | 'dropped'; reason: string; year: number; day: Day}
 
 export const fateText = ({outcome, reason, ...values}: Fate, t: Translate): string =>
@@ -29,7 +29,8 @@ export type Capacity = {available: number; asked: number; reserve: number; left:
 type Spent = {auditors: number; leaveDays: number; trainingDays: number; otherDays: number; reserveDays: number}
 
 /**
- * Capacity: the working days of all auditors without leave, training and other work. Need: the items and the reserve.
+ * Compares the available and required person-days. Available days are all auditors' working days less leave, training
+ * and other work. Required days are the plan's items plus the reserve.
  */
 export function capacityOf(
   {auditors, leaveDays, trainingDays, otherDays, reserveDays}: Spent,

@@ -5,7 +5,10 @@ import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {plans} from './annual-audit-plan.store.ts'
 import {unfinishedAudits} from './carry-over.store.ts'
 
-/** Links beside a plan and its request, whose paper names work outside the plan only by its number. */
+/**
+ * Builds a panel of links to unfinished audits, shown with a plan and its approval request. The memorandum itself
+ * identifies unplanned audits only by number.
+ */
 export const carryOverPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id}, lang) => {
   const plan = subject === 'AnnualAuditPlan' ? await plans.one(db, ability, id) : undefined
   if (!plan || !can(ability, 'inspect', 'AnnualAuditPlan', plan)) return []

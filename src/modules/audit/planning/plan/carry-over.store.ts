@@ -1,5 +1,6 @@
-// What a plan does with the audits that earlier years left unfinished. A carried audit is an item that keeps its
-// lineage, and so its engagement; a dropped one is a row of the edition. Both hold only while that edition is in force.
+// How a plan carries over or drops the unfinished audits of earlier years. A carried-over audit is a plan item that
+// keeps its lineage ID, and therefore its engagement. A dropped audit is a `planDrop` row. Both decisions apply only
+// while their edition is in force.
 import {type Reader, translator, withEvents} from '#core'
 import {type Day, fiscalYearStart} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
@@ -13,7 +14,7 @@ export const drops = withEvents('planDrop', {
   own: [],
   as: {fromYear: 'fiscalYear'},
   known: ['what'],
-  // the reason is that of the event
+  // The event already stores `reason` as its own reason.
   unlogged: ['editionId', 'lineageId', 'reason'],
 })
 
@@ -43,7 +44,10 @@ export async function isDropped(db: Reader, lineageId: string): Promise<boolean>
   return row !== undefined
 }
 
-/** By lineage, what the plan in force for a year has decided, with the day of the edition that first decided so. */
+/**
+ * Loads the carry-over decisions of a year's approved plan, keyed by lineage ID. Each is dated by the approval of the
+ * edition that first made it.
+ */
 export async function fatesIn(db: Reader, unitId: string, year: number): Promise<Map<string, Fate>> {
   const plan = await planOfYear(db, unitId, year)
   let fates = new Map<string, Fate>()
@@ -62,7 +66,10 @@ export async function fatesIn(db: Reader, unitId: string, year: number): Promise
   return fates
 }
 
-/** The unit's engagements of these lineages, and its unreported ones from before a year. A cancelled one comes last. */
+/**
+ * Lists the unit's engagements with these lineage IDs, and its unreported engagements from before `beforeYear`.
+ * Cancelled engagements come last.
+ */
 export async function engagementsOfLineages(db: Reader, unitId: string, lineageIds: string[], beforeYear = 0) {
   const rows = await db
     .selectFrom('engagement')
@@ -85,14 +92,14 @@ export async function engagementsOfLineages(db: Reader, unitId: string, lineageI
 }
 
 /**
- * The audits on which the plan of a year has to decide, or has decided in its latest edition: last year's items and all
- * earlier engagements whose report has not gone up. There are none before that year is being planned.
+ * Lists the audits that a year's plan must carry over or drop, including those already decided: last year's items and
+ * all earlier engagements without a submitted report. The list is empty until planning for that year begins.
  */
 export async function unfinishedAudits(db: Reader, unitId: string, year: number, today: Day) {
   if (year > yearPlanned(today)) return []
   const plan = await planOfYear(db, unitId, year)
   const editions = await editionsOfPlans(db, plan ? [plan.id] : [])
-  // as a new edition would begin
+  // Skips rejected editions, because a new edition would not be copied from them either.
   const edition = editions.find(({state}) => state !== 'rejected') ?? editions[0]
   const planned = edition ? await itemsOf(db, edition.id) : []
   const carriedItems = planned.filter(({carriedFromYear}) => carriedFromYear !== null)
@@ -113,11 +120,12 @@ export async function unfinishedAudits(db: Reader, unitId: string, year: number,
     if (!source || (reportedOn && !isDecided)) return []
     const {what, agencyId, agencyName} = source
     const endedOn = (engagement?.cancelledOn ? null : engagement?.fieldworkEndedOn) ?? reportedOn
-    // A plan's item outlasts a cancelled engagement; other work ends with it, unless its drop is being taken back.
+    // A plan item stays unfinished when its engagement is cancelled. An unplanned audit ends with the cancellation,
+    // unless the plan in force dropped it, because that drop can be reversed.
     const isDropInForce = own(edition?.state === 'approved' ? dropRows : earlierDrops) !== undefined
     const cancelledOn = engagement?.id === id && !isDropInForce ? engagement.cancelledOn : null
     const overOn = reportedOn !== null && reportedOn < fiscalYearStart(year) ? reportedOn : cancelledOn
-    // the work has overtaken the decision, so the plan would say what is not so
+    // The decision is outdated if a dropped audit's fieldwork has since ended, or a carried-over audit is already over.
     const outdatedOn = decision.drop ? endedOn : decision.carried ? overOn : null
     const fromYear = item || !engagement ? year - 1 : engagement.fiscalYear
     const status = {isDecided, isFieldworkOver: endedOn !== null, isCancelled: cancelledOn !== null, outdatedOn}
@@ -127,7 +135,10 @@ export async function unfinishedAudits(db: Reader, unitId: string, year: number,
 
 export type UnfinishedAudit = Awaited<ReturnType<typeof unfinishedAudits>>[number]
 
-/** The title of work outside the plan may name a suspect, and a plan outlasts the audit's file. */
+/**
+ * Returns the name under which a plan lists an unfinished audit. An unplanned audit is named by number, because its
+ * title may name a suspect and the plan is kept longer than the audit's file.
+ */
 export const nameInPlan = ({what, engagement}: UnfinishedAudit): string =>
   engagement?.planItemId === null
     ? translator('th')('carryOver.special', {number: engagement.number, year: engagement.fiscalYear})

@@ -5,7 +5,7 @@ import type {PlanItemRow} from './plan-item.store.ts'
 import {matchItems} from './plan-matching.ts'
 import type {readComparison} from './read-plan.ts'
 
-/** Two years side by side: what continues, what is new, and what is not audited again. */
+/** Builds the page that compares a plan with last year's, showing which audits are repeated, new or discontinued. */
 export function comparisonPage({now, before}: Awaited<ReturnType<typeof readComparison>>, {t}: PageReader) {
   const year = now.plan.fiscalYear
   const earlier = before?.items ?? []

@@ -6,7 +6,10 @@ import type {AuditableTable, PlanItemTable} from '../../tables.ts'
 import {lineageOf} from '../universe/auditable.ts'
 import {eventOptions} from './annual-audit-plan.store.ts'
 
-/** Their events are those of the plan, which an item knows by its edition. */
+/**
+ * The items of annual plan editions. Their events are recorded on the plan, to which an item is linked through its
+ * edition.
+ */
 export const items = withEvents('planItem', {
   ...eventOptions,
   own: ['version'],
@@ -18,7 +21,7 @@ export const items = withEvents('planItem', {
 
 export type PlanItemRow = PlanItemTable & {agencyName: string; agencyClosedOn: string | null; risk: number | null}
 
-/** The items of an edition in order, each with its agency and the risk of what it audits. */
+/** Lists an edition's items in order, each with its agency and the risk score of its auditable area. */
 export async function itemsOf(db: Reader, editionId: string): Promise<PlanItemRow[]> {
   const rows = await db
     .selectFrom('planItem')
@@ -37,7 +40,7 @@ export async function itemsOf(db: Reader, editionId: string): Promise<PlanItemRo
   return rows.map(withAgency)
 }
 
-/** For each item of an edition, by its id, the item of the universe it was taken from. */
+/** Loads the auditable area of each item of an edition, keyed by item ID. */
 export async function thingsOfItems(db: Reader, editionId: string) {
   const rows = await db
     .selectFrom('planItem')
@@ -62,7 +65,10 @@ export async function insertOmissions(
 export const deleteOmission = (db: Writer, editionId: string, auditableId: string) =>
   db.deleteFrom('planOmission').where('editionId', '=', editionId).where('auditableId', '=', auditableId).execute()
 
-/** Why the edition `plan_edition` drops an unfinished audit of the thing `auditable`; null if it drops none. */
+/**
+ * A correlated subquery for the reason why `plan_edition` drops an unfinished audit of the area `auditable`. Null if no
+ * such audit is dropped.
+ */
 export const dropReason = sql<string | null>`(select min(plan_drop.reason) from plan_drop
   join plan_item as old_item on old_item.lineage_id = plan_drop.lineage_id
   join plan_edition as old_edition on old_edition.id = old_item.edition_id and old_edition.state = 'approved'
@@ -71,10 +77,7 @@ export const dropReason = sql<string | null>`(select min(plan_drop.reason) from 
   and (coalesce(old_thing.origin_id, old_thing.id) = auditable.origin_id or (old_item.agency_id = auditable.agency_id
     and replace(coalesce(old_thing.name, old_item.what), ' ', '') = replace(auditable.name, ' ', ''))))`
 
-/**
- * High-risk items of a year within the unit's remit that the edition does not contain, each with the reason, if one is
- * given.
- */
+/** Lists the year's high-risk areas within the unit's remit that the edition omits, each with its reason, if any. */
 export async function leftOutOf(
   db: Reader,
   editionId: string,
@@ -112,7 +115,7 @@ export async function leftOutOf(
 
 export type LeftOut = Awaited<ReturnType<typeof leftOutOf>>[number]
 
-/** Plans of any year that contain the same item, the latest first. */
+/** Lists the plans of any year that contain an audit of this area, latest first. */
 export const plansWith = (db: Reader, ability: Ability, thing: AuditableTable) =>
   db
     .selectFrom('planItem')

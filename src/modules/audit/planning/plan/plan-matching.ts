@@ -2,7 +2,8 @@
 import {sameness} from '../universe/auditable.ts'
 
 /**
- * What an audit is about: the item of the universe it was taken from, if any, and the item that one was copied from.
+ * The fields by which plan items are matched. `thing` is the item's auditable area, if any, and `copiedFrom` is the
+ * previous year's area from which it was copied.
  */
 export type Matched = {
   what: string
@@ -22,7 +23,10 @@ export const isSameAudit = (now: Named, before: Named): boolean => textOf(now) =
 
 const textOf = ({agencyId, what}: Named): string => `${agencyId} ${what.replace(/\s/g, '')}`
 
-/** The criteria, the most reliable first. If an item has several audits, the one with the same text matches. */
+/**
+ * The matching criteria, most reliable first. If an area has several audits, the audit with the same title is
+ * preferred.
+ */
 const signs: readonly Same[] = [
   (now, before) => copied(now, before) && isSameAudit(now, before),
   copied,
@@ -31,7 +35,7 @@ const signs: readonly Same[] = [
   isSameAudit,
 ]
 
-/** The matching audit of last year for each of this year's. None is used twice. */
+/** Maps each of this year's audits to its match in last year's plan. An audit of last year is matched at most once. */
 export function matchItems<N extends Matched, B extends Matched>(now: readonly N[], before: readonly B[]): Map<N, B> {
   const found = new Map<N, B>()
   const left = new Set(before)

@@ -1,4 +1,4 @@
-// How many audits of a plan are left, and since when none is.
+// Calculates how many audits of a plan are unfinished, and the date on which the plan was completed.
 import type {Reader} from '#core'
 import {idsOf} from '#lib'
 import type {Day} from '#thai'

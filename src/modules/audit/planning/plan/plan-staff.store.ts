@@ -1,4 +1,5 @@
-// Whether the auditors that a plan names will still be there, may do its audits, and are as many as it says.
+// Checks a plan's staffing: whether its auditors will still be in the unit, whether they are barred from their audits,
+// and whether the headcount is right.
 
 import {historyOf, type Reader} from '#core'
 import {idsOf, type Message, type Problem, readJson} from '#lib'
@@ -24,7 +25,10 @@ export const listsOf = ({months, auditors}: Pick<PlanItemTable, 'months' | 'audi
 export const firstMonthOf = (year: number, months: readonly number[]) =>
   monthsOfYear(year).find(({month}) => months.includes(month))
 
-/** Those named who leave before the year ends, each with his items that begin only after that. */
+/**
+ * Lists the plan's auditors who leave before the year ends, each with the assigned items that start after their last
+ * day.
+ */
 export async function leaversOf<I extends Staffed>(db: Reader, {unitId, fiscalYear}: Plan, items: readonly I[]) {
   const ids = [...new Set(items.flatMap(({auditors}) => auditors))]
   const lastDayOf = await lastDays(db, ids)
@@ -51,7 +55,7 @@ export const staffProblems = async (db: Reader, plan: Plan, items: readonly Staf
 const postedIn = async (db: Reader, unitId: string) =>
   idsOf(await postedAuditors(db).select('official.id').where('official.unitId', '=', unitId).execute())
 
-/** Whether an auditor stays for the whole year. Otherwise nobody can be named in place of those who leave. */
+/** Whether at least one auditor stays for the whole year, and can therefore replace those who leave. */
 export async function hasStayingAuditor(db: Reader, {unitId, fiscalYear}: Plan): Promise<boolean> {
   const ids = await postedIn(db, unitId)
   const lastDayOf = await lastDays(db, ids)
@@ -61,7 +65,10 @@ export async function hasStayingAuditor(db: Reader, {unitId, fiscalYear}: Plan):
 export type StaffedAudit = Staffed &
   Pick<PlanItemTable, 'what' | 'agencyId' | 'kind'> & {lineageId?: string | undefined}
 
-/** Each item with the auditors whom its team would refuse. One that is not opened is judged as in its first month. */
+/**
+ * Adds to each item the auditors whom an impairment bars from its team. An item without an engagement is checked as if
+ * it started in its first planned month.
+ */
 export async function withBarred(db: Reader, {unitId, fiscalYear}: Plan, items: readonly StaffedAudit[], today: Day) {
   const engagements = await engagementsOfLineages(
     db,
@@ -85,7 +92,8 @@ export async function withBarred(db: Reader, {unitId, fiscalYear}: Plan, items: 
   return all.map(({item, opened, audit}) => {
     const records = recordsOf(audit)
     const isOver = opened?.reportSubmittedOn || fiscalYearEnd(fiscalYear) < today
-    // the head of the unit can lift the other bars by a disclosure, but only once the audit is opened
+    // Until the engagement is opened, only the cooling-off period bars the chief audit executive, who can lift other
+    // bars by a disclosure afterwards.
     const found = (isOver ? [] : findImpairments(records, audit, today)).filter(
       ({bars, kind, officialId}) => bars && (opened || kind === 'look-back' || !records.chiefs.includes(officialId)),
     )
@@ -93,7 +101,10 @@ export async function withBarred(db: Reader, {unitId, fiscalYear}: Plan, items: 
   })
 }
 
-/** They give no reason, which may be private. */
+/**
+ * Builds a warning for each auditor who is barred from an assigned item. The warnings omit the reason, which may be
+ * private.
+ */
 export async function barWarnings(db: Reader, plan: Plan, items: readonly StaffedAudit[], today: Day) {
   const found = await withBarred(db, plan, items, today)
   const ids = found.flatMap(({barred}) => barred)
@@ -105,7 +116,7 @@ export async function barWarnings(db: Reader, plan: Plan, items: readonly Staffe
 
 const withLists = (item: PlanItemTable) => ({...item, ...listsOf(item)})
 
-/** The auditors with whom the year begins, or those of today if they have become more. */
+/** Counts the unit's auditors at the start of the year or today, whichever is more. */
 export async function headcount(db: Reader, {unitId, fiscalYear}: Plan): Promise<number> {
   const start = fiscalYearStart(fiscalYear)
   const now = await postedIn(db, unitId)
@@ -116,7 +127,10 @@ export async function headcount(db: Reader, {unitId, fiscalYear}: Plan): Promise
   return Math.max(1, count(now), count(atStart))
 }
 
-/** The number of auditors in a first draft follows the register, until somebody types another. */
+/**
+ * Returns the edition with its number of auditors taken from the personnel register. This applies only to a first draft
+ * in which nobody has entered a different number.
+ */
 export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEditionTable): Promise<PlanEditionTable> {
   if (edition.state !== 'draft' || edition.number > 1 || edition.earlierOn) return edition
   const auditors = await headcount(db, plan)
@@ -126,7 +140,10 @@ export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEdition
   return isTyped ? edition : {...edition, auditors}
 }
 
-/** What a drafted or proposed edition says of its auditors that the records contradict. */
+/**
+ * Lists the staffing warnings for a draft or submitted edition: more auditors than the register shows, and barred
+ * auditors.
+ */
 export async function staffWarnings(db: Reader, plan: Plan, edition: PlanEditionTable, today: Day): Promise<Message[]> {
   if (edition.state !== 'draft' && edition.state !== 'proposed') return []
   const {auditors} = await withHeadcount(db, plan, edition)

@@ -61,7 +61,7 @@ export const annualAuditPlan: Subject = {
 
 const singleAct = (doneOn: Day | null) => [{key: '', name: '', facts: {doneOn}}]
 
-/** Annual audit plans, as the rules check them. */
+/** Supplies the facts about annual audit plans to the compliance rules. */
 export const planRuleSubject: RuleSubject = {
   subject: annualAuditPlan,
   leaves: ['comptroller-general/annual-plan-approved-in-september', 'comptroller-general/annual-report-made'],

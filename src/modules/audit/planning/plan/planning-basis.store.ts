@@ -9,19 +9,18 @@ export const bases = withEvents('planningBasis', {
   own: ['recordedAt', 'recordedByName'],
   as: {fromYear: 'fiscalYear', sources: 'budgetSource'},
   lists: ['sources'],
-  // the event says the weight of each factor, and the reason as its own
+  // The event lists each factor's weight separately, and stores `reason` as its own reason.
   unlogged: ['factors', 'reason'],
 })
 
-/** All planning bases of a unit, the latest first. */
+/** Lists all versions of a unit's planning criteria, latest first. */
 export const basesOf = (db: Reader, unitId: string): Promise<PlanningBasisTable[]> =>
   db.selectFrom('planningBasis').selectAll().where('unitId', '=', unitId).orderBy('id', 'desc').execute()
 
-/** The planning basis of a unit for a fiscal year. */
+/** Loads the planning criteria that apply to a unit in a fiscal year. */
 export const basisOfYear = async (db: Reader, unitId: string, year: number): Promise<PlanningBasis> =>
   basisFor(await basesOf(db, unitId), unitId, year)
 
-// What every list of the universe needs first, read with one query: the unit's years, and its planning basis.
 
 type PlanningYear = Pick<RiskAssessmentTable, 'fiscalYear' | 'things' | 'frozenAt'>
 
@@ -32,7 +31,10 @@ const text = `select fiscal_year as year, things, frozen_at as frozenAt, null as
 type Basis = Pick<PlanningBasisTable, 'id' | 'scale' | 'highFrom' | 'factors' | 'sources'>
 type Row = {year: number; things: number; frozenAt: string | null} & (Basis | {[name in keyof Basis]: null})
 
-/** The years that have data, the latest first, and the basis of the year asked for. */
+/**
+ * Loads what every list of the audit universe needs, in one query: the unit's years with data (latest first) and the
+ * planning criteria for `year`.
+ */
 export async function planningYears(
   db: Reader,
   unitId: string,

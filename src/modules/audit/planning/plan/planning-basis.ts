@@ -1,15 +1,15 @@
-// The basis of planning: risk factors and their weights, the scale, the limit for high risk, and the money the unit may
-// audit.
+// The planning criteria: risk factors and their weights, the scale, the threshold for high risk, and the budget sources
+// that the unit may audit.
 
 import {readJson} from '#lib'
 import type {PlanningBasisTable} from '../../tables.ts'
 
-/** The default factors, with weights in hundredths. Each office can change them from a fiscal year on. */
+/** The five risk factors. Each office can set their weights, in hundredths, from a fiscal year onwards. */
 export const factorKeys = ['strategy', 'operations', 'finance', 'compliance', 'knowledge'] as const
 export type FactorKey = (typeof factorKeys)[number]
 export type Factor = {key: FactorKey; weight: number}
 
-/** The source of the money decides whether the unit may audit an item. */
+/** The budget sources. An auditable area's source determines whether the unit may audit it. */
 export const budgetSources = ['province', 'cluster', 'interior', 'department', 'advance', 'off-budget'] as const
 export type BudgetSource = (typeof budgetSources)[number]
 
@@ -17,13 +17,16 @@ export const scales = ['3', '5'] as const
 
 export type PlanningBasis = {
   scale: 3 | 5
-  /** In hundredths of a point on the scale. */
+  /** The score from which a risk counts as high, in hundredths of a point. */
   highFrom: number
   factors: Factor[]
   sources: BudgetSource[]
 }
 
-/** Applies until the office sets its own. The money of departments is audited by their own auditors. */
+/**
+ * The planning criteria used until the office sets its own. Departmental budgets are excluded, because the departments'
+ * own auditors audit them.
+ */
 export const shippedBasis: PlanningBasis = {
   scale: 3,
   highFrom: 230,
@@ -46,7 +49,9 @@ const basisOf = (row: Stored): PlanningBasis => ({
   sources: readJson<BudgetSource[]>(row.sources),
 })
 
-/** The basis of a fiscal year: the latest one that was set for this year or an earlier one. */
+/**
+ * Picks the planning criteria for a fiscal year: the latest set for that year or an earlier one, or else the defaults.
+ */
 export function basisFor(
   rows: readonly (Stored & Pick<PlanningBasisTable, 'unitId' | 'fromYear'>)[],
   unitId: string,
@@ -66,11 +71,11 @@ export const riskOf = (scores: Record<FactorKey, number>, {factors}: Pick<Planni
 
 export type RiskLevel = 'high' | 'medium' | 'low'
 
-/** High from the limit of the basis. Below it, the lower half is low and the upper half medium. */
+/** Classifies a risk score. It is high from `highFrom`, and the range below is split equally into low and medium. */
 export const levelOf = (risk: number, {highFrom}: Pick<PlanningBasis, 'highFrom'>): RiskLevel =>
   risk >= highFrom ? 'high' : risk >= (100 + highFrom) / 2 ? 'medium' : 'low'
 
-/** Where medium and high risk begin, in hundredths. */
+/** Returns the scores from which a risk is medium and high, in hundredths. */
 export const boundsOf = ({highFrom}: Pick<PlanningBasis, 'highFrom'>) => ({
   highFrom,
   mediumFrom: Math.ceil((100 + highFrom) / 2),

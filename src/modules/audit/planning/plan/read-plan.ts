@@ -22,7 +22,7 @@ import {basisOfYear} from './planning-basis.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 import {workingDaysOf} from './working-days.ts'
 
-/** The plan named by the address, if this reader may see it. */
+/** Loads the plan whose ID is in the URL, if the user may see it. */
 export async function planOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditPlanTable> {
   return orNotFound(await plans.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
@@ -61,7 +61,10 @@ export async function readPlan(
   }
 }
 
-/** Work that was ordered outside the plan is not made known to the agencies by being carried over. */
+/**
+ * Removes carried-over audits that were originally ordered outside the plan, so that the published plan does not reveal
+ * them to the agencies.
+ */
 async function withoutSpecial({db}: Deps, {unitId}: AnnualAuditPlanTable, items: PlanItemRow[]) {
   const lineageIds = items.map(({lineageId}) => lineageId)
   const engagementIds = idsOf(await engagementsOfLineages(db, unitId, lineageIds))
@@ -99,7 +102,7 @@ async function innerOf(
   }
 }
 
-/** Returns what the plan's page and its proposal form say against the latest edition. */
+/** Lists the warnings about the latest edition that the plan's page and its submission form show. */
 export async function planWarnings(deps: Deps, plan: AnnualAuditPlanTable, lang: Lang): Promise<string[]> {
   const {db} = deps
   const t = translator(lang)
@@ -124,7 +127,7 @@ export async function planWarnings(deps: Deps, plan: AnnualAuditPlanTable, lang:
 type ComparedItem = PlanItemRow & Matched
 export type Compared = {plan: AnnualAuditPlanTable; items: ComparedItem[]} | null
 
-/** The items of this year beside those of the previous one. */
+/** Loads the items of this plan and of the previous year's plan for comparison. */
 export async function readComparison(
   {db}: Deps,
   plan: AnnualAuditPlanTable,

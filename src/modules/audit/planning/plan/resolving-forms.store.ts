@@ -1,8 +1,8 @@
-// Reads the state of a plan that decides which form resolves its results.
+// Loads the state of a plan, which determines the form that resolves each of its compliance results.
 import type {Reader} from '#core'
 import {unexplainedSubjects} from './annual-audit-plan-facts.store.ts'
 
-/** Selects plans with their latest edition first, and with the risk assessment of their year. */
+/** Builds a query for a plan's latest edition and the risk assessment of its year. */
 const planStates = (db: Reader) =>
   db
     .selectFrom('annualAuditPlan as plan')

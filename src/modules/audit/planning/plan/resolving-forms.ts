@@ -1,4 +1,4 @@
-// Finds the form that resolves a result of an annual audit plan.
+// Finds the form that resolves a compliance result about an annual audit plan.
 
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
@@ -23,7 +23,7 @@ export const riskAssessmentRule = 'comptroller-general/annual-plan-from-risk-ass
 
 const subject = 'AnnualAuditPlan'
 
-/** Restricts a form to the head of the unit. A plain path is offered to every auditor. */
+/** Restricts a form to the chief audit executive. A form returned as a plain path is offered to every auditor. */
 const forHead = (href: string, {caller, unitId}: MendContext): ResolvingForm => ({
   href,
   isAllowed: can(caller.ability, 'propose', subject, {unitId}),
@@ -87,7 +87,10 @@ const nextAuditSteps: Record<string, string> = {
   fieldwork: '/fieldwork-end',
 }
 
-/** Returns the next step of the first unfinished audit, or the correction of an audit that ended late. */
+/**
+ * Returns the path of the next step of the first unfinished audit. For a past result, returns the correction form of an
+ * audit that ended late.
+ */
 async function auditForm({editionId, fiscalYear}: PlanState, {deps, isPast}: MendContext): Promise<string | null> {
   const audits = await auditsOfEdition(deps.db, editionId)
   if (isPast) {
@@ -95,7 +98,7 @@ async function auditForm({editionId, fiscalYear}: PlanState, {deps, isPast}: Men
     return late ? `${engagementPath(late.id)}/correction` : null
   }
   const audit = audits.find(({endedOn}) => endedOn === null)
-  // The list has a button for each audit that nobody has opened yet.
+  // Links to the list of engagements, which has a button to open each remaining planned audit.
   if (!audit) return `${engagementsPath}?year=${fiscalYear}#unopened`
   return engagementPath(audit.id) + (isConsulting(audit) ? '#advice' : (nextAuditSteps[audit.state] ?? '#page-actions'))
 }

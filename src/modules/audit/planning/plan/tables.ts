@@ -27,7 +27,7 @@ export type LongTermAuditPlanTable = Approved &
     version: number
   }
 
-/** `years`: the fiscal years in which it is to be audited, as JSON. */
+/** An item of a long-term plan. `years` is a JSON list of the fiscal years in which the item is to be audited. */
 export type LongTermItemTable = {
   id: string
   planId: string
@@ -55,8 +55,8 @@ export type AnnualAuditPlanTable = Published &
   }
 
 /**
- * One edition of a plan. A change after the approval makes a new edition. Days are person-days. `earlier...`: the
- * edition was approved before the office used this program and is recorded afterwards.
+ * One edition of an annual plan. A change after approval creates a new edition. Days are person-days. The `earlier…`
+ * columns record an approval given before the office used Mukda.
  */
 export type PlanEditionTable = Approved &
   Recorded & {
@@ -80,8 +80,9 @@ export type PlanEditionTable = Approved &
   }
 
 /**
- * `lineageId` is the same in all editions. `months` (1 to 12) and `auditors` (ids of officials) are JSON; the budget is
- * in satang. An item with `carriedFromYear` goes on with an unfinished audit, has its lineage, and says in `why` why.
+ * One audit in an edition of an annual plan. `lineageId` identifies the same audit across editions. `months` (1 to 12)
+ * and `auditors` (IDs of officials) are JSON, and `budget` is in satang. An item with `carriedFromYear` continues an
+ * unfinished audit: it keeps that audit's `lineageId`, and `why` holds the reason for carrying it over.
  */
 export type PlanItemTable = {
   id: string
@@ -106,7 +107,7 @@ export type PlanItemTable = {
   version: number
 }
 
-/** An unfinished audit of an earlier year that an edition gives up. */
+/** An unfinished audit of an earlier year that a plan edition drops. */
 type PlanDropTable = {
   id: string
   editionId: string

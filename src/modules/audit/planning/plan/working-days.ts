@@ -1,6 +1,6 @@
 import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, isWorkingDay} from '#thai'
 
-/** The working days of a fiscal year. `certain` only if the table of holidays covers all of it. */
+/** Counts the working days of a fiscal year. `certain` is true only if the holiday table covers the whole year. */
 export function workingDaysOf(year: number, calendar: Calendar): {days: number; certain: boolean} {
   const end = fiscalYearEnd(year)
   let days = 0
@@ -8,7 +8,7 @@ export function workingDaysOf(year: number, calendar: Calendar): {days: number; 
   for (let day: Day = fiscalYearStart(year); day <= end; day = addDays(day, 1)) {
     const working = isWorkingDay(day, calendar)
     if (working === null) certain = false
-    // without a table of holidays every weekday counts, and the page says that the number will become smaller
+    // Where the holidays are unknown, every weekday counts, and the page warns that the number will decrease.
     if (working !== false) days += 1
   }
   return {days, certain}

@@ -26,8 +26,9 @@ import {markOfOpinion, readGrid} from './risk-grid.ts'
 import {lastScores} from './risk-grounds.store.ts'
 
 /**
- * Works out the risks of these years by a basis that is about to replace theirs. Carried scores stay.
- * @throws Refusal invalid at `fromYear`: a scored year is concluded, frozen, or on another scale
+ * Recalculates the risk scores of these years with the new planning criteria. Scores carried forward from an earlier
+ * year are unchanged.
+ * @throws Refusal invalid at `fromYear`: a scored year is finalised, frozen, or uses another scale
  */
 async function reweighYears(
   tx: Tx,
@@ -55,8 +56,9 @@ async function reweighYears(
 }
 
 /**
- * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.
- * @throws Refusal not-found, forbidden; conflict: concluded or frozen
+ * Locks a year's risk assessment and returns its planning criteria. The lock serialises concurrent scoring and prevents
+ * finalisation meanwhile.
+ * @throws Refusal not-found, forbidden; conflict: the assessment is finalised or frozen
  */
 async function yearToScore(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
   const assessment = await lockedAssessment(tx.db, unitId, year)
@@ -65,7 +67,10 @@ async function yearToScore(tx: Tx, unitId: string, year: number): Promise<Planni
   return basis
 }
 
-/** Saves an auditor's own scores for an item. They replace his earlier ones, or a score that was carried on. */
+/**
+ * Saves an auditor's risk scores for an auditable area. They replace that auditor's earlier scores, or a score carried
+ * forward.
+ */
 export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion): Promise<void> {
   const seen = orNotFound(await auditables.one(tx.db, tx.ability, auditableId))
   const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
@@ -73,7 +78,10 @@ export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion
   await countYear(tx.db, seen.unitId, seen.fiscalYear)
 }
 
-/** The same for a locked item of a year that is open. The year must be counted afterwards. */
+/**
+ * Saves an auditor's scores for a locked auditable area and updates its mean risk. The caller must check that the year
+ * is open, and update the year's counts afterwards.
+ */
 async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
   const auditableId = row.id
   const {accountId, name} = tx.actor
@@ -120,8 +128,8 @@ async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<Risk
 }
 
 /**
- * Concludes the risk assessment of the year, which only the head can do. From this day the plan may be based on it.
- * @throws Refusal conflict: the universe is empty, or a thing has no score
+ * Finalises a year's risk assessment, so that the plan can be based on it. Only the chief audit executive may do this.
+ * @throws Refusal conflict: the audit universe is empty, or an area has no score
  */
 export async function concludeAssessment(
   tx: Tx,
@@ -133,7 +141,7 @@ export async function concludeAssessment(
   if (row.things === 0) throw conflict('risk.problem.empty', toUniverse(year))
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
   if (assessedOn && assessedOn > tx.today) throw invalidField('assessedOn', 'audit.problem.notYet')
-  // typing the scores of a paper later, or correcting them, does not move its day
+  // The assessment keeps its date when scores are entered from paper or corrected later.
   const onPaper = await assessedOnPaper(tx.db, row)
   const completed = {
     completedOn: assessedOn ?? row.completedOn ?? onPaper ?? tx.today,
@@ -156,8 +164,9 @@ export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: nu
 }
 
 /**
- * Opens a frozen year until it is concluded again. The plan's paper was archived when it was approved.
- * @throws Refusal forbidden; conflict: not frozen, or the governor has yet to decide on these risks
+ * Unfreezes a year's risk assessment for correction, until it is finalised again. The plan's memorandum is unaffected,
+ * because it was archived on approval.
+ * @throws Refusal forbidden; conflict: the assessment is not frozen, or the plan awaits the governor's decision
  */
 export async function beginCorrection(tx: Tx, unitId: string, {year, reason}: {year: number; reason: string}) {
   tx.require('conclude', 'RiskAssessment', {unitId})
@@ -171,8 +180,8 @@ export async function beginCorrection(tx: Tx, unitId: string, {year, reason}: {y
 }
 
 /**
- * Sets the planning basis from a fiscal year on.
- * @throws Refusal invalid at `fromYear`: risks of that year or a later one cannot be worked out anew
+ * Sets the planning criteria from a fiscal year onwards.
+ * @throws Refusal invalid at `fromYear`: the risk scores of that year or a later one cannot be recalculated
  */
 export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Promise<void> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
@@ -198,8 +207,10 @@ export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Prom
 }
 
 /**
- * Lets things that nobody has scored this year keep their last score, which only the head can do.
- * @throws Refusal not-found, forbidden; conflict: concluded or frozen; invalid at `things`: scored by now, or never
+ * Carries forward the last scores of areas that have not been scored this year. Only the chief audit executive may do
+ * this.
+ * @throws Refusal not-found, forbidden; conflict: the assessment is finalised or frozen; invalid at `things`: an area
+ * has been scored meanwhile, or has no earlier score
  */
 export async function carryScores(tx: Tx, unitId: string, input: {year: number; things: string[]; reason: string}) {
   const {year, reason} = input
@@ -226,9 +237,9 @@ export async function carryScores(tx: Tx, unitId: string, input: {year: number; 
 }
 
 /**
- * Saves the rows that an auditor changed, all or none. Those of his colleagues are not touched.
- * @throws Refusal not-found, forbidden; conflict: concluded or frozen; invalid, with all fields at once, and at
- * `<thing>.was` where he has saved other scores meanwhile
+ * Saves all the rows that an auditor changed in the scoring grid, or none. Other auditors' scores are unchanged.
+ * @throws Refusal not-found, forbidden; conflict: the assessment is finalised or frozen; invalid, with all field errors
+ * together, and at `<areaId>.was` if the auditor has saved different scores meanwhile
  */
 export async function scoreGrid(tx: Tx, unitId: string, year: number, body: State['body']): Promise<void> {
   const basis = await yearToScore(tx, unitId, year)

@@ -8,7 +8,7 @@ import {budgetSources, type FactorKey, factorKeys, type PlanningBasis, scales} f
 export const byFactor = <T>(make: (key: FactorKey) => T) =>
   Object.fromEntries(factorKeys.map((key) => [key, make(key)])) as Record<FactorKey, T>
 
-/** The score of each factor, from 1 to the end of the scale. */
+/** Builds the fields in which an auditor scores each risk factor, from 1 to the top of the scale. */
 export function opinionFields({scale}: Pick<PlanningBasis, 'scale'>) {
   const score = z
     .string('form.choiceRequired')

@@ -138,7 +138,8 @@ export function changeOf({risk, lastRisk}: Pick<RankedAuditable, 'risk' | 'lastR
 }
 
 /**
- * A table of agencies and kinds of items, each cell with its highest risk. Agencies with the highest risk come first.
+ * Builds the heat map of agencies by type of auditable area, with the highest risk score in each cell. The agencies
+ * with the highest risk come first.
  */
 function heatMap({heat, agencies, basis, year}: RiskRead, t: Translate) {
   const kinds = auditableKinds.filter((kind) => heat.some((each) => each.kind === kind))

@@ -12,7 +12,7 @@ import {type AuditableRow, rankedOfYear} from '../universe/auditable.store.ts'
 import {assessmentOf, riskAssessments} from './risk-assessment.store.ts'
 import {formatRisk, isConcluded, notWhole, riskOfYear, riskPath} from './risk-assessment.ts'
 
-/** Official papers are in Thai, whatever the reader's language. */
+/** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
 
 export const riskMemo: DocumentTemplate = {
@@ -40,7 +40,10 @@ const shipped = `
   {ตารางลำดับความเสี่ยง}
   จึงเรียนมาเพื่อโปรดทราบ`
 
-/** Draws the memorandum of a year. A concluded assessment bears the date and the names of the day of its conclusion. */
+/**
+ * Builds the memorandum of a year's risk assessment. A finalised assessment is dated at its finalisation, and uses the
+ * names that units had on that date.
+ */
 export async function drawRiskMemo(deps: Deps, db: Reader, unitId: string, year: number) {
   const basis = await basisOfYear(db, unitId, year)
   const assessment = await assessmentOf(db, unitId, year)

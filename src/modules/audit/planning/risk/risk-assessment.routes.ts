@@ -32,7 +32,7 @@ import {assessedOnPaper} from './risk-freeze.ts'
 import {gridPathOf} from './risk-grid.ts'
 import {type Grounded, groundsOf} from './risk-grounds.store.ts'
 
-/** The form in which an auditor scores one thing, beside the scores of the previous year. */
+/** Registers the form in which an auditor scores one auditable area, with the previous scores shown as hints. */
 function opinionRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
   const basisOf = (row: AuditableRow) => basisOfYear(db, row.unitId, row.fiscalYear)
@@ -67,7 +67,10 @@ function opinionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Each score says who gave it last time, and whether the records suggest it. */
+/**
+ * Builds the score options for a risk factor. Each option notes who chose that score last time, and whether it is the
+ * suggested score.
+ */
 const scoreOptions = (key: FactorKey, scale: number, {last, suggested}: Grounded, t: Translate) =>
   Array.from({length: scale}, (_, at) => {
     const score = at + 1
@@ -102,7 +105,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       summary: field.textarea(8000, {label: 'audit.risk.summary', help: 'audit.risk.summaryHelp', rows: 6}),
       assessedOn: field.actDay({label: 'risk.assessedOn', help: 'risk.assessedOnHelp', optional: true}),
     },
-    // A date that was recorded from paper is corrected at its mark.
+    // Hides the date if it was recorded from paper, because it is then corrected on its paper entry.
     adapt: async ({unit, year}) =>
       (await assessedOnPaper(deps.db, {unitId: unit.id, fiscalYear: year})) ? {assessedOn: null} : {},
     values: async ({unit, year}) => ({summary: (await assessmentOf(deps.db, unit.id, year))?.summary}),
@@ -112,7 +115,8 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       verb: t('audit.risk.conclude'),
       hidden: hiddenYear(year),
     }),
-    // While things have no score, it says so and leads to both ways of giving them one.
+    // If areas are still unscored, the page shows a warning with links to the scoring grid and to the form that carries
+    // scores forward.
     async model({unit, year}, {page}, ctx) {
       const t = translatorFor(ctx)
       const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
@@ -169,7 +173,7 @@ function basisRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** A place in the ranking: the risk, the id, and how many items come before it. */
+/** Parses the ranking's paging cursor: a risk score, an ID, and the number of preceding rows. */
 function readRank(after: unknown) {
   const [, risk, id, before] = /^(\d{1,4})\.([0-9A-HJKMNP-TV-Z]{26})\.(\d{1,7})$/.exec(String(after ?? '')) ?? []
   return risk && id ? {risk: Number(risk), id, before: Number(before)} : null
@@ -206,6 +210,6 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     const since = await recordNotes(ctx, deps, 'RiskAssessment', assessment.id)
     return showIssued(ctx, deps, riskMemo, assessment.id, {since, drafting: !isConcluded(assessment)})
   }
-  // A year without subjects has no record that a wording could belong to.
+  // A year without auditable areas has no assessment record, so its memorandum is shown without editable wording.
   await showDocument(ctx, deps, riskMemo.view, (await drawRiskMemo(deps, deps.db, unit.id, year)).model)
 }

@@ -16,10 +16,10 @@ export const riskAssessments = entity('riskAssessment', {
   subject: 'RiskAssessment',
   event: 'audit.risk-assessment',
   name: namesFrom('riskAssessment', ({fiscalYear}) => `การประเมินความเสี่ยง พ.ศ. ${fiscalYear}`),
-  // no `table`: a row begins as the count of a year's subjects, without an event of its own
+  // `table` is omitted, because a row is first created without an event, to count the year's auditable areas.
   page: {label: 'audit.record.risk'},
   own: ['version'],
-  // the event of the conclusion says who and when, with the summary as its reason
+  // The finalisation event already records who and when, and stores the summary as its reason.
   unlogged: ['completedOn', 'completedByName', 'summary', 'frozenAt', 'correctingSince', 'things', 'assessed', 'stamp'],
 })
 
@@ -37,21 +37,24 @@ export const lockedAssessment = (db: Writer, unitId: string, year: number): Prom
     db.selectFrom('riskAssessment').selectAll().where('unitId', '=', unitId).where('fiscalYear', '=', year),
   ).executeTakeFirst()
 
-/** @throws Refusal conflict: somebody else was faster */
+/**
+ * Inserts a year's risk assessment.
+ * @throws Refusal conflict: another request has just created it
+ */
 export const insertAssessment = (db: Writer, row: RiskAssessmentTable) =>
   insertOrRefuse(db.insertInto('riskAssessment').values(row), () => conflict('refusal.changed'))
 
 export const opinionsOf = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
   db.selectFrom('riskOpinion').selectAll().where('auditableId', '=', auditableId).orderBy('id').execute()
 
-/** The opinions of these things, by thing. */
+/** Loads the auditors' scores for these auditable areas, keyed by area ID. */
 export async function opinionsOfAll(db: Reader, ids: string[]): Promise<Map<string, RiskOpinionTable[]>> {
   const opinions = db.selectFrom('riskOpinion').selectAll().orderBy('id')
   const rows = await readInBatches(new Set(ids), (some) => opinions.where('auditableId', 'in', some))
   return Map.groupBy(rows, ({auditableId}) => auditableId)
 }
 
-/** The same for all things of a year. */
+/** Loads the auditors' scores for all auditable areas of a year, keyed by area ID. */
 export async function opinionsOfYear(
   db: Reader,
   unitId: string,
@@ -68,13 +71,16 @@ export async function opinionsOfYear(
   return Map.groupBy(rows, ({auditableId}) => auditableId)
 }
 
-/** A person's scores for an item. Saving them again replaces the earlier ones. */
+/** Inserts or replaces one auditor's scores for an auditable area. */
 export const saveOpinion = (db: Writer, row: RiskOpinionTable) => {
   const {id: _, ...changes} = row
   return upsert(db, 'riskOpinion', row, ['auditableId', 'accountId'], changes).execute()
 }
 
-/** For the heat map: by agency and kind, how many items there are, how many are assessed, and the highest risk. */
+/**
+ * Loads the heat map's cells: for each agency and type, the number of areas, the number scored, and the highest risk
+ * score.
+ */
 async function readHeat(db: Reader, unitId: string, year: number) {
   const rows = await db
     .selectFrom('auditable')

@@ -1,5 +1,5 @@
-// Assessing the risk of auditable items: each auditor gives scores with reasons, the head concludes the year's
-// assessment, and a proposed plan freezes it.
+// The risk assessment of auditable areas. Each auditor gives scores with reasons, the chief audit executive finalises
+// the year's assessment, and submitting the annual plan freezes it.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
@@ -13,8 +13,8 @@ export const carryPath = `${riskPath}/carry`
 export const scoresOf = ({scores}: RiskOpinionTable) => readJson<Record<FactorKey, number>>(scores)
 
 /**
- * Says how many things have no score; null if all have one. Earlier versions concluded such assessments, and a thing
- * may be added after the conclusion.
+ * Returns a warning with the number of unscored areas, or null if all are scored. A finalised assessment can have some
+ * too, because older versions of Mukda allowed that and areas can be added later.
  */
 export function notWhole(
   year: Pick<RiskAssessmentTable, 'things' | 'assessed'> | undefined,
@@ -28,9 +28,9 @@ export function notWhole(
 export const meanRisk = (risks: readonly number[]): number | null =>
   risks.length === 0 ? null : Math.round(risks.reduce((sum, risk) => sum + risk, 0) / risks.length)
 
-/** Hundredths as people write them: `2.30`. */
+/** Formats a score stored in hundredths, such as 230 as `2.30`. */
 export const formatRisk = (risk: number): string => (risk / 100).toFixed(2)
 
-/** Whether its conclusion keeps the scores from changing. */
+/** Whether a risk assessment is finalised and not under correction, so that its scores cannot change. */
 export const isConcluded = (year: RiskAssessmentTable | undefined): boolean =>
   Boolean(year?.completedOn && !year.correctingSince)

@@ -1,4 +1,5 @@
-// The year that a page of the risk assessment is about, and what the forms of the unit's head share.
+// Loads the fiscal year that a risk assessment page requests, and defines the form group for the chief audit
+// executive's forms.
 import {type Action, can, canSome, type Deps, type Subject} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, formGroup, panelsOf, type Routes} from '#web'
@@ -15,17 +16,23 @@ export async function requestedYear(ctx: Ctx, deps: Deps) {
   return {unit, year, basis: await basisOfYear(deps.db, unit.id, year)}
 }
 
-/** The same for a form, which is sent to the unit for which its sender may do this. */
+/**
+ * Loads the audit unit, year and planning criteria for a form. On submission, the unit is the one in which the user may
+ * perform `action`.
+ */
 export async function yearOfForm<S extends Subject>(ctx: Ctx, deps: Deps, action: Action<S>, subject: S) {
   const own = ctx.method === 'POST' && {unit: await ownAuditUnit(deps.db, ctx.state.caller.ability, action, subject)}
   return {...(await requestedYear(ctx, deps)), ...own}
 }
 
-/** What other modules know of the risks of all agencies, or of one. */
+/** Loads the panels in which other modules show risk information about all agencies or one agency. */
 export const riskPanels = (ctx: Ctx, deps: Deps, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
   panelsOf(deps, ctx.state.caller, {subject, id}, ctx.state.lang)
 
-/** The forms of those who may do this. The name of each is the prefix of its messages. */
+/**
+ * Builds the group of risk assessment forms that require `action` on `subject`. Each form's name is also its message
+ * prefix.
+ */
 export const riskForms = <S extends Subject>(router: Routes, deps: Deps, action: Action<S>, subject: S) =>
   formGroup(router, deps, {
     messages: 'audit',

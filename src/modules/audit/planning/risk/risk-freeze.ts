@@ -1,4 +1,5 @@
-// A proposed plan is based on the risks as they are, so after that they change only by a correction.
+// Freezes a risk assessment when the plan based on it is submitted. After that, its scores change only through a
+// correction.
 import type {Reader, Tx} from '#core'
 import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -15,7 +16,7 @@ export async function freezeAssessment(tx: Tx, {unitId, fiscalYear}: OfYear): Pr
   await insertAssessment(tx.db, {...emptyYear(unitId, fiscalYear), frozenAt: tx.now})
 }
 
-/** Lets the risks be assessed again once a plan that was never approved is sent back or recalled. */
+/** Unfreezes the risk assessment when a plan that was never approved is returned or recalled. */
 export async function thawAssessment(tx: Tx, {unitId, fiscalYear}: OfYear): Promise<void> {
   const known = await lockedAssessment(tx.db, unitId, fiscalYear)
   if (known?.frozenAt) await riskAssessments.update(tx, known, {frozenAt: null})
@@ -23,7 +24,7 @@ export async function thawAssessment(tx: Tx, {unitId, fiscalYear}: OfYear): Prom
 
 export const riskAct = 'risks-assessed'
 
-/** The day of the year's assessment, if it was recorded from paper with the plan. */
+/** Returns the date of the year's risk assessment if it was recorded from paper with the plan, and null otherwise. */
 export async function assessedOnPaper(db: Reader, {unitId, fiscalYear}: OfYear): Promise<Day | null> {
   const plan = await planOfYear(db, unitId, fiscalYear)
   const entries = plan ? await paperEntriesOf(db, {subject: 'AnnualAuditPlan', id: plan.id}) : []

@@ -23,7 +23,7 @@ type GridRead = {
   countOf(view: GridFilter['show']): number
   opinions: ReadonlyMap<string, RiskOpinionTable[]>
   agencies: ReadonlyMap<string, Agency>
-  /** The reader's account, if he may score. */
+  /** The user's account ID, or null if the user may not score. */
   scorer: string | null
 }
 
@@ -31,7 +31,7 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
   const {assessment, basis, filter, rows, scorer} = read
   const {fiscalYear: year, things, assessed, frozenAt} = assessment
   const closed = frozenAt ? t('audit.risk.frozen') : isConcluded(assessment) ? t('audit.problem.concluded') : null
-  // a grid that was refused keeps its fields, with what was typed
+  // A rejected submission keeps its inputs and the entered values, even if the year has been closed meanwhile.
   const edits = scorer !== null && (!closed || formState.values !== null)
   const last = read.more ? (rows.at(-1)?.thing.id ?? null) : null
   const concludes =
@@ -76,7 +76,7 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
   }
 }
 
-/** The summary of a refused grid, which names the thing and the column of each problem. */
+/** Builds the error summary of a rejected grid, naming the auditable area and column of each error. */
 function errorsOf(rows: readonly Grounded[], {problems}: FormState, t: Translate) {
   const fields = problems.flatMap(({field}) => {
     const [id, key = ''] = field.split('.')
@@ -89,7 +89,10 @@ function errorsOf(rows: readonly Grounded[], {problems}: FormState, t: Translate
   return {summary: formModel({fields, submission: null}, {}, problems, t).summary}
 }
 
-/** One thing. `given` is null for a reader who cannot score, to whom all opinions are those of others. */
+/**
+ * Builds the grid rows of one auditable area. `formState` is null for a user who cannot score, and all auditors' scores
+ * are then read-only.
+ */
 function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: Translate) {
   const {thing, track, last, suggested} = row
   const opinions = read.opinions.get(thing.id) ?? []
@@ -109,7 +112,8 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
       .sort((a, b) => (a.accountId < b.accountId ? -1 : 1))
       .map((opinion) => rowOf(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
     ...(last ? [rowOf(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
-    // a suggestion follows today's records, which those who scored a closed year did not have
+    // Suggested scores appear only while editing, because they use today's records, which were not available when a
+    // closed year was scored.
     ...(formState ? [rowOf(t('risk.grid.suggested'), 'suggested', null, cells(suggested))] : []),
   ]
   return {
@@ -134,7 +138,10 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
 
 const formatScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
 
-/** The reader's fields. A row that was refused because of another tab takes that tab's mark, so that he may overrule it. */
+/**
+ * Builds the user's own score inputs. A row rejected because of a change in another tab gets the stored scores' hash,
+ * so that submitting again overwrites them.
+ */
 function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
   const stored: Record<string, unknown> = own ? {...scoresOf(own), reason: own.reason, was: markOfOpinion(own)} : {}
   const problems = formState.problems.filter(({field}) => field.startsWith(`${thing.id}.`))

@@ -25,7 +25,7 @@ export function riskGridRoutes(router: Routes, deps: Deps): void {
     fields: yearField,
     view: 'audit/risk/grid',
     model: (requested, {state}, ctx) => gridModel(ctx, deps, requested, state),
-    // The action reads the rows itself, by the scale of the locked year, and skips those that were left empty.
+    // The action parses the rows itself, using the year's scale once the year is locked, and skips empty rows.
     async run(tx, {unit}, {year}, {ctx}) {
       const {body} = ctx.state
       await scoreGrid(tx, unit.id, year, body)
@@ -58,7 +58,7 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: Requested, f
   const found = things
     .slice(things.findIndex(({id}) => id === filter.after) + 1)
     .filter((thing) => (filter.thing ? thing.id === filter.thing : views[filter.show](thing) && isSought(thing)))
-  // a refused grid comes back with the rows that were sent, whatever the filter finds by now
+  // A rejected grid shows the submitted rows again, even if they no longer match the filter.
   const sent = formState.values && new Set(thingsSent(formState.values))
   const shown = sent ? things.filter(({id}) => sent.has(id)) : found.slice(0, gridPageSize)
   const grid = {
@@ -77,10 +77,10 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: Requested, f
   return {...gridPage(grid, formState, readerOf(ctx, deps)), panels}
 }
 
-/** The rest are offered once these are done. */
+/** The maximum number of areas in the carry-forward form. The remaining areas appear after these are saved. */
 const maxOffered = 500
 
-/** The things without a score that had one in an earlier year, and how many never had. */
+/** Loads the unscored areas that have a score from an earlier year, and counts those that were never scored. */
 async function readUnscored({db}: Deps, unitId: string, year: number) {
   const unscored = (await auditablesOfYear(db, unitId, year)).filter(({risk}) => risk === null)
   const lastOf = await lastScores(db, unitId, year)
@@ -90,7 +90,7 @@ async function readUnscored({db}: Deps, unitId: string, year: number) {
 
 export function riskCarryRoutes(router: Routes, deps: Deps): void {
   const form = riskForms(router, deps, 'conclude', 'RiskAssessment')
-  // Read once for each showing of the form, and not at all when it is sent.
+  // Caches the unscored areas, so that they load once when the form is shown and not at all when it is submitted.
   const cache = new WeakMap<object, ReturnType<typeof readUnscored>>()
   const unscoredOf = (record: {unit: {id: string}; year: number}) =>
     cache.getOrInsertComputed(record, () => readUnscored(deps, record.unit.id, record.year))

@@ -1,5 +1,6 @@
-// The grid in which an auditor scores all things of a year. Its fields are named `<thing>.<factor>`, `<thing>.reason`
-// and `<thing>.was`: the mark of the row as his page showed it, which tells his changes from those of another tab.
+// The grid in which an auditor scores all auditable areas of a year. Its fields are named `<areaId>.<factor>`,
+// `<areaId>.reason` and `<areaId>.was`. The last holds a hash of the row as it was displayed, which distinguishes the
+// user's changes from changes made in another tab.
 
 import {hash} from 'node:crypto'
 import {z} from 'zod'
@@ -15,10 +16,16 @@ import {gridPath, scoresOf} from './risk-assessment.ts'
 export const gridPageSize = 100
 const mostRowsSent = 500
 
-/** `mine`: the reader has yet to score it; `none`: it has no score at all; `differs`: the auditors disagree. */
+/**
+ * The grid's filters. `mine` shows areas that the user has not scored, `none` areas without any score, and `differs`
+ * areas on which the auditors disagree.
+ */
 export const gridViews = ['all', 'mine', 'none', 'differs'] as const
 
-/** `thing`: that row alone. `after`: the last row of the page before. */
+/**
+ * The grid's query parameters. `thing` limits the grid to one auditable area, and `after` is the ID of the previous
+ * page's last row.
+ */
 export type GridFilter = {show: (typeof gridViews)[number]; q: string; thing: string; after: string}
 
 export const readGridFilter = ({show, q = '', thing = '', after = ''}: Record<string, string>): GridFilter => ({
@@ -45,7 +52,7 @@ const markOf = (payload: RiskGridPayload): string =>
 export const markOfOpinion = (opinion: RiskOpinionTable | undefined): string =>
   opinion ? markOf({...scoresOf(opinion), reason: opinion.reason}) : ''
 
-/** The factors in which these opinions are not all the same. */
+/** Lists the risk factors that the auditors scored differently. */
 export function differing(opinions: readonly RiskOpinionTable[]): FactorKey[] {
   const all = opinions.length > 1 ? opinions.map(scoresOf) : []
   return factorKeys.filter((key) => new Set(all.map((scores) => scores[key])).size > 1)
@@ -62,7 +69,7 @@ function rowSchema(scale: number) {
   return z.object({...scores, reason: optionalText(4000)})
 }
 
-/** The things that a submitted grid has rows for. */
+/** Lists the IDs of the auditable areas that have rows in a submitted grid. */
 export const thingsSent = (body: State['body']): string[] => [
   ...new Set(
     Object.keys(body)
@@ -73,7 +80,10 @@ export const thingsSent = (body: State['body']): string[] => [
 
 export type ChangedRow = {id: string; was: string; mark: string; payload: RiskGridPayload}
 
-/** The rows that the person changed, and what is wrong in any. @throws Refusal invalid: too many rows */
+/**
+ * Parses a submitted grid into its changed rows and validation errors.
+ * @throws Refusal invalid: too many rows
+ */
 export function readGrid(body: State['body'], scale: number): {rows: ChangedRow[]; problems: Problem[]} {
   const ids = thingsSent(body)
   if (ids.length > mostRowsSent) throw invalidField('', 'risk.problem.tooMany', {most: mostRowsSent})

@@ -1,4 +1,5 @@
-// What an auditor has before him when he scores: the track record, the last scores, and what they suggest.
+// Loads the background that an auditor sees when scoring an area: its audit history, its last scores and the suggested
+// scores.
 import type {Reader} from '#core'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
 import {basesOf} from '../plan/planning-basis.store.ts'
@@ -10,12 +11,14 @@ import {opinionsOfAll} from './risk-assessment.store.ts'
 import {scoresOf} from './risk-assessment.ts'
 import {type Suggestion, sizesAmong, suggestionOf} from './risk-suggestion.ts'
 
-// The score that a thing had when auditors last gave it one.
 
-/** `id`: the thing's row in that year. */
+/** The latest score that auditors gave an auditable area. `id` is the area's row in that fiscal year. */
 type LastScore = {id: string; fiscalYear: number; risk: number}
 
-/** For the things of a year. A score on another scale says nothing on this one, so it counts as none. */
+/**
+ * Returns a function that finds an auditable area's latest score before `year`. A score on a different scale is not
+ * comparable and is ignored.
+ */
 export async function lastScores(
   db: Reader,
   unitId: string,
@@ -51,7 +54,7 @@ export type Grounded = {
 
 type Year = {unitId: string; fiscalYear: number; scale: number; things: readonly AuditableTable[]}
 
-/** For some things of a year, with the same few queries however many they are. */
+/** Loads the audit history, last scores and suggested scores of the given areas, with a constant number of queries. */
 export async function groundsOf(db: Reader, year: Year, some: readonly AuditableTable[]): Promise<Grounded[]> {
   const {unitId, fiscalYear, scale, things} = year
   const trackOf = await readTrackRecords(db, unitId)

@@ -1,24 +1,28 @@
-// A score that the records suggest. It is the program's rule of thumb, not law, and counts only if an auditor takes it.
+// Suggests risk scores from the records. The suggestions are Mukda's rule of thumb, not law, and count only if an
+// auditor accepts them.
 import {fiscalYearOf} from '#thai'
 import type {FactorKey} from '../plan/planning-basis.ts'
 import {moneyOf, type TrackRecord} from '../universe/track-record.ts'
 
 export type Suggestion = Record<FactorKey, number | null>
 
-/** Low, medium, high; null where the records do not speak. */
+/** A risk level: 0 is low, 1 medium and 2 high. Null if the records give no indication. */
 type Level = 0 | 1 | 2 | null
 
 type Grounds = {
   fiscalYear: number
   scale: number
   track: TrackRecord
-  /** In which third of the year's budgets its own lies. */
+  /** Whether the area's budget is in the bottom, middle or top third of the year's budgets. */
   size: Level
-  /** The mean of each factor when it was last scored. */
+  /** The mean score of each factor when the area was last scored. */
   last: Record<FactorKey, number> | null
 }
 
-/** Finds the third for a budget by how many of the others are smaller. Fewer than three have no thirds. */
+/**
+ * Returns a function that ranks a budget in the bottom, middle or top third of `budgets`. It returns null if fewer than
+ * three budgets are known.
+ */
 export function sizesAmong(budgets: readonly (number | null)[]): (budget: number | null) => Level {
   const known = budgets.filter((budget) => budget !== null).sort((a, b) => a - b)
   const below = (thirds: number) => known[Math.ceil((known.length * thirds) / 3) - 1] ?? 0
@@ -41,7 +45,10 @@ function byFindings({openFindings, others, othersAtAgency}: TrackRecord): Level 
 const byMoney = ({others, othersAtAgency}: TrackRecord): Level =>
   moneyOf(others) > 0 ? 2 : moneyOf(othersAtAgency) > 0 ? 1 : null
 
-/** Where the records do not speak, the last score is suggested again. Open findings only ever raise a score. */
+/**
+ * Suggests a score for each risk factor, falling back to the last score if the records give no indication. Open
+ * findings can only raise a score.
+ */
 export function suggestionOf(grounds: Grounds): Suggestion {
   const {scale, last, track, size} = grounds
   const onScale = (level: Level) => (level === null ? null : 1 + (level * (scale - 1)) / 2)

@@ -1,4 +1,5 @@
-// The button 'the first days when all are free' sends the form of a team as a query, and gets it back with the days.
+// Handles the button that finds the first days on which a whole team is free. The button submits the scheduling form as
+// a query, and the form is shown again with those dates.
 
 import type {Deps} from '#core'
 import {holidayCalendar} from '#services/settings'
@@ -17,7 +18,10 @@ import {monthAround} from './working-time.ts'
 
 type Choices = {unitId: string; placeables: readonly Placeable[]; auditors: readonly {id: string}[]}
 
-/** What the form shows at first, and what the search found. What was left empty comes from the plan. */
+/**
+ * Returns the initial values of the team scheduling form and, if requested, the result of the search for free days.
+ * Empty fields default to the plan's values.
+ */
 export async function teamValues(ctx: Ctx, deps: Deps, {unitId, placeables, auditors}: Choices) {
   const {db} = deps
   const {ability, today, lang, t} = readerOf(ctx, deps)

@@ -1,4 +1,4 @@
-// The days on which auditors can take more work without any warning.
+// Finds the days on which auditors can be scheduled without triggering a warning.
 import {addDays, type Calendar, type Day} from '#thai'
 import {daysLeftIn, type Placing} from './slot.ts'
 import {monthsIn, overlap, type Span, workingDaysIn, workingDaysOf} from './working-time.ts'
@@ -11,7 +11,10 @@ const diaryOf = ({slots, leaves, calendar}: Diary, officialIds: readonly string[
   calendar,
 })
 
-/** Working days without slot or leave. A month in which he is booked twice on some days has so many fewer. */
+/**
+ * Lists an auditor's working days without a slot or leave. Each double-booked day reduces that month's free days by
+ * one.
+ */
 export function freeDays(diary: Diary, officialId: string, span: Span): Day[] {
   const own = diaryOf(diary, [officialId])
   return monthsIn(span).flatMap((month) => {
@@ -23,7 +26,7 @@ export function freeDays(diary: Diary, officialId: string, span: Span): Day[] {
   })
 }
 
-/** Joins free days into periods. These run over weekends and holidays, unless one of the auditors is busy on them. */
+/** Merges free days into periods. A period spans weekends and holidays, unless one of the auditors is busy on them. */
 export function runsOf(diary: Diary, officialIds: readonly string[], days: readonly Day[]): Span[] {
   const {slots, leaves, calendar} = diaryOf(diary, officialIds)
   const busy = [...slots, ...leaves]
@@ -37,7 +40,7 @@ export function runsOf(diary: Diary, officialIds: readonly string[], days: reado
   return runs
 }
 
-/** The first so many working days in a row on which all are free. */
+/** Finds the first `count` consecutive working days on which all these auditors are free. */
 export function firstFreeTogether(
   diary: Diary,
   officialIds: readonly string[],

@@ -10,8 +10,8 @@ import {lockAuditor} from './slot.store.ts'
 type Leave = {kind: LeaveKind; fromDay: Day; toDay: Day; note: string | null}
 
 /**
- * Records leave: auditors their own, the head of the unit anybody's.
- * @throws Refusal invalid: he is absent then already
+ * Records an auditor's absence. Auditors may record their own, and the chief audit executive anyone's.
+ * @throws Refusal invalid: the period overlaps another absence
  */
 export async function recordLeave(tx: Tx, {officialId, ...leave}: Leave & {officialId: string}): Promise<void> {
   const auditor = await visibleAuditor(tx.db, tx.ability, officialId)
@@ -40,7 +40,8 @@ export async function changeLeave(tx: Tx, id: string, {version, ...leave}: Leave
     return add(tx, {id, officialId, unitId}, leave)
   }
   if (!isLeave(kind)) return leaves.change(tx, row, leave, 'leave-changed', {unitId})
-  // a reason that the form did not show stays, unless everybody would then see it
+  // Keeps a private reason that the form hid from this user. A change of leave type drops the reason, because it could
+  // become visible to everyone.
   const reason = leave.note ?? (kind === row.kind && !seesNote(tx.ability, row) ? row.note : null)
   await noteLeave(tx, {id, unitId, isThere: true}, {officialId, kind, fromDay, toDay, reason})
 }

@@ -6,16 +6,19 @@ import {schedulePath} from './slot.ts'
 export const leavesPath = `${schedulePath}/leaves`
 export const leavePath = (id: string): string => `${leavesPath}/${id}`
 
-/** Words `schedule.leave.kind.<kind>`. */
+/** The types of absence. Their labels are the messages `schedule.leave.kind.<kind>`. */
 export const leaveKinds = ['vacation', 'sick', 'training', 'other-work'] as const
 export type LeaveKind = (typeof leaveKinds)[number]
 
-/** `isFixed`: leave that is decided, or that the schedule's form cannot express, is changed only on its own page. */
+/**
+ * An auditor's absence. `isFixed` marks leave that can be changed only on its own page, because it has been decided or
+ * the schedule's form cannot represent it.
+ */
 export type Absence = AuditorLeaveTable & {isFixed?: boolean}
 
-/** These kinds are kept in the personnel record. */
+/** Whether this type of absence is leave that is stored in the personnel record. */
 export const isLeave = (kind: string): kind is 'vacation' | 'sick' => kind === 'vacation' || kind === 'sick'
 
-/** Colleagues do not learn why somebody is ill or on personal leave. */
+/** Whether the user may see an absence's note. The reason for sick or personal leave is hidden from colleagues. */
 export const seesNote = (ability: Ability, {kind, officialId}: Absence): boolean =>
   (kind !== 'sick' && kind !== 'leave') || can(ability, 'ask', 'OfficialLeave', {id: officialId})

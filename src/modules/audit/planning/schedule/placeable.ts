@@ -1,4 +1,4 @@
-// What the form of the schedule offers to place, with the dates from the plan.
+// The engagements and plan items that the scheduling form offers, with default dates from the plan.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
@@ -8,7 +8,7 @@ import type {UnopenedItem} from '../../fieldwork/engagement/engagement-list.stor
 import type {ToPlace} from './schedule.store.ts'
 import {monthsIn} from './working-time.ts'
 
-/** Something that can be placed, as the form offers it. */
+/** An engagement or plan item as an option in the scheduling form. */
 export type Placeable = {
   value: string
   year: number
@@ -39,7 +39,7 @@ export const placeablesOf = (
   })),
 ]
 
-/** The first unbroken run of planned months. */
+/** Returns the dates of the first run of consecutive planned months. */
 function firstMonths(year: number, planned: readonly number[]) {
   const all = monthsIn({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
   const first = all.findIndex(({month}) => planned.includes(month))

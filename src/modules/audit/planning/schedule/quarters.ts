@@ -1,9 +1,9 @@
-// For each quarter of a fiscal year, what was planned against what was begun, finished and worked.
+// Compares the planned audit work in each fiscal quarter with the audits started and finished and the time worked.
 
 import {type Day, fiscalQuarterOf} from '#thai'
 import {spread} from './working-time.ts'
 
-/** Office hours without the break: 08.30 to 16.30. */
+/** The working hours in a day: 08.30 to 16.30, less an hour's break. */
 export const hoursOfDay = 7
 
 export type Quarter = {
@@ -16,7 +16,7 @@ export type Quarter = {
 }
 
 export type QuarterRead = {
-  /** Calendar months (1 to 12). */
+  /** The plan's items, with their calendar months (1 to 12). */
   items: readonly {months: readonly number[]; personDays: number}[]
   engagements: readonly {startedOn: Day | null; reportSubmittedOn: Day | null; closedOn: Day | null}[]
   hours: readonly {workedOn: Day; minutes: number}[]
@@ -26,12 +26,12 @@ export type QuarterRead = {
 
 const quarterOf = (month: number): 1 | 2 | 3 | 4 => fiscalQuarterOf(`2000-${String(month).padStart(2, '0')}-01`)
 
-/** In the order of a fiscal year, which begins in October. */
+/** Returns a calendar month's position in the fiscal year, from 0 for October. */
 const inYear = (month: number): number => (month + 2) % 12
 
 /**
- * An item counts in the quarter in which it is to begin; its days are spread evenly over its months. Actual work counts
- * on its day.
+ * Totals the planned and actual work by quarter. A plan item counts in the quarter in which it starts, and its
+ * person-days are spread evenly over its months. Actual work counts on its own date.
  */
 export function quartersOf({items, engagements, hours, fromDay, toDay}: QuarterRead): Quarter[] {
   const quarters = ([1, 2, 3, 4] as const).map(

@@ -13,7 +13,10 @@ import {engagementsToPlace, leavesOf} from './schedule.store.ts'
 import {slotsOfYear} from './slot.store.ts'
 import {spanOfYear} from './working-time.ts'
 
-/** The audit unit and year asked for. @throws Refusal not-found: the reader may not see any audit unit */
+/**
+ * Resolves the user's audit unit and the requested fiscal year.
+ * @throws Refusal not-found: the user may not see any audit unit
+ */
 export async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditUnit')) throw notFound()

@@ -1,4 +1,4 @@
-// What the forms of slots and of leave share.
+// Fields and breadcrumbs shared by the forms for schedule slots and absences.
 import type {Translate} from '#core'
 import {fullName} from '#thai'
 import {field} from '#web'
@@ -13,7 +13,7 @@ export const auditorChoice = (auditors: readonly AuditorRow[]) => ({
   officialId: {options: auditors.map((row) => ({value: row.id, label: fullName(row)}))},
 })
 
-/** Chosen from the start if there is nobody else. */
+/** Preselects the auditor in a form if there is only one. */
 export const onlyAuditor = (auditors: readonly AuditorRow[]) => ({
   officialId: auditors.length === 1 ? auditors[0]?.id : null,
 })

@@ -27,7 +27,7 @@ export type ScheduleRead = {
   auditors: readonly AuditorRow[]
   lastDayOf: LastDayOf
   storedSlots: readonly SlotRow[]
-  /** Without the days after their auditors have left. */
+  /** The stored slots, trimmed to exclude the days after their auditors have left the unit. */
   slots: readonly SlotRow[]
   leaves: readonly Absence[]
   toPlace: readonly ToPlace[]
@@ -35,7 +35,7 @@ export type ScheduleRead = {
   calendar: Calendar
 }
 
-/** The year as a table of months and auditors, with the work not yet placed and everybody's leave. */
+/** Builds the schedule page: a table of auditors by month, the unscheduled work and all absences. */
 export function schedulePage(read: ScheduleRead, reader: PageReader) {
   const {unitId, year, slots, calendar} = read
   const {ability, lang, today, t} = reader
@@ -108,7 +108,7 @@ export function scheduleWarnings(read: ScheduleRead, reader: PageReader): string
 
 export type Row = {id: string; name: string; former: boolean; months: MonthOf[]}
 
-/** Auditors in service, then those who left but have slots in the year. */
+/** Builds one schedule row per auditor: first the serving auditors, then former auditors who have slots in the year. */
 export function rowsOf(
   {unitId, auditors, slots, leaves, calendar, lastDayOf}: ScheduleRead,
   months: readonly Month[],
@@ -183,7 +183,7 @@ const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Transl
 /** The states of an open engagement whose draft or final report has been issued. */
 const reportedStates: readonly EngagementState[] = ['draft-report', 'response', 'final-report', 'follow-up']
 
-/** What the form of a slot would send, for dragging it with the mouse. */
+/** Builds the form values that the browser needs to move a slot by dragging. */
 export const dragOf = ({id, fromDay, toDay, personDays, version, state}: SlotRow) => ({
   action: slotPath(id),
   from: fromDay,
@@ -198,7 +198,10 @@ const awayOf = ({leave, span}: Away, lang: Lang, t: Translate) => ({
   when: formatSpan(span, lang),
 })
 
-/** `3–14 พ.ย. 2570`. A month or year that both dates share is written once. */
+/**
+ * Formats a date range, such as `3–14 พ.ย. 2570`. The month and year are written once if both dates are in the same
+ * month.
+ */
 export function formatSpan({fromDay, toDay}: Span, lang: Lang): string {
   const to = formatDay(toDay, lang, 'short')
   if (fromDay === toDay) return to
@@ -227,7 +230,7 @@ export function noticesOf(months: readonly Month[], calendar: Calendar, t: Trans
 const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
   holidaysIn(month, calendar).map(({day, name}) => ({on: formatDay(day, lang, 'short'), name}))
 
-/** Items of the plan without an engagement, and engagements with person-days still to be placed. */
+/** Lists the unscheduled work: engagements with person-days still to schedule, and plan items without an engagement. */
 export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
   const place = (key: string, id: string) => (leads ? placePath(year, `${key}.${id}`) : null)
   return [
@@ -285,7 +288,7 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
     ]
   })
 
-/** Official papers are in Thai, whatever the reader's language. */
+/** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
 
 const daysOf = ({fromDay, toDay}: Span): string => {
@@ -320,7 +323,7 @@ export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: b
           ...slots
             .filter(({span, days}) => days > 0 || workingDaysIn(span, calendar) > 0)
             .map(({slot, span, days}) => `${daysOf(span)}: ${slot.title} (${days})`),
-          // the sheet hangs on a wall, so it does not say why somebody is absent
+          // The printed schedule is displayed on a wall, so it omits the reason for an absence.
           ...leaves.map(({span}) => `${daysOf(span)}: ${t('schedule.away')}`),
         ],
         taken,

@@ -81,7 +81,10 @@ function leaveRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** @throws Refusal not-found; forbidden: another auditor's, and the reader does not head the unit */
+/**
+ * Loads the absence whose ID is in the URL, hiding a private note.
+ * @throws Refusal not-found; forbidden: the absence is another auditor's and the user is not the chief audit executive
+ */
 async function leaveOf(ctx: Ctx, {db}: Deps): Promise<Absence> {
   const {leave: id = ''} = ctx.params
   const {ability} = ctx.state.caller

@@ -29,7 +29,7 @@ export function scheduleWorkbook(read: ScheduleRead, t: Translate): Sheet {
     ...months.map(() => null),
     number,
   ])
-  // A workbook is passed on, so it does not say why somebody is absent.
+  // A workbook may be forwarded, so it omits the reason for an absence.
   const absences = read.leaves.flatMap((leave) => {
     const auditor = auditors.find(({id}) => id === leave.officialId)
     return auditor ? [[t('schedule.export.away'), fullName(auditor), null, null, ...datesOf(leave)]] : []

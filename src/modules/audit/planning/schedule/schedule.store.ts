@@ -1,5 +1,4 @@
-// What the schedule of a year needs besides its slots: the work still to be placed, planned and finished work by
-// quarter, and leave.
+// Queries for the schedule other than its slots: unscheduled work, planned and finished work by quarter, and absences.
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {idsOf, readJson} from '#lib'
@@ -11,7 +10,7 @@ import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
 import type {Absence} from './leave.ts'
 import type {Span} from './working-time.ts'
 
-/** States in which there is still work to be done. */
+/** The engagement statuses in which fieldwork has not ended. */
 export const working = [
   'planned',
   'notified',
@@ -20,8 +19,9 @@ export const working = [
 ] as const satisfies readonly EngagementState[]
 
 /**
- * Engagements with work still to be done, in one year or in all. Each with the person-days placed so far and its months
- * in the plan in force. One that was carried over has the days and months of its new plan, whose year is `planYear`.
+ * Lists the engagements that can still be scheduled in `year`, or in any year if it is null. Each has its person-days
+ * scheduled so far and its months in the approved plan. A carried-over engagement has the days and months of its new
+ * plan, whose year is `planYear`.
  */
 export async function engagementsToPlace(
   db: Reader,
@@ -45,12 +45,12 @@ export async function engagementsToPlace(
     const item = items.find(({lineageId}) => lineageId === planLineageOf(row))
     const carried = item && item.fiscalYear > row.fiscalYear ? item : null
     const planYear = carried?.fiscalYear ?? row.fiscalYear
-    // what last year left open is the running year's work, carried over or not
+    // Last year's open engagements belong to the current year's schedule, whether or not they were carried over.
     const isOfYear = year === null || planYear === year || (planYear === year - 1 && year === fiscalYearOf(today))
     if (!isOfYear || !(carried || working.some((each) => each === state))) return []
     const placed = slots
       .filter(({engagementId, toDay}) => engagementId === row.id && (!carried || toDay >= fiscalYearStart(planYear)))
-      // a slot that ended before fieldwork began, without an hour recorded in it, passed unused
+      // A slot does not count if it ended before fieldwork began and has no recorded hours.
       .filter(({toDay, isWorked}) => toDay >= (startedOn ?? today) || Number(isWorked))
       .reduce((sum, {personDays}) => sum + personDays, 0)
     const months = item && planYear === (year ?? planYear) ? item.months : []
@@ -75,7 +75,7 @@ const slotsWithUse = (db: Reader, engagementIds: string[]) =>
     .where('slot.engagementId', 'in', ['', ...engagementIds])
     .execute()
 
-/** The months (1 to 12) and days that the plans in force give these audits, the latest year first. */
+/** Lists the months (1 to 12) and person-days of these audits in the approved plans, latest year first. */
 export async function plannedTimes(db: Reader, lineageIds: string[]) {
   const rows = await db
     .selectFrom('planItem')
@@ -105,7 +105,7 @@ export async function plannedItems(db: Reader, unitId: string, fiscalYear: numbe
   return rows.map(({months, ...row}) => ({...row, months: readJson(months)}))
 }
 
-/** When the engagements of a unit began and ended: those of a year, and others that began or ended during it. */
+/** Lists the start, report and closing dates of the unit's engagements that have any of these dates in the period. */
 export const engagementDays = (db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: Span) =>
   db
     .selectFrom('engagement')
@@ -162,11 +162,13 @@ const slotsUntil = cachedQuery(
       .orderBy('engagementSlot.fromDay'),
 )
 
-/** An auditor's slots that begin by a day, in engagements with work still to be done. */
+/** Lists an auditor's slots that start on or before `until`, in engagements whose fieldwork has not ended. */
 export const ownSlots = (db: Reader, ability: Ability, officialId: string, until: Day) =>
   slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), officialId, until})
 
-/** Training and other work. Leave itself is in the personnel record. */
+/**
+ * Auditors' absences for training and other work. Vacation and sick leave are stored in the personnel record instead.
+ */
 export const leaves = withEvents('auditorLeave', {
   subject: 'Auditor',
   of: 'officialId',
@@ -175,7 +177,7 @@ export const leaves = withEvents('auditorLeave', {
   known: ['kind', 'fromDay'],
 })
 
-/** Half a day takes the whole day from the schedule. */
+/** Converts leave from the personnel record to an absence in the schedule. Half a day of leave blocks the whole day. */
 const absenceOf = ({id, officialId, kind, fromDay, toDay, reason, state, version, ...row}: LeaveTable): Absence => ({
   ...{id, officialId, fromDay, toDay, version, recordedAt: row.recordedAt, recordedByName: row.recordedByName},
   kind: kind === 'vacation' ? kind : isIllness(kind) ? 'sick' : 'leave',

@@ -19,7 +19,7 @@ export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller)
   const soon = slots.filter(({fromDay}) => fromDay > today)
   const begun = slots.filter(({fromDay, startedOn}) => fromDay <= today && startedOn === null)
   const late = [...new Set(begun.map((row) => row.engagementId))]
-  // an engagement that he leads is among his tasks already
+  // Engagements that the auditor leads already have their own task, so they need no second notification.
   const led = late.length > 0 ? await engagementsLed({db, ability, officialId: actor.officialId, today}) : []
   const isNamed = late.every((id) => led.some((engagement) => engagement.id === id && engagement.leads))
   const year = fiscalYearOf(today)
@@ -37,7 +37,7 @@ export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller)
       hasCalendarEntry: true,
       ...(isNamed && {notice: 'none'}),
     }),
-    // late in September they lie in the schedules of two years
+    // Grouped by fiscal year, because in late September the upcoming slots can be in two years' schedules.
     ...[...Map.groupBy(soon, ({fromDay}) => fiscalYearOf(fromDay))].flatMap(([each, some]) =>
       countTask('schedule.tile.soon', some.length, scheduleOf(each), {
         label: {key: 'schedule.tile.soon', values: {days: daysAhead}},

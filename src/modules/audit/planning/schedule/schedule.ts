@@ -7,7 +7,7 @@ import {type Month, overlap, personDaysByMonth, type Span, workingDaysIn, workin
 export type Shown = {slot: SlotRow; days: number; span: Span}
 export type Away = {leave: AuditorLeaveTable; span: Span}
 
-/** One month of an auditor: its working days, his days of absence, the person-days placed, and what is left. */
+/** One auditor's month in the schedule: working days, days absent, person-days scheduled and days left. */
 export type MonthOf = {
   month: Month
   working: number

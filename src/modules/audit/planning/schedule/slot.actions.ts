@@ -1,4 +1,4 @@
-// Changes of slots, and the checks that every placing of days passes, whichever form it comes from.
+// Actions that change schedule slots, and the validation shared by all forms that schedule an auditor.
 
 import {assertUnchanged, type Reader, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
@@ -46,13 +46,16 @@ export async function requireInService(
     await requireStaying(tx.db, 'officialId', {officialId: row.id, unitId, name: fullName(row)}, toDay)
 }
 
-/** What holds for the whole team is said once. */
+/** Removes duplicates by value, so that a message that applies to the whole team appears once. */
 const distinct = <T>(all: T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
 
 /** The reason that is stored with a slot, and the kinds of warning that the slot raises on its present days. */
 type RecordedReason = {reason: string; kinds: WarningKind[]}
 
-/** @returns the slots, each with the reason to store, or null if there are no objections to it */
+/**
+ * Validates a team's slots. Every warning must have been accepted, with a reason.
+ * @returns the slots, each with the reason to store, which is null if the slot raises no warning
+ */
 export async function checkPlacings(
   tx: Tx,
   engagement: EngagementTable,
@@ -101,7 +104,10 @@ async function readRecordedReason(
   return {reason: row.reason, kinds: warnings.map(({kind}) => kind)}
 }
 
-/** Everything else the auditor has in the months of the slot. */
+/**
+ * Loads the context for validating a slot: the planned months, and the auditor's other slots and absences in the slot's
+ * months.
+ */
 async function aroundOf(
   tx: Tx,
   {id, fiscalYear, planItemId, specialDueOn}: EngagementTable,
@@ -126,7 +132,8 @@ async function aroundOf(
 }
 
 /**
- * Checked after the slot is saved, because the engagement may begin with it.
+ * Asserts that no impairment bars these auditors from the engagement. Call this after saving the slot, because the slot
+ * may set the engagement's start date.
  * @throws Refusal invalid at `officialId`
  */
 export async function refuseImpaired(
@@ -150,10 +157,16 @@ export async function refuseImpaired(
   throw invalid(problems)
 }
 
-/** `alone`: the team does not follow. `unmerged`: it stays apart from the slots that it adjoins. */
+/**
+ * Options for saving a slot. `alone` moves it without the rest of the team, and `unmerged` keeps it separate from
+ * adjacent slots.
+ */
 type Options = Accepted & {alone?: boolean; unmerged?: boolean}
 
-/** The id in `engagement.<id>`, or that of an engagement which this opens for `item.<lineage>` of the approved plan. */
+/**
+ * Returns the engagement ID for a key of the form `engagement.<id>` or `item.<lineageId>`. For a plan item, opens its
+ * engagement first.
+ */
 export async function engagementToPlace(tx: Tx, what: string): Promise<string> {
   const [kind, id = ''] = what.split('.')
   if (kind !== 'engagement' && kind !== 'item') throw invalidField('what', 'form.choiceUnknown')
@@ -161,15 +174,15 @@ export async function engagementToPlace(tx: Tx, what: string): Promise<string> {
 }
 
 /**
- * Places an auditor's work on an engagement, or on an item of the approved plan, for which this opens an engagement.
- * The auditor joins its team.
- * @returns where the schedule shows it
- * @throws Refusal invalid at fields with impossible values; with `warnings` in its detail if there are objections
+ * Schedules an auditor for an engagement, and adds the auditor to its team. For an item of the approved plan, opens its
+ * engagement first.
+ * @returns the path of the schedule that shows the slot
+ * @throws Refusal invalid at fields with impossible values, with any `warnings` in its detail
  */
 export const placeSlot = (tx: Tx, {officialId, ...input}: Placing & Options & {what: string}): Promise<string> =>
   placeTeam(tx, [officialId], input)
 
-/** The same for several auditors on the same days, who share the person-days evenly. */
+/** Schedules several auditors for an engagement or plan item on the same dates, dividing the person-days evenly. */
 export async function placeTeam(
   tx: Tx,
   officialIds: readonly string[],
@@ -194,14 +207,17 @@ export async function placeTeam(
   return scheduleOf(fiscalYearOf(fromDay))
 }
 
-/** Changes the days or the auditor, who joins the team. @throws Refusal as `placeSlot`; conflict: changed meanwhile */
+/**
+ * Changes a slot's dates or auditor. A new auditor joins the team.
+ * @throws Refusal as `scheduleAuditor`; conflict: the slot has changed meanwhile
+ */
 export async function moveSlot(
   tx: Tx,
   id: string,
   {version, accept, reason, alone, unmerged, ...slot}: Placing & Options & {version: number},
 ): Promise<string> {
   const {row, engagement} = await slotFor(tx, id, version)
-  // The slot of somebody who has left the unit or is barred by now can still be ended.
+  // A slot can still be shortened if its auditor has left the unit or is now barred.
   const assigns = !isCutShort(row, slot)
   if (assigns) await requireInService(tx, engagement, [slot.officialId], slot.toDay)
   const moves = [{row, slot}, ...(alone ? [] : await followersOf(tx, engagement, row, slot))]
@@ -224,7 +240,7 @@ export async function moveSlot(
     await refuseImpaired(tx, engagement, distinct(team.map((each) => each.officialId)), slot.fromDay)
     await joinTeam(tx, engagement, slot.officialId, slot)
   }
-  // the parts of a split slot stay apart while only their person-days change
+  // Slots are not merged if only the person-days change, so that the parts of a split slot stay separate.
   if (!unmerged && (['officialId', 'fromDay', 'toDay'] as const).some((name) => row[name] !== slot[name]))
     for (const each of team) await mergeAround(tx, engagement, each)
   return scheduleOf(fiscalYearOf(slot.fromDay))
@@ -258,7 +274,7 @@ async function followersOf(tx: Tx, engagement: EngagementTable, moved: Engagemen
   }))
 }
 
-/** Joins the slot that holds this first day with its auditor's adjoining ones. */
+/** Merges the slot that contains `fromDay` with the same auditor's adjacent slots. */
 async function mergeAround(tx: Tx, {id, unitId}: EngagementTable, {officialId, fromDay}: Placing): Promise<void> {
   for (const side of [0, -1]) {
     const own = (await slotsOf(tx.db, id)).filter((row) => row.officialId === officialId)
@@ -297,7 +313,10 @@ export async function removeSlot(tx: Tx, id: string, version: number): Promise<s
   return scheduleOf(fiscalYearOf(row.fromDay))
 }
 
-/** Takes the days from a day on out of a slot. @returns them */
+/**
+ * Removes the days from `day` onwards from a slot.
+ * @returns the removed period and its person-days
+ */
 export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: Day) {
   const {row, engagement} = await slotFor(tx, id, version)
   if (day <= row.fromDay || row.personDays < 2) {
@@ -313,7 +332,10 @@ export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: D
   return rest
 }
 
-/** Takes out the days after their auditors have left, so that they are not handed over once others have replaced them. */
+/**
+ * Trims an engagement's slots at their auditors' last day in the unit, so that days which other auditors have replaced
+ * are not also handed over.
+ */
 export async function endUnstaffedSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
   const all = await slotsOf(tx.db, engagementId)
   const lastDayOf = await lastDaysOf(tx.db, all)

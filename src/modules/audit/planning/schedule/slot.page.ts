@@ -46,7 +46,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
   }
 }
 
-/** Names the slots, not yet past, into which a holiday has come. */
+/** Builds a notice that lists current and future slots which have lost working days to a new holiday. */
 export function holidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageReader) {
   const items = slots.flatMap((slot) => {
     const {id, name, title, fromDay, toDay} = slot

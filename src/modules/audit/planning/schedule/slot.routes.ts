@@ -64,7 +64,7 @@ const warningFields = {
 const slotFields = {...placingFields, ...warningFields}
 
 const teamFields = {
-  // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
+  // The value is `engagement.<id>`, or `item.<lineageId>` for a plan item whose engagement is opened on saving.
   what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)),
   ...slotFields,
   officialId: field.custom(
@@ -88,7 +88,9 @@ function checkDays({
   return personDays > count * people ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : tooFew
 }
 
-/** Each kind of warning has to be ticked, and a reason given. */
+/**
+ * Builds a checkbox for accepting each type of warning, and the reason field. Both are hidden if there are no warnings.
+ */
 function warningWidgets({detail}: FormState, t: Translate) {
   const options = [...Map.groupBy((detail.warnings ?? []) as Warning[], ({kind}) => kind)].map(([kind, warnings]) => ({
     value: kind,
@@ -122,7 +124,10 @@ function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}:
   }
 }
 
-/** `letter` is the address of the letter that tells a notified agency of the new days, if that letter is due. */
+/**
+ * The result of saving a slot. `letter` is the path of the letter that informs an already notified agency of the new
+ * dates, if that letter is needed.
+ */
 type Saved = {location: string; undo: Undo; letter: string | null; messageKey?: string}
 
 async function dueLetterOf(tx: Tx, engagementId: string): Promise<string | null> {
@@ -130,8 +135,8 @@ async function dueLetterOf(tx: Tx, engagementId: string): Promise<string | null>
 }
 
 /**
- * Returns how a form of slots answers after saving. The chart sends the same forms with `chart=yes` in the query. It stays
- * on its page, so it gets the message and what undoes the change instead of a redirect.
+ * Builds the response options of a slot form. The timeline chart submits the same forms with `chart=yes` and stays on
+ * its page, so it receives the message and undo data instead of a redirect.
  */
 const answering = (key: string, created = false) => ({
   redirect: ({location}: Saved) => location,
@@ -151,7 +156,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     postTo: slots,
     load(ctx) {
       requireLeader(ctx)
-      // Read once when the form is shown, and not at all when it is sent.
+      // The options load lazily: once when the form is shown, and not at all when it is submitted.
       return once(() => readChoices(ctx, deps))
     },
     requireOpen: requireAuditors(deps),
@@ -216,7 +221,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
     path: `${one}/edit`,
     postTo: one,
     ...ofSlot,
-    // The warnings come first, so that they stand directly under the summary of a refused form.
+    // The warnings come first, so that they appear directly below the error summary.
     fields: {
       ...warningFields,
       ...placingFields,
@@ -299,7 +304,7 @@ async function showSlot(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), readerOf(ctx, deps)))
 }
 
-/** What can be placed in this year, the next and the one that the address names, and who can do it. */
+/** Loads the unit's auditors and the work that can be scheduled in the current, next and requested fiscal years. */
 async function readChoices(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller

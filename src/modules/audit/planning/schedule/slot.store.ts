@@ -9,11 +9,11 @@ export const slots = withEvents('engagementSlot', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
-  // told by name, and as the event's reason
+  // The event records the auditor's name instead of the ID, and stores `reason` as its own reason.
   unlogged: ['officialId', 'reason'],
 })
 
-/** The longest a slot can be: from the start of its engagement's year to the end of the next. */
+/** The maximum length of a slot in days: from the start of its engagement's fiscal year to the end of the next. */
 const longestSlot = 731
 
 const withNames = (db: Reader) =>
@@ -31,7 +31,7 @@ const withNames = (db: Reader) =>
 
 type Named<R> = Omit<R, 'work' | 'title' | 'firstName' | 'surname'> & {title: string; name: string}
 
-/** `title` is that of the engagement, `name` that of the auditor. */
+/** Maps a joined row so that `title` is the engagement's title and `name` the auditor's full name. */
 function named<R extends {work: string; title: string; firstName: string; surname: string}>(row: R): Named<R> {
   const {work, title, firstName, surname, ...rest} = row
   return {...rest, title: work, name: fullName({title, firstName, surname})}
@@ -61,7 +61,7 @@ export async function visibleSlot(db: Reader, ability: Ability, id: string): Pro
   return row && named(withAgency(row))
 }
 
-/** An auditor's own slots, also of engagements that were cancelled. */
+/** Lists an auditor's slots in a period, including slots of cancelled engagements. */
 export async function ownSlots(db: Reader, ability: Ability, officialId: string, days: {from: Day; to: Day}) {
   const rows = await db
     .selectFrom('engagementSlot')
@@ -80,7 +80,7 @@ export async function ownSlots(db: Reader, ability: Ability, officialId: string,
   return rows[0] ? staffedSlots(db, rows[0].unitId, rows.map(withAgency)) : []
 }
 
-/** Locks the auditor. Otherwise two people who plan at the same time would both find him free. */
+/** Locks an auditor's row, so that two concurrent requests cannot both book the same free days. */
 export const lockAuditor = (db: Writer, officialId: string) =>
   lockRow(db, db.selectFrom('official').select('id').where('id', '=', officialId)).execute()
 
@@ -120,8 +120,8 @@ export const teamFrom = (db: Reader, engagementId: string, day: Day): Promise<En
     .execute()
 
 /**
- * The last day on which an auditor may not audit the unit he was posted to: a year after he left. Null if he is still
- * there.
+ * Returns the last day of an auditor's cooling-off period for a unit, which is one year after leaving it. Returns null
+ * if the auditor is still posted there.
  */
 export async function lookBackEnds(db: Reader, officialId: string, unitId: string): Promise<Day | null> {
   const postings = await db

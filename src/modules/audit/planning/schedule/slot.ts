@@ -1,4 +1,5 @@
-// A slot: the time an auditor works on an engagement. Some conditions forbid it, others only raise a warning.
+// A slot is a period in which an auditor is scheduled for an engagement. Some conflicts make a slot invalid, and others
+// only raise a warning.
 import type {Message, Problem} from '#lib'
 import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthOf} from '#thai'
 import {problemAt} from '#web/fields'
@@ -25,7 +26,10 @@ export const placePath = (year: number, what: string): string =>
 
 export const mostPersonDays = 400
 
-/** The warnings. Each has to be ticked, with one reason for all. Words `schedule.warning.<kind>`. */
+/**
+ * The types of scheduling warning. The user must accept each, with one reason for all. Their texts are the messages
+ * `schedule.warning.<kind>`.
+ */
 export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths', 'afterLastDay'] as const
 export type WarningKind = (typeof warningKinds)[number]
 export type Warning = {kind: WarningKind; message: Message}
@@ -33,7 +37,9 @@ export type Warning = {kind: WarningKind; message: Message}
 export type Placing = Pick<EngagementSlotTable, 'officialId' | 'fromDay' | 'toDay' | 'personDays'>
 export type Accepted = {accept: readonly WarningKind[]; reason: string | null}
 
-/** The auditor's other commitments around these days. `slots` does not contain the one that is being moved. */
+/**
+ * The context for validating a slot, including the auditor's other commitments. `slots` excludes the slot being moved.
+ */
 export type Around = {
   name: string
   engagementId: string
@@ -46,7 +52,7 @@ export type Around = {
   calendar: Calendar
 }
 
-/** Problems that no reason can overrule. */
+/** Lists a slot's errors, which unlike warnings cannot be accepted with a reason. */
 export function problemsOf(slot: Placing, {name, engagementId, fiscalYear, slots}: Around): Problem[] {
   const first = fiscalYearStart(fiscalYear)
   const last = fiscalYearEnd(fiscalYear + 1)
@@ -60,7 +66,7 @@ export function problemsOf(slot: Placing, {name, engagementId, fiscalYear, slots
   ]
 }
 
-/** Warnings that can be accepted with a reason. */
+/** Lists a slot's warnings, which the user can accept with a reason. */
 export function warningsOf(slot: Placing, around: Around): Warning[] {
   const {name, engagementId, slots, leaves, calendar, plannedMonths, specialDueOn: day} = around
   const away = leaves.filter((leave) => overlap(leave, slot))
@@ -85,7 +91,7 @@ const warning = (kind: WarningKind, values: Record<string, string | number>): Wa
   message: {key: `schedule.warning.${kind}`, values},
 })
 
-/** An auditor's working days in a month, less his leave and the person-days of his slots. */
+/** Counts an auditor's free days in a month: the working days less absences and scheduled person-days. */
 export function daysLeftIn(
   month: Month,
   {slots, leaves, calendar}: Pick<Around, 'leaves' | 'calendar'> & {slots: readonly Placing[]},
@@ -124,7 +130,7 @@ export function splitAt(slot: Span & {personDays: number}, onDay: Day, calendar:
   const working = spans.map((span) => workingDaysIn(span, calendar))
   const weights = working.some((days) => days > 0) ? working : spans.map(lengthOf)
   const [share = 0] = spread(slot.personDays, weights)
-  // each part gets at least one person-day, and at most as many as it has days
+  // Each part gets at least one person-day, and no more person-days than it has calendar days.
   const [first, second] = spans
   const least = Math.max(1, slot.personDays - lengthOf(second))
   const most = Math.min(slot.personDays - 1, lengthOf(first))
@@ -144,7 +150,10 @@ export function endAfterMove(slot: Placing, fromDay: Day, calendar: Calendar): D
   return workingDaysOf({fromDay, toDay: addDays(fromDay, 2 * count + 30)}, calendar)[count - 1]!
 }
 
-/** The days of a slot that follows a moved one: the same if they were the same, else as many working days away. */
+/**
+ * Calculates the new dates of a team member's slot when another slot moves from `before` to `after`. A slot with the
+ * same old dates gets the same new dates. Any other slot shifts by the same number of working days.
+ */
 export function followingDays(slot: Placing, before: Span, after: Span, calendar: Calendar): Span {
   if (slot.fromDay === before.fromDay && slot.toDay === before.toDay && slot.personDays <= lengthOf(after))
     return {fromDay: after.fromDay, toDay: after.toDay}
@@ -156,7 +165,10 @@ export function followingDays(slot: Placing, before: Span, after: Span, calendar
   return {fromDay: days[first]!, toDay: days[first + Math.max(slot.personDays, workingDaysIn(slot, calendar)) - 1]!}
 }
 
-/** Two slots as one, if no working day parts them and each month keeps its person-days. */
+/**
+ * Merges two slots. Returns null if a working day lies between them, or if merging would move person-days between
+ * months.
+ */
 export function merged(first: Placing, second: Placing, calendar: Calendar) {
   const gap = {fromDay: addDays(first.toDay, 1), toDay: addDays(second.fromDay, -1)}
   const whole = {fromDay: first.fromDay, toDay: second.toDay, personDays: first.personDays + second.personDays}
@@ -171,6 +183,9 @@ export const withWorkingDays = <S extends Span>(slot: S, calendar: Calendar) => 
   workingDays: workingDaysIn(slot, calendar),
 })
 
-/** The working days that holidays have taken since it was placed. Without a reason, it had enough for its person-days. */
+/**
+ * Counts the working days that a slot has lost to holidays added since it was scheduled. A slot saved without a reason
+ * is assumed to have had a working day for each person-day.
+ */
 export const daysLost = (slot: EngagementSlotTable, calendar: Calendar): number =>
   Math.max(slot.workingDays ?? 0, slot.reason === null ? slot.personDays : 0) - workingDaysIn(slot, calendar)

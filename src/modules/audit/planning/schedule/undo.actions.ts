@@ -10,7 +10,10 @@ import {isSamePlacing, type Undo, undoOf} from './undo.ts'
 
 const thai = translator('th')
 
-/** Locks the engagement and changes its slots. @returns what undoes the change */
+/**
+ * Locks the engagement and runs a change to its slots.
+ * @returns the data needed to undo the change
+ */
 export async function trackSlots(tx: Tx, engagementId: string, change: () => Promise<unknown>): Promise<Undo> {
   await engagementFor(tx, engagementId, 'lead', null)
   const before = await slotsOf(tx.db, engagementId)
@@ -19,9 +22,9 @@ export async function trackSlots(tx: Tx, engagementId: string, change: () => Pro
 }
 
 /**
- * Restores the slots as they were before a change. Warnings are not asked again, because the slots stood in the schedule
- * before. Everything that forbids a slot is checked as in the forms. Whoever joined the team stays on the team.
- * @throws Refusal conflict: one of the slots has changed since; invalid: a previous slot is not allowed any more
+ * Restores the slots as they were before a change. Warnings are accepted automatically, because the slots were
+ * scheduled before, but errors are checked as in the forms. Auditors who joined the team remain members.
+ * @throws Refusal conflict: one of the slots has changed since; invalid: a previous slot is no longer allowed
  */
 export async function undoSlotChange(tx: Tx, {engagementId, changes}: Undo): Promise<void> {
   const engagement = await engagementFor(tx, engagementId, 'lead', null)

@@ -1,4 +1,4 @@
-// What the chart needs to undo a change of slots. The browser keeps it, and sends it back as it was given.
+// The data with which the timeline chart undoes a change to slots. The browser stores it and sends it back unchanged.
 import {z} from 'zod'
 import {idPattern} from '#lib'
 import {isDay} from '#thai'
@@ -40,7 +40,7 @@ function parseUndo(text: unknown): Undo | undefined {
   }
 }
 
-/** Validates the JSON text of an `Undo`, as a form sends it. */
+/** Parses and validates the JSON text of a `SlotUndoData` value submitted by a form. */
 export const undoText = z
   .string()
   .catch('')
@@ -52,7 +52,10 @@ export const isSamePlacing = (a: Placing, b: Placing): boolean =>
 
 const placingOf = ({officialId, fromDay, toDay, personDays}: Placing) => ({officialId, fromDay, toDay, personDays})
 
-/** Compares an engagement's slots before and after a change, which may have moved a whole team or merged slots. */
+/**
+ * Builds undo data by comparing an engagement's slots before and after a change, which may have moved a whole team or
+ * merged slots.
+ */
 export function undoOf(engagementId: string, before: EngagementSlotTable[], after: EngagementSlotTable[]): Undo {
   const changes = [...new Set([...before, ...after].map(({id}) => id))].flatMap((id) => {
     const old = before.find((row) => row.id === id)

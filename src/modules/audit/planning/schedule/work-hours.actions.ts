@@ -11,9 +11,9 @@ import {isRemovable} from './work-hours.ts'
 const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)
 
 /**
- * Records hours: auditors their own, the chief auditor anybody's.
- * @throws Refusal forbidden: another person's; invalid: a day in the future, not on the team then, or more than 24
- * hours in a day
+ * Records hours worked on an engagement. Auditors may record their own, and the chief audit executive anyone's.
+ * @throws Refusal forbidden: the hours are another person's; invalid: the date is in the future, the auditor was not on
+ * the team then, or the day would exceed 24 hours
  */
 export async function recordHours(tx: Tx, engagementId: string, input: HoursInput): Promise<string> {
   const engagement = await engagementOfTeam(tx, engagementId)
@@ -37,7 +37,7 @@ async function problemsOf(
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   if (day > tx.today) wrong('workedOn', 'audit.problem.notYet')
-  // the head of the unit works on its engagements without being on their teams
+  // The chief audit executive may record their own hours without being on the team.
   else if (
     !(officialId === tx.actor.officialId && leads(tx, engagement)) &&
     !(await isMember(tx.db, engagement.id, officialId, day))
@@ -47,7 +47,10 @@ async function problemsOf(
   return problems
 }
 
-/** @throws Refusal forbidden: another person's; conflict: too old to be deleted */
+/**
+ * Deletes an entry of hours worked.
+ * @throws Refusal forbidden: the hours are another person's; conflict: the entry is too old to delete
+ */
 export const hoursWithdrawal = workHours.withdrawal({
   parent: engagementOfTeam,
   version: 'none',

@@ -6,7 +6,9 @@ import {optionalText, requiredText} from '#web/fields'
 
 const mostHours = 24
 
-/** Hours as typed (`1.5`, `0:45`, `๒.๒๕`), in steps of a quarter; read as minutes. */
+/**
+ * Builds a schema that parses hours (`1.5`, `0:45`, `๒.๒๕`) into minutes. The value must be a multiple of 15 minutes.
+ */
 const quarters = () =>
   requiredText(8).transform((text, context) => {
     const minutes = readQuarters(arabicDigits(text).replace(',', '.'))

@@ -104,7 +104,10 @@ async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), readerOf(ctx, deps)))
 }
 
-/** Shows a form only to the team. When it is sent, the action checks that without reading the whole file. */
+/**
+ * Loads the engagement's records for displaying a form, and checks that the user is on the team. On submission, the
+ * action checks membership without loading the whole file.
+ */
 async function recordsForTeam(ctx: Ctx, deps: Deps) {
   const opened = await fileOf(ctx, deps)
   assertWorks(opened, readerOf(ctx, deps))

@@ -8,13 +8,13 @@ export const hoursPath = (engagementId: string): string => `${engagementPath(eng
 /** A working day of one person: seven hours, from 8.30 to 16.30 with an hour's break. */
 const minutesOfDay = 7 * 60
 
-/** For how many days after the day worked its hours can be deleted. */
+/** The number of days after the work date during which an entry of hours can be deleted. */
 const removableDays = 30
 
-/** Hours as they are written: `1.75`. */
+/** Formats minutes as decimal hours, such as `1.75`. */
 export const formatHours = (minutes: number): string => String(minutes / 60)
 
-/** Person-days with one decimal. Plans use whole ones. */
+/** Formats minutes as person-days with one decimal. */
 export const formatWorkDays = (minutes: number): string => String(Math.round((minutes / minutesOfDay) * 10) / 10)
 
 export const isRemovable = (workedOn: Day, today: Day): boolean => workedOn >= addDays(today, -removableDays)
@@ -24,8 +24,7 @@ export type Worked = {officialId: string; name: string; minutes: number; planned
 type Small = {hours: SmallRecord[]; slot: SmallRecord[]; member: SmallRecord[]}
 
 /**
- * By person, the minutes worked and the person-days of his slots. Members of the team are listed even if they have
- * neither.
+ * Totals each person's minutes worked and person-days scheduled. Team members are listed even if both totals are zero.
  */
 export function workedBy({hours, slot, member}: Small): Worked[] {
   const people = new Map<string, Worked>()

@@ -1,5 +1,5 @@
-// The work of a year with what the plan in force says of it: open engagements, and items that have none yet. Also the
-// hours spent on it.
+// Queries for a year's schedulable work (open engagements, and plan items without an engagement) and for the hours
+// worked.
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
@@ -8,7 +8,10 @@ import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts
 import {itemsInForce, type PlanItemRow} from '../plan/plan-item.store.ts'
 import {engagementsToPlace} from './schedule.store.ts'
 
-/** Those of earlier years can have slots in this one. */
+/**
+ * Builds a query for the unit's open engagements up to `year`. Earlier years are included, because their engagements
+ * can have slots in this year.
+ */
 const openEngagements = (db: Reader, ability: Ability, unitId: string, year: number) =>
   db
     .selectFrom('engagement')
@@ -27,7 +30,10 @@ const plannedOf = (item: PlanItemRow | undefined) => ({
 
 export type WorkRow = Awaited<ReturnType<typeof worksOfYear>>[number]
 
-/** `team`: its members today and the plan's auditors, without those who have left it. */
+/**
+ * Lists a year's open engagements and unopened plan items. `team` holds the current members and the auditors named in
+ * the plan, except those who have left the team.
+ */
 export async function worksOfYear(db: Reader, ability: Ability, unitId: string, year: number, today: Day) {
   const items = await itemsInForce(db, unitId, year)
   const unopened = new Set((await unopenedItems(db, unitId, year)).map(({lineageId}) => lineageId))
@@ -86,7 +92,7 @@ export const workHours = withEvents('workHours', {
   event: 'audit.hours',
   own: ['recordedAt', 'recordedByName'],
   as: {officialId: 'auditorId', what: 'workDone'},
-  // told in hours
+  // The event records hours instead of minutes.
   unlogged: ['minutes'],
 })
 

@@ -12,7 +12,7 @@ import {
   monthOf,
 } from '#thai'
 
-/** Calendar days, both inclusive. */
+/** A date range that includes both its first and last day. */
 export type Span = {fromDay: Day; toDay: Day}
 
 export const overlap = (one: Span, other: Span): Span | null => {
@@ -23,7 +23,7 @@ export const overlap = (one: Span, other: Span): Span | null => {
 
 export const lengthOf = ({fromDay, toDay}: Span): number => daysBetween(fromDay, toDay) + 1
 
-/** From the first day of any of them to the last. */
+/** Returns the smallest date range that contains all the given ranges, or null if there are none. */
 export const hullOf = (spans: readonly Span[]): Span | null =>
   spans.reduce<Span | null>(
     (hull, {fromDay, toDay}) => ({
@@ -35,10 +35,10 @@ export const hullOf = (spans: readonly Span[]): Span | null =>
 
 export const spanOfYear = (year: number): Span => ({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
 
-/** A proposal asks for the same months many thousand times. */
+/** Caches each month's working days, because a schedule proposal looks them up thousands of times. */
 const workingMonths = new WeakMap<Calendar, Map<string, {days: Day[]; next: Day}>>()
 
-/** For years without a table of holidays, every weekday counts. */
+/** Lists the working days of the month that contains `day`. In a year without a holiday table, every weekday counts. */
 function workingMonth(day: Day, calendar: Calendar) {
   const month = monthAround(day)
   const days = Array.from({length: lengthOf(month)}, (_, at) => addDays(month.fromDay, at))
@@ -72,7 +72,7 @@ export function workingDaysInAny(spans: readonly Span[], calendar: Calendar): nu
   return days
 }
 
-/** `key` is `YYYY-MM`, `month` 1 to 12. */
+/** A calendar month with its date range. `key` is `YYYY-MM`, and `month` is 1 to 12. */
 export type Month = Span & {key: string; month: number; quarter: 1 | 2 | 3 | 4}
 
 /** The calendar month of a day. */

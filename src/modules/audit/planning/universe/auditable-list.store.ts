@@ -1,5 +1,5 @@
-// Lists of the universe are requested constantly. So their statements are written out, one for each combination of
-// filters; each follows a single index in the order of the list and reads only the columns shown.
+// Hand-written SQL for the lists of the audit universe, which are requested very often. Each combination of filters has
+// its own statement, which scans one index in list order and reads only the displayed columns.
 import {
   type Ability,
   askTexts,
@@ -22,11 +22,13 @@ export const pageSize = 50
 /** Rows are counted up to this number. Beyond it, the page says 'more than'. */
 export const mostCounted = 10_000
 
-/** The conditions on the items of one unit. */
+/** The SQL conditions that select one unit's auditable areas. */
 export type AuditableListQuery = {unitId: string; conditions: Condition[]}
 type Condition = readonly [text: string, ...values: (string | number)[]]
 
-/** The filters. `highFrom` and `mediumFrom` are the year's limits for risk, in hundredths. */
+/**
+ * Converts a list filter to SQL conditions. `highFrom` and `mediumFrom` are the year's risk thresholds, in hundredths.
+ */
 export function filtered(
   filter: UniverseFilter,
   unitId: string,
@@ -90,7 +92,7 @@ export type ListedAuditable = RowOf<typeof shown>
 export type ExportedAuditable = RowOf<typeof all>
 export type RankedAuditable = RowOf<typeof risks>
 
-/** One way to read the items: the columns, the index and the order. */
+/** The columns, index and order with which one list reads the auditable areas. */
 type Walk<R> = Shown<R> & {name: string; index: string; direction: '' | ' desc'}
 
 const inOrder = {index: 'auditable_in_order', order: ['sortKey', 'id'], direction: ''} as const
@@ -152,7 +154,10 @@ const after = ({unitId, conditions}: AuditableListQuery, from: UniversePlace | n
 const firstPage = cached((db, conditions: Condition[], limit: number) => readRows(db, listed, conditions, limit))
 const counted = cached(rawQuery<{count: number}>)
 
-/** Ordered by agency and name. The first page, which everybody opens, is cached. */
+/**
+ * Lists a page of auditable areas, ordered by agency and name. The first page is cached, because it is opened most
+ * often.
+ */
 export async function listAuditables(
   db: Reader,
   ability: Ability,
@@ -163,7 +168,7 @@ export async function listAuditables(
   return from ? readRows(db, listed, after(asks, from).conditions, limit) : firstPage(db, asks.conditions, limit)
 }
 
-/** The same, with all columns of a workbook. */
+/** Lists a page of auditable areas with all the columns of the workbook export, ordered by agency and name. */
 export const auditablesToExport = (
   db: Reader,
   ability: Ability,
@@ -171,7 +176,7 @@ export const auditablesToExport = (
   {from, limit}: Stretch<UniversePlace>,
 ): Promise<ExportedAuditable[]> => walk(db, ability, exported, after(asks, from), limit)
 
-/** The highest risk first, without items that nobody has assessed. */
+/** Lists a page of scored auditable areas, highest risk first. */
 export function rankAuditables(
   db: Reader,
   ability: Ability,
@@ -182,7 +187,7 @@ export function rankAuditables(
   return walk(db, ability, ranked, {unitId, conditions: [...conditions, ['risk is not null'], ...beyond]}, limit)
 }
 
-/** How many there are, counted up to `most`. */
+/** Counts the matching auditable areas, stopping at `maxCount`. */
 export async function countAuditables(
   db: Reader,
   ability: Ability,

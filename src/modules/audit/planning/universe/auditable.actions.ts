@@ -16,8 +16,8 @@ import {auditsAt, isOnRecord, ties, tiesOf} from './track-record.store.ts'
 import {leftToCopy} from './universe-import.store.ts'
 
 /**
- * The unit whose universe this is, and its planning basis for the year.
- * @throws Refusal not-found, forbidden, conflict when frozen
+ * Checks that the user may edit the unit's audit universe for this year, and returns the year's planning criteria.
+ * @throws Refusal not-found, forbidden; conflict: the year is frozen
  */
 export async function openYear(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
@@ -28,7 +28,7 @@ export async function openYear(tx: Tx, unitId: string, year: number): Promise<Pl
   return basisOfYear(tx.db, unitId, year)
 }
 
-/** The columns of an item, including those derived from others. */
+/** Builds the columns of an auditable area from form input, including the derived sort key and remit flag. */
 export function columnsOf(input: AuditableInput, agency: Agency, basis: PlanningBasis) {
   const {openFindings, ...rest} = input
   return {
@@ -39,11 +39,11 @@ export function columnsOf(input: AuditableInput, agency: Agency, basis: Planning
   }
 }
 
-/** If the source of its money is unknown, the item counts as within the unit's remit. */
+/** Whether a budget source is within the audit unit's remit. An unknown source counts as within it. */
 const isWithin = (source: string | null, {sources}: PlanningBasis): boolean =>
   source === null || sources.some((each) => each === source)
 
-/** A new item, whose risk is yet to be assessed. */
+/** Builds the row of a new auditable area, without a risk score. */
 export const newRow = (unitId: string, year: number, columns: ReturnType<typeof columnsOf>): NewRow<'auditable'> => ({
   unitId,
   fiscalYear: year,
@@ -66,7 +66,10 @@ export async function addAuditable(tx: Tx, unitId: string, year: number, input: 
   return id
 }
 
-/** The item, locked, if the actor may do this. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Locks an auditable area, and checks that the user may edit it and that its year is not frozen.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 async function auditableFor(tx: Tx, id: string, version: number | null): Promise<AuditableTable> {
   const row = await auditables.lockForUpdate(tx, id, 'draft', version)
   await openYear(tx, row.unitId, row.fiscalYear)
@@ -85,7 +88,10 @@ export async function changeAuditable(tx: Tx, id: string, {version, ...input}: A
   await countYear(tx.db, row.unitId, row.fiscalYear)
 }
 
-/** @throws Refusal conflict: a plan, an engagement or a finding refers to it */
+/**
+ * Deletes an auditable area with its risk scores.
+ * @throws Refusal conflict: a plan, an engagement or a finding refers to the area
+ */
 export const auditableWithdrawal = auditables.withdrawal({
   lock: auditableFor,
   version: 'none',
@@ -99,9 +105,9 @@ export const auditableWithdrawal = auditables.withdrawal({
 })
 
 /**
- * Copies items from the previous year that this year does not have. Their risks are assessed anew and shown beside the
- * old ones. Items of closed agencies are not copied.
- * @returns how many were copied
+ * Copies the previous year's auditable areas that this year lacks, except those of closed agencies. The copies are
+ * unscored, and keep the old score for comparison.
+ * @returns the number of areas copied
  */
 export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
   const basis = await openYear(tx, unitId, year)
@@ -131,7 +137,7 @@ export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Pr
   return rows.length
 }
 
-/** The fields of an item that are not known for a duty yet. */
+/** The default fields of an auditable area created from an office duty. */
 const bare = {
   kind: 'duty',
   budgetSource: null,
@@ -144,9 +150,9 @@ const bare = {
 } as const
 
 /**
- * Adds duties of the Provincial Office to a year's universe. Duties that were added meanwhile stay as they are.
- * @returns how many were added
- * @throws Refusal not-found, forbidden, conflict when frozen; invalid: none was chosen
+ * Adds the selected duties of the Provincial Office to a year's audit universe, skipping duties that are already in it.
+ * @returns the number of duties added
+ * @throws Refusal not-found, forbidden; conflict: the year is frozen; invalid: no duty was selected
  */
 export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys: ReadonlySet<string>) {
   const basis = await openYear(tx, unitId, year)
@@ -165,9 +171,9 @@ export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys
 }
 
 /**
- * Says which engagements audited a thing besides those planned for it. `was`: the ties that the person saw; one made
- * meanwhile stays. This changes no score, so a frozen year allows it.
- * @throws Refusal not-found, forbidden; invalid: an engagement of another agency
+ * Sets which engagements, besides the planned ones, are linked to an auditable area as its audits. `was` lists the
+ * links that the form showed, so a link added meanwhile is kept. Allowed in a frozen year, because no score changes.
+ * @throws Refusal not-found, forbidden; invalid: an engagement belongs to another agency
  */
 export async function tieAudits(tx: Tx, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {
   const thing = await auditables.lockForUpdate(tx, id, 'draft', null)

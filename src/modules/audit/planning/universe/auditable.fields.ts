@@ -6,7 +6,10 @@ import {dutyNames} from './office-duties.ts'
 
 export const yearField = {year: field.hidden(fiscalYear())}
 
-/** Set by the page, so that a form that was refused for its year comes back with a valid one. */
+/**
+ * Builds the hidden year input. The page sets it, so that a form rejected for an invalid year is shown again with a
+ * valid year.
+ */
 export const hiddenYear = (year: number) => [{name: 'year', value: String(year)}]
 
 const key = 'audit.auditable'

@@ -25,7 +25,7 @@ export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translat
   return badge
 }
 
-/** Cached by risk, because every row of a list has one and there are at most 500 values. */
+/** Caches badges by risk score, because every list row has a badge and there are at most 500 scores. */
 const cachedBadges = cacheFor<Translate, ({tone: string; label: string} | undefined)[]>(10)
 
 const baht = (satang: number | null, t: Translate) =>
@@ -38,7 +38,7 @@ type OneRead = {
   drafted: string | null
   opinions: RiskOpinionTable[]
   basis: PlanningBasis
-  /** The same item in other years. */
+  /** The same auditable area in other fiscal years. */
   past: AuditableTable[]
   plans: {fiscalYear: number; href: string; what: string}[]
   open: boolean
@@ -47,7 +47,7 @@ type OneRead = {
   history: History
 }
 
-/** The page of one item: its money, each auditor's assessment of its risk, and its history. */
+/** Builds the page of one auditable area, with its budget, each auditor's risk scores and its history. */
 export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
   const {row, track, drafted, opinions, basis, past, plans, open, concluded, history} = read
   const path = auditablePath(row.id)
@@ -70,7 +70,7 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
         note: row.openFindings > 0 ? t('track.typed', {count: row.openFindings}) : null,
       }),
     ],
-    // an external assessor reads no engagement or finding outside his sample
+    // Titles and links are hidden from external assessors, who may read only sampled engagements and their findings.
     ...trackCards(track, t, canSome(ability, 'read', 'AuditUnit')),
     tie: may ? `${path}/audits` : null,
     putIn: may && drafted && row.withinRemit === 1 ? `${planPath(drafted)}/items/new?thing=${row.id}` : null,

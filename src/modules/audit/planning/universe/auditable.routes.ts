@@ -51,7 +51,7 @@ import {universeSheet} from './universe-workbook.ts'
 
 const dutiesField = field.custom({kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true}, anyTicked())
 
-/** The duties of one group, to be ticked. Those that are in the universe already are ticked and fixed. */
+/** Builds the checkboxes for one group's duties. Duties already in the audit universe are ticked and read-only. */
 const widgetOf = ({agency, duties}: DutyGroup, t: Translate) => ({
   values: {name: agency.plainName},
   options: duties.map((duty) => ({
@@ -62,8 +62,8 @@ const widgetOf = ({agency, duties}: DutyGroup, t: Translate) => ({
 })
 
 /**
- * Adds several duties of the Provincial Office in one step. Register before the routes of a single item, whose `:id`
- * would match this address too.
+ * Registers the form that adds several duties of the Provincial Office at once. Call this before registering the routes
+ * of a single area, whose `:id` would also match this address.
  */
 function officeDutyRoutes(router: Routes, deps: Deps): void {
   yearForms(router, deps)('officeDuties', {
@@ -90,7 +90,7 @@ function officeDutyRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** What a request for a list of the universe asks for, and the unit's planning basis for the year. */
+/** Parses the filter of a request for the audit universe, and loads the unit's years and planning criteria. */
 async function requestedUniverse(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Auditable')) throw notFound()
@@ -103,7 +103,10 @@ async function requestedUniverse(ctx: Ctx, deps: Deps) {
 
 const one = `${universePath}/:id`
 
-/** The audit universe. Register after its import, whose addresses `:id` would match too. */
+/**
+ * Registers the pages of the audit universe. Call this after registering the import routes, whose addresses `:id` would
+ * also match.
+ */
 export function universeRoutes(router: Routes, deps: Deps): void {
   officeDutyRoutes(router, deps)
   listRoutes(router, deps, {

@@ -5,15 +5,15 @@ import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditablePath, lineageOf} from './auditable.ts'
 
-/** Whoever adds, changes or removes an item also recounts its year. */
+/** The auditable areas. Code that adds, changes or removes an area must also update the counts of its year. */
 export const auditables = entity('auditable', {
   subject: 'Auditable',
   event: 'audit.auditable',
   name: 'name',
-  // no `table`: rows that are copied or imported share one event of their unit
+  // `table` is omitted, because copied or imported rows share one event on the audit unit.
   page: {label: 'audit.record.auditable', href: auditablePath},
   as: {name: 'auditableName', kind: 'auditableKind'},
-  // these follow from others; the event of an opinion, or of a score carried on, tells its risk and reason
+  // These columns are derived. The event for scoring or carrying a score forward records the risk and reason itself.
   unlogged: [
     'sortKey',
     'withinRemit',
@@ -45,20 +45,20 @@ export async function visibleAuditable(db: Reader, ability: Ability, id: string)
   return row && withAgency(row)
 }
 
-/** What was said about an item that is removed. */
+/** Deletes the risk scores and plan omission reasons of an auditable area that is being removed. */
 export async function forgetOpinions(db: Writer, auditableId: string): Promise<void> {
   await db.deleteFrom('riskOpinion').where('auditableId', '=', auditableId).execute()
   await db.deleteFrom('planOmission').where('auditableId', '=', auditableId).execute()
 }
 
-/** Whether a plan refers to the item. */
+/** Whether an annual or long-term plan refers to the auditable area. */
 export async function isPlanned(db: Reader, id: string): Promise<boolean> {
   const naming = (table: 'planItem' | 'longTermItem') =>
     db.selectFrom(table).select('id').where('auditableId', '=', id).executeTakeFirst()
   return Boolean((await naming('planItem')) ?? (await naming('longTermItem')))
 }
 
-/** All items of a unit's fiscal year. */
+/** Lists all auditable areas of a unit's fiscal year. */
 export const auditablesOfYear = (db: Reader, unitId: string, year: number): Promise<AuditableTable[]> =>
   db
     .selectFrom('auditable')
@@ -69,7 +69,7 @@ export const auditablesOfYear = (db: Reader, unitId: string, year: number): Prom
     .orderBy('id')
     .execute()
 
-/** Those of some hundred ids that are items of a unit's fiscal year. */
+/** Returns those of `ids` (at most a few hundred) that are auditable areas of the unit's fiscal year. */
 export async function idsOfYear(db: Reader, unitId: string, year: number, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const ofYear = db.selectFrom('auditable').select('id').where('unitId', '=', unitId).where('fiscalYear', '=', year)
@@ -77,8 +77,8 @@ export async function idsOfYear(db: Reader, unitId: string, year: number, ids: s
 }
 
 /**
- * Updates which items the unit may audit, for a fiscal year and those after it, up to the next year that has a planning
- * basis of its own.
+ * Recalculates which auditable areas are within the unit's remit, from `fromYear` until the next year that has its own
+ * planning criteria (`before`).
  */
 export async function remitAnew(
   db: Writer,
@@ -97,7 +97,7 @@ export async function remitAnew(
     .execute()
 }
 
-/** The same item in other fiscal years, the latest first. */
+/** Lists the same auditable area in up to ten other fiscal years, latest first. */
 export const sameElsewhere = (db: Reader, row: AuditableTable): Promise<AuditableTable[]> =>
   db
     .selectFrom('auditable')
@@ -115,7 +115,7 @@ export const sameElsewhere = (db: Reader, row: AuditableTable): Promise<Auditabl
     .limit(sql.lit(10))
     .execute()
 
-/** All assessed items of a unit's fiscal year, the highest risk first, for printing. */
+/** Lists all scored areas of a unit's fiscal year for printing, highest risk first. */
 export async function rankedOfYear(db: Reader, unitId: string, year: number): Promise<AuditableRow[]> {
   const rows = await things(db)
     .where('auditable.unitId', '=', unitId)

@@ -1,4 +1,4 @@
-// The audit universe: everything that can be audited in a fiscal year, with the sources of its money.
+// The audit universe: all auditable areas of a fiscal year, with their budget sources.
 import {idPattern} from '#lib'
 import {wholeNumber} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
@@ -20,15 +20,15 @@ export const universePath = '/audit/universe'
 export const universeOf = (year: number): string => `${universePath}?year=${year}`
 export const auditablePath = (id: string): string => `${universePath}/${id}`
 
-/** The fiscal years (Buddhist Era) that can be planned for. */
+/** Builds the schema for a fiscal year (Buddhist Era) that can be planned. */
 export const fiscalYear = () => wholeNumber(2550, 2650)
 
 export const unspaced = (name: string): string => name.replace(/\s/g, '')
 
-/** What a row and all its copies in later years have in common. */
+/** Returns the ID that an auditable area shares with all its copies in later years. */
 export const lineageOf = ({id, originId}: {id: string; originId: string | null}): string => originId ?? id
 
-/** Two rows with the same key are the same item. */
+/** Builds a key from an area's agency, type and name. Rows with equal keys count as the same auditable area. */
 export const sameness = ({agencyId, kind, name}: {agencyId: string; kind: string; name: string}): string =>
   `${agencyId} ${kind} ${unspaced(name)}`
 
@@ -55,7 +55,7 @@ const yearOf = (text: string, thisYear: number): number =>
 const single = (value: string | string[] | undefined): string =>
   ((Array.isArray(value) ? value[0] : value) ?? '').trim().slice(0, 255)
 
-/** Reads the filter from an address and ignores impossible values. */
+/** Parses the list filter from the query string, ignoring invalid values. */
 export function readUniverseFilter(query: Query, thisYear: number): UniverseFilter {
   const year = yearOf(single(query.year), thisYear)
   const agency = single(query.agency)
@@ -79,7 +79,7 @@ export const filterFields = (filter: UniverseFilter, without?: keyof UniverseFil
     return value === undefined || key === without ? [] : [[key === 'text' ? 'q' : key, String(value)]]
   })
 
-/** A place in the list: a sort key and an id. */
+/** A paging cursor in the list of auditable areas. */
 export type UniversePlace = {sortKey: string; id: string}
 
 export const cursorOf = ({sortKey, id}: UniversePlace): string => Buffer.from(`${id}${sortKey}`).toString('base64url')

@@ -1,4 +1,5 @@
-// The duties of a Provincial Office by group, in the words of the office. Offered when the audit universe is filled.
+// The duties of each group in a Provincial Office, in the office's own wording. They are offered as auditable areas for
+// the audit universe.
 import type {Agency} from '../../agencies.ts'
 import {sameness} from './auditable.ts'
 import table from './office-duties.json' with {type: 'json'}
@@ -9,10 +10,10 @@ export const dutyNames: readonly string[] = table.groups.flatMap(({duties}) => d
 export const dutyGroupKeys: readonly string[] = table.groups.map(({key}) => key)
 
 type OfficeDuty = {
-  /** The value in the form: the group and the position within it. */
+  /** The duty's form value, made of its group's key and its position in the group. */
   key: string
   name: string
-  /** Whether the year has it already. */
+  /** Whether the year's audit universe already contains the duty. */
   there: boolean
 }
 
@@ -21,8 +22,9 @@ export type DutyGroup = {key: string; agency: Agency; duties: OfficeDuty[]}
 type Known = {agencyId: string; kind: string; name: string}
 
 /**
- * Each duty with the unit that carries it out: the group, or the office itself if it does not have that group (any
- * more). Empty if there is no Provincial Office. `known`: the items in the universe of the year.
+ * Lists the office's duties by group, each group with the responsible unit. The office itself is responsible if it has
+ * no such group. Returns an empty list if there is no Provincial Office. `known` holds the areas already in the year's
+ * audit universe.
  */
 export function officeDuties(agencies: readonly Agency[], known: readonly Known[]): DutyGroup[] {
   const units = agencies.filter(({ofProvincialOffice, closedOn}) => ofProvincialOffice && closedOn === null)

@@ -1,4 +1,4 @@
-// Choosing a thing of the universe in the form of a plan's item, which then has its name and agency.
+// The field for choosing an auditable area in a plan item's form. The chosen area supplies the item's name and agency.
 
 import type {Problem} from '#lib'
 import {cleanLines} from '#thai'
@@ -8,10 +8,13 @@ import type {AuditableTable} from '../../tables.ts'
 import {formatRisk} from '../risk/risk-assessment.ts'
 import type {AuditableRow} from './auditable.store.ts'
 
-/** The most things a form offers. Any other can be added from its own page. */
+/** The maximum number of auditable areas in the field. Other areas can be added to the plan from their own pages. */
 const maxOffered = 300
 
-/** The field, with the highest risks first. `wanted`: what is selected already. */
+/**
+ * Builds the select field for an auditable area, highest risk first. Areas in `selectedIds` are included even beyond
+ * the limit.
+ */
 export function subjectField(
   things: readonly AuditableTable[],
   wanted: readonly unknown[],
@@ -39,14 +42,17 @@ export function subjectField(
 
 const isBlank = (typed: unknown) => typed === undefined || (typeof typed === 'string' && cleanLines(typed) === '')
 
-/** The form with the thing's name and agency where these were left empty. */
+/** Returns the form body with an empty name or agency filled in from the chosen auditable area. */
 export const filledFrom = (thing: AuditableRow | undefined, body: State['body']): State['body'] => ({
   ...body,
   ...(thing && isBlank(body.what) && {what: thing.name}),
   ...(thing && isBlank(body.agencyId) && {agencyId: thing.agencyId}),
 })
 
-/** A thing is audited at its own agency or, once that is closed, at whichever has taken over. */
+/**
+ * Validates that a plan item has the same agency as its auditable area. Any agency is accepted if the area's agency has
+ * been closed.
+ */
 export const agencyProblems = (thing: AuditableRow | undefined, agencyId: unknown): Problem[] =>
   thing && thing.agencyClosedOn === null && thing.agencyId !== agencyId
     ? [{field: 'agencyId', message: {key: 'audit.problem.otherAgency', values: {agency: thing.agencyName}}}]

@@ -7,7 +7,10 @@ import type {Audit, FoundByOthers, TrackRecord} from './track-record.ts'
 export const whenOf = ({fiscalYear, auditedOn}: Omit<Audit, 'open'>, t: Translate): string =>
   `${t('audit.year', {year: fiscalYear})} · ${auditedOn ? t('track.ended', {day: auditedOn}) : t('track.underWay')}`
 
-/** The records behind 'last audited' and 'open findings', and what others found. */
+/**
+ * Builds the lists of an area's audits and of other bodies' open findings. Titles and links are hidden unless
+ * `isNamed`.
+ */
 export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
   const found = ({id, title, source, money}: FoundByOthers) => ({
     title: isNamed ? title : t('finding.record'),

@@ -1,14 +1,16 @@
-// Reads what a unit knows of the things it has audited. Whoever may read its universe may read all of this.
+// Loads the audit history of a unit's auditable areas. Anyone who may read the audit universe may read this data.
 import {awaitAll, cached, inBatches, type Reader, withEvents} from '#core'
 import {openStates} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {lineageOf} from './auditable.ts'
 import {type Known, type Sources, type TrackOf, trackRecords} from './track-record.ts'
 
-/** That an engagement audited a thing, where no item of a plan says so. */
+/** Manual links between an auditable area and an engagement that audited it, where no plan item provides the link. */
 export const ties = withEvents('auditTie', {subject: 'Auditable', of: 'auditableId', event: 'audit.auditable', own: []})
 
-/** Advice is no audit, and what was cancelled is none either. */
+/**
+ * Builds a query for the unit's engagements that count as audits, which excludes consulting and cancelled engagements.
+ */
 const auditsOfUnit = (db: Reader, unitId: string) =>
   db
     .selectFrom('engagement')
@@ -17,7 +19,10 @@ const auditsOfUnit = (db: Reader, unitId: string) =>
     .where('engagement.state', '<>', 'cancelled')
     .where('engagement.kind', '<>', 'consulting')
 
-/** One row for each edition that was in force and named a thing, the latest last. */
+/**
+ * Lists the audits that a plan item links to an auditable area, with one row for each approved or superseded edition,
+ * latest last.
+ */
 const planned = (db: Reader, unitId: string) =>
   auditsOfUnit(db, unitId)
     .innerJoin('planItem', 'planItem.lineageId', 'engagement.planItemId')
@@ -53,7 +58,7 @@ async function foundByOthers(db: Reader, unitId: string): Promise<Sources['other
     .where('source', '<>', 'own')
     .orderBy('finding.id')
     .execute()
-  // the three amounts of a finding are mostly the same money
+  // Uses the largest of a finding's three amounts, because they usually describe the same money.
   return rows.map(({damage, wronglyPaid, toReturn, ...found}) => ({
     ...found,
     money: Math.max(damage ?? 0, wronglyPaid ?? 0, toReturn ?? 0),
@@ -89,7 +94,7 @@ export const readTrackRecords = cached(async (db: Reader, unitId: string): Promi
   return trackRecords({audits, others, kin: await kinOf(db, [...lineages])})
 })
 
-/** The ties of a thing, in whichever of its years they were made. */
+/** Lists the manual engagement links of an auditable area, from all its fiscal years. */
 export const tiesOf = (db: Reader, thing: AuditableTable) =>
   db
     .selectFrom('auditTie')
@@ -100,14 +105,14 @@ export const tiesOf = (db: Reader, thing: AuditableTable) =>
     )
     .execute()
 
-/** The audits at a thing's agency, and those tied to it from another; the latest first. */
+/** Lists the audits at an area's agency and the audits whose IDs are in `extraIds`, latest first. */
 export const auditsAt = (db: Reader, {unitId, agencyId}: AuditableTable, also: readonly string[]) =>
   auditsOfUnit(db, unitId)
     .where((where) => where.or([where('agencyId', '=', agencyId), ...also.map((id) => where('id', '=', id))]))
     .orderBy('id', 'desc')
     .execute()
 
-/** Whether an engagement is tied to this very row, or another body's finding names it. */
+/** Whether a manual engagement link or another body's finding refers to this row of an auditable area. */
 export async function isOnRecord(db: Reader, id: string): Promise<boolean> {
   const tie = await db.selectFrom('auditTie').select('id').where('auditableId', '=', id).executeTakeFirst()
   return Boolean(tie ?? (await db.selectFrom('finding').select('id').where('auditableId', '=', id).executeTakeFirst()))

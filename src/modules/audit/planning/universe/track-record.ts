@@ -1,5 +1,6 @@
-// What audits have shown of a thing: what was typed for earlier years, the unit's own engagements with their findings,
-// and what other bodies found. A thing is the same in all years, whether it was copied or typed anew.
+// The audit history of an auditable area: the values entered for earlier years, the unit's own engagements and
+// findings, and other bodies' findings. The history covers the area in all years, whether it was copied or entered
+// again.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
@@ -8,13 +9,19 @@ import {lineageOf, sameness} from './auditable.ts'
 export type Known = Pick<AuditableTable, 'id' | 'originId' | 'agencyId' | 'kind' | 'name'>
 type Tracked = Known & Pick<AuditableTable, 'lastAuditedOn' | 'openFindings'>
 
-/** An engagement. `auditedOn`: the end of its fieldwork; `open`: how many of its findings are open. */
+/**
+ * An engagement in an area's audit history. `auditedOn` is the end of its fieldwork, and `open` the number of its open
+ * findings.
+ */
 export type Audit = {id: string; title: string; fiscalYear: number; auditedOn: Day | null; open: number}
 
 /** An open finding of another body. `money` is in satang. */
 export type FoundByOthers = {id: string; title: string; source: string; agencyId: string; money: number}
 
-/** What a unit knows. `line`: the `lineageOf` the thing that it is about; `kin`: those things in all their years. */
+/**
+ * The data from which audit histories are built. `line` is the lineage ID of the area that an audit or finding
+ * concerns, and `kin` holds those areas' rows from all years.
+ */
 export type Sources = {
   audits: (Audit & {line: string})[]
   others: (FoundByOthers & {line: string | null})[]
@@ -23,11 +30,11 @@ export type Sources = {
 
 export type TrackRecord = {
   lastAuditedOn: Day | null
-  /** Those typed for earlier years, and those `followed` here. */
+  /** The number of open findings: those entered for earlier years, plus those followed up in Mukda (`followed`). */
   openFindings: number
   followed: number
   audits: Audit[]
-  /** About the thing itself, and about anything of its agency. */
+  /** Other bodies' open findings about this area. `othersAtAgency` holds all their open findings about its agency. */
   others: FoundByOthers[]
   othersAtAgency: FoundByOthers[]
 }
@@ -68,7 +75,7 @@ const othersText = (key: string, found: readonly FoundByOthers[], t: Translate):
   return [t(key, {count}), ...(amount > 0 ? [t('track.money', {amount})] : [])].join(' ')
 }
 
-/** In a few words, for a row of a table. */
+/** Summarises an area's audit history in one line for a table row. */
 export function trackText({lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord, t: Translate): string {
   const isMoreAtAgency = othersAtAgency.some(({id}) => !others.some((each) => each.id === id))
   return [

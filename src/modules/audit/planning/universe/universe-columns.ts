@@ -4,10 +4,16 @@ import type {AuditableInput} from './auditable.fields.ts'
 
 export type UniverseField = keyof AuditableInput | 'followed'
 
-/** A province has a few thousand items to audit in a year. A file with more rows is something else. */
+/**
+ * The row limit of an import. A province has a few thousand auditable areas a year, so a larger file is probably the
+ * wrong file.
+ */
 export const mostRows = 20_000
 
-/** In the order of the sheet. `universeForm` gives agencies, kinds and sources their words. */
+/**
+ * The workbook's columns in order. `buildUniverseTableForm` adds the accepted values for agencies, types and budget
+ * sources.
+ */
 export const universeColumns: readonly Column<UniverseField>[] = [
   {
     field: 'agencyId',
@@ -42,7 +48,10 @@ export const universeColumns: readonly Column<UniverseField>[] = [
   {field: 'detail', heading: 'รายละเอียด', also: ['หมายเหตุ'], kind: 'lines'},
 ]
 
-/** An exported sheet says how many of the open findings are followed up here, so that an import does not add them again. */
+/**
+ * An exported column with the number of open findings that are followed up in Mukda. The import subtracts it, so that
+ * those findings are not counted twice.
+ */
 export const followedColumn: Column<UniverseField> = {
   field: 'followed',
   heading: 'ในจำนวนนี้ติดตามในระบบ',

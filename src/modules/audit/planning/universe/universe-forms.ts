@@ -1,4 +1,5 @@
-// What the forms of the universe share: those of a whole year, and those of one thing.
+// The form groups of the audit universe: one for forms about a whole year, and one for forms about a single auditable
+// area.
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {fiscalYearOf} from '#thai'
@@ -10,7 +11,7 @@ import {auditablePath, readUniverseFilter, universeOf} from './auditable.ts'
 
 export type OfYear = {unitId: string; fiscalYear: number}
 
-/** The year that the form or the address names; otherwise this one. */
+/** Returns the fiscal year from the form body or query string, or else the current fiscal year. */
 export const yearIn = (ctx: Ctx, {clock}: Deps): number =>
   readUniverseFilter({...ctx.query, ...ctx.state.body}, fiscalYearOf(clock.today())).year
 
@@ -18,12 +19,15 @@ export const aboveYear = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
   {label: t('audit.universe.title'), href: universeOf(fiscalYear)},
 ]
 
-/** The thing named by the address, if this reader may see it. */
+/** Loads the auditable area whose ID is in the URL, if the user may see it. */
 export async function auditableOf(ctx: Ctx, deps: Deps): Promise<AuditableRow> {
   return orNotFound(await visibleAuditable(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-/** @throws Refusal conflict: the plan of the year is proposed */
+/**
+ * Asserts that the year's audit universe can still be edited.
+ * @throws Refusal conflict: the year was frozen when its plan was submitted
+ */
 export async function assertYearOpen({db}: Deps, {unitId, fiscalYear}: OfYear): Promise<void> {
   if ((await assessmentOf(db, unitId, fiscalYear))?.frozenAt) throw conflict('audit.problem.frozen')
 }

@@ -20,7 +20,7 @@ import {
 } from './universe-import.store.ts'
 import {readUniverse, type UniverseRow, universeForm} from './universe-reading.ts'
 
-/** An imported file is temporary, so its history is kept with the audit unit. */
+/** Builds an import event. The event belongs to the audit unit, because the import record is temporary. */
 const eventOf = (verb: string, {unitId}: UniverseImportTable) => ({
   type: `audit.universe-import.${verb}`,
   subject: 'AuditUnit',
@@ -37,10 +37,13 @@ export const countRows = (rows: readonly UniverseRow[]) => ({
   refused: rows.filter(({outcome}) => outcome === 'refused').length,
 })
 
-/** A preview is stored in one row. */
+/** The maximum size of an import's preview, which is stored in one database row. */
 const mostBytes = 12 * 1024 * 1024
 
-/** @throws Refusal forbidden */
+/**
+ * Builds the definition of the spreadsheet import for the audit universe.
+ * @throws Refusal forbidden
+ */
 export async function universeIntake({db}: Deps, {ability}: Caller, {year}: About): Promise<Intake> {
   const {id: unitId} = await ownAuditUnit(db, ability, 'draft', 'Auditable')
   const units = unitsFor((await unitDirectory(db)).values(), () => true)
@@ -57,7 +60,10 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
 
 type Sent = Taken & {unitId: string; year: number}
 
-/** Stores what a table gives, to be checked before it is applied. @throws Refusal conflict; invalid at `file` */
+/**
+ * Stores the parsed rows of a spreadsheet, so that the user can preview them before importing.
+ * @throws Refusal conflict; invalid at `file`
+ */
 async function saveImport(tx: Tx, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
   const before = again ? await importFor(tx, id) : null
   await openYear(tx, unitId, year)
@@ -91,7 +97,7 @@ async function importFor(tx: Tx, id: string): Promise<UniverseImportTable> {
   return row
 }
 
-/** Adds the new items to the year, all or none. Items that the year has by now stay as they are. */
+/** Adds all of an import's new areas to the year, or none. Areas that were added since the preview are skipped. */
 export async function applyImport(tx: Tx, id: string, version: number | null): Promise<{count: number}> {
   const row = await importFor(tx, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')

@@ -36,9 +36,11 @@ export const updateUniverseImport = (
 export const deleteUniverseImport = (db: Writer, id: string) =>
   db.deleteFrom('universeImport').where('id', '=', id).execute()
 
-// Finds what a year's universe can still copy from the previous year.
 
-/** Items of the previous year that this year does not have, copied or typed. Items of closed agencies are left out. */
+/**
+ * Lists the previous year's auditable areas that have not been copied to or entered in this year, except those of
+ * closed agencies.
+ */
 export async function leftToCopy(db: Reader, unitId: string, year: number): Promise<AuditableTable[]> {
   const known = await agenciesById(db)
   const here = await auditablesOfYear(db, unitId, year)

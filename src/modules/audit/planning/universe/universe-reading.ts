@@ -1,4 +1,4 @@
-// The words of a table of the audit universe, and what becomes of each of its rows.
+// Parses a spreadsheet of the audit universe: the accepted values of its columns, and the outcome of each row.
 
 import {translator} from '#core'
 import {cleanCell, rowAt, type Table, type TableForm, type TableRow, type Vocabulary, vocabularyOf} from '#lib/tables'
@@ -13,13 +13,16 @@ import {followedColumn, mostRows, type UniverseField, universeColumns} from './u
 
 const columnsRead = [...universeColumns, followedColumn]
 
-/** One row: either its values or everything that is wrong with it. */
+/** One row of an import, with either its parsed values or its validation errors. */
 export type UniverseRow = {row: number; sheet?: string; name: string; agency: string} & (
   | {outcome: 'new' | 'same'; input: AuditableInput}
   | {outcome: 'refused'; problems: AtColumn[]}
 )
 
-/** In both languages in which they are exported. */
+/**
+ * Builds the accepted values of an import column from their Thai and English labels, because an export can be in either
+ * language.
+ */
 export const translatedVocabulary = (key: string, values: readonly string[]): Vocabulary =>
   vocabularyOf(
     key,
@@ -31,7 +34,10 @@ export const translatedVocabulary = (key: string, values: readonly string[]): Vo
   )
 
 export function universeForm(units: Vocabulary): TableForm<UniverseField> {
-  /** This table has no column for groups: one that several offices have is written with its office. */
+  /**
+   * Resolves an agency name. The sheet has no separate column for groups, so a group name that several offices share
+   * must be written with its office.
+   */
   const read: Vocabulary['read'] = (name, within) => {
     const unit = units.read(name, within)
     const isSeveral = typeof unit !== 'string' && unit.problem.key === 'workbook.unit.several'
@@ -39,7 +45,8 @@ export function universeForm(units: Vocabulary): TableForm<UniverseField> {
   }
   const labels: Partial<Record<UniverseField, Vocabulary>> = {
     agencyId: {...units, read},
-    // lines between name agencies; a table without kinds is asked for its one kind
+    // Section heading rows name agencies, never types. If the sheet has no types, the user is asked for one type for
+    // all rows.
     kind: {...translatedVocabulary('audit.auditable.kind', auditableKinds), inLine: () => []},
     budgetSource: translatedVocabulary('audit.source', budgetSources),
   }
@@ -47,11 +54,11 @@ export function universeForm(units: Vocabulary): TableForm<UniverseField> {
   return {name: 'universe', mostRows, columns}
 }
 
-/** What a formula calculated is rounded to satang. */
+/** Reads an amount from a cell, rounding a numeric value such as a formula's result to whole satang. */
 const amountIn = ({values, written}: TableRow, field: UniverseField) =>
   typeof written[field] === 'number' ? written[field].toFixed(2) : values[field]
 
-/** The open findings that are not followed up here. */
+/** Subtracts the findings that are followed up in Mukda from a row's number of open findings. */
 const earlierOf = (open: number, followed = ''): number =>
   /^\d+$/.test(followed) ? Math.max(0, open - Number(followed)) : open
 
@@ -59,7 +66,10 @@ const auditableRow = rowSchema(auditableFields, checkMoney)
 
 const twice = {field: 'name', message: {key: 'audit.import.twice'}}
 
-/** `known`: the items that the year has, by `sameness`. */
+/**
+ * Validates each row of a spreadsheet and classifies it as new, existing or rejected. `known` holds the year's existing
+ * areas, keyed by `auditableIdentityKey`.
+ */
 export function readUniverse(
   {rows, reading}: Table<UniverseField>,
   agencies: ReadonlyMap<string, Agency>,

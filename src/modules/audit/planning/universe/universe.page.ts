@@ -35,8 +35,8 @@ type ListRead = {
 }
 
 /**
- * The filter and years of a page, the same for all readers with the same permissions. Abilities are rebuilt when units
- * change.
+ * Caches the page's tabs, search box and filters for each set of permissions. The cache cannot keep old agency names,
+ * because permissions are rebuilt when units change.
  */
 const cachedFrame = cacheFor<Ability, Frame>(100)
 
@@ -116,7 +116,7 @@ export function universePage(read: ListRead, reader: PageReader) {
   }
 }
 
-/** Tabs for the years that have data, the year asked for and the next one. */
+/** Builds tabs for the fiscal years with data, the requested year and the following year. */
 export function yearLinks(path: string, current: number, known: readonly number[]) {
   const all = [...new Set([...known, current, Math.max(current, ...known) + (known.includes(current) ? 1 : 0)])]
   return all
@@ -152,7 +152,7 @@ function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, 
 const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
 const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
-/** The words that every row needs, looked up once. */
+/** Translates the labels that every row needs, so that they can be cached. */
 const makeLabels = (t: Translate) => ({
   kinds: labelsOf(auditableKinds, 'audit.auditable.kind', t),
   sources: labelsOf(budgetSources, 'audit.source', t),

@@ -3,7 +3,10 @@ import {conflict} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {resultOf, resultSubject, results} from './measure.ts'
 
-/** `version` is 0 for who saw none. @throws Refusal forbidden; conflict: somebody else has written meanwhile */
+/**
+ * Records or corrects a year's ITA result. `version` is 0 if the form showed no result.
+ * @throws Refusal forbidden; conflict if another user has changed it in the meantime
+ */
 export async function recordResult(tx: Tx, input: NewRow<'itaResult'>, version: number): Promise<void> {
   tx.require('edit', resultSubject, input)
   await lockProvince(tx.db, input.unitId)

@@ -1,4 +1,4 @@
-// The two plans and their reports as live pages.
+// The live pages for the anti-corruption plan, the integrity plan, and their reports.
 import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
 import {formatBaht, formatDay} from '#thai'
 import {type Measure, measuresOf, type Plan, points, resultOf, resultParts} from './measure.ts'
@@ -24,7 +24,10 @@ async function planOf(context: LivePageRequest, plan: Plan): Promise<Block[] | n
   ]
 }
 
-/** Measures without a result stand in it too, once any has one. */
+/**
+ * Creates the live page that reports on a plan. It is empty until one measure has a result, and then lists all
+ * measures.
+ */
 const reportOf =
   (plan: Plan): LivePage =>
   async (context) => {

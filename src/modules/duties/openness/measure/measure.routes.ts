@@ -38,7 +38,6 @@ import {
   resultPath,
 } from './measure.ts'
 
-// The fields of a measure and of an ITA result.
 
 const measureFields = {
   plan: field.radios(plans, 'measure.plan'),
@@ -154,7 +153,7 @@ function measureForms(router: Routes, deps: Deps): void {
   form('change', {
     path: measurePath(':id'),
     load: (ctx) => (ctx.method === 'POST' ? editable(ctx) : measureIn(ctx, deps)),
-    // the form is a measure's only page, so those who may only read it are led to its year
+    // The edit form is a measure's only page, so read-only users are redirected to the year's list.
     elsewhere: (row, {state}) =>
       can(state.caller.ability, 'edit', measureSubject, row) ? null : measuresOfYear(row.fiscalYear),
     ...ofMeasure,
@@ -176,7 +175,11 @@ function measureForms(router: Routes, deps: Deps): void {
 
 const yearsBack = 20
 
-/** This year where none is named. @throws Refusal not-found */
+/**
+ * Returns the province and the fiscal year in the URL, defaulting to the current year, and checks the permission for
+ * `action`.
+ * @throws Refusal not-found
+ */
 async function readRequest(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
   const unitId = await provinceUnit(db)
   const now = fiscalYearOf(clock.today())

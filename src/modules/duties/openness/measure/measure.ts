@@ -1,4 +1,4 @@
-// The measures of a year against corruption, and those that answer the ITA result of the year before.
+// A year's anti-corruption measures, and the integrity measures that respond to the previous year's ITA result.
 import {
   type Ability,
   type Caller,
@@ -44,7 +44,10 @@ type OfYear = {
   version: number
 }
 
-/** All of it is written to be published, so `owner` is a division. Money is in satang. */
+/**
+ * A measure in one of the two plans. Every field is published, so `owner` names a division instead of a person. Amounts
+ * are in satang.
+ */
 export type Measure = OfYear & {
   plan: Plan
   title: string
@@ -57,7 +60,7 @@ export type Measure = OfYear & {
   doneOn: Day | null
 }
 
-/** As it was announced, in hundredths of a point. */
+/** A year's announced ITA result, with scores in hundredths of a point. */
 export type Result = OfYear & Record<(typeof resultParts)[number], number> & {analysis: string | null}
 
 export const measureSubject = 'IntegrityMeasure'
@@ -119,7 +122,7 @@ const withoutResult = cachedQuery((db: Reader, {rows, by}: {rows: SqlCondition; 
   db.selectFrom('integrityMeasure').selectAll().where(rows).where('result', 'is', null).where('dueOn', '<=', by),
 )
 
-/** A measure whose day is near waits for those who write down its result. */
+/** Lists a task for each measure that has no result and is overdue or due soon, for users who may record the result. */
 export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', measureSubject)) return []
   const due = await withoutResult(db, {

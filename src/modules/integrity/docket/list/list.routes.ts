@@ -48,7 +48,7 @@ function filtersOf(params: ListQuery, today: Day, t: Translate) {
   }
 }
 
-/** The same whether there are none, or none that he may know of. */
+/** Builds the empty-list message, which is identical whether no dockets exist or the user may not see any. */
 function emptyOf(params: ListQuery, t: Translate) {
   const other = params.list === 'cases' ? 'complaints' : 'cases'
   const elsewhere = {label: t(`dockets.searchIn.${other}`), href: listPath({...params, list: other, after: null})}

@@ -17,7 +17,7 @@ export const docketsSource = (db: Reader, ability: Ability, query: ListQuery, t:
   columns: [
     {name: 'title', label: t('docket.field.title'), value: (row) => row.title, sortOnly: true},
     {name: 'reference', label: t('docket.field.reference'), value: (row) => row.reference, sortOnly: true},
-    // A count by the accused would put their names into addresses.
+    // Sorting only, because counting by accused would put their names into URLs.
     {name: 'accused', label: t('docket.accused'), value: accusedText, sortOnly: true},
     {name: 'category', label: t('docket.field.category'), value: (row) => categoryText(row, t)},
     {name: 'receivedOn', label: t('docket.field.receivedOn'), kind: 'day', value: (row) => row.receivedOn},

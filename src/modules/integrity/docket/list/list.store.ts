@@ -7,7 +7,7 @@ import {atOnce, type ListQuery} from './list.ts'
 
 type Values = Record<string, string | undefined>
 
-/** All that varies between two lists of one shape. A writing of the second word that is sought is `word 1 0`. */
+/** Converts the list's filters to query parameters. Search terms use the key `word <word index> <spelling index>`. */
 export function valuesOf({q, year, after}: ListQuery): Values {
   const words = q.split(' ').filter(Boolean)
   const writings = words.flatMap((word, at) =>
@@ -27,7 +27,10 @@ function bears(writings: readonly unknown[]) {
   return sql<SqlBool>`(${holds('reference')} or ${holds('title')} or ${holds('against')} or docket.id in (${accused}))`
 }
 
-/** One more than a page shows, the latest first. Only the indexes that are in this order may find the rows. */
+/**
+ * Builds the query for one page of dockets plus one extra row, newest first. Other conditions avoid indexes, so that
+ * the database uses an index in this sort order.
+ */
 export function listQuery(
   db: Reader,
   ability: Ability,
@@ -75,7 +78,7 @@ const queryFor = (ability: Ability, query: ListQuery) =>
 
 const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(12)
 
-/** A page of the dockets that he may know of, in one query. */
+/** Loads a page of the dockets that the user may read, in one query. */
 export async function listed(db: Reader, ability: Ability, query: ListQuery) {
   const values = valuesOf(query)
   const shape = `${query.list} ${query.state} ${Object.keys(values)}`
@@ -83,7 +86,7 @@ export async function listed(db: Reader, ability: Ability, query: ListQuery) {
   return {rows: found.slice(0, atOnce), more: found.length > atOnce}
 }
 
-/** The dockets on all pages of the list. */
+/** Lists all dockets that match the filters, without pagination. */
 export const allListed = (db: Reader, ability: Ability, query: ListQuery) =>
   listQuery(db, ability, query, valuesOf({...query, after: null}), Number.MAX_SAFE_INTEGER).execute()
 

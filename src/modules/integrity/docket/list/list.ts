@@ -20,10 +20,10 @@ export type ListQuery = {
   after: {day: Day; id: string} | null
 }
 
-/** Whoever searches, or asks for a year, means ended dockets too. */
+/** Returns the default status filter: open dockets, or all dockets when the user searches or selects a year. */
 export const usualState = ({q, year}: Pick<ListQuery, 'q' | 'year'>) => (q === '' && year === null ? 'open' : 'all')
 
-/** What cannot be read is left out. */
+/** Parses the query parameters of a docket list, ignoring invalid values. */
 export function parseQuery(list: ListName, query: Record<string, string>): ListQuery {
   const words = cleanText((query.q ?? '').slice(0, 200)).split(' ')
   const sought = {

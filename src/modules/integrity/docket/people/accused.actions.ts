@@ -1,4 +1,4 @@
-// Whom a docket is against.
+// The forms that add and remove a docket's accused, and confirm an accused's account.
 
 import {conflict, idsOf} from '#lib'
 import {administrations, levelsOf, personnelTypes} from '#modules/personnel'
@@ -73,7 +73,7 @@ export const outsider = peopleForm({
 const accusedOf = ({accusedId, details}: Step): unknown[] =>
   'accusedIds' in details ? (details.accusedIds ?? []) : [accusedId]
 
-/** The steps about him alone go with him. */
+/** The form that removes an accused who was entered by mistake, and withdraws the steps about that person alone. */
 export const removal = peopleForm({
   name: 'removal',
   path: 'accused/:row/removal',

@@ -1,4 +1,5 @@
-// Bars that people set and lift, beside those that the records show.
+// The forms for adding and lifting a docket's access bars by hand. Other bars are derived from the records
+// automatically.
 
 import {conflict} from '#lib'
 import {renewAbilities} from '#services/accounts'

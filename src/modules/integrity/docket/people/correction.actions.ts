@@ -1,4 +1,4 @@
-// Corrects what a docket is called and how it came in, and undoes its withdrawal.
+// The forms that correct a docket's title, category and receipt details, and that reinstate a withdrawn docket.
 
 import {type Ability, can, type Tx} from '#core'
 import {conflict, forbidden, readJson} from '#lib'
@@ -30,7 +30,10 @@ import type {DocketTable, StepTable} from '../tables.ts'
 import {peopleForm, problem} from './people.ts'
 import {requireEditable} from './whom.ts'
 
-/** The step that was written with the receipt, and the earlier day that was typed for it. */
+/**
+ * Finds the step recorded on receipt, with its earlier date: when the centre received the complaint, or when a
+ * grievance's cause became known.
+ */
 function originOf(at: At) {
   const [step] = within(at, 'taken-over', 'grievance-filed')
   if (!step) return undefined
@@ -46,13 +49,16 @@ function storedOf(at: At) {
 
 type Facts = ReturnType<typeof storedOf>
 
-/** A field that is left empty stays as it is. */
+/** Returns the values that the form changes. An empty field keeps the stored value. */
 function changesIn(at: At, input: Record<string, unknown>): Partial<Facts> {
   const changed = Object.entries(storedOf(at)).filter(([name, was]) => input[name] && input[name] !== was)
   return Object.fromEntries(changed.map(([name]) => [name, input[name]]))
 }
 
-/** The public page has noted the day of receipt itself. A sender is only corrected: a new one might be the complainant. */
+/**
+ * Builds the correction form's fields. A web complaint's receipt date was recorded automatically and cannot be changed.
+ * A sender can be corrected but not added, because a new sender might be the complainant.
+ */
 function asks(at: At): ask.Asks {
   const stored = storedOf(at)
   const origin = originOf(at)
@@ -74,10 +80,16 @@ function asks(at: At): ask.Asks {
   }
 }
 
-/** These may be older than the complaint, or bear the day of its receipt. */
+/**
+ * The step types that do not limit a corrected receipt date, because they may predate the complaint or carry its
+ * receipt date.
+ */
 const undated = ['note', 'taken-over', 'grievance-filed', 'accused-moved', 'accused-left', 'accused-died']
 
-/** What stood there before stays in the daily log, as the trail keeps no words of a complaint. */
+/**
+ * The form that corrects a docket's title, category and receipt details. The previous values go into the case diary,
+ * because the audit trail stores none of a complaint's text.
+ */
 export const correction = peopleForm({
   name: 'correction',
   path: 'correction',
@@ -116,7 +128,10 @@ export const correction = peopleForm({
   },
 })
 
-/** A case from before the start of records is decided without an alert, and its deadlines are not judged. */
+/**
+ * Raises an alert if the receipt date is moved back to before the start of the records. Such a case can be decided
+ * without an alert, and its deadlines are not checked.
+ */
 async function alertEarlierReceipt(tx: Tx, at: At, to: Day): Promise<void> {
   const from = at.docket.receivedOn
   const starts = [...(await startsOfRecords(tx.db, tx.today)), await readSetting(tx.db, 'records.complaints', tx.today)]
@@ -139,9 +154,8 @@ async function moveOrigin(tx: Tx, at: At, {receivedOn, originOn: day}: Facts): P
   await steps.change(tx, row, changes, 'step-corrected', {unitId: at.docket.unitId})
 }
 
-// Brings back a docket that was withdrawn, with the steps that went with it.
 
-/** Of a docket that he may read. */
+/** Whether the user may reinstate a withdrawn docket. The caller must have checked that the user can read it. */
 export const mayReinstate = (ability: Ability, docket: DocketTable): boolean =>
   docket.state === 'withdrawn' &&
   (can(ability, 'assign', docketSubject, docket) || can(ability, 'reinstate', docketSubject, docket))
@@ -173,10 +187,16 @@ export const reinstatement = peopleForm({
 const wentWith = ({details, words}: Step<'entry-withdrawn'>, row: StepTable): boolean =>
   details.stepIds?.includes(row.id) ?? (row.state === 'withdrawn' && row.withdrawnReason === words)
 
-/** The other docket may have ended since, and the offer to the committee was taken back. */
+/**
+ * The step types that must be redone instead of restored: the other docket of a joining may have ended, and a committee
+ * referral was withdrawn.
+ */
 const takenAgain: Step['kind'][] = ['joined', 'sent-to-committee']
 
-/** @returns false if it no longer fits the registers, which must not keep the docket itself from coming back */
+/**
+ * Restores a step that was withdrawn with its docket.
+ * @returns false if the step no longer fits the registers, which must not prevent the docket's reinstatement
+ */
 async function restoreStep(tx: Tx, {deps, docket}: At, row: StepTable, reason: string): Promise<boolean> {
   const kind = kindOf(row.kind)
   if (!kind || takenAgain.includes(row.kind)) return false

@@ -1,4 +1,5 @@
-// Who works on a docket, or reads it by a written order. Investigators come and go by the orders that appoint them.
+// The forms that assign a docket's case officers and authorised readers. Investigators are added and removed only by
+// their appointment orders.
 
 import {conflict} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -37,7 +38,10 @@ export const assignment = peopleForm({
   act: async (tx, at, input) => giveDuty(tx, at, (await whoIs(at, input)) as Somebody, 'officer'),
 })
 
-/** Whether the committee secretary may be needed to compare scans, because the chief auditor keeps the case or is barred from it. */
+/**
+ * Whether the committee secretary may be needed to verify scans, because the chief auditor manages the case or is
+ * barred from it.
+ */
 const needsLastComparer = async (at: At): Promise<boolean> =>
   at.docket.desk === secondReader ||
   (await watchingAccounts(at.db, at.today)).some((one) => one.holds.includes(secondReader) && isBarred(at, one))
@@ -50,7 +54,7 @@ export const reader = peopleForm({
     ...(await askWhom(at, [
       'chief-auditor',
       'auditor',
-      // one of these compares a scan while the person who is asked is away
+      // These roles can verify a scan while the usual verifier is away.
       'head-of-office',
       'deputy-governor',
       'governor',
@@ -86,7 +90,10 @@ export const ending = peopleForm({
   },
 })
 
-/** For all of his dockets that this keeper keeps: an officer may have hundreds. */
+/**
+ * The form that confirms an assignee's account. It applies to all of that person's dockets under this case manager,
+ * because an officer may have hundreds.
+ */
 export const admission = peopleForm({
   name: 'admission',
   path: 'duties/:row/admission',

@@ -1,4 +1,5 @@
-// Errors in the entry of a docket that staff typed: its words and channel, or that it was entered at all.
+// The forms for mistakes in a docket that staff entered: correcting its text or channel, and withdrawing the whole
+// docket.
 
 import type {Reader} from '#core'
 import {conflict, idsOf} from '#lib'
@@ -25,7 +26,10 @@ import {requireEditable} from './whom.ts'
 
 const typedChannels: Channel[] = channels.filter((channel) => channel !== 'web' && channel !== 'damrongtham')
 
-/** What the public page or the centre itself entered is no error of the staff, who must not make it disappear. */
+/**
+ * Whether staff may correct a docket's text. They may not if it came directly from the public page or the centre, so
+ * that they cannot suppress a complaint.
+ */
 export async function mayReword(db: Reader, {docket}: Dossier): Promise<boolean> {
   if (docket.channel === 'web' || docket.state === 'withdrawn') return false
   return docket.channel !== 'damrongtham' || !(await wasHandedOver(db, docket.id))
@@ -77,7 +81,7 @@ function rewordingAsks(at: At): ask.Asks {
   }
   if (docket.kind === 'grievance') return {what: textAsk('what')}
   const textAsks = Object.fromEntries(texts.map((name) => [name, textAsk(name)]))
-  // the hand-over record and the clocks rest on this channel
+  // This channel cannot be changed, because the handover record and the deadlines depend on it.
   if (docket.channel === 'damrongtham') return textAsks
   return {
     channel: ask.one(ask.worded('docket.channel', typedChannels), {
@@ -88,18 +92,21 @@ function rewordingAsks(at: At): ask.Asks {
   }
 }
 
-/** An answer that could not be read counts as changed. */
+/** Lists the fields that the form changes. A value that failed to parse counts as changed. */
 const changedIn = (at: At, input: Record<string, unknown>) =>
   (['channel', ...texts] as const).filter((name) => name in rewordingAsks(at) && input[name] !== at.docket[name])
 
-/** What the entry derives from the channel. */
+/** Derives a docket's `sender` and `anonymous` columns from its new channel. */
 async function arrivalBy({db, docket}: At, channel: string) {
   if (bodies.includes(channel)) return {sender: thai(`docket.channel.${channel}`), anonymous: 0}
   const complainants = await complainantsOf(db, docket.id)
   return {sender: null, anonymous: Number(complainants.every(({identitySealed}) => identitySealed === null))}
 }
 
-/** The complainant's name is not taken out of the new text: an officer could try names until one vanished. */
+/**
+ * The form that corrects a docket's text and channel. The complainant's name is not redacted from the new text, because
+ * an officer could otherwise test names until one disappeared.
+ */
 export const rewording = peopleForm({
   name: 'rewording',
   path: 'rewording',

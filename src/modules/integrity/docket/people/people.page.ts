@@ -1,4 +1,4 @@
-// Beside a docket: who works on it, who may not know of it, and the forms that change this.
+// The docket page's section on people: who is assigned, who is barred, and links to the forms that change this.
 
 import {searchText} from '#thai'
 import {isServed} from '../../own/own.ts'
@@ -13,7 +13,7 @@ import {entryWithdrawal, mayReword, mayWithdrawEntry, rewording} from './entry.a
 import {accountsOf, dutiesToAdmit} from './people.store.ts'
 import {formPath, type PeopleForm} from './people.ts'
 
-/** The link to a form, if there is a reason for it and the reader may use it. */
+/** Creates a function that returns a form's link if `when` is truthy and the user may use the form. */
 const formLinksOf =
   ({opened: {docket, allowed}, t}: Reading) =>
   (form: PeopleForm, when: unknown, row?: string) =>
@@ -21,7 +21,10 @@ const formLinksOf =
       ? [{form: form.name, label: t(`dockets.${form.name}.title`), href: formPath(form, docket.id, row)}]
       : []
 
-/** An accused is asked about his account only after service: the question would tell him of the docket. */
+/**
+ * Builds the action links for the accused and for correcting the docket. Confirming an accused's account is offered
+ * only after a document has been served, because asking would reveal the docket.
+ */
 export async function accusedActions(reading: Reading) {
   const {opened, deps} = reading
   const link = formLinksOf(reading)
@@ -41,7 +44,7 @@ export async function accusedActions(reading: Reading) {
   }
 }
 
-/** Holders of an office whom a statement names. Whether that concerns them is for a person to judge. */
+/** Lists the unbarred office holders who are named in a statement. The case manager decides whether to bar them. */
 async function mentioned({opened, deps}: Reading): Promise<string[]> {
   const statements = opened.steps.flatMap(({kind, words: text}) =>
     kind === 'statement' || kind === 'heard' ? (text ?? []) : [],

@@ -1,4 +1,5 @@
-// A keeper's dockets lie on the desk of his office, and need no handover.
+// The docket responsibilities that a departing official hands over. A case manager's dockets belong to the office, so
+// they need no handover.
 import {type Ability, can} from '#core'
 import {conflict} from '#lib'
 import type {Holder, ResponsibilityKind} from '#services/handover'
@@ -34,7 +35,8 @@ const docketsWhere =
 const caseOfficer: ResponsibilityKind = {
   label: 'dockets.handover.officer',
   columns: ['docket_duty.official_id', 'docket_duty.account_id'],
-  // his duty ends in the night after he has gone, and the docket still needs an officer
+  // An ended assignment still counts if the docket has no other officer, because assignments end automatically the
+  // night after departure.
   of: docketsWhere(
     ({duty, endedOn}, {dossier, day}) =>
       duty === 'officer' &&
@@ -74,5 +76,5 @@ const caseDutyByOrder: ResponsibilityKind = {
   ),
 }
 
-/** The officer comes first, because a custodian must have a duty. */
+/** The case officer is handed over first, because a custodian must already be assigned to the docket. */
 export const responsibilities = {caseOfficer, custodian, caseDutyByOrder}

@@ -45,7 +45,8 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
         return staysOpen(tx, id)
       },
       ...unlessShutOut(() => `dockets.${each.name}.said`),
-      // its reviewer loses sight of the docket, though it does not concern him
+      // A reviewer loses access after reinstating a docket, without being barred, so the usual message about lost
+      // access is replaced.
       ...(each === reinstatement && {flash: 'dockets.reinstatement.said'}),
     })
 }

@@ -13,7 +13,10 @@ export const accountsHolding = (db: Reader, roles: readonly Role[], day: Day) =>
     .orderBy('name')
     .execute()
 
-/** Duties in the dockets that he may assign which open nothing now, with the account that could be admitted to them. */
+/**
+ * Selects the assignments that give no access until an account is confirmed, each with the account to confirm.
+ * `assigned` limits them to the user's dockets.
+ */
 const awaitingAdmission = (db: Reader, assigned: SqlCondition) =>
   db
     .selectFrom('docketDuty')
@@ -67,7 +70,7 @@ export async function ministriesKnown(db: Reader): Promise<string[]> {
 const openDockets = (db: Reader) =>
   db.selectFrom('docket').where('closedOn', 'is', null).where('destroyedOn', 'is', null)
 
-/** The open dockets in which somebody has or had a duty. */
+/** Lists the open dockets to which a person is or was assigned. */
 export const docketsWorkedBy = (db: Reader, {officialId, accountId}: {officialId: string; accountId: string | null}) =>
   openDockets(db)
     .innerJoin('docketDuty', 'docketDuty.docketId', 'docket.id')
@@ -75,7 +78,7 @@ export const docketsWorkedBy = (db: Reader, {officialId, accountId}: {officialId
     .selectAll('docket')
     .select(['docketDuty.duty', 'docketDuty.endedOn', 'docketDuty.untilOn', 'custodian.accountId as custodianId'])
     .where((is) => is('docketDuty.officialId', '=', officialId).or('docketDuty.accountId', '=', accountId ?? ''))
-    // one that was joined would tell of the other, where its work is done
+    // Joined dockets are excluded: their work is done in the leading docket, whose existence they would reveal.
     .where('joinedToId', 'is', null)
     .orderBy('docket.id')
     .execute()
@@ -95,6 +98,9 @@ const withoutCustodian = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) 
     .orderBy('docket.id'),
 )
 
-/** The keeper's open dockets whose seal nobody can open, because the custodian's duty has ended. */
+/**
+ * Lists the case manager's open dockets whose custodian is no longer assigned, so that the sealed files cannot be
+ * opened.
+ */
 export const docketsWithoutCustodian = (db: Reader, ability: Ability) =>
   withoutCustodian(db, {rows: may(ability, 'assign', {few: true})})

@@ -3,7 +3,10 @@ import {countTask, type Task} from '#services/tasks'
 import {docketPath} from '../docket.ts'
 import {accountsToAdmit, docketsWithoutCustodian} from './people.store.ts'
 
-/** Leads to a docket of the first account that waits. */
+/**
+ * Returns a task that counts the assignees' accounts awaiting confirmation. It links to a docket of the first such
+ * account.
+ */
 export async function admissionTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const waiting = await accountsToAdmit(db, ability)
   const href = `${docketPath(waiting[0]?.docketId ?? '')}#duties`

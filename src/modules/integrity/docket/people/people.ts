@@ -1,4 +1,4 @@
-// The forms that say whom a docket is against, who works on it, and who may not know of it.
+// The shared definition of the forms that manage a docket's accused, assignments and access bars.
 
 import type {Tx} from '#core'
 import {invalid, type Message, orNotFound, type Problem} from '#lib'
@@ -7,23 +7,28 @@ import type {At} from '../../step/step.ts'
 import type {Action} from '../access.store.ts'
 import {docketPath} from '../docket.ts'
 
-/** `row`: the id of the accused, duty or bar that the address names. */
+/**
+ * The context of a form on a docket's people. `row` is the ID, from the URL, of an accused, assignment or access bar.
+ */
 export type AtRow = At & {row: string}
 
 export type PeopleForm<A extends Asks = Asks> = {
-  /** Its words are `dockets.<name>`: `title`, `lead`, `said` and the labels of its fields. */
+  /** The form's name. Its messages are under `dockets.<name>`: `title`, `lead`, `said` and the field labels. */
   name: string
-  /** Under the address of the docket. */
+  /** The form's path, relative to the docket's path. */
   path: string
   by: Action
-  /** The name of whoever it is about. @throws Refusal not-found */
+  /**
+   * Returns the name of the person whom the form is about.
+   * @throws Refusal not-found
+   */
   about?(at: AtRow): string
-  /** It shows what the docket says now, which another may change meanwhile. */
+  /** The form checks the docket's version, because it shows values that another user may change in the meantime. */
   versioned?: true
-  /** What follows from a correction is shown before saving. */
+  /** The form is a correction, so its consequences are previewed before saving. */
   isCorrection?: true
   asks(at: AtRow): A | Promise<A>
-  /** What does not fit together, among the answers that could be read. */
+  /** Validates the combination of those answers that could be parsed. */
   problems?(at: AtRow, input: Partial<Answers<A>>): Problem[] | Promise<Problem[]>
   act(tx: Tx, at: AtRow, input: Answers<A>): Promise<unknown>
 }
@@ -42,7 +47,10 @@ export function refuseAll(problems: Problem[]): void {
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** @throws Refusal not-found */
+/**
+ * Returns the row with this ID.
+ * @throws Refusal not-found
+ */
 export function rowAmong<Row extends {id: string}>(rows: readonly Row[], id: string): Row {
   return orNotFound(rows.find((each) => each.id === id))
 }

@@ -1,4 +1,4 @@
-// Asks for a person: one of those who usually come into question, or anybody of the register.
+// Form fields for choosing a person, either from a list of likely accounts or from the personnel register.
 import type {Role, Tx} from '#core'
 import {conflict, type Problem} from '#lib'
 import * as ask from '../../step/ask.ts'
@@ -13,7 +13,7 @@ import {problem} from './people.ts'
 
 export const inRegister = ({db, docket, today}: At) => ({db, provinceId: docket.unitId, day: today})
 
-/** `others`: offered beside the holders of these roles. */
+/** Builds the fields for choosing a person. The list offers the holders of `roles`, and `others`. */
 export async function askWhom(at: At, roles: readonly Role[], others: readonly Somebody[] = []) {
   const all = [...(await accountsHolding(at.db, roles, at.today)), ...others]
   const people = all.filter(
@@ -42,7 +42,10 @@ export async function whoIs({db}: At, {account, official}: Whom): Promise<Somebo
   }
 }
 
-/** `against`: what speaks against this person, at the field that named him. */
+/**
+ * Validates that exactly one person was chosen. `against` checks that person further, and reports at the field in which
+ * they were chosen.
+ */
 export async function whomProblems(
   at: At,
   input: Whom,
@@ -56,7 +59,10 @@ export async function whomProblems(
 
 export const reaching = async (at: At): Promise<Somebody[]> => [...(await watchersOn(at.db, at.today)), ...at.duties]
 
-/** @throws Refusal conflict: the change would leave nobody who can even send the docket on */
+/**
+ * Checks that a change leaves the docket with a case manager or officer, who could at least refer it elsewhere.
+ * @throws Refusal conflict
+ */
 export function requireKeeper(before: Dossier, {docket, duties}: Dossier): void {
   const hasOfficer = duties.some(({duty, accountId, restedOn}) => duty === 'officer' && accountId && !restedOn)
   const loses = before.docket.desk !== null || before.duties.length > duties.length

@@ -7,7 +7,10 @@ import {isOver} from '../duty-over.store.ts'
 
 const batch = 250
 
-/** Dockets in order of id: all, or those in which one of these people is accused or has a duty. */
+/**
+ * Loads the next batch of dockets by ID. If `of` is given, only dockets in which one of those people is accused or
+ * assigned are included.
+ */
 export const docketsAfter = (db: Reader, after: string, of: {officialIds: string[]; accountIds: string[]} | null) =>
   db
     .selectFrom('docket')
@@ -37,7 +40,10 @@ export const grantsAmong = (db: Reader, ids: string[]) =>
     .where('id', 'in', ['', ...ids])
     .execute()
 
-/** Also those that have ended or are yet to begin, but none that awaits its confirmation. */
+/**
+ * Lists all assignments of the fallback case manager's role, including past and future ones, but not those awaiting
+ * confirmation.
+ */
 export const secondReaderGrants = (db: Reader) =>
   db
     .selectFrom('roleGrant')
@@ -47,7 +53,7 @@ export const secondReaderGrants = (db: Reader) =>
     .where((where) => where('awaitsSecond', '=', 0).or('confirmedAt', 'is not', null))
     .execute()
 
-/** Whether one of these mandates, or of these accounts, is of an office that dockets or their papers reach. */
+/** Whether any of these mandates or accounts belongs to an office that can receive dockets or their documents. */
 export async function isOfOffice(db: Reader, mandateIds: string[], accountIds: string[], day: Day): Promise<boolean> {
   if (mandateIds.length + accountIds.length === 0) return false
   const found = await holders(db, desks, day)
@@ -82,7 +88,7 @@ const openDuties = (db: Reader) =>
     .select('docket.unitId')
     .where('docketDuty.endedOn', 'is', null)
 
-/** The duties that open dockets to these accounts. */
+/** Lists the active docket assignments that give access to these accounts. */
 export const dutiesOf = (db: Reader, accountIds: string[]) =>
   openDuties(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
 

@@ -1,4 +1,4 @@
-// Keeps dockets closed while offices, accounts and families change.
+// Keeps dockets' access restrictions up to date when offices, accounts and family records change.
 
 import {type Reader, type Recorded, type Tx, transact, yieldToEventLoop} from '#core'
 import {relativesOf} from '#modules/personnel'
@@ -26,8 +26,8 @@ import {
 type Whose = Parameters<typeof docketsAfter>[2]
 
 /**
- * The dockets in which `guard` has something to do, found without a lock. One that has ended stays on its desk while
- * that is vacant.
+ * Yields the IDs of the dockets that need `refreshDocketAccess`, without locking them. A closed docket keeps its case
+ * manager's role even while that office is vacant.
  */
 async function* unguarded(db: Reader, today: Day, watchers: Watcher[], whose: Whose): AsyncGenerator<string> {
   for (let rows = await docketsAfter(db, '', whose); rows.length > 0; ) {
@@ -54,7 +54,10 @@ async function rest(tx: Tx, held: Awaited<ReturnType<typeof dutiesOf>>): Promise
   if (held.length > 0) await renewAbilities(tx)
 }
 
-/** Whoever made the link, tied the account or wrote the national id may be the one who signs in now. */
+/**
+ * Suspends these accounts' access to dockets. Whoever created the password link, linked the account or entered the
+ * national ID could now be the person signing in.
+ */
 async function distrust(tx: Tx, accountIds: string[]): Promise<void> {
   if (accountIds.length === 0) return
   await rest(tx, await dutiesOf(tx.db, accountIds))
@@ -62,7 +65,7 @@ async function distrust(tx: Tx, accountIds: string[]): Promise<void> {
     await accusedRows.change(tx, row, {accountId: null}, 'duty-rested', {unitId})
 }
 
-/** An officer does not take his dockets with him out of the HR group. */
+/** Suspends the case officer assignments of users who have lost their last HR role. */
 async function restFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof grantsAmong>>): Promise<void> {
   const lost = grants.filter(({role, revokedAt}) => revokedAt !== null && ofHr.some((each) => each === role))
   if (lost.length === 0) return
@@ -75,7 +78,10 @@ async function restFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof gran
   )
 }
 
-/** Whether or not there is a docket, or the alert would tell of one. The first holder belongs to setting an office up. */
+/**
+ * Raises an alert when someone new gets the fallback case manager's role. It is raised even if no docket exists, or it
+ * would reveal one. The first holder is part of the initial setup and raises none.
+ */
 async function alertNewSecondReaders(tx: Tx, grantIds: string[]): Promise<void> {
   const grants = grantIds.length > 0 ? await secondReaderGrants(tx.db) : []
   for (const {id, accountId, name} of grants) {
@@ -85,17 +91,23 @@ async function alertNewSecondReaders(tx: Tx, grantIds: string[]): Promise<void> 
   }
 }
 
-/** A bar goes with the tie, name or family entry that caused it, or a wrong one would shut a reader out for good. */
+/**
+ * Recalculates the bars caused by an account link, name or family entry that has now changed. Otherwise a wrong value
+ * would bar a reader permanently.
+ */
 async function reconsiderBars(tx: Tx, changedIds: string[]): Promise<void> {
   const caused = changedIds.length > 0 ? await barsCausedBy(tx.db, changedIds) : []
   for (const {unitId, ...bar} of caused) await bars.remove(tx, bar, 'unbarred', {unitId})
   for (const id of new Set(caused.map(({docketId}) => docketId))) await guard(tx, id)
 }
 
-/** More are not named in a query. */
+/** The maximum number of IDs passed to a query. Beyond it, all dockets are checked. */
 const mostNamed = 500
 
-/** Within the work that made the change, so that no docket is open for a moment; its maker is told nothing. */
+/**
+ * Updates docket access after changes to accounts, roles, mandates or personnel files. It runs in the same transaction,
+ * so that no docket is ever exposed, and reveals nothing to the acting user.
+ */
 export async function followChanges(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const idsOf = (types: RegExp) => [
     ...new Set(events.flatMap(({type, subjectId}) => (types.test(type) ? subjectId : []))),
@@ -108,7 +120,7 @@ export async function followChanges(tx: Tx, events: readonly Recorded[]): Promis
   await reconsiderBars(tx, idsOf(/^identity\.account\.(renamed|tied)$|^personnel\.entry\.(corrected|removed)$/))
   await alertNewSecondReaders(tx, idsOf(/^identity\.role-grant\.(made|confirmed)$/))
   const ofOffice =
-    // a merger may show that a docket concerns anybody who sees it
+    // Merging personnel files can show that a docket concerns any of its readers, so all dockets are checked.
     idsOf(/^personnel\.former-file\.merged$/).length > 0 ||
     grants.some(({role}) => desks.some((desk) => desk === role)) ||
     (await isOfOffice(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
@@ -124,7 +136,10 @@ export async function followChanges(tx: Tx, events: readonly Recorded[]): Promis
   await tx.flush()
 }
 
-/** The nightly job: offices and duties that begin or end with a day, and whatever no event told. */
+/**
+ * The nightly job that updates docket access for offices and assignments that start or end by date, and for changes
+ * that raised no event.
+ */
 export const guardAll: JobRunner = async (deps, {caller, signal}) => {
   const {db} = deps
   const today = deps.clock.today()

@@ -13,7 +13,7 @@ import {honours, lockHonours} from './honours.store.ts'
 
 const limits = {places: weightPlaces, min: 0, max: wholeWeight}
 
-/** The rise for each band, in their order. */
+/** Builds one form row per rating band, in order, for its salary increase percentage. */
 export const percentRows = (bands: readonly Band[]) =>
   field.rows({
     keys: rowKeys(bands.length),
@@ -25,8 +25,9 @@ export const honoursFields = {publishedOn: field.actDay(), number: field.text(12
 type HonoursInput = Versioned<typeof honoursFields> & OriginalInput
 
 /**
- * Publishes the names of officials with the upper grades, as the announcement promises. Publishing again corrects the
- * earlier publication. @throws Refusal conflict: nobody has been told their result yet
+ * Publishes the names of the officials with top ratings, as the round's announcement promises. Publishing again
+ * corrects the earlier publication.
+ * @throws Refusal conflict if no result has been released yet.
  */
 export async function publishHonours(
   tx: Tx,

@@ -17,7 +17,7 @@ export const pageSize = 50
 
 export type HonoursRead = {
   round: FollowedRound
-  /** Null until names are published. Until then only HR sees how many there are. */
+  /** The announcement of top ratings, or null until it is published. Before that, only HR sees the number of names. */
   honours: AppraisalHonoursTable | null
   counts: ReadonlyMap<string, number>
   grade: string
@@ -31,7 +31,7 @@ const personOf = (row: HonouredRow, directory: Directory) => ({
   unit: officeNamed(directory, row.unitId) ?? '',
 })
 
-/** `/appraisal/honours`: the published names of a round, for everybody. */
+/** Builds the page `/appraisal/honours`, which shows everyone the published top ratings of a round. */
 export function honoursPage(read: HonoursRead, reading: Reading) {
   const {round, honours, counts, grade, rows, directory} = read
   const {asked: params, reader, rounds} = reading
@@ -89,7 +89,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
 
 const thai = translator('th')
 
-/** The printed list that is put up in the office, always in Thai. */
+/** Builds the list of top ratings that is printed and posted in the office, always in Thai. */
 export function honoursSheet(
   {round, honours, directory}: {round: RoundRow; honours: AppraisalHonoursTable | undefined; directory: Directory},
   names: ReadonlyMap<string, readonly HonouredRow[]>,

@@ -1,4 +1,4 @@
-// The announcement that publishes the names.
+// The official announcement that publishes the names of the officials with top appraisal ratings.
 
 import {directoryOn} from '#modules/personnel'
 import {cell, figure, heading, holderName, officeNames, postOf, text} from '#services/approvals'
@@ -49,7 +49,7 @@ function honoursBody(round: RoundRow, {grades, percents, untold}: Lists) {
   })
 }
 
-/** Its record is the round. */
+/** The document template for the announcement of top ratings. A document is identified by the ID of its round. */
 export const honoursList: DocumentTemplate = {
   name: 'appraisal-honours',
   view: 'performance/round/print',
@@ -69,7 +69,7 @@ export const honoursList: DocumentTemplate = {
       ...sheet,
       untold,
       head: `ประกาศ${round.unitName}`,
-      // An announcement is printed without a number. Programs still receive the registry's number here.
+      // The announcement is printed without a number, but API clients still receive the register number in this field.
       numberLine: honours ? `ที่ ${honours.number.replace(/^ที่\s*/, '')}` : null,
       subject: `รายชื่อ${schemeOf(round).people.th}ผู้มีผลการประเมินระดับดีเด่นและดีมาก ${periodName(round)}`,
       document: shownDocument(document),

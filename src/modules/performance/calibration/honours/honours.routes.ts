@@ -15,7 +15,10 @@ import {honoursList} from './honours.paper.ts'
 import {honouredCounts, honouredNames, honoursOf, placeOfName} from './honours.store.ts'
 import {honoursPrintPath, percentsOf, publicationPath, publishedGrades} from './honours.ts'
 
-/** The published names. Register these routes before those of the rounds, which would take their addresses. */
+/**
+ * Registers the pages for the announcement of top ratings. Call it before registering the round routes, whose `:id`
+ * pattern would match these URLs.
+ */
 export function honoursRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: honoursPath,
@@ -41,7 +44,8 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...honoursFields, ...originalFields},
     adapt: ({round}) => ({percents: percentRows(bandsOf(round))}),
-    // The salary round publishes percentages. Programs may still send them, and stored ones can be corrected.
+    // The percentage fields are normally hidden, because the salary round publishes them. API clients may still send
+    // them, and stored values can be corrected.
     widgets: ({round, honours}, _, ctx) =>
       wantsJson(ctx) || (honours && percentsOf(honours).length > 0)
         ? {}

@@ -32,7 +32,7 @@ export type NamesQuery = {
   limit: number | null
 }
 
-/** Officials with a published grade, in the order of their names. Only their post and office go with the name. */
+/** Lists the officials with a given top rating, sorted by name. Only their name, position and unit are selected. */
 export const honouredNames = (db: Reader, {roundId, grade, after, limit}: NamesQuery) =>
   db
     .selectFrom('appraisal')
@@ -56,7 +56,7 @@ export const honouredNames = (db: Reader, {roundId, grade, after, limit}: NamesQ
 
 export type HonouredRow = Awaited<ReturnType<typeof honouredNames>>[number]
 
-/** The name after which the next page begins, found by the id of its form. */
+/** Finds the pagination cursor (sort key and ID) of an appraisal in the list of top ratings. */
 export const placeOfName = (db: Reader, roundId: string, appraisalId: string) =>
   db
     .selectFrom('appraisal')
@@ -79,7 +79,7 @@ export async function honouredCounts(db: Reader, roundId: string): Promise<Map<s
   return new Map(rows.map(({grade, count}) => [grade ?? '', Number(count)]))
 }
 
-/** How many forms of the round cannot be on the list yet. */
+/** Counts the round's appraisals whose results are not released, and therefore cannot be listed yet. */
 export async function countUntold(db: Reader, roundId: string): Promise<number> {
   const untold = db
     .selectFrom('appraisal')

@@ -1,4 +1,4 @@
-// How many forms of a round wait at each step, and reminders to those they wait for.
+// Counts the appraisals of a round that are pending at each step, and reminds the people responsible.
 
 export {progressRoutes} from './progress.routes.ts'
 export {agreeing} from './progress.store.ts'

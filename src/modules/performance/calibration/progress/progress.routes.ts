@@ -23,7 +23,7 @@ type ProgressRead = {
 
 type Tally = {total: number; done: number; waiting: Record<Step, number>}
 
-/** How many forms wait at each step. */
+/** Totals the appraisals that are pending at each step, and those that are complete. */
 function tallyOf(counts: readonly FormCount[]): Tally {
   const tally: Tally = {total: 0, done: 0, waiting: {agree: 0, score: 0, review: 0, tell: 0, acknowledge: 0}}
   for (const {state, count, agreeing} of counts) {
@@ -36,7 +36,10 @@ function tallyOf(counts: readonly FormCount[]): Tally {
   return tally
 }
 
-/** `/appraisal/progress`: which office is behind with what, those furthest behind first. */
+/**
+ * Builds the page `/appraisal/progress`, which shows each office's pending appraisals by step. Offices with the most
+ * overdue appraisals come first.
+ */
 function progressPage(read: ProgressRead, reading: Reading) {
   const {round, counts, directory} = read
   const {reader, rounds} = reading
@@ -127,7 +130,10 @@ function remindersOf({round, reminded}: ProgressRead, {waiting}: Tally, {reader:
     })
 }
 
-/** How far a round is. Register these routes before those of the rounds, which would take their addresses. */
+/**
+ * Registers the pages on a round's progress. Call it before registering the round routes, whose `:id` pattern would
+ * match these URLs.
+ */
 export function progressRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: progressPath,

@@ -1,13 +1,15 @@
-// Counts how many forms of a round wait at each step.
+// Counts the appraisals of a round that are pending at each step.
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, cached, type Reader, reaches} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 
-/** Whether a form has a share whose indicators are not settled. */
+/** The SQL condition that an appraisal has a segment whose indicators are not yet agreed. */
 export const agreeing = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
   and appraisal_share.state = 'agreeing')`
 
-/** `agreeing`: how many of the forms still wait for their indicators. */
+/**
+ * The number of appraisals with one status in one unit. `agreeing` is how many of them still lack agreed indicators.
+ */
 export type FormCount = {unitId: string; state: AppraisalState; count: number; agreeing: number}
 
 const countAll = cached(async (db: Reader, roundId: string): Promise<FormCount[]> => {
@@ -25,7 +27,7 @@ const countAll = cached(async (db: Reader, roundId: string): Promise<FormCount[]
   return rows.map((row) => ({...row, count: Number(row.count), agreeing: Number(row.agreeing)}))
 })
 
-/** Counts only the offices in which the reader may follow forms. */
+/** Counts a round's appraisals by unit and status, for the units whose progress the user may see. */
 export async function countForms(db: Reader, ability: Ability, roundId: string): Promise<FormCount[]> {
   const counts = await countAll(db, roundId)
   return counts.filter(({unitId}) => reaches(ability, 'follow', 'Appraisal', {unitId}))

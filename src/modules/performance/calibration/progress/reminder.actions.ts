@@ -5,7 +5,10 @@ import {type Step, stepOf} from '../step.ts'
 import {countForms} from './progress.store.ts'
 import {insertReminders} from './reminder.store.ts'
 
-/** Reminds everybody for whom forms wait at a step. They see it on their first page. @returns how many forms wait */
+/**
+ * Reminds everyone who has appraisals pending at a step. The reminder appears on their Today page.
+ * @returns The number of pending appraisals.
+ */
 export async function remind(tx: Tx, roundId: string, step: Step): Promise<number> {
   const round = await rounds.lockForUpdate(tx, roundId, 'remind', null)
   const counts = await countForms(tx.db, tx.ability, roundId)

@@ -20,7 +20,10 @@ const anyReminder = cachedQuery((db: Reader, {day}: {day: Day}) =>
   db.selectFrom('appraisalReminder').select(sql.lit(1).as('found')).where('sentOn', '>=', day).limit(sql.lit(1)),
 )
 
-/** Whether anybody was reminded of anything since a day. This spares most readers the slower queries below. */
+/**
+ * Returns true if any appraisal reminder was sent since a date. This quick check usually avoids the slower per-user
+ * queries.
+ */
 export const remindedSince = async (db: Reader, day: Day): Promise<boolean> => (await anyReminder(db, {day})).length > 0
 
 const wasReminded = (of: string, step: string) => sql<boolean>`exists (select 1 from appraisal_reminder
@@ -41,7 +44,7 @@ const countShares = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     ),
 )
 
-/** How many shares the reader has been reminded to settle or score. */
+/** Counts the appraisal segments for which the user has been reminded to finalise indicators or to score. */
 export async function sharesReminded(db: Reader, ability: Ability): Promise<number> {
   const [row] = await countShares(db, {rows: visible(ability, 'assess', 'AppraisalShare', 'appraisalShare')})
   return Number(row?.count ?? 0)
@@ -55,7 +58,7 @@ const countForms = cachedQuery((db: Reader, {rows, step}: {rows: SqlCondition; s
     .where(wasReminded('appraisal', step)),
 )
 
-/** How many forms the reader has been reminded to review or acknowledge. */
+/** Counts the appraisals that the user has been reminded to review or acknowledge. */
 export async function formsReminded(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<number> {
   const [row] = await countForms(db, {rows: visible(ability, action, 'Appraisal', 'appraisal'), step: action})
   return Number(row?.count ?? 0)

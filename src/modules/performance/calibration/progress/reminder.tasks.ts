@@ -8,7 +8,7 @@ import {formsReminded, remindedSince, sharesReminded} from './reminder.store.ts'
 /** Reminders older than this no longer show. */
 const retentionDays = 60
 
-/** Shows the reader what HR has reminded them of, until they have done it. */
+/** Returns a task for the appraisal steps that HR has reminded the user of and that are still pending. */
 export const reminderTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!(await remindedSince(db, addDays(clock.today(), -retentionDays)))) return []
   const counts = await Promise.all([

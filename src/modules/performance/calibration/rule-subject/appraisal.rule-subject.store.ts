@@ -1,6 +1,6 @@
 import {type Batch, type Reader, type Recorded, readBatch} from '#core'
 
-/** Forms with the data of their round that the rules need. */
+/** Loads a batch of appraisals, with the data of their round that compliance rules need. */
 export function appraisalsToEvaluate(db: Reader, which: Batch) {
   const query = db
     .selectFrom('appraisal')
@@ -15,7 +15,7 @@ export function appraisalsToEvaluate(db: Reader, which: Batch) {
 
 export type AppraisalRuleSubjectRow = Awaited<ReturnType<typeof appraisalsToEvaluate>>[number]
 
-/** The ids of forms that these events concern, directly or through their round. */
+/** Returns the IDs of the appraisals that these events affect, directly or through their round. */
 export async function appraisalsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
   const of = (subject: string) => [
     ...new Set(events.filter((event) => event.subject === subject).map(({subjectId}) => subjectId)),

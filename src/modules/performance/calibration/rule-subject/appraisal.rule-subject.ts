@@ -45,7 +45,10 @@ const appraisalFacts: Subject = {
 /** Hundredths of a percent as a percentage. */
 const whole = (hundredths: number): number => hundredths / 100
 
-/** `on`: check a past day, on which forms scored later had no score yet. */
+/**
+ * Builds the rule facts of an appraisal. If a past date `on` is given, an appraisal scored after that date has no
+ * score.
+ */
 export function factsOfAppraisal(
   row: Omit<AppraisalRuleSubjectRow, 'title' | 'firstName' | 'surname'>,
   on: Day | null,

@@ -1,3 +1,3 @@
-// Appraisal forms as facts for the rules.
+// Presents appraisals as facts for compliance rules to check.
 
 export {appraisalRuleSubject} from './appraisal.rule-subject.ts'

@@ -1,5 +1,4 @@
-// Leads from the results of a round to an order on pay rises, with a workbook that the order accepts as its annex
-// (บัญชีแนบท้าย).
+// Exports a round's results as a workbook that can be imported as the annex (บัญชีแนบท้าย) of a salary increase order.
 
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden} from '#lib'
@@ -14,12 +13,15 @@ import {sheetOfRound} from '../round-sheet.ts'
 import {toldWithPay} from './salary-annex.store.ts'
 
 /**
- * The order finds the name and the new pay by these headings, which are therefore Thai for every reader. It ignores the
- * other columns.
+ * The workbook's column headings. They are always Thai, because the annex import finds the name and the new salary by
+ * heading. The import ignores the other columns.
  */
 const headings = ['ชื่อและนามสกุล', 'ตำแหน่ง', 'หน่วยงาน', 'คะแนน', 'ระดับผลการประเมิน', 'เงินเดือนปัจจุบัน', 'เงินเดือนใหม่']
 
-/** No page links here: people use the salary round, and the address stays for programs. */
+/**
+ * Registers the download of the salary annex. No page links to it, because users work in the salary round; the URL
+ * remains for API clients.
+ */
 export function salaryAnnexRoutes(router: Routes, deps: Deps): void {
   router.get(salaryAnnexPath(':id'), (ctx) => sendAnnex(ctx, deps))
 }

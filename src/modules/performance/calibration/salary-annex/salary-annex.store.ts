@@ -1,8 +1,6 @@
 import {type Ability, type Reader, visible} from '#core'
 
-/**
- * Officials who have been told their result and whose pay the reader may see, office by office. `salary` is in satang.
- */
+/** Lists, by unit, the officials whose result is released and whose salary the user may see. `salary` is in satang. */
 export const toldWithPay = (db: Reader, ability: Ability, roundId: string) =>
   db
     .selectFrom('appraisal')

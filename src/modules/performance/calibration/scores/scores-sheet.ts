@@ -1,4 +1,4 @@
-// The scores of a round as a file, in the order of the page.
+// Exports the scores of a round as a workbook, in the same order as the page.
 
 import {translator} from '#core'
 import {forbidden} from '#lib'

@@ -103,7 +103,10 @@ function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
   }
 }
 
-/** The scores of a round. Register these routes before those of the rounds, which would take their addresses. */
+/**
+ * Registers the page and export of a round's scores. Call it before registering the round routes, whose `:id` pattern
+ * would match these URLs.
+ */
 export function scoresRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: scoresPath,

@@ -7,7 +7,7 @@ export type ScoresQuery = {
   units: string[] | null
   grade: string | null
   after: {score: number; id: string} | null
-  /** The official who asks. Their own score is left out until they have been told. */
+  /** The user's own official ID. The user's own score is omitted until it has been released. */
   officialId: string | null
   limit: number
 }
@@ -54,7 +54,7 @@ export const listScores = (db: Reader, within: Expression<SqlBool>, query: Score
 
 export type ScoredRow = Awaited<ReturnType<typeof listScores>>[number]
 
-/** The forms among these that the reader may open. */
+/** Returns those of the given appraisal IDs that the user may open. */
 export async function readableForms(db: Reader, ability: Ability, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const rows = await db

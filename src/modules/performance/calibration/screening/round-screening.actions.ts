@@ -1,4 +1,5 @@
-// The screening of a round as a date and a text. The committee need not be kept in Mukda, and neither need its meeting.
+// Records the screening of an appraisal round as just a date and an opinion. Neither the committee nor its meeting has
+// to exist in Mukda.
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import {modulesOff} from '#services/settings'
@@ -23,7 +24,7 @@ export async function storeScreening(tx: Tx, round: AppraisalRoundTable, input: 
   await fileResults(tx, round)
 }
 
-/** Records or corrects the screening. The committee may meet from the last month of the round on. */
+/** Records or corrects a round's screening. Its date must not be before the round's last month. */
 export async function recordRoundScreening(tx: Tx, id: string, input: Screening, version: number): Promise<void> {
   await editableRound(tx, id, 'announced', 'open', 'told')
   const round = await rounds.locked(tx, id, version)
@@ -33,7 +34,10 @@ export async function recordRoundScreening(tx: Tx, id: string, input: Screening,
   await storeScreening(tx, round, input)
 }
 
-/** Takes the screening that was typed in a salary round. An agency's round keeps a screening of its own. */
+/**
+ * Copies the screening entered in a salary round to its appraisal rounds. Except for the main round (`mainId`), a round
+ * that already has a screening keeps it.
+ */
 export async function screenAppraisals(tx: Tx, ids: readonly string[], mainId: string | undefined, input: Screening) {
   if ((await modulesOff(tx.db, tx.today)).includes('performance')) return
   for (const id of ids) {

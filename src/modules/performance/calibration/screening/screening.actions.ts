@@ -31,7 +31,10 @@ import {answers, screeningKind, underScreening} from './screening.ts'
 export const screeningFields = {committeeId: field.reference()}
 type ScreeningInput = Versioned<typeof screeningFields>
 
-/** An opinion on one form (`form`), on the list of an office (`unit`) or, without either, on the whole list. */
+/**
+ * The form fields for a screening opinion. It concerns one appraisal (`form`), one office's list (`unit`) or, without
+ * either, the whole round.
+ */
 export const opinionFields = {
   meetingId: field.reference(),
   form: field.hidden(optionalText(26)),
@@ -65,7 +68,10 @@ export async function nameCommittee(tx: Tx, roundId: string, {committeeId, versi
   await screenings.put(tx, before, input, 'committee-named', {unitId})
 }
 
-/** The screening of a round, for somebody who may record opinions. @throws Refusal not-found, forbidden */
+/**
+ * Loads a round's screening, and checks that the user may record opinions.
+ * @throws Refusal not-found or forbidden.
+ */
 async function screeningFor(tx: Tx, roundId: string): Promise<AppraisalScreeningTable> {
   const screening = orNotFound(await visibleScreening(tx.db, tx.ability, roundId))
   if (!can(tx.ability, 'opine', screeningSubject, screening)) throw forbidden()
@@ -87,7 +93,7 @@ export async function recordOpinion(tx: Tx, roundId: string, input: OpinionInput
   const form = input.form === null ? null : await forms.locked(tx, input.form, null)
   if (form && form.officialId === tx.actor.officialId) throw forbidden()
   if (form && !underScreening.includes(form.state)) throw conflict('calibration.problem.notScored')
-  // The time at which a signed total was typed says nothing about when it was given.
+  // Skip the date check for an imported total, because its time of entry is not the time at which it was scored.
   const scoredAt = form ? (isFromPaper(form) ? null : form.scoredAt) : await firstScoredAt(tx.db, roundId)
   const day = scoredAt && bangkokDay(scoredAt)
   if (day && meeting.heldOn < day) throw invalidField('meetingId', 'calibration.problem.beforeScores', {day})
@@ -111,7 +117,10 @@ export async function recordOpinion(tx: Tx, roundId: string, input: OpinionInput
   if (isConsentToAll(row) && !round.screenedOn) await storeScreening(tx, round, asScreening(row))
 }
 
-/** The committee's consent to the whole list is the screening of the round, so nobody types it again. */
+/**
+ * Returns true if an opinion agrees with the whole round's list. Such an opinion is also stored as the round's
+ * screening, so that it need not be entered twice.
+ */
 const isConsentToAll = (row: Pick<AppraisalOpinionTable, 'appraisalId' | 'unitId' | 'agrees'>): boolean =>
   row.agrees === 1 && row.appraisalId === null && row.unitId === null
 
@@ -120,10 +129,16 @@ const asScreening = ({heldOn, opinion}: Pick<AppraisalOpinionTable, 'heldOn' | '
   screening: opinion ?? translator('th')('calibration.opinion.agrees'),
 })
 
-/** An opinion on a form stands in the history of its result, any other in that of the round. */
+/**
+ * Returns the writer for an opinion. An opinion on one appraisal is recorded in its result's history, and any other
+ * opinion in the round's history.
+ */
 const opinionsAbout = (form: AppraisalTable | null) => (form ? opinionsOnForms : opinionsOnLists)
 
-/** Records or corrects what was decided on an objection. A form that is to be reconsidered goes back to its assessor. */
+/**
+ * Records or corrects the decision on a screening committee's objection. An appraisal that is to be reconsidered
+ * returns to its appraiser.
+ */
 export async function answerOpinion(tx: Tx, roundId: string, id: string, input: AnswerInput): Promise<void> {
   const round = await editableRound(tx, roundId, 'open', 'told')
   const row = await lockOpinion(tx.db, roundId, id)
@@ -144,12 +159,15 @@ export async function answerOpinion(tx: Tx, roundId: string, id: string, input: 
   })
 }
 
-/** Withdraws an opinion that was entered by mistake. A form that went back to its assessor stays with him. */
+/**
+ * Withdraws a screening opinion that was entered in error. An appraisal already returned to its appraiser stays
+ * reopened.
+ */
 export async function withdrawOpinion(tx: Tx, roundId: string, id: string, reason: string): Promise<void> {
   await screeningFor(tx, roundId)
   const round = await rounds.locked(tx, roundId, null)
   const row = orNotFound(await lockOpinion(tx.db, roundId, id))
-  // the decision on it goes too, and that is HR's
+  // Withdrawing an answered opinion also deletes the decision on it, which only HR may do.
   if (row.answer !== null) tx.require('edit', 'AppraisalRound', round)
   const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)
   if (form && form.officialId === tx.actor.officialId) throw forbidden()
@@ -158,7 +176,10 @@ export async function withdrawOpinion(tx: Tx, roundId: string, id: string, reaso
     await rounds.change(tx, round, {screenedOn: null, screening: null}, 'screening-recorded', {reason})
 }
 
-/** Reopens a form. @throws Refusal conflict: the result has been told */
+/**
+ * Returns an appraisal to its appraiser for rescoring.
+ * @throws Refusal conflict if it is unscored or its result has been released.
+ */
 async function sendBack(tx: Tx, form: AppraisalTable): Promise<EventExtras> {
   if (!underScreening.includes(form.state)) throw conflict('calibration.problem.notScored')
   const shares = await sharesOfForm(tx.db, form.id)

@@ -9,7 +9,10 @@ const ofRound = {subject: roundSubject, of: 'roundId', event: 'performance.appra
 
 export const screenings = withEvents('appraisalScreening', {...ofRound, unlogged: ['committeeUnitId']})
 
-/** What the committee thinks has no words in these histories: fewer people may read it. */
+/**
+ * The event options for screening opinions. The histories do not display the committee's opinion, because fewer people
+ * may read the opinion than the history.
+ */
 const eventOptions = {
   as: {meetingNumber: 'meeting', answerReason: 'reason', answeredOn: 'day'},
   say: {agrees: (agrees: number) => agrees === 1},
@@ -82,7 +85,10 @@ export async function isScreened(db: Reader, roundId: string): Promise<boolean> 
   return row !== undefined
 }
 
-/** When the first forms of a round were scored; null if none is, or if some were scored on paper. */
+/**
+ * Returns the time at which a round's first appraisal was scored. Returns null if none is scored, or if any was scored
+ * on paper.
+ */
 export async function firstScoredAt(db: Reader, roundId: string): Promise<string | null> {
   const row = await db
     .selectFrom('appraisal')
@@ -96,7 +102,10 @@ export async function firstScoredAt(db: Reader, roundId: string): Promise<string
   return row && Number(row.totals) === Number(row.inMukda) ? (row.first ?? null) : null
 }
 
-/** Whose reviewed results cannot be told because the committee objects and nobody has decided on it yet. */
+/**
+ * Counts the reviewed appraisals that cannot be released because of an undecided objection from the screening
+ * committee.
+ */
 export async function formsObjectedTo(db: Reader, roundId: string): Promise<number> {
   const rows = await db
     .selectFrom('appraisalOpinion')

@@ -2,10 +2,10 @@
 import type {AppraisalState} from '../../appraisal/tables.ts'
 import {roundPath} from '../../round/round.ts'
 
-/** Forms that are scored but not told. */
+/** The statuses in which an appraisal can be screened: scored, but not yet released. */
 export const underScreening: readonly AppraisalState[] = ['scored', 'forwarded', 'reviewed']
 
-/** The kind's name in `rules/parameters/committee-kinds.json`. */
+/** The key of the screening committee type in `rules/parameters/committee-kinds.json`. */
 export const screeningKind = 'screening'
 
 export const screeningPath = (roundId: string): string => `${roundPath(roundId)}/screening`
@@ -13,5 +13,8 @@ export const roundScreeningPath = (roundId: string): string => `${screeningPath(
 export const opinionsPath = (roundId: string): string => `${roundPath(roundId)}/opinions`
 export const answerPath = (roundId: string, id: string): string => `${opinionsPath(roundId)}/${id}/answer`
 
-/** 'kept': the score stands. 'reconsidered': the assessor has to look at it again. */
+/**
+ * The possible decisions on an objection. With 'kept' the score stands; with 'reconsidered' the appraiser must score
+ * again.
+ */
 export const answers = ['kept', 'reconsidered'] as const

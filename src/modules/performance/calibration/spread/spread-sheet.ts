@@ -1,4 +1,4 @@
-// The spread of scores as a file: the table below the chart, with a column for each grade.
+// Exports the score distribution as a workbook, with a row for each office or appraiser and a column for each rating.
 
 import {translator} from '#core'
 import {forbidden} from '#lib'

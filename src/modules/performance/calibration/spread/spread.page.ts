@@ -8,14 +8,13 @@ import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {ScreeningShown} from '../screening/index.ts'
 import {columnsOf, columnWidth, type ScoreCount, type Spread, segmentsOf, spreadOf} from './spread.ts'
 
-// The columns of the chart of scores, in whole units of its own grid.
-
+/** The dimensions of the score histogram, in SVG units. */
 const width = 640
 const top = 28
 const floor = 168
 const height = 196
 
-/** `band`: the index of the announced band a column lies in, from the highest. */
+/** Builds the histogram of scores. A column's `band` is the index of its rating band, counted from the highest. */
 function spreadChart(counts: readonly Pick<ScoreCount, 'from' | 'count'>[], bands: readonly Band[]) {
   const columns = columnsOf(counts)
   const [first] = columns
@@ -50,7 +49,7 @@ function spreadChart(counts: readonly Pick<ScoreCount, 'from' | 'count'>[], band
   }
 }
 
-/** The most assessors a page shows; those furthest from the mean come first. */
+/** The maximum number of appraisers on the page. Those furthest from the overall mean come first. */
 export const mostAssessors = 100
 
 export type SpreadRead = {
@@ -114,7 +113,10 @@ export function groupsOf(
     }))
 }
 
-/** `/appraisal/calibration`: how the scores of a round spread over the grades, by office and by assessor. */
+/**
+ * Builds the page `/appraisal/calibration`, which shows the distribution of a round's scores over the ratings, by
+ * office or by appraiser.
+ */
 export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Reading) {
   const {round, counts, forms} = read
   const {ability, t} = reader

@@ -12,7 +12,10 @@ import {assessorGroups, mostAssessors, spreadPage} from './spread.page.ts'
 import {countAll, countScores} from './spread.store.ts'
 import {spreadSheet} from './spread-sheet.ts'
 
-/** How scores are spread. Register these routes before those of the rounds, which would take their addresses. */
+/**
+ * Registers the page and export of the score distribution. Call it before registering the round routes, whose `:id`
+ * pattern would match these URLs.
+ */
 export function spreadRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: spreadPath,

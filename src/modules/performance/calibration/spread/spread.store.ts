@@ -3,7 +3,10 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, cached, type Reader, reaches, visible} from '#core'
 import {columnWidth, type ScoreCount} from './spread.ts'
 
-/** The forms whose scores a reader may know: all of the round, or those of the reader's offices. */
+/**
+ * Builds the SQL condition for the appraisals whose scores the user may see: the whole round if `all` is true, or else
+ * those of the user's offices.
+ */
 export const scoresWithin = (ability: Ability, all: boolean): Expression<SqlBool> =>
   all ? sql<SqlBool>`1 = 1` : visible(ability, 'calibrate', 'Appraisal', 'appraisal')
 
@@ -58,7 +61,7 @@ const formsByUnit = cached(async (db: Reader, roundId: string) => {
   return rows.map(({unitId, count}) => ({unitId, count: Number(count)}))
 })
 
-/** How many forms there are, with or without a score. */
+/** Counts a round's appraisals within the user's scope, whether scored or not. */
 export async function countAll(
   db: Reader,
   ability: Ability,

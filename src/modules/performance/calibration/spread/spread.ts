@@ -1,10 +1,13 @@
-// How scores spread over the announced grades. Scores are in hundredths of a point.
+// Calculates the distribution of scores over the announced ratings. Scores are in hundredths of a point.
 import type {Band} from '../../round/scheme.ts'
 
-/** A column of the chart is two points wide, out of 100. */
+/** The score range of one histogram column: two points, in hundredths. */
 export const columnWidth = 200
 
-/** `who`: the id of a unit or an assessor. `office`: set instead for an assessor named by office. */
+/**
+ * The count and sum of the scores in one histogram column and rating. `who` is the ID of a unit or an appraiser;
+ * `office` is set instead for an appraiser identified by position.
+ */
 export type ScoreCount = {
   who: string | null
   office: string | null
@@ -14,7 +17,7 @@ export type ScoreCount = {
   sum: number
 }
 
-/** `grades`: how many forms reached each grade, in the order of the bands. */
+/** A summary of scores. `grades` holds the number of appraisals with each rating, in the order of the bands. */
 export type Spread = {count: number; mean: number; grades: number[]}
 
 type Counted = Pick<ScoreCount, 'grade' | 'count' | 'sum'>
@@ -29,8 +32,8 @@ export function spreadOf(counts: readonly Counted[], bands: readonly Band[]): Sp
 }
 
 /**
- * Shares of the total in percent, rounded to hundredths, as bars side by side. Rounding never makes them exceed the
- * whole.
+ * Converts counts to the positions and widths of a stacked bar's segments, in percent to two decimals. Rounding never
+ * makes the total exceed 100.
  */
 export function segmentsOf(counts: readonly number[]): {x: number; width: number}[] {
   const total = counts.reduce((sum, count) => sum + count, 0)

@@ -1,4 +1,5 @@
-// Lists whom the forms of a round wait for, and lets HR record signatures that were given on paper.
+// Lists a round's pending appraisals with the person responsible for each, and lets HR record signatures given on
+// paper.
 
 export {signedFormsRoutes, waitingRoutes} from './waiting.routes.ts'
 export {waitingSheet} from './waiting-sheet.ts'

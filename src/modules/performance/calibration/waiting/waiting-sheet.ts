@@ -1,4 +1,4 @@
-// The list of people who are waited for, as a file in the order of the page.
+// Exports the pending appraisals and the people responsible as a workbook, in the same order as the page.
 
 import {translator} from '#core'
 import {forbidden} from '#lib'

@@ -14,19 +14,22 @@ export const pageSize = 50
 
 export type WaitingRead = {
   round: FollowedRound
-  /** One row more than a page shows, if another page follows. */
+  /** The page's rows, plus one extra row if another page follows. */
   rows: readonly WaitingRow[]
   directory: Directory
   /** The ids of the forms that this reader may open. */
   readable: ReadonlySet<string>
   /**
-   * The ids of officials who have an account. The others cannot see here that something waits for them, so somebody has
-   * to tell them.
+   * The IDs of the officials who have an account. The others cannot see their pending tasks in Mukda, and must be
+   * notified another way.
    */
   withAccount: ReadonlySet<string>
 }
 
-/** `/appraisal/waiting`: the forms that wait at a step, and whom they wait for. */
+/**
+ * Builds the page `/appraisal/waiting`, which lists the appraisals pending at a step and the person responsible for
+ * each.
+ */
 export function waitingPage(
   {round, rows, directory, readable, withAccount}: WaitingRead,
   {asked: params, reader}: Reading,

@@ -19,7 +19,10 @@ import {type FormToSign, formsToSign, formsWaitingAt} from './waiting.store.ts'
 import {waitsForOfficial} from './waiting.ts'
 import {waitingSheet} from './waiting-sheet.ts'
 
-/** Whom a round waits for. Register these routes before those of the rounds, which would take their addresses. */
+/**
+ * Registers the page and export of pending appraisals. Call it before registering the round routes, whose `:id` pattern
+ * would match these URLs.
+ */
 export function waitingRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: waitingPath,
@@ -52,9 +55,10 @@ async function loadWaiting(ctx: Ctx, deps: Deps) {
   return waitingPage({round, rows, directory, readable, withAccount}, reading)
 }
 
-// Most officials have no account, and most superiors sign on paper. Here HR records many printed signatures at once.
+// HR records many paper signatures at once through the form below, because most officials have no account and most
+// superiors sign on paper.
 
-/** The value of a tick box: the form with the version that was shown. */
+/** Returns an appraisal's checkbox value: its ID and the version displayed. */
 const seenAs = ({id, version}: FormToSign) => `${id}.${version}`
 
 const optionOf = (row: FormToSign) => ({
@@ -97,7 +101,10 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The round and step that the query names. `rows` reads the forms that wait there, only when they are shown. */
+/**
+ * Loads the round and step named in the query for the bulk signature form. `rows` lazily loads the appraisals pending
+ * at that step.
+ */
 async function signing(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {round, asked: query, reader} = await readingOf(ctx, deps, 'progress')

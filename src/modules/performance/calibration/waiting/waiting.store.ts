@@ -1,4 +1,4 @@
-// Lists the forms that wait at a step, with the people they wait for.
+// Queries for the appraisals pending at a step, with the people responsible for them.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
@@ -18,10 +18,13 @@ function waitsAt(step: Step): Expression<SqlBool> {
   return step === 'score' ? sql<SqlBool>`not ${agreeing}` : sql<SqlBool>`1 = 1`
 }
 
-/** `units`: only forms of these units. `after`: the last form of the page before. */
+/**
+ * The filter for pending appraisals. `units` limits the list to these units, and `after` is the ID of the last
+ * appraisal on the previous page.
+ */
 export type WaitingQuery = {roundId: string; step: Step; units: string[] | null; after: string | null; limit: number}
 
-/** The forms that wait at a step, each with its superiors by name or office. */
+/** Lists the appraisals pending at a step, each with the names or positions of its superiors. */
 export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, units, after, limit}: WaitingQuery) =>
   db
     .selectFrom('appraisal')
@@ -48,7 +51,7 @@ export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, uni
     .limit(sql.lit(limit))
     .execute()
 
-/** The forms at a step whose printed signature this reader may record. */
+/** Lists the appraisals pending at a step for which the user may record a paper signature. */
 export const formsToSign = (
   db: Reader,
   ability: Ability,

@@ -1,4 +1,5 @@
-// Finds whom a form waits for: a person, or an office whose holder need not be in the register.
+// Finds who must act next on an appraisal: an official, or a position whose holder need not be in the personnel
+// register.
 import type {Translate} from '#core'
 import {fullName} from '#thai'
 import type {Step} from '../step.ts'
@@ -9,11 +10,11 @@ type Place = 'assessor' | 'reviewer' | 'upper'
 const placeAt = (step: Step, {state}: Pick<WaitingRow, 'state'>): Place =>
   step === 'review' ? (state === 'forwarded' ? 'upper' : 'reviewer') : 'assessor'
 
-/** The official a form waits for; null if it waits for an office or for HR. */
+/** Returns the ID of the official who must act next on an appraisal, or null if that falls to a position or to HR. */
 export const waitsForOfficial = (step: Step, row: WaitingRow): string | null =>
   step === 'tell' ? null : step === 'acknowledge' ? row.officialId : row[`${placeAt(step, row)}Id`]
 
-/** The name of the person or office; null if the form names nobody. */
+/** Returns the name of the person or position that must act next on an appraisal, or null if none is assigned. */
 export function waitsFor(step: Step, row: WaitingRow, t: Translate): string | null {
   if (step === 'tell') return t('calibration.progress.hr')
   if (step === 'acknowledge') return fullName(row)

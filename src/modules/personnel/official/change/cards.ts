@@ -13,8 +13,8 @@ export const cardFormPath = (officialId: string, card: Card): string =>
   `${officialPath(officialId)}/correction?card=${card}`
 
 /**
- * The cards that an address names, separated by commas. None stands for the whole form. If the change is refused at a
- * field of another card, that card is added, so that the person can correct the field.
+ * Parses the comma-separated `card` parameter into the cards to show; an empty list means the whole form. A card with a
+ * validation problem is added, so that the user can correct the field.
  */
 export function cardsToShow(parameter: string | undefined, problems: readonly Problem[] = []): Card[] {
   const cards = (parameter ?? '').split(',').flatMap((name) => allCards.filter((card) => card === name))

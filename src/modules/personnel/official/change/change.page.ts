@@ -25,7 +25,10 @@ import {correctionSections, newSections, type Section} from './official.fields.t
 
 type FormContext = {ability: Ability; directory: Directory; lang: Lang; today: string}
 
-/** The open units within the person's reach, and the official's present one. */
+/**
+ * Lists the unit options for an official: the open units to which the user may add officials, and the official's
+ * current unit.
+ */
 export function unitChoices({ability, directory}: FormContext, stored: string | null) {
   return [...directory.values()]
     .filter(
@@ -60,7 +63,7 @@ export function correctionPage(
   const title = t(cards[0] ? `official.card.${cards[0]}` : 'official.correction.title')
   const name = fullName(row)
   const path = officialPath(row.id)
-  // The summary of the form already lists a question, so it is neither a conflict nor a refusal.
+  // A confirmation question already appears in the form's summary, so it is not also shown as a conflict or refusal.
   const isQuestion = questionsNotice(formState, t) !== null
   const isConflict = formState.refused !== null && formState.values !== null && !isQuestion
   return {
@@ -89,7 +92,7 @@ function formParts(sections: Section[], whole: FormModel, formState: FormState, 
         manner: manner ? modelsOf(manner) : null,
         folded: folded === true && !isShort,
         shownIf: folded ? (modelsOf(fields)[0]?.shownIf ?? null) : null,
-        // no evaluations count as an empty field
+        // A count of zero probation evaluations is treated as an empty field.
         open: modelsOf(fields).some(({value, error}) => (value !== '' && value !== '0') || error !== null),
       }))
       .filter(({fields}) => fields.length > 0),
@@ -99,7 +102,7 @@ function formParts(sections: Section[], whole: FormModel, formState: FormState, 
 const noticeOf = ({refused}: FormState, t: Translate) =>
   refused ? callout('attention', null, t(refused.key, refused.values)) : null
 
-/** The row as values of the form. The national id is not shown. */
+/** Converts an official's row to form values, leaving out the national ID. */
 export function storedValues(row: OfficialRow, lang: Lang): FormValues {
   return Object.fromEntries(loggedFields.map((field) => [field, shown(field, row, lang)]))
 }
@@ -113,7 +116,10 @@ function shown(field: (typeof loggedFields)[number], row: OfficialRow, lang: Lan
   return typeof value === 'string' && isDay(value) ? formatDay(value, lang, 'numeric') : String(value)
 }
 
-/** The fields that both people changed. Without a baseline, all fields in which the typed values differ from the register. */
+/**
+ * Builds the comparison shown after an edit conflict. It lists the fields that both users changed or, if the form's
+ * original values are unknown, all submitted fields that differ from the register.
+ */
 function differenceOf(
   row: OfficialRow,
   formState: FormState,

@@ -29,16 +29,19 @@ type Circumstances = Pick<
   | 'disciplinaryCaseOpenedOn'
 >
 
-/** `nationalId` is null to keep the stored one, `retiresOn` to calculate it from the birth date. */
+/**
+ * The parsed form of an official. A null `nationalId` keeps the stored ID, and a null `retiresOn` is calculated from
+ * the birth date.
+ */
 export type FormRead = Omit<OfficialRead, 'nationalId'> & Circumstances & {nationalId: string | null; sex?: Sex | null}
 
 export type Body = Record<string, string | string[]>
 
-/** `values` are complete only if there are no problems. */
+/** The result of parsing the form. `values` is complete only if `problems` is empty. */
 type FormReading = {values: FormRead; problems: Problem[]}
 
 const yesOrNo = ['yes', 'no'] as const
-/** Programs send true and false. */
+/** An optional yes or no value. Also accepts true and false, which API clients send. */
 const answer = z.preprocess(
   (input) => (input === 'true' ? 'yes' : input === 'false' ? 'no' : input),
   optionalChoice(yesOrNo),
@@ -55,7 +58,10 @@ const circumstances = z.object({
   disciplinaryCaseOpenedOn: optionalThaiDate(),
 })
 
-/** `isNew`: the national id is required. Otherwise an empty field keeps the stored one. */
+/**
+ * Parses and validates the form of an official. The national ID is required if `isNew`; otherwise an empty field keeps
+ * the stored ID.
+ */
 export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormReading {
   const cells = formCells(body)
   const {cell, take} = cells
@@ -74,7 +80,7 @@ export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormRe
   return {values: {...values, ...rest.values} as FormRead, problems: [...cells.problems, ...rest.problems]}
 }
 
-/** A program that does not know this field leaves the stored value as it is. */
+/** Parses the `sex` field. If an API client omits the field, the stored value stays unchanged. */
 function readSex({sex}: Body, problems: Problem[]): Pick<FormRead, 'sex'> {
   if (sex === undefined) return {}
   const read = z.object({sex: optionalChoice(sexes)}).safeParse({sex})
@@ -100,7 +106,7 @@ function formCells(body: Body): FieldCells & {problems: Problem[]} {
       if (read.ok) return read.value
       problems.push({field, message: messageOf(read.problem, read.hint)})
     },
-    // no warning: for other kinds of staff, fields that only civil servants have are dropped, as the form says there
+    // No warning is needed: the form itself explains that civil service fields are dropped for other staff categories.
     warn() {},
   }
 }
@@ -146,7 +152,10 @@ const none: Circumstances = {
   disciplinaryCaseOpenedOn: null,
 }
 
-/** None of these days may be before the entry into service or in the future. */
+/**
+ * Validates the dates of retirement (not before birth), probation (not before first appointment), and absence and
+ * disciplinary case (between first appointment and today).
+ */
 function dayProblems(values: Circumstances, {birthDate, enteredOn}: Known, today: Day): Problem[] {
   const problems: Problem[] = []
   const notBefore = (field: DayField, earliest: Day | undefined, key: string) => {

@@ -11,12 +11,15 @@ import {confirmationFields} from '../unusual.ts'
 import {manners} from './step.ts'
 
 /**
- * `manner`: the fields for how the new values are meant. `folded`: the section is open only if something in it is
- * filled in. A folded section is shown under the condition of its first field.
+ * A section of the official's form. `manner` holds the fields that ask whether new values are a change or a correction.
+ * A `folded` section is collapsed unless it has a value, and is shown under the condition of its first field.
  */
 export type Section = {name: string; fields: Fields; manner?: Fields; folded?: true}
 
-/** Passed on as it was typed: the actions read it by the rules of the workbook, in `readOfficialForm`. */
+/**
+ * Defines a form field whose input is passed on unparsed. `readOfficialForm` later validates it by the same rules as a
+ * workbook cell.
+ */
 const cell = (kind: field.Widget['kind'], extras: Partial<field.Widget> = {}) =>
   field.custom({kind, ...extras}, z.unknown())
 
@@ -97,7 +100,10 @@ const inMergeGroup = (mergeGroup: string, fields: Fields): Fields =>
     Object.entries(fields).map(([name, {widget, schema}]) => [name, field.custom({...widget, mergeGroup}, schema)]),
   )
 
-/** The fields of one dated row, which change together with their manner and their first day. */
+/**
+ * Groups the fields of a posting, salary or status with their change type and start date, so that concurrent edits
+ * merge them as one unit.
+ */
 const dated = (kind: string, fields: Fields) => ({
   fields: inMergeGroup(kind, fields),
   manner: inMergeGroup(kind, manner(kind)),

@@ -18,9 +18,12 @@ export const changesByKind = (params: ReturnType<typeof changeSchema.parse>): Ch
 })
 
 export type Correction = {
-  /** Today's row with its new values. Only the caller, who has the keys, can change the national id. */
+  /**
+   * The official's current row with the new values. The national ID is left for the caller to change, because that
+   * needs the encryption keys.
+   */
   row: OfficialRow
-  /** The new dated rows, each with all values of its day. */
+  /** The posting, salary and status rows to add, each with the official's values from its start date. */
   steps: {kind: DatedKind; step: Step; values: OfficialValues}[]
   before: Record<string, unknown>
   after: Record<string, unknown>
@@ -35,8 +38,8 @@ type Sent = {
 }
 
 /**
- * Plans the whole change, or returns everything that is wrong with it. `unread` are fields that could not be read;
- * nothing that depends on them is checked.
+ * Plans a change to an official's file, or returns all its validation problems. `unread` names the fields that could
+ * not be parsed; checks that depend on them are skipped.
  */
 export function planCorrection(
   sent: Sent,
@@ -63,8 +66,8 @@ export function planCorrection(
 }
 
 /**
- * The post is held from the day on which the posting counts. If the two days were the same and only one is corrected,
- * the other follows.
+ * Keeps `positionSince` consistent with the posting's start date. If the two dates were equal and only one is
+ * corrected, the other changes with it.
  */
 function linkDays(sent: Sent): Sent {
   const {row, values, asked: params, rows} = sent
@@ -80,7 +83,10 @@ function linkDays(sent: Sent): Sent {
   return {...sent, asked: {...params, posting: {manner, since: values.positionSince}}}
 }
 
-/** A change that counts from a future day, or that a later one has overtaken, leaves today's row as it is. */
+/**
+ * Builds the official's current row after the change. The kinds in `later` keep their values, because their change
+ * starts in the future or is already superseded by a newer change.
+ */
 function rowOfToday(row: OfficialRow, wanted: FormRead, later: DatedKind[]): OfficialRow {
   const unchanged = later.flatMap((kind) => fieldsOfKind[kind].map((field) => [field, row[field]]))
   const {nationalId: _, ...values} = wanted
@@ -90,8 +96,8 @@ function rowOfToday(row: OfficialRow, wanted: FormRead, later: DatedKind[]): Off
 }
 
 /**
- * The retirement day as typed. If it was not touched, it follows a changed birth date; if it was cleared, it is
- * calculated again.
+ * Determines the retirement date. An edited date is used as entered, an unedited date follows a changed birth date, and
+ * a cleared date is recalculated.
  */
 function retirementOf(row: OfficialRow, {retiresOn}: FormRead, next: OfficialRow): Day | null {
   if (retiresOn === null) return derivedOf(next).retiresOn
@@ -116,7 +122,10 @@ function loggedChanges({row, rows, asked: params, values}: Sent, steps: Correcti
   return {before, after}
 }
 
-/** The same post in other writing is no new posting. */
+/**
+ * Keeps the stored position title and number if the input differs only in formatting, so that no new posting is
+ * created.
+ */
 function withPostAsStored({row, values}: Sent): FormRead {
   const isSame =
     sameText(values.positionTitle, row.positionTitle) &&

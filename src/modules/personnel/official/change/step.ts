@@ -6,11 +6,13 @@ import {optionalChoice, optionalThaiDate} from '#web/fields'
 import type {Dated} from '../../tables.ts'
 import type {DatedKind} from '../official-file.store.ts'
 
-/** A change happened on a day; a correction replaces what was never true. */
+/**
+ * The two types of edit: a change applies from a given date, while a correction replaces a value that was never true.
+ */
 export const manners = ['change', 'correction'] as const
 type Manner = (typeof manners)[number]
 
-/** How the new values of one kind are meant, and from which day they count. */
+/** Whether an edit of a posting, salary or status is a change or a correction, and the date from which it applies. */
 export type ChangeStepQuery = {manner: Manner | null; since: Day | null}
 
 const manner = optionalChoice(manners)
@@ -41,12 +43,15 @@ type StepContext = {
 /** How many years ahead an order may be recorded. */
 const yearsAhead = 1
 
-/** The row to write; null for none. A `problem` belongs to the form's field for the manner or the day. */
+/**
+ * Plans the dated row to write for a posting, salary or status; `step` is null if none is needed. A `problem` refers to
+ * the form's field for the edit type or the start date.
+ */
 export function planStep(context: StepContext): {step: Step | null} | {problem: Problem} {
   const {asked: params, isChanged, rows} = context
   const current = rows.find(({pending}) => pending === 0)
   if (!current) throw new Error('an official without a row that holds')
-  // a salary that comes late may happen to equal today's
+  // A backdated salary change is recorded even if its amount equals the current salary.
   const isLate =
     context.kind === 'salary' && params.manner === 'change' && (params.since ?? endOfTime) < (current.validFrom ?? '')
   if (!isChanged && !isLate) return planUnchanged(context, current)
@@ -54,7 +59,7 @@ export function planStep(context: StepContext): {step: Step | null} | {problem: 
   return params.manner === 'change' ? planChange(context, current) : planCorrection(context, current)
 }
 
-/** The values are the same, so only their first day can be corrected. */
+/** Plans an edit in which no value changed, so that only the start date can be corrected. */
 function planUnchanged(context: StepContext, current: Dated) {
   const {since, manner} = context.asked
   if (since === null || since === current.validFrom) return {step: null}
@@ -62,7 +67,10 @@ function planUnchanged(context: StepContext, current: Dated) {
   return refused(context, 'Since', 'official.file.nothingSince')
 }
 
-/** A later posting or status takes over from the one before, so these are written in order. A salary is given in full. */
+/**
+ * Plans a change from a given date. Postings and statuses build on the previous row and must be recorded in date order.
+ * A salary is an absolute amount, so it may be inserted before the current row.
+ */
 function planChange(context: StepContext, current: Dated) {
   const {asked: params, today, rows, enteredOn} = context
   const {since} = params
@@ -83,7 +91,10 @@ function planChange(context: StepContext, current: Dated) {
   }
 }
 
-/** Replaces the valid row. Its first day stays, or is corrected if that keeps the rows in order. */
+/**
+ * Plans a correction that replaces the current row. Its start date may be corrected too, provided that the rows stay in
+ * date order.
+ */
 function planCorrection(context: StepContext, current: Dated) {
   const {asked: params, rows, today, enteredOn} = context
   const moved = params.since === current.validFrom ? null : params.since

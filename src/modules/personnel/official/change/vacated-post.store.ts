@@ -3,7 +3,10 @@ import {type Reader, rowById, type Translate} from '#core'
 import type {Consequence} from '#web'
 import type {OfficialRow} from '../official-row.ts'
 
-/** Says whether the official still holds the post that `before` names. A change to another number is no surprise. */
+/**
+ * Reports whether a correction has left vacant the position that the official held in `before`. A deliberate change of
+ * the position number is not reported as a vacancy.
+ */
 export async function readPostHolding(db: Reader, before: OfficialRow, t: Translate): Promise<Consequence[]> {
   const {id, positionId, positionNumber: number} = before
   const now = positionId === null ? undefined : await rowById(db, 'official', id)

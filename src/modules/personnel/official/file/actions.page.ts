@@ -6,7 +6,9 @@ import {civilServant, officialPath} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {isGone, statusOf} from '../official-status.ts'
 
-/** The links for a reader who may not change the file, or who looks at a past day. */
+/**
+ * The empty set of action links, for a user who may not change the personnel file or who views it as of a past date.
+ */
 export const noFileActions = {
   change: {person: null, contact: null, post: null, days: null, followUp: null},
   changeMenu: [],

@@ -1,4 +1,5 @@
-// The days of an official's file: tables of postings, pay and status, with corrected rows marked, and important days.
+// The dated parts of a personnel file's page: the history of postings, salary and status, and the key dates of the
+// official's service.
 
 import type {Translate} from '#core'
 import {type Day, formatBaht, formatDay, formatInstant, type Lang} from '#thai'
@@ -17,8 +18,8 @@ import type {OfficialSummary} from './read-file.ts'
 type DatedContext = {t: Translate; lang: Lang; may(field: string): boolean; keeps: boolean}
 
 /**
- * One table for each kind with something to tell that the reader may see. `since` is null if the first day is not
- * known.
+ * Builds the history tables of postings, salary and status, omitting tables that add no information or that the user
+ * may not see. A row's `since` is null if its start date is unknown.
  */
 export function datedTablesOf({row, rows, directory}: OfficialSummary, locale: DatedContext) {
   const {t, may} = locale
@@ -34,7 +35,7 @@ export function datedTablesOf({row, rows, directory}: OfficialSummary, locale: D
     }))
 }
 
-/** A single row without a first day adds nothing to what the page shows anyway. */
+/** Whether the rows need a history table. A single row without a start date adds nothing to the rest of the page. */
 const tellsMore = (rows: readonly Dated[]): boolean => rows.length > 1 || rows[0]?.validFrom != null
 
 function tableRows(officialId: string, kind: DatedKind, all: DatedRows, directory: Directory, locale: DatedContext) {
@@ -98,8 +99,6 @@ function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: Dated, {t
   )
 }
 
-// The important days of an official's service, with how long ago or how far ahead they are, and what HR is following
-// up.
 
 type Locale = {lang: Lang; t: Translate}
 type May = (field: string) => boolean
@@ -141,7 +140,7 @@ export function daysOf(
 const leftOf = (day: Day, today: Day, t: Translate): string =>
   day > today ? t('official.days.left', {stretch: stretchOf(today, day, t)}) : t('official.days.passed')
 
-/** The time in service since a day; null if the file does not say when it ended. */
+/** Formats the length of service since a date. Returns null if the official has left on an unrecorded date. */
 function servedSince(since: Day, breaks: readonly Break[], today: Day, t: Translate): string | null {
   const last = breaks.at(-1)
   const end = last && last.backOn === null ? last.from : today

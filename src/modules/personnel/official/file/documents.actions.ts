@@ -1,4 +1,5 @@
-// Documents in an official's file: scans of orders and of his record, and his photo, stored encrypted.
+// Actions on the documents of a personnel file: scans of orders and records, and the official's photo. All are stored
+// encrypted.
 
 import type {Deps, Tx} from '#core'
 import {invalid, invalidField, notFound, orNotFound} from '#lib'
@@ -12,7 +13,10 @@ import {type DocumentKind, documentSubject, isPhoto, photoCategory, photoKilobyt
 type Sealing = Pick<Deps, 'keys'>
 type Sent = {document: Upload[]; kind: DocumentKind | null}
 
-/** All or none. @throws Refusal not-found, forbidden; invalid when none is sent, or one is too large or no scan */
+/**
+ * Attaches scans to a personnel file, all or none.
+ * @throws Refusal `not-found` or `forbidden`; `invalid` if no file was uploaded, or a file is too large or not a scan
+ */
 export async function attachDocuments(tx: Tx, {keys}: Sealing, id: string, {document: uploads, kind}: Sent) {
   const owner = await correctable(tx, id)
   if (uploads.length === 0) throw invalidField('document', 'official.document.missing')
@@ -21,7 +25,10 @@ export async function attachDocuments(tx: Tx, {keys}: Sealing, id: string, {docu
   return attachAll(tx, uploads, {...owner, sealWith: keys, category: kind})
 }
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Changes the type of a document in a personnel file.
+ * @throws Refusal `not-found` or `forbidden`
+ */
 export async function changeDocumentKind(tx: Tx, id: string, fileId: string, kind: DocumentKind | null) {
   const owner = await correctable(tx, id)
   const {category = null} = await documentOf(tx, id, fileId)
@@ -41,7 +48,10 @@ export async function removeDocument(tx: Tx, id: string, fileId: string): Promis
   await removeFile(tx, fileId)
 }
 
-/** @throws Refusal not-found, forbidden; invalid when it is no picture, too large or damaged */
+/**
+ * Stores an official's photo, replacing any previous photo.
+ * @throws Refusal `not-found` or `forbidden`; `invalid` if the upload is not an image, is too large or is damaged
+ */
 export async function replacePhoto(tx: Tx, {keys}: Sealing, id: string, upload: Upload): Promise<void> {
   const owner = await correctable(tx, id)
   const problems = await fileProblems([upload], Number.POSITIVE_INFINITY, ['jpg', 'png'])
@@ -55,13 +65,19 @@ export async function replacePhoto(tx: Tx, {keys}: Sealing, id: string, upload: 
   await storeFile(tx, {...owner, name, bytes, sealWith: keys, category: photoCategory, field: 'photo'})
 }
 
-/** @throws Refusal not-found, forbidden */
+/**
+ * Deletes an official's photo.
+ * @throws Refusal `not-found` or `forbidden`
+ */
 export async function removePhoto(tx: Tx, id: string): Promise<void> {
   await correctable(tx, id)
   for (const file of await filesOfRecord(tx.db, documentSubject, id)) if (isPhoto(file)) await removeFile(tx, file.id)
 }
 
-/** One of his documents, which his photo is not. @throws Refusal not-found */
+/**
+ * Loads a document of an official's file. The photo does not count as a document.
+ * @throws Refusal `not-found`
+ */
 export async function documentOf({db}: Pick<Tx | Deps, 'db'>, id: string, fileId: string) {
   const file = (await filesOfRecord(db, documentSubject, id)).find((each) => each.id === fileId)
   if (!file || isPhoto(file)) throw notFound()

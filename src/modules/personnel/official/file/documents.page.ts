@@ -1,4 +1,4 @@
-// The documents in an official's file with the form to add some, and his photo.
+// View models for the documents of a personnel file, their upload form and the official's photo.
 
 import type {Translate} from '#core'
 import {newId} from '#lib'
@@ -8,7 +8,10 @@ import {officialPath} from '../official.ts'
 import {documentKinds, scanTypes} from './documents.ts'
 import type {OfficialFile} from './read-file.ts'
 
-/** The form is on the file's page even when that was not opened for it, so the page makes its model itself. */
+/**
+ * The fields of the document upload form. The form is embedded in the personnel file's page, which builds the form's
+ * model itself.
+ */
 export const documentFields = {
   document: field.files({
     label: 'official.document.file',

@@ -1,4 +1,5 @@
-// The kinds of document in an official's file. His photo lies among them, so that it goes wherever they go.
+// The types of document in a personnel file. The official's photo is stored with the documents, so that it is moved and
+// deleted with them.
 import type {FileTable} from '#services/files'
 
 /** The subject of documents in an official's file; their `subjectId` is the official's id. */
@@ -12,5 +13,8 @@ export const scanTypes = ['pdf', 'jpg', 'png'] as const
 export const photoCategory = 'photo'
 export const isPhoto = ({category}: FileTable): boolean => category === photoCategory
 
-/** The browser makes a photo much smaller than this before it is sent; without scripts the sender has to. */
+/**
+ * The maximum size of a photo. The browser shrinks photos well below this before uploading; without JavaScript the user
+ * must do so.
+ */
 export const photoKilobytes = 300

@@ -27,8 +27,7 @@ import {documentsOf, photoOf} from './documents.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
 import {storyOf, timelineOf} from './timeline.page.ts'
 
-// The menu of an official's file, and which of its tabs have something to show.
-
+/** A link in the menu of a personnel file. */
 type Link = {label: string; href: string}
 
 type Content = Record<'print' | 'owner' | 'correction', string | null> & {
@@ -45,7 +44,7 @@ function frameOf(content: Content, t: Translate) {
   return {
     menu: [
       ...(print ? [{label: t('official.paper.link'), href: print, icon: 'printer'}] : []),
-      // without a correction this is the main action
+      // If the user cannot correct the file, the owner's link is the page's main action instead of a menu item.
       ...(owner && correction ? [{label: t('entry.owner.link'), href: owner, icon: 'user'}] : []),
       ...changeMenu,
       ...entryMenu.narrow.map((link) => ({...link, icon: 'lock'})),
@@ -65,7 +64,10 @@ type May = (field: string) => boolean
 /** What the page shows besides the file: the national id once it is revealed, or an upload that was refused. */
 export type Shown = {revealed?: string; upload?: FormState}
 
-/** `GET /personnel/officials/:id`. It never holds a value that this reader may not see. */
+/**
+ * Builds the page of a personnel file (`GET /personnel/officials/:id`). The model contains only values that the user
+ * may see.
+ */
 export function officialPage(file: OfficialFile, reader: FileReader, params: MomentParams, shown: Shown = {}) {
   const page = {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
   const t = translator(reader.lang)
@@ -85,7 +87,7 @@ export function officialPage(file: OfficialFile, reader: FileReader, params: Mom
   }
 }
 
-/** The same page as of a past day, with only what is known of that day and no actions. */
+/** Builds the read-only page of a personnel file as of a past date, with only the values known for that date. */
 export function officialPageThen(file: OfficialSummary, moment: Moment, reader: FileReader, params: MomentParams) {
   const then = officialThen(file, moment, reader.today)
   const at = {...file, row: then, rows: datedThen(file.rows, moment)}
@@ -93,7 +95,10 @@ export function officialPageThen(file: OfficialSummary, moment: Moment, reader: 
   return {...page, ...frameOf(page, translator(reader.lang))}
 }
 
-/** `at` is the file that is shown, of today or of a past moment. Permissions always follow from today's. */
+/**
+ * Builds the parts shared by the current and past views of a personnel file. `at` is the version shown, but permissions
+ * are always checked against the current `file`.
+ */
 function sharedOf(
   file: OfficialSummary,
   at: OfficialSummary,
@@ -134,10 +139,10 @@ function sharedOf(
   }
 }
 
-/** The latest years are open; earlier ones are folded away. */
+/** The number of recent years that the timeline shows expanded. Earlier years are collapsed. */
 const openYears = 3
 
-/** What only today's page has: the actions, and values without dates. */
+/** Builds the parts that only the current view of a personnel file has: actions, and values that have no history. */
 function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revealed, upload}: Shown) {
   const {row, may} = file
   const t = translator(lang)
@@ -251,7 +256,7 @@ function personFacts(file: OfficialFile, may: May, t: Translate, fields: TextFie
   ]
 }
 
-/** Remarks for whoever keeps the register. None of them prevents anything. */
+/** Builds non-blocking warnings for registrars, such as a shared position number or a salary above the ceiling. */
 function noticesOf({row, postShared, entries}: OfficialFile, may: May, today: Day, t: Translate) {
   const {positionType, positionLevel, salary} = row
   const texts: string[] = []

@@ -120,7 +120,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: unitChoices(await contextOf(ctx, deps), row.unitId)},
       ...Object.fromEntries(fieldsOutside(cardsToShow(queryOf(ctx).card, problems)).map((name) => [name, null])),
-      // appears only with the sentence that says what follows
+      // The order number field appears only after validation has asked for an order and explained why.
       orderNumber: values?.orderNumber || problems.some(({field}) => field === 'orderNumber') ? {} : null,
     }),
     values: (row, ctx) => storedValues(row, ctx.state.lang),
@@ -202,7 +202,10 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   documentRoutes(router, deps)
 }
 
-/** The official at this address, if this reader may see him. @throws Refusal not-found */
+/**
+ * Loads the official named in the URL.
+ * @throws Refusal `not-found` if the user may not see the official
+ */
 async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   return orNotFound(await visibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
@@ -235,9 +238,13 @@ async function contextOf(ctx: Ctx, deps: Deps) {
   return {ability, directory, lang: ctx.state.lang, today: deps.clock.today()}
 }
 
-/** An official's photo, and the kind of one of his documents. Documents are attached on the page of his file. */
+/**
+ * Routes for an official's photo and for changing a document's type. Documents are uploaded on the personnel file's
+ * page.
+ */
 function documentRoutes(router: Routes, deps: Deps): void {
-  // not by `/files`: more people may see the photo than the documents, and showing it is no download to be recorded
+  // The photo is not served through `/files`: more users may see it than the documents, and displaying it is not logged
+  // as a download.
   router.get(`${one}/photo`, async (ctx) => {
     const row = await officialOf(ctx, deps)
     const photo = (await filesOfRecord(deps.db, documentSubject, row.id)).findLast(isPhoto)

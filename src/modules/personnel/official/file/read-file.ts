@@ -26,17 +26,17 @@ import {type OfficialRow, readableNationalId} from '../official-row.ts'
 import {readStudyingOfficials} from '../study-leave.store.ts'
 import {documentSubject, isPhoto} from './documents.ts'
 
-/** What is dated in an official's file. The page of a past day shows nothing else. */
+/** The parts of a personnel file that have a history. The view as of a past date shows only these. */
 export type OfficialSummary = {
   row: OfficialRow
   /** Whether the reader may see a field of this official. */
   may(field: string): boolean
   rows: DatedRows
-  /** The entries of the kinds this reader may see, except the narrow ones. */
+  /** The file entries that the user may see, except restricted (`narrow`) types such as family. */
   entries: Entry[]
-  /** The orders about him that this reader may know of. */
+  /** The orders about the official that the user may see. */
   orders: OrderKnown[]
-  /** The certificates issued to him, if the reader may read them. */
+  /** The certificates issued to the official, if the user may read them. */
   certificates: CertificateRow[]
   /** The files that were merged into this one, if the reader may read them. */
   former: FormerFileTable[]
@@ -56,7 +56,7 @@ export type OfficialFile = OfficialSummary & {
   maskedId: string | null
 }
 
-/** For a past day, without what began later. */
+/** Loads the dated parts of a personnel file. With `asOf`, omits rows and entries that start after that date. */
 export async function readOfficialSummary(
   {db, clock}: Deps,
   {ability}: Caller,
@@ -123,7 +123,7 @@ export async function readOfficialFile(
   }
 }
 
-/** Null if the id cannot be decrypted. */
+/** Returns an official's masked national ID, or null if it cannot be decrypted. */
 export function maskedIdOf({keys}: Pick<Deps, 'keys'>, row: OfficialRow): string | null {
   const nationalId = readableNationalId(keys, row)
   return nationalId === null ? null : maskNationalId(nationalId)

@@ -15,7 +15,10 @@ import type {DatedRows, PostingRow} from '../official-file.store.ts'
 import {statusOf} from '../official-status.ts'
 import type {OfficialSummary} from './read-file.ts'
 
-/** One event. `on` is null if the day is not known. `quiet`: the event was corrected later, and is struck through. */
+/**
+ * An event in the timeline. `on` is null if the date is unknown. `quiet` is the note on an event that was later
+ * corrected, which is shown struck through.
+ */
 type TimelineEntry = {on: Day | null; what: string; note: string | null; quiet: string | null}
 
 type Story = {
@@ -26,7 +29,7 @@ type Story = {
   may(field: string): boolean
   moment: Moment | null
   today: Day
-  /** The order behind each row, by the id of the row. */
+  /** The citation of the order that created each dated row, keyed by row id. */
   restsOn: ReadonlyMap<string, string>
   /** Events without a dated row, such as certificates and some orders. */
   more: readonly TimelineEntry[]
@@ -72,7 +75,7 @@ function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t
       note: noted(restsOn.get(row.id), row, t),
       quiet: quietOf(row, t),
     })
-  // a value that never had a day and was never corrected is no event
+  // Omit values that have no date and were never corrected, because they are not events.
   return events.filter(({on, quiet}) => on !== null || quiet !== null)
 }
 
@@ -90,7 +93,7 @@ function describePost(row: PostingRow, {directory, restsOn}: Pick<Story, 'direct
 const quietOf = ({supersededAt}: Dated, t: Translate): string | null =>
   supersededAt === null ? null : t('official.dated.supersededAt', {at: supersededAt})
 
-/** The note, which also says whether the change is still to come. */
+/** Prefixes a note with a 'forthcoming' label if the change has not taken effect yet. */
 const noted = (note: string | null | undefined, {supersededAt, pending}: Dated, t: Translate): string | null =>
   [supersededAt === null && pending === 1 ? t('official.dated.forthcoming') : null, note].filter(Boolean).join(' · ') ||
   null

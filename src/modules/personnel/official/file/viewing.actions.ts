@@ -1,4 +1,4 @@
-// Records in the trail that somebody looked at a file as part of his duties: once a day for each person and file.
+// Records in the audit trail that a user viewed a personnel file in the course of duty, once per user, file and day.
 
 import {type Caller, can, type Deps, recordSeen} from '#core'
 import {dayBegan} from '#lib'
@@ -6,11 +6,14 @@ import {fileSubject} from '../official.ts'
 import {isViewNoted} from '../official-records.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 
-/** What this program knows to be recorded already, so that opening a file again costs nothing. */
+/** Caches the views already recorded for each database, so that reopening a file needs no query. */
 const noted = new WeakMap<object, Set<string>>()
 const maxCached = 20_000
 
-/** Nothing is recorded for readers who see only where somebody works, because that is not confidential. */
+/**
+ * Records that the user viewed someone else's personnel file today. Skips users who see only where the official works,
+ * which is not confidential.
+ */
 export async function noteFileViewed(deps: Deps, caller: Caller, row: OfficialRow): Promise<void> {
   const {actor, ability} = caller
   if (actor.accountId === null || actor.officialId === row.id) return

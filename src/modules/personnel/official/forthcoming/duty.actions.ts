@@ -1,4 +1,5 @@
-// Whoever leaves, retires, is suspended or goes to another office loses what he had because of his duty, from that day.
+// Ends an official's roles and mandates from the date on which they leave, retire, are suspended or move to another
+// office.
 
 import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
 import {endSessionsOf, endWithDuty, invalidateAbility, type LostDuty} from '#services/accounts'
@@ -9,13 +10,19 @@ import {movingDays, retiredSince, type Timeline, timesWithoutDuty, withoutDutySi
 import {isGone, withoutDuty} from '../official-status.ts'
 import {orderTypist} from '../overseer.actions.ts'
 
-/** The reason in the trail of a role that ended with a move. */
+/** The reason recorded in the audit trail when a role ends because its holder moved. */
 export const movedAway = 'ย้ายสังกัด'
 
-/** The same of one that ended by age, before the file showed a leaving. */
+/**
+ * The reason recorded in the audit trail when a role ends at retirement age, before the personnel file shows a
+ * departure.
+ */
 export const retired = 'เกษียณอายุราชการ'
 
-/** Events after which an official may have another status, unit or retirement day. A merger moves whole units with their people. */
+/**
+ * Matches the events that may change an official's status, unit or retirement date. Unit mergers are excluded, because
+ * they move whole units with their staff.
+ */
 export const moving =
   /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|order-undone|took-effect|withdrawn)$/
 
@@ -23,12 +30,12 @@ export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[])
   const changed = officials.filter(({type}) => moving.test(type))
   if (changed.length === 0) return
   const officialIds = [...new Set(changed.map(({subjectId}) => subjectId))]
-  // an assessor or the owner of a task has no role that could end
+  // Invalidate cached permissions even if no role ends: appraisers and task owners have permissions without a role.
   for (const {accountId} of await holdersAmong(tx.db, officialIds)) await invalidateAbility(tx.db, accountId)
   await endDuties(tx, officialIds)
 }
 
-/** Ends the roles and mandates of those among these officials who lost the duty for which they had them. */
+/** Ends the roles and mandates of any of these officials who have left, moved, retired or been suspended. */
 export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise<void> {
   const holders = await holdersAmong(tx.db, officialIds)
   const ids = holders.map(({officialId}) => officialId)
@@ -56,7 +63,10 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
   await tx.flush()
 }
 
-/** It begins with his arrival or later. One that he got while away has until its first day for the order to be entered. */
+/**
+ * Returns a test for the roles that an absent official keeps because they start on or after the expected arrival. A
+ * future role granted during the absence is also kept until its start date, which leaves time to record the order.
+ */
 function isForComingPost(begun: Timeline, expected: Timeline, today: Day): LostDuty['stays'] {
   const away = begun.statuses.at(-1)
   const arrival = timesWithoutDuty(expected).find(({until}) => until && until > (away?.day ?? ''))?.until
@@ -64,7 +74,10 @@ function isForComingPost(begun: Timeline, expected: Timeline, today: Day): LostD
     (!!arrival && fromDay >= arrival) || (!!away && fromDay > today && bangkokDay(givenAt) >= away.recordedOn)
 }
 
-/** The file, and who last changed it: by hand, or by an order that he entered. */
+/**
+ * Identifies what caused a role to end: the personnel file, and the user who last changed it directly or by entering an
+ * order.
+ */
 const causeIn = (db: Reader, officialId: string) => ({
   officialId,
   async enteredBy() {
@@ -76,7 +89,10 @@ const causeIn = (db: Reader, officialId: string) => ({
   },
 })
 
-/** The officials with a role or mandate. No event tells that one of them has reached his retirement day. */
+/**
+ * Lists the ids of officials who have a role or mandate. They are checked nightly, because no event marks reaching the
+ * retirement date.
+ */
 export async function officialsWithRole(db: Reader): Promise<string[]> {
   const rows = await db
     .selectFrom('account')
@@ -94,7 +110,7 @@ export async function officialsWithRole(db: Reader): Promise<string[]> {
 
 type Holder = {accountId: string; officialId: string; status: string; isElsewhere?: number | null | undefined}
 
-/** The officials with an open account. */
+/** Selects those of the given officials who have an open account. */
 function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
   return readInBatches(officialIds, (batch) =>
     db

@@ -35,7 +35,7 @@ export async function takeEffect(tx: Tx, officialId: string): Promise<void> {
   tx.record({...happened('took-effect', next), ...fieldsChanged(row, next)})
 }
 
-/** The official's row with the values that his dated rows have today. */
+/** Returns the official's row with the posting, salary and status that are in force today. */
 export function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 'today' | 'now'>): OfficialRow {
   const values = datedKinds.flatMap((kind) => {
     const holds = rows[kind].find(
@@ -75,7 +75,10 @@ export async function withdraw(tx: Tx, officialId: string, rowId: string): Promi
   throw notFound()
 }
 
-/** Changes each official separately, so that one who cannot be changed now does not hold up the others. */
+/**
+ * The nightly job that applies due changes and ends the roles of departed officials. Each official has a separate
+ * transaction, so that a failure does not roll back the others.
+ */
 export const takeEffectNightly: JobRunner = async (deps, {caller, signal}) => {
   const due = await officialsWithDue(deps.db, deps.clock.today())
   for (const [done, id] of due.entries()) {

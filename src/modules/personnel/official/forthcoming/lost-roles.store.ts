@@ -32,10 +32,13 @@ const notGivenAgain = (db: Reader, {since, day}: Since) =>
     )
     .orderBy('roleGrant.id')
 
-/** Roles revoked since an instant and not given again. */
+/** Selects the role grants that were revoked since a timestamp and have not been granted again. */
 export const revokedRoles = cachedQuery(notGivenAgain)
 
-/** Only those of officials whose posting or status was replaced afterwards. */
+/**
+ * Selects the revoked role grants, not granted again, whose holder's posting or status was corrected after the
+ * revocation.
+ */
 export const revokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
   notGivenAgain(db, since).where(({or, exists, selectFrom}) =>
     or(
@@ -51,7 +54,7 @@ export const revokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
   ),
 )
 
-/** Mandates that were ended before their last day, but by no order that undoes theirs. */
+/** Selects the mandates that were ended early, except those whose order was corrected or cancelled by a later order. */
 export const endedMandates = cachedQuery((db: Reader, {day}: {day: string}) =>
   db
     .selectFrom('mandate')

@@ -1,5 +1,5 @@
-// Roles and mandates that ended with a status, move or retirement day which the file no longer shows. They come back
-// with the correction; roles that cannot are shown to HR and the administrator.
+// Restores roles and mandates that were ended by a status, move or retirement date that has since been corrected. Roles
+// that cannot be restored automatically are shown to HR and the administrator.
 
 import {
   type Ability,
@@ -36,7 +36,10 @@ const revocationOf = async (db: Reader, id: string) =>
 
 type Ended = Pick<Revoked, 'officialId' | 'fromDay' | 'endedOn'>
 
-/** The days on which the file, as it is now, would end it. Null for a leaving without a day. */
+/**
+ * Lists the dates on which the current personnel file would end a role or mandate. A null entry is a departure without
+ * a date.
+ */
 async function endingDays(db: Reader, {officialId, fromDay, endedOn}: Ended, today: Day) {
   const timeline = await readTimeline(db, officialId, 'begun')
   const retiredOn = retiredSince(await readTimeline(db, officialId, 'expected'), today)
@@ -62,7 +65,7 @@ const wasEndSetByHand = async (db: Reader, id: string) =>
 
 async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
   const [on] = (await endingDays(tx.db, grant, tx.today)).filter((day) => day && day > grant.fromDay).sort()
-  // a day after the revocation is that of a later move
+  // A date after the revocation belongs to a later move, so it is ignored.
   if (on && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
 }
 
@@ -77,7 +80,7 @@ export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise
   const corrected = once(async () => idsOf(await revokedBeforeCorrection(tx.db, ever)))
   for (const grant of await revokedRoles(tx.db, ever)) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
-    // never a role that the administrator revoked, or that another file ended
+    // Never restore a role that an administrator revoked, or that was ended through another personnel file.
     if (revocation?.payload?.after?.officialId !== grant.officialId) continue
     if (await wasEndSetByHand(tx.db, grant.id)) continue
     if (await hasLostItsCause(tx.db, grant, tx.today)) await restoreWithDuty(tx, grant, revocation.id)
@@ -101,7 +104,7 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
   if (!givesRoles(ability) && !canSome(ability, 'correct', 'Official')) return []
   const since = addMs(clock.now(), -shownDays * dayMs)
   const lost: Revoked[] = []
-  // asked by the day, so that the answer can be cached
+  // Query by date instead of timestamp, so that the result can be cached.
   for (const grant of await revokedBeforeCorrection(db, {since: since.slice(0, 10), day: clock.today()})) {
     if ((grant.revokedAt ?? '') < since || (officialId && grant.officialId !== officialId)) continue
     const maySee = givesRoles(ability) || (await keepsFile(db, ability, grant.officialId))
@@ -110,7 +113,10 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
   return lost
 }
 
-/** Leads the administrator to the account, and HR to the file. */
+/**
+ * Lists tasks for roles that ended because of a since-corrected entry. They link an administrator to the account, and
+ * HR staff to the personnel file.
+ */
 export async function lostRoleTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const byAccount = new Map((await lostRoles(deps, ability)).map((grant) => [grant.accountId, grant]))
   return [...byAccount.values()].map(({accountId, officialId, name}) => ({

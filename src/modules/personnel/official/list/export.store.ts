@@ -17,13 +17,16 @@ import {
   type ThenQuestion,
 } from '../search/index.ts'
 
-/** Small enough that other requests get their turn between two batches. */
+/** The number of officials per batch, small enough that other requests are served between batches. */
 const atOnce = 500
 
-/** Which officials to export: the same as in a list. */
+/** The criteria that select officials for an export, which are those of the staff list. */
 export type Chosen = Pick<OfficialListQuestion, 'units' | 'own' | 'only' | 'text' | 'wide' | 'shelves'>
 
-/** The next chosen officials that the ability may export, in name order. Pass `last` back to go on. */
+/**
+ * Loads the next batch of selected officials that the user may export, in name order. Pass the returned `last` as
+ * `from` to continue.
+ */
 export async function exportedOfficials(
   db: Reader,
   ability: Ability,
@@ -41,7 +44,10 @@ export async function exportedOfficials(
   return {rows: ids.flatMap((id) => byId.get(id) ?? []), last}
 }
 
-/** The next officials at a past moment, with what was true then. An empty unit id means that the unit is not known. */
+/**
+ * Loads the next batch of officials to export, with their values as of a past date. An empty unit id means that the
+ * unit is unknown.
+ */
 export async function exportedOn(
   db: Reader,
   ability: Ability,

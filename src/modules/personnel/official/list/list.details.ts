@@ -1,4 +1,4 @@
-// What the staff list takes from a roster: further columns and filters, sorting, counts, and the lists that were saved.
+// Adds the features of a roster to the staff list: extra columns and filters, sorting, counts and saved lists.
 import {canSome, type Deps, type Translate} from '#core'
 import {idsOf, once} from '#lib'
 import {arrangeList} from '#services/lists'
@@ -31,18 +31,21 @@ const usualColumns: readonly ColumnName[] = [
   'status',
 ]
 
-/** `rows` is null if the address asks for nothing that needs a roster. @throws Refusal invalid */
+/**
+ * Prepares the staff list's extra columns, filters and sorting. `list.rows` is null if the query uses none of them.
+ * @throws Refusal `invalid`
+ */
 export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, string>, moment: Moment | null) {
   const reader = readerOf(ctx, deps)
   const {ability, today, t} = reader
   const filter = readFilter(query)
   const directory = await unitDirectory(deps.db)
-  // A roster cannot tell what was known on an earlier day.
+  // Rosters do not support `knownOn`, the register as it was known on an earlier date.
   const hasRoster = reachesUnits(ability) && !moment?.knownOn
   const details = hasRoster ? readDetails(query) : []
   const choose = once(() => choiceOfStaffList(query, filter, moment?.asOf ?? null, ability))
   const open = once(() => openRoster(deps, ability, 'read', choose()))
-  // The index holds the stored status, which knows nothing of approved study leave.
+  // The index contains only the stored status, which ignores approved study leave.
   const dependsOnLeave =
     hasRoster &&
     (filter.only.status === atWork || filter.only.status === onStudyLeave) &&
@@ -93,7 +96,10 @@ export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, 
     }
   }
 
-  /** The form opens with the present filters and carries the arrangement, so that a saved list keeps its order. */
+  /**
+   * Builds the link to the column chooser. It carries the current filters and sorting, so that a saved list keeps its
+   * order.
+   */
   function choiceLink(): string {
     const choice = choose()
     const within = String(new URLSearchParams([...new URLSearchParams(choice.within ?? ''), ...list.parameters]))
@@ -115,7 +121,7 @@ export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, 
 
 const isKnownStatus = (status = anyStatus): boolean => [inService, ...facets.status].includes(status)
 
-/** The questions that are asked of the staff list most often, as far as the reader may read their columns. */
+/** Builds shortcuts to the most common staff list queries, limited to columns that the user may read. */
 function quickFilters(offered: string[], today: Day, t: Translate) {
   const first = fiscalYearOf(today)
   const last = first + 2

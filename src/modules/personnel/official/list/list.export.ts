@@ -32,7 +32,7 @@ export async function exportOfficials(deps: Deps, caller: Caller, params: ListQu
   return taken as NonNullable<typeof taken>
 }
 
-/** The same as a file, as of today or of the moment that the list shows. */
+/** Builds the export sheet of the staff list, as of today or of the past date that the list shows. */
 export const officialsSheet: SheetOf = async (deps, caller, params) => {
   const {moment} = readMoment(params.query, deps.clock.today())
   return officialsOf(deps, caller, {...params, asOf: moment?.asOf ?? deps.clock.today(), moment})
@@ -63,8 +63,8 @@ async function officialsOf(
 }
 
 /**
- * The event for an exported list of officials. It belongs to the unit that was asked for, or else to the highest one
- * in reach.
+ * Creates the builder of the audit event for an export of officials. The event belongs to the filtered unit, or else to
+ * the highest unit in the user's scope.
  */
 export function exportedBy(
   ability: Ability,

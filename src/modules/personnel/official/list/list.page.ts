@@ -27,7 +27,10 @@ const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then =
   absence: row.status === atWork ? '' : (row.status ?? ''),
 })
 
-/** What a page shows of its filter. It is the same for everybody with the same filter. */
+/**
+ * The search, filter and link controls of the list page. They depend only on the filter, so they are cached across
+ * users.
+ */
 type Frame = {
   query: string
   search: {q: string; keep: {name: string; value: string}[]}
@@ -37,7 +40,7 @@ type Frame = {
   chooseColumns: string
 }
 
-/** The fields that the reader has chosen. Being in service is the default, so it is no choice. */
+/** Lists the filters that the user has set, as query parameters. The default status, in service, is left out. */
 export const chosenFields = (filter: Filter, without: string[] = []) =>
   fieldsOf(filter, filter.only.status === inService ? [...without, 'status'] : without)
 
@@ -65,7 +68,10 @@ function makeFrame(filter: Filter, directory: Directory): Frame {
   }
 }
 
-/** The same people with columns of one's choice. That can be saved, so a national id that was searched for stays behind. */
+/**
+ * Builds the link to a roster of the same people with selectable columns. A searched national ID is left out, because
+ * the roster can be saved.
+ */
 function withColumns(filter: Filter): string {
   const {personnelType: kind = null, status = anyStatus} = filter.only
   const others = fieldsOf(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
@@ -76,7 +82,7 @@ function withColumns(filter: Filter): string {
   })
 }
 
-/** The same frame with further parameters that all its links keep, such as a past day. */
+/** Builds the list's controls with extra query parameters, such as a past date, that all their links preserve. */
 function frameWith(filter: Filter, directory: Directory, carried: [string, string][]): Frame {
   const {query, search, filters, chips, clear, chooseColumns} = makeFrame(filter, directory)
   const added = String(new URLSearchParams(carried))
@@ -91,10 +97,13 @@ function frameWith(filter: Filter, directory: Directory, carried: [string, strin
   }
 }
 
-/** `exported`: how many of the listed officials may be exported. `count`: open statistics and rosters. */
+/**
+ * The user's permissions on the list. `count` allows statistics and rosters, and `exported` is how many listed
+ * officials the user may export.
+ */
 type Can = {create: boolean; count: boolean; exported: number}
 
-/** `details` are the parameters of the further columns and filters. */
+/** Builds the staff list page. `details` holds the query parameters of the extra columns and filters. */
 export function officialsPage(
   read: OfficialsRead & {asked: MomentParams},
   can: Can,
@@ -140,7 +149,7 @@ export function officialsPage(
 const placeOn = (query: string, direction: 'before' | 'after', row: Pick<OfficialListRow, 'sortKey' | 'id'>): string =>
   `${officialsPath}?${query}${query === '' ? '' : '&'}${direction}=${cursorOf(row)}`
 
-/** `count` is null during a search by text, because the number is known only when all rows are read. */
+/** Builds the export links. `count` is null for a text search, whose total is known only after reading all rows. */
 const exportOf = (query: string, count: number | null, t: Translate) =>
   (['xlsx', 'csv'] as const).map((form) => ({
     href: `${officialsPath}/export.${form}${query === '' ? '' : `?${query}`}`,

@@ -47,7 +47,7 @@ export type OfficialsRead = {
 
 type Register = Pick<Deps, 'db' | 'keys'>
 
-/** One page of the officials that an ability reaches. It takes one query, and now and then the counts. */
+/** Loads one page of the officials whom the user may see. Runs one query, plus the counts when they are not cached. */
 export async function readOfficials({db, keys}: Register, ability: Ability, query: Query): Promise<OfficialsRead> {
   const directory = await unitDirectory(db)
   const filter = readFilter(query)
@@ -62,8 +62,8 @@ export async function readOfficials({db, keys}: Register, ability: Ability, quer
 }
 
 /**
- * The official with the national id that was searched for, if the reader may see his id; null if the text is no
- * national id.
+ * Finds the official whose national ID is the search text. Returns null if the text is not a national ID, matches no
+ * one, or the user may not see that ID.
  */
 async function byNationalId({db, keys}: Register, ability: Ability, filter: Filter, directory: Directory) {
   const read = readNationalId(filter.text)
@@ -112,7 +112,7 @@ export async function officialsToCorrect(db: Reader, ability: Ability, text: str
   return rows.filter((row) => can(ability, 'correct', 'Official', row)).slice(0, limit)
 }
 
-/** The number of officials that match a question, and the best way to read them. */
+/** Counts the officials that match a filter and chooses the fastest index strategy for reading them. */
 export async function readStrategy(db: Reader, scope: Scope, filter: Filter, narrowed: Narrowed) {
   const {shown, wide} = await size(db, scope, filter, narrowed)
   return {shown, wide, shelves: wide && narrowed.text !== '' ? await bucketsFor(db, narrowed.text) : null}
@@ -130,7 +130,7 @@ async function size(db: Reader, scope: Scope, filter: Filter, {units, own, only,
   return {shown: among + (aside ? 1 : 0), wide: isWide({units, isSearched: text !== ''}, among, reached, counts.total)}
 }
 
-/** The same page as of a past moment. The total is not counted. */
+/** Loads one page of officials as of a past date, without counting the total. */
 export async function readOfficialsOn(
   {db}: Pick<Deps, 'db'>,
   ability: Ability,
@@ -145,7 +145,9 @@ export async function readOfficialsOn(
   return {...page, rows: await namedThen(db, ability, page.rows, moment), filter, directory, total: null}
 }
 
-/** Readers who may know former names see the name of that time. Takes one query for a page. */
+/**
+ * Replaces current names with the names at a past date, where the user may see former names. Runs one query per page.
+ */
 async function namedThen(db: Reader, ability: Ability, rows: OfficialsRead['rows'], moment: Moment) {
   const entries = await nameEntriesOf(db, idsOf(rows))
   return rows.map((row) => {
@@ -157,7 +159,10 @@ async function namedThen(db: Reader, ability: Ability, rows: OfficialsRead['rows
   })
 }
 
-/** The question for a past moment: the reader's reach is that of today, the filter applies to that day. */
+/**
+ * Builds the list query for a past date. The user's scope applies to officials' current units, while the filter applies
+ * to their values on that date.
+ */
 export async function questionOn(
   db: Reader,
   scope: Scope,

@@ -95,7 +95,10 @@ export function officialRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Reads the usual page from the index. A search that finds nobody in service goes on among those who have left. */
+/**
+ * Loads a page of the list with its default columns and order. A search that finds no one in service is repeated to
+ * include former staff.
+ */
 async function readUsualPage(
   deps: Deps,
   ability: Ability,
@@ -114,7 +117,8 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const {ability, t} = reader
   const sentQuery = queryOf(ctx)
-  // Programs have always been given everybody, and a reader of no unit has only his own file.
+  // The default filter 'in service' is not applied for API clients, which have always received everyone, or for users
+  // who see only their own file.
   const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && reachesUnits(ability)
   const query = isDefaultStatus ? {...sentQuery, status: inService} : sentQuery
   const params = readMoment(query, reader.today)

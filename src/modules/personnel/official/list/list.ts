@@ -10,8 +10,9 @@ import type {Kind, OfficialListQuestion, Place} from '../search/index.ts'
 export const pageSize = 50
 
 /**
- * Everybody in these units (null: all units), and the reader himself. `nowOnly`: the reader may not know the former
- * names of all of them. `key` identifies the scope for as long as the program runs.
+ * The officials that a user may access: everyone in `units` (null means all units) and the user's `own` record.
+ * `nowOnly` is true if the user may not see the former names of some of them. `key` is a cache key, unique within the
+ * process.
  */
 export type Scope = {units: readonly string[] | null; own: string | null; nowOnly: boolean; key: number}
 
@@ -36,7 +37,8 @@ export function scopeOf(ability: Ability, action: 'read' | 'export' | 'correct')
 
 function readScope(ability: Ability, action: Action<'Official'>): Omit<Scope, 'key'> {
   const all = ability.rulesFor(action, 'Official')
-  // nobody may correct his own file; whoever lists officials to correct must leave out the reader himself
+  // Ignore the rule that forbids correcting one's own file; callers that list officials to correct must exclude the
+  // user themselves.
   const rules = action === 'correct' ? all.filter(({inverted}) => !inverted) : all
   if (rules.some((rule) => !rule.inverted && !rule.conditions)) return {units: null, own: null, nowOnly: false}
   const found = branchesOf(rules) ?? [{field: 'a rule of another form', values: []}]
@@ -49,17 +51,20 @@ function readScope(ability: Ability, action: Action<'Official'>): Omit<Scope, 'k
   return {units, own: values('id')[0] ?? null, nowOnly: units.some((id) => !known.has(id))}
 }
 
-/** The filter as given in the address. Empty values mean everything. `key` combines the unit and the kinds. */
+/**
+ * The staff list's filter, parsed from the URL. Empty values match everything. `key` is a cache key made from `unit`
+ * and `only`.
+ */
 export type Filter = {
   text: string
   unit: string
   only: Partial<Record<Kind, string>>
   key: string
-  /** The address expressly asks for those who have left too, whom a browser is not shown otherwise. */
+  /** Whether the URL explicitly includes former staff, whom the page hides by default. */
   isAnyStatus?: boolean
 }
 
-/** The names of the filters in the address. */
+/** The query parameter name of each staff list filter. */
 export const filterNames: Record<Kind, string> = {
   personnelType: 'kind',
   positionType: 'type',
@@ -86,7 +91,7 @@ export function readFilter(query: Query): Filter {
   return {text: single(query.q).trim(), unit, only, key, ...(query.status === anyStatus && {isAnyStatus: true})}
 }
 
-/** The filter as fields of an address, without those in `without`. */
+/** Converts a filter to query parameters, omitting the names in `without`. */
 export function fieldsOf({text, unit, only, isAnyStatus}: Filter, without: string[] = []): [string, string][] {
   const values = isAnyStatus ? {...only, status: anyStatus} : only
   const all: [string, string][] = [
@@ -97,14 +102,14 @@ export function fieldsOf({text, unit, only, isAnyStatus}: Filter, without: strin
   return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
 
-/** The place from which the page begins: after `after`, or back from `before`. */
+/** Parses the pagination cursor: the page runs forwards from `after`, or backwards from `before`. */
 export function readPlace(query: Query): {from: Place | null; back: boolean} {
   const before = single(query.before, longestCursor)
   const from = placeOf(before || single(query.after, longestCursor))
   return {from, back: from !== null && before !== ''}
 }
 
-/** A place as it is written in an address. */
+/** Encodes a position in the list as a pagination cursor for the URL. */
 export const cursorOf = ({sortKey, id}: Place): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
 
 function placeOf(cursor: string): Place | null {
@@ -117,7 +122,10 @@ export type Narrowed = Pick<OfficialListQuestion, 'units' | 'own' | 'only' | 'te
 /** The text to look for, without the title before a name, because titles are stored separately. */
 const soughtIn = (text: string): string => (text === '' ? '' : searchText(splitTitle(text)?.rest ?? ungrouped(text)))
 
-/** The scope narrowed to the filter: a unit with everything that belongs to it, and kinds. */
+/**
+ * Restricts the user's scope by the filter: to a unit with its subunits, to the chosen field values, and to the search
+ * text.
+ */
 export function narrow(scope: Scope, {text, unit, only}: Filter, directory: Directory): Narrowed {
   const shared = {only, text: soughtIn(text), nowOnly: scope.nowOnly}
   if (unit === '') return {...shared, units: scope.units, own: scope.own ? {id: scope.own, within: null} : null}
@@ -143,16 +151,15 @@ export function unitsWithin(directory: Directory, unit: string): string[] {
   return found
 }
 
-/** The cost of finding the first entry of a unit, measured in entries read along the way. */
+/** The cost of one index seek to a unit, expressed as a number of index entries scanned. */
 const seek = 16
 
 export type Reach = {units: readonly string[] | null; isSearched: boolean}
 
 /**
- * Whether to walk along all names. Such a walk passes people of other units, while a walk for each unit must first
- * find its place in the index. `shown` of `all` officials match the question, and `reached` are in its units. A text
- * is looked up on its shelves, unless the people in reach are fewer than a page would have to read on the shelves of
- * a frequent text.
+ * Whether to scan the index of all names, which passes over other units' staff, instead of seeking each unit
+ * separately. Of `all` officials, `reached` are in the queried units and `shown` match the filter. A text search uses
+ * the search buckets, unless the units have fewer people than one page would read from the buckets of a common term.
  */
 export function isWide({units, isSearched}: Reach, shown: number, reached: number, all: number): boolean {
   if (units === null) return true

@@ -1,4 +1,5 @@
-// The way on when the key file is lost for good: the register stays, and a workbook gives the national ids back.
+// Recovers from the permanent loss of the key file: the register is preserved, and national IDs are restored from a
+// workbook.
 
 import {adoptKeys, type Caller, canSome, type Deps, transact} from '#core'
 import {forbidden} from '#lib'
@@ -14,9 +15,9 @@ type Person = {firstName: string; surname: string; birthDate: string | null}
 const whoIs = ({firstName, surname, birthDate}: Person) => `${firstName} ${surname} ${birthDate}`
 
 /**
- * Takes the installation over to its present keys. National ids that can no longer be read are taken from a workbook,
- * where exactly one person there has the same name and birthday.
- * @returns how many were given back, and how many are still missing
+ * Switches the installation to its current encryption keys. A national ID that can no longer be decrypted is restored
+ * from the workbook if exactly one row has the same name and birth date.
+ * @returns how many IDs were restored (`given`) and how many are still `missing`
  */
 export async function adoptNewKeys(
   deps: Deps,

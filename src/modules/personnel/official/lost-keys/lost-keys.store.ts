@@ -10,5 +10,8 @@ export const storeNationalId = (
   sealed: Pick<OfficialTable, 'nationalIdSealed' | 'nationalIdIndex'>,
 ) => db.updateTable('official').set(sealed).where('id', '=', id).execute()
 
-/** Their files and rows cannot be opened any more; the next night deletes them. */
+/**
+ * Marks all imports as expired, because their files and rows can no longer be decrypted. The nightly job then deletes
+ * them.
+ */
 export const expireImports = (db: Writer, now: string) => db.updateTable('import').set({expiresAt: now}).execute()

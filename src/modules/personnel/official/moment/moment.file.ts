@@ -7,7 +7,7 @@ import type {Dated, PostingColumns} from '../../tables.ts'
 import type {DatedRows} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 
-/** What was true of an official at a moment. An empty unit or status is not known. */
+/** An official's values as of a past date. An empty unit or status means unknown. */
 export type OfficialThen = OfficialRow & {known: 'yes' | 'not-entered' | 'not-recorded'; asOf: Day}
 
 const noPost: PostingColumns = {

@@ -14,7 +14,7 @@ export async function namesBorneOn(db: Reader, ids: string[], on: Day): Promise<
   )
 }
 
-/** The names on a day of those officials who changed theirs afterwards. */
+/** Loads the names that officials had on a date, only for officials who changed their name afterwards. */
 export async function formerNameParts(db: Reader, ids: string[], on: Day): Promise<Map<string, Name>> {
   const names = new Map<string, Name>()
   for (const [id, entries] of await nameEntriesOf(db, ids)) {
@@ -28,7 +28,7 @@ export async function formerNameParts(db: Reader, ids: string[], on: Day): Promi
 export const formerOfficialNames = async (db: Reader, ids: string[], on: Day): Promise<Map<string, string>> =>
   new Map([...(await formerNameParts(db, ids, on))].map(([id, name]) => [id, fullName(name)]))
 
-/** Since when officials have had their present names, for those who changed theirs. */
+/** Loads the date on which each official took their current name, only for officials who have changed their name. */
 export async function officialsNamedSince(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {
   const since = new Map<string, Day>()
   for (const [id, entries] of await nameEntriesOf(db, ids)) {

@@ -5,7 +5,7 @@ import type {Moment} from '../../entry/entry.ts'
 
 type Field = {typed: string; day: Day | null; problem: {key: string; values?: Record<string, string | number>} | null}
 
-/** `moment` is null for today, with today's knowledge. */
+/** The parsed `asOf` and `knownOn` query parameters. `moment` is null if the page shows today's data. */
 export type MomentParams = {asOf: Field; knownOn: Field; moment: Moment | null}
 
 /**
@@ -33,7 +33,10 @@ export const momentFields = (moment: Moment | null): [string, string][] =>
     ? []
     : [['asOf', moment.asOf], ...(moment.knownOn === null ? [] : [['knownOn', moment.knownOn] as [string, string]])]
 
-/** `keep`: other fields of the address. `back`: the same page as of today. */
+/**
+ * Builds the form and banner for viewing a page as of a past date. `keep` holds other query parameters to preserve, and
+ * `back` is the URL of the current view.
+ */
 export function momentPage(
   {asOf, knownOn, moment}: MomentParams,
   {action, back, keep = []}: {action: string; back: string; keep?: {name: string; value: string}[]},
@@ -54,7 +57,7 @@ export function momentPage(
       open: asOf.problem !== null || knownOn.problem !== null,
     },
     banner: moment === null ? null : {text: bannerOf(moment, t), back},
-    // the form with the problem is at the end of a long page
+    // Invalid dates are also reported outside the form, which is at the end of a long page.
     unread: [asOf, knownOn].filter(({problem}) => problem !== null).map(({typed}) => t('entry.moment.unread', {typed})),
   }
 }

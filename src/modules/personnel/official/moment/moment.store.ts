@@ -24,7 +24,9 @@ const postingColumns = [
   'unitId',
 ] as const
 
-/** Those who had entered service by a day, with their posting and status on that day. */
+/**
+ * Filters officials to those who had entered service by a date, and applies their posting and status as of that date.
+ */
 export async function standingOn<Row extends Standing>(db: Reader, rows: readonly Row[], day: Day): Promise<Row[]> {
   const entered = rows.filter(({enteredOn}) => enteredOn <= day)
   const ids = idsOf(entered)
@@ -66,7 +68,10 @@ export async function postedOn(db: Reader, unitIds: readonly string[], day: Day)
   return standing.filter(({unitId, status}) => unitIds.includes(unitId) && status !== leftService)
 }
 
-/** The row of each official that applied on a day: the latest that had begun, as known today or on another day. */
+/**
+ * Loads each official's posting, salary or status row in force on a date, according to the register today or on
+ * `knownOn`.
+ */
 export async function holdingOn(db: Reader, table: DatedTable, ids: string[], day: Day, knownOn: Day | null = null) {
   const end = knownOn === null ? null : endOfDay(knownOn)
   const rows = await readInBatches(ids, (batch) =>
@@ -97,15 +102,18 @@ export type PostHeld = {
   status: string
   agencyId: string
   agency: string | null
-  /** These three are those of the register of posts; without a post there, the ministry is that of the agency. */
+  /**
+   * `ministry`, `department` and `administration` come from the position register. Without a registered position,
+   * `ministry` is the agency's ministry.
+   */
   ministry: string | null
   department: string | null
   administration: string | null
 }
 
 /**
- * Who these officials were on a day; on one before somebody entered service, who he is now. `pending`: what an order
- * that is not applied yet will change, by official.
+ * Loads each official's position and agency on a date, using current values for anyone who had not yet entered service.
+ * `pending` holds the changes of orders not yet applied, by official id.
  */
 export async function postsHeldOn(
   db: Reader,

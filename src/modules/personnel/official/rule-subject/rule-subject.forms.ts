@@ -9,7 +9,7 @@ import {evaluationPath, probationRule} from '../../probation/probation.ts'
 import {officialPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
 
-/** Finds the form that resolves a result about an official. */
+/** Finds the form on which a compliance result about an official can be resolved. */
 export const findOfficialForm: RuleSubject['mend'] = async (id, fact, context) => {
   const {deps, caller, ruleId, occurrence, isPast} = context
   const {ability, actor} = caller
@@ -28,7 +28,7 @@ export const findOfficialForm: RuleSubject['mend'] = async (id, fact, context) =
   const href =
     ruleId === probationRule ? `${evaluationPath(id)}?stage=${occurrence}` : `${officialPath(id)}/correction#f-${fact}`
   if (actor.officialId !== null || !canSome(ability, 'correct', 'Official')) return href
-  // An account that is tied to no file may not correct a file that has the account's name.
+  // An account that is not linked to an official may not correct a personnel file with the same name as the account.
   const row = await visibleOfficial(deps.db, ability, id)
   return {href, isAllowed: row !== undefined && can(ability, 'correct', 'Official', row)}
 }

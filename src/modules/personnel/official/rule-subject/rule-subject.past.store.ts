@@ -5,9 +5,9 @@ import type {OfficialRow} from '../official-row.ts'
 import {circumstanceFields, pickCircumstances} from './rule-subject.ts'
 
 /**
- * Keeps the former values of a file that is about to change, with the day until which they applied. A second change
- * on the same day does not add to them, because a slip corrected on the same day was never true. `id` is that of the
- * order line that makes the change.
+ * Archives an official's probation and absence values before a change, with the date until which they applied. A second
+ * change on the same day archives nothing, because a mistake corrected that day was never true. If an order makes the
+ * change, `id` is its entry's id.
  */
 export async function archiveCircumstances(
   db: Writer,
@@ -30,13 +30,15 @@ export async function archiveCircumstances(
   await db.insertInto('officialCircumstancePast').values(row).execute()
 }
 
-/** Removes the former values that an order kept, once that order is undone. */
+/** Marks archived probation and absence values as superseded when the order that archived them is undone. */
 export const supersedeCircumstances = (db: Writer, ids: string[], now: string) =>
   inBatches(ids, (batch) =>
     db.updateTable('officialCircumstancePast').set({supersededAt: now}).where('id', 'in', batch).execute(),
   )
 
-/** The former values by official, in order of day. Officials without any are left out. */
+/**
+ * Loads the archived probation and absence values of each official, in date order. Officials without any are left out.
+ */
 export async function pastCircumstances(db: Reader, officialIds: string[]) {
   const found = await readInBatches(officialIds, (batch) =>
     db

@@ -33,7 +33,9 @@ const retirementDayTerm: Term = {
   compute: ({birthDate, age}) => retirementDay(birthDate as Day, age as number),
 }
 
-/** The evaluations that are needed after one extension. */
+/**
+ * A rule term that adds one to a parameter, giving the number of evaluations required after one extension of probation.
+ */
 const oneMore: Term = {
   gives: 'int',
   params: {than: {from: 'parameter', type: 'int'}},
@@ -126,8 +128,8 @@ export const official: Subject = {
 }
 
 /**
- * Probation and absence have no dated rows. What they were on a past day follows from the former values that each change
- * has kept.
+ * The probation and absence fields of an official. They have no dated rows, so their past values come from the archive
+ * written at each change.
  */
 export const circumstanceFields = [
   'onProbationSince',
@@ -142,7 +144,10 @@ export const circumstanceFields = [
 export type Circumstances = Pick<OfficialTable, (typeof circumstanceFields)[number]>
 export type PastCircumstances = Circumstances & Pick<CircumstancePastTable, 'untilDay'>
 
-/** Null means that the number, or the answer, is not known for that day. */
+/**
+ * An official's probation and absence values on a past date. The evaluation count and the extension flag are null if
+ * unknown for that date.
+ */
 export type CircumstancesThen = Omit<Circumstances, 'probationEvaluations' | 'probationExtended'> & {
   probationEvaluations: number | null
   probationExtended: number | null
@@ -159,8 +164,8 @@ export const pickCircumstances = (row: Circumstances): Circumstances => ({
 })
 
 /**
- * `past` must be in order of day. A start that was recorded later counts from its own day, with what was learnt
- * since.
+ * Reconstructs the probation and absence values on a date from the archive `past`, which must be in date order. A
+ * period recorded late counts from its actual start date, with any details added since.
  */
 export function circumstancesOn(past: readonly PastCircumstances[], today: Circumstances, day: Day): CircumstancesThen {
   const states: Circumstances[] = [...past.filter(({untilDay}) => untilDay > day), today]
@@ -180,14 +185,14 @@ export function circumstancesOn(past: readonly PastCircumstances[], today: Circu
 }
 
 /**
- * If there were none later, there were none then. Otherwise nobody knows how many there were on a day before they
- * were recorded.
+ * Infers a past count from a later value. A later zero implies zero; any other value is unknown (null) unless it was
+ * already recorded on that date.
  */
 const knownThen = (later: number, asRecorded: boolean): number | null => (asRecorded || later === 0 ? later : null)
 
 /**
- * The first and the last state that describe what had begun by this day and had not ended. The last is the most
- * accurate.
+ * Finds the first and last recorded states of the absence or probation that was running on a date. The last state is
+ * the most accurate.
  */
 function spellOn(states: readonly Circumstances[], since: 'absentSince' | 'onProbationSince', day: Day) {
   const begun = states.findIndex((state) => state[since] !== null && state[since] <= day)

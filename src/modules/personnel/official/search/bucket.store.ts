@@ -5,16 +5,16 @@ import type {OfficialTable} from '../../tables.ts'
 type Bucketed = Pick<OfficialTable, 'shelf' | 'searchText'>
 
 /**
- * `bucketsFor` finds the shelves with somebody whose searched text may contain a part; `writeBuckets` must run at the
- * end of a transaction.
+ * The search index of officials. `bucketsFor` finds the buckets that may contain a match for a search term, and
+ * `writeBuckets` must run at the end of a transaction.
  */
 const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = officialIndex
 
 export {bucketsFor, bucketsForAll, writeBuckets}
 
 /**
- * Notes the officials that a transaction writes, so that the search finds them. `writeBuckets` must follow. `before`
- * are their old rows.
+ * Queues search index updates for the officials that a transaction writes; `writeBuckets` must run afterwards. `before`
+ * holds their old rows.
  */
 export async function noteBucketed(
   db: Writer,

@@ -3,13 +3,13 @@
 import type {Buckets} from '#core'
 
 /**
- * Seven bits for each of the first three letters of a sort key. The last eight bits spread names with the same
- * beginning.
+ * A bucket number has seven bits for each of the first three letters of the sort key, then eight hash bits that spread
+ * out names with the same prefix.
  */
 const letterBits = 7
 const spreadBits = 8
 
-/** The range of names that a shelf belongs to. Everybody in a lower range comes before. */
+/** Returns the name prefix part of a bucket number. All names with a lower prefix sort earlier. */
 export const rangeOf = (bucket: number): number => bucket >> spreadBits
 
 export function bucketOf(sortKey: string): number {
@@ -21,13 +21,12 @@ export function bucketOf(sortKey: string): number {
   return (range << spreadBits) | ((spread ^ (spread >>> spreadBits)) & 0xff)
 }
 
-/** The possible sizes of a batch. There are few of them, so that there are few different statements. */
+/** The allowed batch sizes. Having few sizes keeps the number of distinct SQL statements small. */
 const lots = [64, 128, 256, 512, 1024]
 
 /**
- * Splits buckets into batches, each of which comes before the next in name order; buckets of the same range stay
- * together. The first batch is as small as a page may need, and the following ones are larger. A batch is filled up
- * by repeating its last shelf.
+ * Splits search buckets into batches in name order, keeping buckets with the same name prefix together. Batches start
+ * small and grow, and each is padded to an allowed size by repeating its last bucket.
  */
 export function* lotsOf(
   buckets: Buckets,

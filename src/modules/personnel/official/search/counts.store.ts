@@ -22,7 +22,7 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
   const rows = await part(0)
     .unionAll(part(1).where('isElsewhere', '=', 1))
     .execute()
-  // the index counts those who serve elsewhere among those who left, so they are taken off there
+  // The index counts officials serving elsewhere as having left, so subtract them from that count.
   const cells = rows.flatMap(({movers, ...cell}): Cell[] =>
     Number(movers) === 1
       ? [
@@ -42,7 +42,9 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
   return {byUnit, total}
 })
 
-/** The cell that an official is counted in. */
+/**
+ * Finds the combination of unit, staff category, position type, level and status under which an official is counted.
+ */
 export const cellOf = cached(async (db, id: string): Promise<Cell | null> => {
   const row = await db
     .selectFrom('official')
@@ -54,7 +56,10 @@ export const cellOf = cached(async (db, id: string): Promise<Cell | null> => {
 
 const cachedSum = cacheFor<Counts, number>(10_000)
 
-/** The number of officials of these kinds in these units (null: all units). `key` identifies the question. */
+/**
+ * Sums the officials who match `only` in these units (null means all units). `key` is the cache key for these
+ * arguments.
+ */
 export const sumOf = (
   counts: Counts,
   key: string,

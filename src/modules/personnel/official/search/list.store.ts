@@ -1,5 +1,5 @@
-// The list of officials is the most visited page. Its statements are written by hand, one for each form of the
-// question, so that every page costs one walk along an index in name order, however far down the list it is.
+// Queries for the staff list, the most visited page. The SQL is written by hand for each query shape, so that any page
+// costs one index scan in name order, however far down the list it is.
 
 import {type SqlBool, sql} from 'kysely'
 import {askTexts, type Buckets, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
@@ -31,8 +31,8 @@ export type OfficialListQuestion = {
   /** The units whose people are shown; null for all units. */
   units: readonly string[] | null
   /**
-   * The reader himself, who is added unless one of the units is his. With `within`, only if he belongs to one of
-   * those.
+   * The user's own record, which is added if `units` does not already cover it. With `within`, it is added only if it
+   * belongs to one of those units.
    */
   own: {id: string; within: readonly string[] | null} | null
   only: Partial<Record<Kind, string>>
@@ -40,21 +40,19 @@ export type OfficialListQuestion = {
   text: string
   /** Whether the search leaves out former names. */
   nowOnly?: boolean
-  /** The only shelves where this text can be found (see `shelf.ts`); null to look through everybody. */
+  /** The search buckets that may contain `text` (see `bucket.ts`), or null to scan all officials. */
   shelves?: Buckets | null
-  /** The place to go on from, in either direction; null for the beginning. */
+  /** The pagination cursor to continue from, in either direction, or null for the first page. */
   from: Place | null
   back: boolean
   limit: number
-  /**
-   * Whether to walk the index of all names instead of that of each unit, which is faster if most officials are shown.
-   */
+  /** Whether to scan the index of all names instead of each unit's index. This is faster if most officials match. */
   wide: boolean
 }
 
 /**
- * What a list shows of each official: his present row, or rows of a past day joined to it. Each `?` takes the value
- * at its place.
+ * The SQL fragments that define a list's rows: either an official's current row, or that row joined to the rows of a
+ * past date. Each `?` is bound to the corresponding item of `values`.
  */
 type View<R> = {
   name: string
@@ -62,8 +60,7 @@ type View<R> = {
   kinds: Record<Kind, string>
   joins: Written
   /**
-   * A further condition. `leads`: it concerns the joined rows and leaves few officials, so it comes before any other
-   * index.
+   * An additional SQL condition. `leads` means that it is selective on the joined rows, so no other index is forced.
    */
   where: Written & {leads: boolean}
 }
@@ -73,14 +70,14 @@ type Conditions = Pick<View<Place>, 'kinds' | 'where'>
 
 const nothing = {text: '', values: []}
 
-/** `statusOf` in SQL. */
+/** The SQL equivalent of `resolveOfficialStatus`. */
 const statusSql = (table: string, isElsewhere: string) =>
   `(case when ${table}.status = '${leftService}' and ${isElsewhere} = 1 then '${servesElsewhere}' else ${table}.status end)`
 
 /** The space that `fullName` writes after an English title. */
 const spaceAfterTitle = `case when official.title in ('${englishTitles.join("', '")}') then ' ' else '' end`
 
-/** The columns of today's row. */
+/** The SQL expressions for the list's columns, read from an official's current row. */
 export const columns = {
   id: 'official.id',
   name: `concat(official.title, ${spaceAfterTitle}, official.first_name, ' ', official.surname)`,
@@ -89,7 +86,7 @@ export const columns = {
   positionTitle: 'official.position_title',
   positionType: 'official.position_type',
   positionLevel: 'official.position_level',
-  // asked apart, and only about those who are gone, because the indexes of lists do not hold it
+  // The list indexes do not contain `is_elsewhere`, so a subquery reads it, and only for officials who have left.
   status: statusSql('official', '(select whole.is_elsewhere from official whole where whole.id = official.id)'),
   unitId: 'official.unit_id',
   sortKey: 'official.sort_key',
@@ -103,11 +100,11 @@ export const ofToday: View<OfficialListRow> = {
   where: {...nothing, leads: false},
 }
 
-/** A page of rows in name order, plus one more if there is a next page. Going back, in reverse order. */
+/** Loads up to `limit` officials in name order, or in reverse order when paging backwards. */
 export const listOfficials = (db: Reader, question: OfficialListQuestion): Promise<OfficialListRow[]> =>
   listAs(db, question, ofToday)
 
-/** The same with the columns of a view. */
+/** Loads a page of officials in name order, with the columns and joins that `view` defines. */
 export async function listAs<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
   if (question.units?.length === 0 && question.own === null) return []
   const {shelves: buckets} = question
@@ -125,8 +122,8 @@ function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: 
   const isInService = question.only.status === inService
   const only = kinds.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
   const walks = walksOf(question)
-  // MariaDB builds a union completely, and shelves are in no order. So only keys are collected first, and whole rows
-  // are read for those shown.
+  // MariaDB materialises a whole union, and search buckets are unordered. In those cases, select only the keys first,
+  // then read full rows for the page.
   const isGathered = Boolean(buckets) || (walks.length > 1 && isServer(db))
   const joinsEarly = !isGathered || view.where.leads || only.length > 0 || isInService
   const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${isInService}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
@@ -152,7 +149,7 @@ function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: 
   return askTexts(db, query, isGathered ? [...values, ...view.joins.values] : values)
 }
 
-/** One walk along an index. `where` is called only when the statement is built, once for each form of question. */
+/** One index scan in the list query. `where` is called only when the SQL is built, once per query shape. */
 type Walk = {index: string | null; where: () => string[]; values: Iterable<unknown>}
 
 const byName = 'official_by_name'
@@ -183,7 +180,9 @@ function ownWalk({id, within}: NonNullable<OfficialListQuestion['own']>, units: 
 
 const marks = ({length}: {length: number}): string => Array(length).fill('?').join(', ')
 
-/** Former names are stored after a space, so a current name is found before it. */
+/**
+ * An SQL condition that limits a match to the current name, which comes before the space that introduces former names.
+ */
 const beforeFormer = "between 1 and instr(concat(official.search_text, ' '), ' ')"
 
 /** Officials whose present name, position title or position number contains the text. */
@@ -209,21 +208,20 @@ function sharedValues({only: chosen, text, from}: OfficialListQuestion, only: Ki
   return values
 }
 
-/** The official with a national id, by its index value. */
+/** Finds an official by the blind index of their national ID. */
 export const officialByIndex = (db: Reader, index: string) =>
   db.selectFrom('official').select(['id', 'unitId']).where('nationalIdIndex', '=', index).executeTakeFirst()
 
-// The list of officials as of a past moment. It is read in name order like that of today, and each row is joined to
-// the posting and status of that time. Whom a reader may see still depends on the units of today.
 
-/** A row of the list. What is not known for that day is null. */
+/** A row of the staff list as of a past date. Values unknown for that date are null. */
 export type OfficialThenRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
   unitId: string | null
   status: string | null
 }
 
 /**
- * `units` and `own` are the reader's reach today. `within` are the units in which somebody worked then; null for any.
+ * A query for the staff list as of a past date, which joins each official to the posting and status of that date.
+ * `units` and `own` are the user's current scope. `within` filters by the unit on that date; null means any unit.
  */
 export type ThenQuestion = OfficialListQuestion & {within: readonly string[] | null}
 
@@ -259,7 +257,7 @@ export function viewOf({asOf, knownOn}: Moment, within: readonly string[] | null
     and (dated.valid_from is null or dated.valid_from <= ?) order by dated.valid_from desc, dated.id desc limit 1)`
   const there = end === null ? 'official.entered_on <= ?' : 'official.entered_on <= ? and official.created_at < ?'
   const units = within ? `(${within.map(() => '?').join(', ')})` : ''
-  // narrows it first, by an index, to those who were ever posted there
+  // First use an index to narrow the search to officials who were ever posted to these units.
   const stood = ` and official.id in (select ever.official_id from official_posting ever where ever.unit_id in ${units})
     and posting.unit_id in ${units}`
   return {

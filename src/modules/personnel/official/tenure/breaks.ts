@@ -8,8 +8,8 @@ export type Break = {from: Day | null; backOn: Day | null}
 type Status = StoredStatus & {validFrom: Day | null}
 
 /**
- * The breaks after the entry into service, earliest first. `statuses` must be valid rows, also earliest first.
- * With `servesElsewhere` as `away`, the times at other offices, which are no breaks.
+ * Lists the breaks in service after the first appointment, earliest first. `statuses` must be valid rows, earliest
+ * first. Pass `servesElsewhere` as `away` to list the periods at other offices instead, which are not breaks.
  */
 export function breaksOf(enteredOn: Day, statuses: readonly Status[], away = leftService): Break[] {
   const breaks: Break[] = []
@@ -23,7 +23,10 @@ export function breaksOf(enteredOn: Day, statuses: readonly Status[], away = lef
   return breaks.filter(({from, backOn}) => backOn === null || (backOn > enteredOn && backOn !== from))
 }
 
-/** The same from the rows of a file, which come latest first and include corrected and future ones. */
+/**
+ * Lists the breaks in service from a personnel file's status rows, which are sorted newest first and include superseded
+ * and future rows.
+ */
 export const breaksInFile = (
   enteredOn: Day,
   rows: readonly (Status & {supersededAt: string | null; pending: number})[],
@@ -41,8 +44,8 @@ export const breaksSince = (since: Day, breaks: readonly Break[]): Break[] =>
   breaks.filter(({backOn}) => backOn === null || backOn > since)
 
 /**
- * The day from which an unbroken time would be as long as the time served since a day. A period whose end is not known
- * counts as nothing. A break that still lasts is left to the caller.
+ * Returns the start date of service moved forward by the length of all completed breaks. A period of service with an
+ * unknown end counts as zero. The caller must handle an ongoing break.
  */
 export function countedFrom(since: Day, breaks: readonly Break[]): Day {
   let start = since

@@ -3,7 +3,10 @@ import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
 import {atWork, leftService} from '../official-status.ts'
 
-/** A period, including both days, in which none of this changed. `works` is false during study leave and suspension. */
+/**
+ * A period, inclusive of both dates, in which an official's unit, position and status did not change. `works` is false
+ * during study leave and suspension.
+ */
 export type Leg = {
   from: Day
   to: Day
@@ -20,9 +23,9 @@ const directingTypes = ['บริหาร', 'อำนวยการ']
 const working = [atWork, 'ช่วยราชการ']
 
 /**
- * The periods of everybody of a kind of staff who works in these units today or has moved out from them. With
- * `directing`, those of everybody who ever held a directing post there. Takes two queries, however many officials there
- * are. Days out of service or elsewhere are left out.
+ * Loads the service periods of all officials of a staff category who work in these units or have moved out of the
+ * province from them. With `directing`, selects instead everyone who ever held a managerial or executive position
+ * there. Days out of service or elsewhere are omitted. Always runs two queries.
  */
 export async function legsBetween(db: Reader, which: Which, from: Day, to: Day): Promise<Map<string, Leg[]>> {
   if (which.unitIds.length === 0) return new Map()
@@ -40,7 +43,7 @@ export async function legsBetween(db: Reader, which: Which, from: Day, to: Day):
 type Posted = {validFrom: Day | null; unitId: string; positionType: string | null; positionLevel: string | null}
 type Stood = {validFrom: Day | null; status: string}
 
-/** A row applies until the next one begins. Both lists must be in order of day. */
+/** Splits a date range into service periods at each change of posting or status. Both lists must be in date order. */
 function legsOf(postings: readonly Posted[], statuses: readonly Stood[], from: Day, to: Day): Leg[] {
   const begins = [from, ...[...postings, ...statuses].flatMap(({validFrom}) => validFrom ?? [])]
     .filter((day) => day >= from && day <= to)
@@ -49,7 +52,7 @@ function legsOf(postings: readonly Posted[], statuses: readonly Stood[], from: D
   const holding = <Row extends {validFrom: Day | null}>(rows: readonly Row[], day: Day) =>
     rows.findLast(({validFrom}) => validFrom === null || validFrom <= day)
   return days.flatMap((day, at): Leg[] => {
-    // before his first row, an official counts as being in the post that it names
+    // The earliest posting also applies to any time before its start date.
     const posting = holding(postings, day) ?? postings[0]
     const status = holding(statuses, day)?.status ?? atWork
     if (!posting || status === leftService) return []
@@ -117,16 +120,20 @@ const statusesOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: 
     .orderBy('officialStatus.id')
     .execute()
 
-/** Ranks the holders of posts that direct a unit: the highest number directs it. 0 for all other posts. */
+/**
+ * Ranks executive and managerial positions; the holder of the highest rank heads the unit. Returns 0 for all other
+ * positions.
+ */
 export const directingRank = ({positionType, positionLevel}: Pick<Leg, 'positionType' | 'positionLevel'>): number =>
   directingTypes.includes(positionType ?? '')
     ? (positionType === 'บริหาร' ? 2 : 0) + (positionLevel === 'สูง' ? 2 : 1)
     : 0
 
-// Where people work, and until when those who left did. For modules that must know whether somebody belongs to the
-// province.
 
-/** `until`: the last day of service; null while somebody is in service, or if that day is not known. */
+/**
+ * Where and when an official serves or served in the province. `until` is the last date of service, or null if the
+ * official still serves or that date is unknown.
+ */
 export type Tenure = {unitName: string; since: Day; serves: boolean; until: Day | null}
 
 export async function tenureOf(db: Reader, officialIds: readonly string[]): Promise<Map<string, Tenure>> {

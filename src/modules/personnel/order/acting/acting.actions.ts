@@ -1,4 +1,4 @@
-// Checks acting orders against the current data, and gives the power when an order takes effect.
+// Validates acting and delegation orders, and creates their mandates when they are issued.
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import {endByOrder, giveByOrder, mandatesBetween} from '#services/mandates'
@@ -9,7 +9,10 @@ import {undoes, writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {actsAs, lastDay, overlapProblems, powerOf} from './acting.ts'
 
-/** The problems by line id. Takes two queries, however many lines there are. */
+/**
+ * Checks the entries of an acting or delegation order for overlapping mandates, and returns the problems by entry id.
+ * Runs two queries, however many entries there are.
+ */
 export async function actingProblems(
   db: Reader,
   order: OrderTable,
@@ -22,7 +25,8 @@ export async function actingProblems(
   const accounts = await accountsOf(db, acting)
   const unitIds = acting.flatMap(({toUnitId}) => toUnitId ?? [])
   const others = (await mandatesBetween(db, unitIds, order.effectiveOn, '9999-12-31')).filter(
-    // this order's own power may be recorded already, and a power it corrects stands until the order takes effect
+    // Ignore this order's own mandates, which may already exist, and those of the order it corrects, which last until
+    // it takes effect.
     ({orderId}) => orderId === null || (orderId !== order.id && orderId !== order.correctsOrderId),
   )
   for (const line of acting) found.set(line.id, problemsOfLine(line))
@@ -60,10 +64,9 @@ async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise
 }
 
 /**
- * Records the mandates of an order that is issued. Each begins and ends on its own days, whenever the order itself is
- * applied. What the province decided is in force at once. What one person recorded from a paper, and what somebody
- * decided in his own favour, must be confirmed by a second person. An order that undoes another ends the power that
- * the other gave.
+ * Creates the mandates of an issued order; each has its own start and end dates, whenever the order is applied. A
+ * mandate approved in Mukda needs no confirmation. A second person must confirm a mandate that was recorded from paper
+ * or approved by its own holder. A correcting or cancelling order ends the original order's mandates.
  */
 export async function givePower(tx: Tx, order: OrderTable): Promise<void> {
   if (undoes(order.kind)) await endByOrder(tx, order.correctsOrderId ?? '', order.effectiveOn)
@@ -76,7 +79,7 @@ export const citedAs = (order: OrderTable) => ({
   orderedOn: order.orderedOn ?? order.effectiveOn,
 })
 
-/** Records the mandates of some lines. */
+/** Creates the mandates for the given entries of an order. */
 export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly OrderLineTable[]): Promise<void> {
   const acting = lines.filter(({action}) => actsAs(action) !== null)
   if (acting.length === 0) return
@@ -91,7 +94,7 @@ export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly Ord
     const power = powerOf(line)
     const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
-    // papers can be recorded in his name at once, with or without an account
+    // Alert the oversight officers: documents can now be recorded as signed by this official, even without an account.
     if (power && power.office !== 'unit-head' && deciders === null)
       await alertOverseers(tx, line.officialId, 'official.alert.acts', [power.office], {orderId: order.id})
     if (!kind || !power || !row || !accountId || line.toUnitId === null) continue
@@ -124,7 +127,7 @@ async function decidersOf(db: Reader, decisionId: string | null): Promise<(strin
   return rows.map(({signedBy}) => signedBy)
 }
 
-/** Whether whoever approved this paper did so on delegated power, which cannot be delegated further. */
+/** Whether a request was approved under delegated authority, which cannot be delegated further. */
 export async function decidedByDelegate(db: Reader, decisionId: string): Promise<boolean> {
   const step = await db
     .selectFrom('decisionStep')

@@ -1,4 +1,4 @@
-// The panel on the page of a unit or an official: who decides in place of a unit's head, today, soon and before.
+// The panel on a unit's or official's page that lists current, upcoming and past mandates to act for a head.
 import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
 import {lastDayOf, type MandateRow, type MandateState, mandatePath, mandateState, mandatesOf} from '#services/mandates'
 import type {Lang} from '#thai'
@@ -8,8 +8,8 @@ import {secretOrders} from '../list/list.store.ts'
 type Of = {unitId: string} | {officialId: string}
 
 /**
- * Everybody in the office is told who acts for whom, so all of them may see it here. A secret order appears only to
- * those who may read its power or who keep the orders.
+ * Builds the panel of mandates for a unit or an official. All staff may see it, because acting appointments are
+ * announced. A mandate from a secret order is shown only to users who may read that mandate or draft orders.
  */
 export async function actingPanel(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
@@ -26,7 +26,7 @@ export async function actingPanel(
   const known = rows
     .map((row) => ({row, readable: can(ability, 'read', 'Mandate', row), state: mandateState(row, clock.today())}))
     .filter(({row, readable}) => readable || canDraft || (belongs && !secret.has(row.orderId ?? '')))
-    // a power that nobody confirmed never took effect
+    // Omit mandates that were never confirmed, because they never took effect.
     .filter(({row, state}) => state !== 'waiting' && (row.awaitsSecond === 0 || row.confirmedAt !== null))
   const t = translator(lang)
   const items = known.map((each) => itemOf(each, of, unitName, t))

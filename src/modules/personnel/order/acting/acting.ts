@@ -19,19 +19,22 @@ const actingKinds = {
 export const actsAs = (action: string): MandateKind | null =>
   (actingKinds as Record<string, MandateKind>)[action] ?? null
 
-/** The power that a line of an acting order gives. No matters or no agencies means all those of the office. */
+/**
+ * The authority that an entry of an acting or delegation order grants. An empty `matters` or `agencies` list means all
+ * those of the office.
+ */
 export type Power = {
   office: Office
   position: string
   matters: string[]
-  /** In satang; null for no limit. */
+  /** The maximum amount that the holder may approve, in satang, or null for no limit. */
   limit: number | null
   agencies: string[]
 }
 
 export type ActingLine = Input<ReturnType<typeof actingFields>>
 
-/** Turns it into a line like those of other orders, with the power in its details. */
+/** Converts the input of the acting form to an ordinary order entry, with the granted authority in `details`. */
 export const lineOfActing = ({
   officialId,
   toUnitId,
@@ -43,7 +46,7 @@ export const lineOfActing = ({
 export const powerOf = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Power | null =>
   actsAs(action) === null || details === null ? null : readJson<Power>(details)
 
-/** The last day of the power, which is never after the last day of service. Null for no end. */
+/** Returns the end date of a mandate, capped at the official's last day of service, or null if it has no end. */
 export function lastDay(
   {untilOn}: Pick<OrderLineTable, 'untilOn'>,
   {retiresOn}: Pick<OfficialRow, 'retiresOn'>,
@@ -53,7 +56,7 @@ export function lastDay(
   return untilOn < service ? untilOn : service
 }
 
-/** A mandate for the same office that overlaps with this one. */
+/** An existing mandate whose period overlaps that of a new mandate. */
 export type Other = {
   kind: MandateKind
   office: Office
@@ -63,7 +66,10 @@ export type Other = {
   toDay: Day | null
 }
 
-/** Only one person at a time may act for a head, and power is delegated only once to the same person. */
+/**
+ * Checks a new mandate against overlapping mandates. Only one person at a time may act for a head, and an office's
+ * authority is delegated only once to the same person.
+ */
 export function overlapProblems(
   kind: MandateKind,
   office: Office,
@@ -78,7 +84,7 @@ export function overlapProblems(
   return clash ? [{key: 'order.problem.actingAlready', values: {order: clash.orderNumber, from: clash.fromDay}}] : []
 }
 
-/** The power in words: of which office and unit, and the post under which its holder signs. */
+/** Describes the authority that an entry grants: the office, the unit and the position under which the holder signs. */
 export function powerText(line: Pick<OrderLineTable, 'action' | 'details'>, unit: string, t: Translate): string | null {
   const power = powerOf(line)
   return (

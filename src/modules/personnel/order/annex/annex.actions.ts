@@ -35,8 +35,6 @@ import {
 } from './annex.ts'
 import {annexPeople} from './people.store.ts'
 
-// The annex as offices type it. It shows the old place beside the new one, so a column is read as the new one only
-// where its heading says so, or its sender does.
 
 type ColumnSpec = Omit<Column<ReadField>, 'field' | 'heading'>
 
@@ -45,7 +43,10 @@ const post = '(?:ชื่อ)?ตำแหน่ง(?:ในสายงาน|
 const place = `${office}(?:และ)?${post}|${post}(?:และ)?${office}`
 const anew = '(?:ใหม่|(?:ที่|หลัง)(?:ได้รับ|ให้|รับ|ไป)?(?:การ)?(?:ย้าย|โอน|เลื่อน|(?:บรรจุและ)?แต่งตั้ง|บรรจุ|ช่วยราชการ)(?:ไป|ใหม่)?)'
 
-/** The heading says that it is the new one, or its group does. Alone it may be either. */
+/**
+ * Builds the heading patterns for a column of new values. Annexes show old and new values side by side, so the heading
+ * or its group must say 'new'; the user is asked about a heading that does not.
+ */
 const ofNew = (what: string, ...others: string[]) => ({
   also: [new RegExp(`^(?:${what})${anew}$|^(?:${place}|${post}|${office})?${anew}(?:${what})$`), ...others],
   perhaps: new RegExp(`^(?:${what})$`),
@@ -54,7 +55,10 @@ const ofNew = (what: string, ...others: string[]) => ({
 const beginsPost = /(?<!\S)(?:นัก|เจ้า|นาย|ผู้|หัวหน้า|พนักงาน|ปลัด(?!กระทรวง)|นิติกร|พยาบาล|เภสัชกร|ทันตแพทย์|วิศวกร)/
 const beginsUnit = /(?<!\S)(?:สำนัก|สนง|ที่ทำการ|ที่ว่าการ|กลุ่ม|ฝ่าย|หน่วย|ศูนย์|กอง|กรม|กระทรวง|โรงพยาบาล)/
 
-/** Office and post in either order. A post that no word gives away is the last line. */
+/**
+ * Splits a cell into office and position, in either order. If no keyword marks the position, the last line is taken as
+ * the position.
+ */
 function splitPlace(cell: string, unit: Vocabulary) {
   const text = cell
     .split(/[\r\n/]/)
@@ -72,7 +76,7 @@ const splitTitle: NonNullable<ColumnSpec['split']> = (text, beside) => {
   return parts && {toPositionTitle: parts.title, toPositionLevel: parts.level}
 }
 
-/** `คงเดิม` says what an empty cell does. */
+/** Wraps a cell splitter so that `คงเดิม` ('unchanged') and similar wording is read as an empty cell. */
 const unlessAsBefore =
   (field: ReadField, split: ColumnSpec['split']): NonNullable<ColumnSpec['split']> =>
   (text, beside) =>
@@ -128,7 +132,10 @@ export function annexForm({headings, required}: Columns<AnnexField>, units: read
 
 export const annexSubject = 'OrderAnnex'
 
-/** `present`: rows that are in the draft already, exactly as written. Each `row` is a place. */
+/**
+ * The rows of an annex workbook, grouped by outcome. `present` holds rows that are already in the draft unchanged. Each
+ * `row` is a row's position in the workbook.
+ */
 export type CheckedAnnex = {
   accepted: TakenRow[]
   present: TakenRow[]
@@ -136,7 +143,9 @@ export type CheckedAnnex = {
 }
 export type TakenRow = {row: number; name: string; line: OrderLineTable; warning: LineWarning | undefined}
 
-/** Checks each row like a line that is added by hand, and like an order before it is proposed. */
+/**
+ * Validates each row of an annex, with the checks for a manually added entry and those for an order before submission.
+ */
 export async function checkAnnex(
   sight: Sight,
   keys: Pick<Keys, 'index'>,
@@ -206,7 +215,10 @@ const hasSameContent = (line: OrderLineTable, other: OrderLineTable | undefined)
   other !== undefined &&
   Object.entries(line).every(([name, value]) => ownOfLine.has(name) || value === other[name as keyof OrderLineTable])
 
-/** @throws Refusal conflict when this kind of order takes no list */
+/**
+ * Returns the annex columns for an order.
+ * @throws Refusal `conflict` if this type of order does not accept a workbook
+ */
 export async function columnsOf(db: Reader, order: OrderTable) {
   const action = await actionOf(db, order)
   const columns = action && annexColumns(action)
@@ -219,7 +231,10 @@ export async function formOf(db: Reader, order: OrderTable) {
   return annexForm(await columnsOf(db, order), units)
 }
 
-/** An annex is kept with its draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
+/**
+ * Builds the upload handler for an annex workbook, which is stored with its draft order.
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if the order is no longer a draft
+ */
 export async function annexIntake(
   {db}: Deps,
   {actor, ability}: Caller,
@@ -240,7 +255,10 @@ export async function annexIntake(
   }
 }
 
-/** It follows from what was read, because an answer that a colleague gives for another file changes that too. */
+/**
+ * Calculates an annex's version from its parsed rows, because a colleague's saved import choice for another file can
+ * change how this file is parsed.
+ */
 export function versionOf({rows}: Table<ReadField>): number {
   const read = rows.filter(({problems}) => problems.length === 0).map(({values}) => values)
   return 1 + (Number.parseInt(markOf(JSON.stringify(read)).slice(0, 12), 16) % 1_000_000)

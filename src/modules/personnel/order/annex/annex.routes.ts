@@ -58,7 +58,7 @@ function sendAnnexPage(
   return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), form, t), sent}
 }
 
-/** So many doubtful rows are spelt out where they are confirmed. */
+/** The maximum number of row warnings listed in the confirmation dialog. */
 const maxNamed = 10
 
 type Seen = {
@@ -156,9 +156,11 @@ const describeLine = ({line}: TakenRow, directory: Directory, t: Translate): str
     .filter(Boolean)
     .join(' · ') || t(`order.kind.${line.action}`)
 
-// An example workbook for an annex: the headings for this kind of order, and two invented officials to overwrite.
 
-/** The ids have a valid check digit, but begin with 9, which is never issued. */
+/**
+ * The first fictitious official of the example workbook. The national ID has a valid check digit but begins with 9,
+ * which is never issued.
+ */
 const first: Record<AnnexField, WrittenCell> = {
   otherOffice: 'สำนักงานจังหวัดนครพนม',
   nationalId: '9-0000-00000-01-2',
@@ -200,7 +202,7 @@ export function annexRoutes(router: Routes, deps: Deps): void {
     fields: {file: listFile},
     view: 'personnel/order/annexes',
     async model(order, shown, ctx) {
-      // also after a refused POST, because this page cannot show the reason and has nothing typed to keep
+      // Throw even after a rejected POST, because this page cannot show the reason and has no typed input to preserve.
       requireDraft(order)
       const t = translatorFor(ctx)
       const files = await filesFor(deps, annexSubject, order.id, t)

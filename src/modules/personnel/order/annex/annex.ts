@@ -1,4 +1,4 @@
-// The annex of an order (บัญชีแนบท้าย) as a workbook: one row per official, with what changes for him.
+// The annex of an order (บัญชีแนบท้าย) as a workbook, with one row of changes per official.
 
 import type {Message, Problem} from '#lib'
 import {cleanCell, type TableRow} from '#lib/tables'
@@ -71,7 +71,7 @@ export function annexColumns(action: OrderAction): Columns<AnnexField> | null {
   return {headings: Object.fromEntries(headings), required: ['name', ...fields.needs]}
 }
 
-/** With the columns that offices have and the example has not. */
+/** All columns recognised in an annex, including two that offices use but the example workbook omits. */
 export type ReadField = AnnexField | 'surname' | 'toPlace'
 export type AnnexRow = TableRow<ReadField>
 export type PersonNamed = (nationalId: string, name: string) => {id: string} | RowProblem
@@ -88,7 +88,7 @@ export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: Pe
   const person = personNamed(values.nationalId ?? '', nameIn(row))
   if ('problem' in person && !row.problems.some(({column}) => column === annexHeadings.nationalId)) found.push(person)
   const input = {...values, officialId: 'id' in person ? person.id : 'x'}
-  // here a dash says that there is none, which is more than an empty cell does
+  // In the consent column a dash means 'no', whereas an empty cell means unknown.
   if (cleanCell(written.consent) === '-') input.consent = 'no'
   if (values.toPositionLevel) {
     const read = readPositionLevel(values.toPositionLevel, (values.toPositionType || null) as PositionType | null)
@@ -101,14 +101,14 @@ export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: Pe
   return problems.length === 0 && read.success ? {given: read.data as LineInput} : {problems}
 }
 
-/** Turns a problem with a field of the form into one with the cell of that field. */
+/** Converts a form field's problem to a problem in the corresponding annex column. */
 export const atCell = ({field, message}: Problem): RowProblem => ({
   column: annexHeadings[field === 'officialId' ? 'name' : (field as AnnexField)] ?? annexHeadings.name,
   problem: message,
   todo: null,
 })
 
-/** The cell that each problem of an order's checks is about. All other problems are shown at the official. */
+/** Maps order validation messages to the annex column they concern. Other problems are shown in the name column. */
 const cellOf: readonly [RegExp, AnnexField][] = [
   [/salary/i, 'toSalary'],
   [/until|endsBefore|contractRuns|farAhead/, 'untilOn'],

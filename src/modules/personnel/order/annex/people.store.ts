@@ -7,7 +7,7 @@ import {nationalIdIndex} from '../../official/official-row.ts'
 import type {RowProblem} from '../../workbook/listed.ts'
 import {type AnnexRow, annexHeadings, nameIn, type PersonNamed} from './annex.ts'
 
-/** Looks up all rows together. */
+/** Loads the officials for all annex rows at once, and returns a function that finds one by national ID or name. */
 export async function annexPeople(
   db: Reader,
   ability: Ability,
@@ -19,7 +19,7 @@ export async function annexPeople(
     const {nationalId} = row.values
     if (nationalId) indexes.set(nationalId, nationalIdIndex(keys, nationalId))
   }
-  // checked here, because within the query this condition makes the database walk the units instead of the names
+  // Visibility is checked in memory, because in SQL the condition makes the database scan by unit instead of by name.
   const isSeen = (person: {id: string; unitId: string}) => can(ability, 'read', 'Official', person)
   const known = (await officialsWith(db, indexes.values())).filter(isSeen)
   const byIndex = new Map(known.map((person) => [person.nationalIdIndex, person]))
@@ -47,7 +47,7 @@ const wrong = (field: 'nationalId' | 'name', key: string, todo: string): RowProb
 
 const columns = ['id', 'title', 'firstName', 'surname', 'unitId', 'nationalIdIndex'] as const
 
-/** The officials with one of these indexes, whoever asks. The caller must check what the reader may know. */
+/** Selects officials by the blind indexes of their national IDs. The caller must check permissions. */
 const officialsWith = (db: Reader, values: Iterable<string>): Promise<Person[]> =>
   readInBatches(new Set(values), (batch) =>
     db.selectFrom('official').select(columns).where('nationalIdIndex', 'in', batch),

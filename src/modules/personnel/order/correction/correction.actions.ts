@@ -34,16 +34,21 @@ import {transferQuestions} from '../transfer/transfer.store.ts'
 import {freeIds, isBeingUndone} from './correction.store.ts'
 import {isCorrectable, type Reasoned} from './correction.ts'
 
-// Takes back what mistyped lines did and does what the right ones say, within one transaction.
 
 type Lines = readonly OrderLineTable[]
 
-/** `order` and `right` are stored already. */
+/**
+ * A correction to apply: the `wrong` entries to undo and the `right` entries that replace them. `order` and `right` are
+ * already stored.
+ */
 type Redo = {order: OrderTable; wasApplied: boolean; wrong: Lines; right: Lines; reason: string}
 
 const peopleOf = (lines: Lines): string[] => [...new Set(lines.map(({officialId}) => officialId))]
 
-/** @returns what stands in the way; if anything does, the caller must refuse, so that nothing is written */
+/**
+ * Undoes the effects of the mistyped entries and applies the corrected entries.
+ * @returns any blocking problems, in which case the caller must throw so that the transaction rolls back
+ */
 async function redo(tx: Tx, input: Redo): Promise<LineProblem[]> {
   const {order, wasApplied, wrong, right, reason} = input
   const ids = peopleOf([...wrong, ...right])
@@ -77,7 +82,10 @@ async function problemsOfRight(tx: Tx, order: OrderTable, right: Lines): Promise
     .filter(({problems}) => problems.length > 0)
 }
 
-/** That somebody left service after the day of the order does not stand in its way. */
+/**
+ * Validates entries as of the order's effective date, so that an official's later departure does not block the
+ * correction.
+ */
 async function problemsThen({db}: Tx, order: OrderTable, lines: Lines): Promise<LineProblem[]> {
   const on = order.effectiveOn
   const served = await holdingOn(db, datedTables.status, peopleOf(lines), addDays(on, -1))
@@ -92,7 +100,10 @@ async function problemsThen({db}: Tx, order: OrderTable, lines: Lines): Promise<
   }))
 }
 
-/** What was signed until today remains valid. The corrected power waits for a second person, as the first one did. */
+/**
+ * Replaces the mandates of corrected entries. Signatures made so far stay valid, and a second person must confirm each
+ * corrected mandate.
+ */
 async function redoPower(tx: Tx, {order, wrong, right}: Redo): Promise<void> {
   if (![...wrong, ...right].some(({action}) => givesPower(action))) return
   if (await isBeingUndone(tx.db, order.id)) throw conflict('order.problem.beingUndone')
@@ -100,7 +111,10 @@ async function redoPower(tx: Tx, {order, wrong, right}: Redo): Promise<void> {
   await givePowerOf(tx, order, right)
 }
 
-/** One event for each file. Mistyped pay is told here, because not every reader of the order may see it. */
+/**
+ * Records one audit event for each affected personnel file. A corrected salary is logged here rather than on the order,
+ * whose readers may not all see pay.
+ */
 async function recordEvents(
   tx: Tx,
   {order, wrong, right, reason}: Redo,
@@ -134,8 +148,9 @@ const signature = ['signedByName', 'signedByPost', 'orderedOn', 'issuer', 'order
 const unchanged = () => invalidField('', 'official.form.nothingChanged')
 
 /**
- * Another day of effect moves what the order did in every file; if that day has not come, the order waits for it again.
- * @throws Refusal not-found, forbidden, conflict, invalid
+ * Corrects the heading of a recorded order. A new effective date moves the order's changes in every personnel file; if
+ * that date is in the future, the order becomes pending again.
+ * @throws Refusal `not-found`, `forbidden`, `conflict` or `invalid`
  */
 export async function correctHeading(tx: Tx, deps: Deps, id: string, input: OrderHeading & Reasoned) {
   const {version, reason, ...heading} = input
@@ -163,7 +178,10 @@ export async function correctHeading(tx: Tx, deps: Deps, id: string, input: Orde
   if (checksUnits) await assertSigner(tx, deps, id, 'effectiveOn')
 }
 
-/** What an order has undone does not come back: neither the other order, nor the power that it gave. */
+/**
+ * Checks that the effective date of a correcting or cancelling order may change. The original order and its mandates
+ * cannot be restored once they are undone.
+ */
 async function assertMovable({db, actor}: Tx, order: OrderTable, next: OrderTable): Promise<void> {
   if (!undoes(order.kind) || order.effectiveOn === next.effectiveOn) return
   if (await isAboutOneself(db, actor, order)) throw invalidField('effectiveOn', 'order.problem.oneself')
@@ -172,7 +190,10 @@ async function assertMovable({db, actor}: Tx, order: OrderTable, next: OrderTabl
     throw invalidField('effectiveOn', 'order.problem.hasUndone')
 }
 
-/** All for another day; for another number, the current contracts that were named after it. */
+/**
+ * Lists the entries to reapply after a heading correction: all entries if the effective date changed or, if the number
+ * changed, current contract renewals numbered after the order.
+ */
 async function linesConcerned({db}: Tx, order: OrderTable, next: OrderTable): Promise<OrderLineTable[]> {
   const lines = await linesOf(db, order.id)
   if (order.effectiveOn !== next.effectiveOn) return lines
@@ -182,8 +203,9 @@ async function linesConcerned({db}: Tx, order: OrderTable, next: OrderTable): Pr
 }
 
 /**
- * Puts a line right. Without `lineId` it was left out; without `given` it is not on the paper.
- * @throws Refusal not-found, forbidden, conflict, invalid
+ * Corrects an entry of a recorded order. A null `lineId` adds an omitted entry, and a null `input` removes an entry
+ * that is not on the paper.
+ * @throws Refusal `not-found`, `forbidden`, `conflict` or `invalid`
  */
 export async function correctLine(
   tx: Tx,
@@ -235,7 +257,7 @@ async function rowOf(
   const [row] = await rowsOfLines(tx.db, order, lastPlace(lines), [input], officials)
   if (row) await assertPlausible(tx.db, order, row, input)
   if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
-  // the last two are answered on the form for what the law needs to know
+  // Also keep `administration` and `lowerLevel`, which are edited on the separate form for facts required by law.
   const {id, backId, action, place, heldBefore, appliedAt, administration, lowerLevel} = line
   return {...row, id, backId, action, place, heldBefore, appliedAt, administration, lowerLevel}
 }
@@ -255,7 +277,7 @@ const fieldOfLine = (key: string): string => fields.find(([pattern]) => pattern.
 
 const maxNamed = 20
 
-/** Lets the files follow. An order that was held up is tried again. */
+/** Applies a correction to the personnel files, and schedules a retry of an order that was blocked. */
 async function follow(tx: Tx, input: Redo, fieldOf: (key: string) => string): Promise<void> {
   const {order, wrong, right} = input
   const ids = [...wrong, ...right].map(({officialId}) => officialId)

@@ -1,4 +1,4 @@
-// The forms of a draft once more, with a reason, for a recorded order that is in force.
+// Routes that correct a recorded order that is in force. They reuse the draft's forms, with an added reason.
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'

@@ -3,7 +3,10 @@ import {newId} from '#lib'
 import {datedTables} from '../../official/official-file.store.ts'
 import type {OrderLineTable} from '../tables.ts'
 
-/** Rows that were taken back stay in the file under other ids, so that their lines can write anew under their own. */
+/**
+ * Gives new ids to the superseded rows that these entries wrote, so that the entries can write new rows under their own
+ * ids.
+ */
 export async function freeIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
   await inBatches(
     lines.flatMap(({id, backId}) => [id, backId]),

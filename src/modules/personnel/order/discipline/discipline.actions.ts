@@ -18,26 +18,27 @@ import type {Discipline} from './discipline.ts'
 
 const kind = 'penalty'
 
-/** All that the register learns of a case. */
+/** A signed disciplinary order. It contains everything that the personnel register may know about the case. */
 type Signed = Discipline & {
   provinceId: string
   subject: string
   cites: string
   /** The lines under the signature, the name in brackets first. */
   signature: readonly string[]
-  /** The number that it was given on paper, which the caller has entered in the register. */
+  /** The order's number on paper, which the caller has already entered in the number register. */
   paperNumber?: string | null
-  /** The order that it cancels. */
+  /** The id of the earlier order that this order cancels. */
   cancels?: string | null
-  /** What the personnel file notes. */
+  /** The penalty entry to add to the personnel file. */
   note?: {penalty: string; penaltyTerms: string | null; penaltyPay: string | null; penaltySection: string}
-  /** The day of the note, where the penalty counts from an earlier order. */
+  /** The date of the penalty entry, if the penalty counts from an earlier order. */
   notedOn?: string
 }
 
 /**
- * Enters a signed order of discipline as issued, secret and applied, under the next number of the province. Whether the
- * caller may is asked before. @throws Refusal conflict: something prevents it
+ * Records a signed disciplinary order as issued, secret and applied, under its paper number or the province's next
+ * number. The caller must check permissions.
+ * @throws Refusal `conflict` if the order cannot be applied
  */
 export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input: Signed) {
   const {provinceId, subject, cites, orderedOn, cancels = null, note} = input
@@ -74,7 +75,10 @@ export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input
   return {id, written}
 }
 
-/** Its dated rows stay, for he was out or paid less: the order that cancels it says from when he is not. */
+/**
+ * Cancels a disciplinary order and removes its penalty entry. Its dated rows stay, because the official really was out
+ * of service or paid less until the cancelling order takes effect.
+ */
 async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Promise<void> {
   await orders.change(tx, await orders.locked(tx, id, null), {state: 'cancelled'}, 'cancelled')
   const [line] = await linesOf(tx.db, id)
@@ -85,8 +89,9 @@ async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Pro
 }
 
 /**
- * Takes an order out of the file as if it had not been given; one that it cancelled is in force again. The register is
- * not told why. Whether the caller may is asked before. @throws Refusal conflict: a later change rests on it
+ * Reverts a disciplinary order as if it had never been issued, and reinstates any order that it cancelled. The real
+ * reason is not recorded in the register. The caller must check permissions.
+ * @throws Refusal `conflict` if a later change depends on the order
  */
 export async function revertDiscipline(tx: Tx, id: string): Promise<void> {
   const order = await orders.locked(tx, id, null)
@@ -97,7 +102,8 @@ export async function revertDiscipline(tx: Tx, id: string): Promise<void> {
   const reason = 'ถอนหรือเพิกถอนคำสั่ง'
   for (const {row, next} of await takeBack(tx, lines, reason)) {
     const {before, after} = fieldsChanged(row, next)
-    // the file's history has more readers than the note, so it learns only of what it learnt before
+    // Log the reversal only if the order changed dated rows, because the file's history has more readers than the
+    // penalty entry.
     if (lines.some((line) => kindsWritten(line).length > 0))
       tx.record({...happened('order-undone', next), before, after: {...after, orderId: id}})
     await cancel(tx, id, row, reason)

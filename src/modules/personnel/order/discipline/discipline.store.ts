@@ -33,12 +33,12 @@ function actionOf({kind, becomes, positionNumber}: Discipline, row: OfficialRow,
     return positionNumber && numberKey(positionNumber) !== numberKey(row.positionNumber ?? '')
       ? 'reinstate'
       : 'bring-back'
-  // whoever reached the age of retirement while he was suspended does not stay so
+  // An official who reached retirement age during a suspension leaves the service instead of remaining suspended.
   if (!isOut && (becomes === 'out' || (becomes === 'back' && isAway))) return 'put-out'
   return kind === 'punish' ? 'punish' : 'annul-penalty'
 }
 
-/** The line of the order with its plan. Whether the caller may is asked before. */
+/** Builds the entry of a disciplinary order and the plan of its effects. The caller must check permissions. */
 export async function planned(db: Reader, input: Discipline) {
   const {officialId, orderedOn, salaryBy = 0, cut} = input
   const people = await officialsByIds(db, [officialId])
@@ -74,7 +74,10 @@ export async function planned(db: Reader, input: Discipline) {
 export const planDiscipline = async (db: Reader, input: Discipline): Promise<DisciplinePlan> =>
   (await planned(db, input)).plan
 
-/** Unlike other orders it may begin on the day of the row before it: a dismissal on the first day of a suspension. */
+/**
+ * Validates a disciplinary order against the personnel file. Unlike other orders, it may start on the same date as the
+ * previous row, such as a dismissal on the first day of a suspension.
+ */
 async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, plan: DisciplinePlan, now: Standing) {
   const {action, effectiveOn, positionNumber, returns} = plan
   const problems: DisciplinePlan['problems'] = []
@@ -84,7 +87,7 @@ async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, pl
     add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftService : statusOf(row)})
   const kinds = kindsWritten(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
-  // a change of pay alone may come late: the rounds after it are amended
+  // A change of pay alone may be backdated, because later salary rounds are then amended.
   const latest = (await latestDays(db, [row.id], statusAfter[action] ? kinds : [])).get(row.id) ?? {}
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
   if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
@@ -95,7 +98,10 @@ async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, pl
   return problems
 }
 
-/** Who pays his salary, as his file says or else his post; null where neither does. */
+/**
+ * Finds the office that pays an official's salary, from the personnel file or else from the position. Returns null if
+ * neither names one.
+ */
 export async function payerOf(db: Reader, officialId: string, day: string): Promise<string | null> {
   const entries = (await entriesOfKind(db, [officialId], 'belonging')).get(officialId)
   const own = entries?.findLast(({validFrom}) => (validFrom ?? '') <= day)?.details.payer
@@ -106,7 +112,10 @@ export async function payerOf(db: Reader, officialId: string, day: string): Prom
   return own ? String(own) : ((await post.where('official.id', '=', officialId).executeTakeFirst())?.payer ?? null)
 }
 
-/** Those of these officials in service whose file has an absence without cause, and no case about it. */
+/**
+ * Filters official ids to serving officials who have an unexcused absence for which no disciplinary case has been
+ * opened.
+ */
 export async function unansweredAbsences(db: Reader, ids: readonly string[]): Promise<string[]> {
   const rows = [...(await officialsByIds(db, [...ids])).values()]
   return rows
@@ -114,7 +123,9 @@ export async function unansweredAbsences(db: Reader, ids: readonly string[]): Pr
     .flatMap(({id, disciplinaryCaseOpenedOn}) => (disciplinaryCaseOpenedOn === null ? [id] : []))
 }
 
-/** Only a note that was removed for this reason: one that an amnesty erased stays so. */
+/**
+ * Restores a penalty entry only if it was removed for `reason`, so that an entry erased by an amnesty stays removed.
+ */
 export const restoreNote = (db: Writer, entryId: string, reason: string) =>
   db
     .updateTable('officialEntry')

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import type {DisciplineAction, DisciplineKind} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
-/** What is withheld from the pay of some months, in satang. It leaves the salary as it is. */
+/** A salary deduction: `aMonth` satang withheld for a number of months. The salary rate stays unchanged. */
 type Cut = {aMonth: number; months: number}
 
 /** What an order of discipline is meant to do. */
@@ -14,34 +14,37 @@ export type Discipline = {
   officialId: string
   orderedOn: Day
   effectiveOn: Day
-  /** Where he stands afterwards. `back` undoes a suspension, or what one of the `earlier` orders did; nothing else. */
+  /**
+   * The official's status after the order. `back` reverses only a suspension or the effect of one of the `earlier`
+   * orders.
+   */
   becomes: 'suspended' | 'removed' | 'out' | 'back' | null
-  /** The orders of the same case. */
+  /** The ids of the earlier orders in the same disciplinary case. */
   earlier: readonly string[]
-  /** For whoever comes back to another post than his own. */
+  /** The new position number, if the official returns to a different position. */
   positionNumber?: string | null
-  /** What is added to his salary, in satang. */
+  /** The amount added to the official's salary, in satang. */
   salaryBy?: number
   cut?: Cut | null
-  /** It was signed outside the program, so the file may show the suspension already. */
+  /** Whether the order was signed outside Mukda, in which case the personnel file may already show the suspension. */
   fromPaper?: boolean
 }
 
-/** What it would do to the file as it is now. */
+/** The effects that a disciplinary order would have on the current personnel file. */
 export type DisciplinePlan = {
   action: DisciplineAction
   effectiveOn: Day
-  /** On the order's day, in satang. */
+  /** The official's salary on the order's date, in satang. */
   salary: number | null
   positionNumber: string | null
-  /** He has left service, and not by one of the earlier orders. */
+  /** Whether the official has left the service for a reason other than an earlier order in this case. */
   hasLeft: boolean
-  /** He is not at work, and is so again by this order. */
+  /** Whether this order returns the official to work. */
   returns: boolean
   problems: {about: 'day' | 'post' | 'file'; message: Message}[]
 }
 
-/** The cut that a line orders, for whoever pays him; null if it orders none. */
+/** Describes the salary deduction in an order entry for the paying office, or returns null if there is none. */
 export function payText({details}: Pick<OrderLineTable, 'details'>, t: Translate): string | null {
   const {cut} = readJson<{cut?: Cut}>(details ?? '{}')
   return cut ? t('order.changeOf.cut', {...cut, total: cut.aMonth * cut.months}) : null

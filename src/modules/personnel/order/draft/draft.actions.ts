@@ -54,7 +54,7 @@ async function begin(tx: Tx, unitId: string, from: From, input: Head): Promise<s
   )
 }
 
-/** What a heading says, as it is stored. */
+/** Converts heading input that needs conversion to the order's stored columns. */
 export const storedHead = (kind: OrderKind, {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>) => ({
   secret: secret ? 1 : 0,
   delegationCited: storedAnswer(delegationCited),
@@ -93,8 +93,8 @@ const holderOf = ({id, subject, orderedOn}: OrderTable, today: string) => ({
 })
 
 /**
- * Changes the heading of a draft.
- * @throws Refusal as `seenDraft`; invalid when the order to correct does not exist or the number is taken
+ * Changes the heading of a draft order.
+ * @throws Refusal as `lockUnchangedDraft`; `invalid` if the order to correct does not exist or the number is taken
  */
 export async function changeHeading(tx: Tx, deps: Deps, id: string, input: OrderHeading): Promise<void> {
   const {version, ...heading} = input
@@ -109,7 +109,8 @@ export async function changeHeading(tx: Tx, deps: Deps, id: string, input: Order
     ...heading,
     ...storedHead(order.kind, heading),
     ...(order.salaryRoundId !== null && {correctsOrderId: order.correctsOrderId}),
-    // whoever chooses the order to undo counts as the author, and must leave it to a colleague if it is about himself
+    // The user who chooses the order to undo becomes the author, and so must leave the draft to a colleague if it
+    // concerns that user.
     ...(turnsToAnother ? {recordedBy: tx.actor.accountId, recordedByName: tx.actor.name} : {}),
   }
   if (order.origin === 'recorded') await renumber(tx, deps, order, {...order, ...changes})
@@ -118,7 +119,7 @@ export async function changeHeading(tx: Tx, deps: Deps, id: string, input: Order
   if (heading.secret) await sealScans(tx, deps.keys, order)
 }
 
-/** Keeps the number of a recorded order as its heading now has it. */
+/** Updates a recorded order's entry in the number register to match its new heading. */
 export async function renumber(tx: Tx, deps: Deps, order: OrderTable, next: OrderTable): Promise<void> {
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
@@ -127,8 +128,8 @@ export async function renumber(tx: Tx, deps: Deps, order: OrderTable, next: Orde
 }
 
 /**
- * Discards a draft. It can still be read with the reason, and its number becomes free.
- * @throws Refusal as `seenDraft`; forbidden when the order is about the person himself
+ * Discards a draft order and releases its number. The draft remains readable, with the reason.
+ * @throws Refusal as `lockUnchangedDraft`; `forbidden` if the order is about the user
  */
 export async function discardOrder(
   tx: Tx,
@@ -144,7 +145,10 @@ export async function discardOrder(
 
 type Cited = {id: string; words: string}
 
-/** Cites the resolution of a committee in a draft; null removes it. @throws Refusal as `draftOf`; conflict */
+/**
+ * Cites a committee's resolution in a draft order, or removes the citation if `cited` is null.
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if the order has changed or is no longer a draft
+ */
 export async function citeResolution(
   tx: Tx,
   orderId: string,

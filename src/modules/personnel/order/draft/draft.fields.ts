@@ -1,4 +1,4 @@
-// The heading of an order, and what the paper of another office says.
+// Form fields for an order's heading, and for the details of an order recorded from another office's paper.
 import {paperYears, readPaperNumber} from '#services/registers'
 import {field, type Input} from '#web'
 import {problemAt, requiredText} from '#web/fields'
@@ -57,7 +57,10 @@ export type OrderHeading = Omit<NewOrder & Partial<RecordedOrder>, 'kind'> & {ve
 export const checkCorrected = ({kind, correctsOrderId}: {kind?: OrderKind; correctsOrderId?: string | null}) =>
   kind && undoes(kind) && correctsOrderId === null ? [problemAt('correctsOrderId', 'form.choiceRequired')] : []
 
-/** The year may be typed with the number, in its own field, or in both alike. */
+/**
+ * Validates the year of an order number, which may be entered with the number, in its own field, or identically in
+ * both.
+ */
 export function checkYear({number, numberYear}: Partial<Paper>) {
   if (number?.year && numberYear && number.year !== numberYear)
     return [problemAt('number', 'order.problem.otherYear', {typed: number.year, year: numberYear})]
@@ -93,7 +96,10 @@ export const paperOf = ({issuer, orderedBy, number, numberYear, orderedOn, signe
   numberYear: numberYear ?? number.year ?? 0,
 })
 
-/** The kind of an order cannot be changed, because its lines depend on it. Only a recorded order has a paper. */
+/**
+ * The fields for editing an order's heading. The order type is excluded, because the entries depend on it. The paper
+ * fields apply only to recorded orders.
+ */
 export const headingFields = {...paperFields, ...headFields}
 
 export const withoutPaper = ({origin}: OrderTable): object => (origin === 'own' ? leftOut(paperFields) : {})
@@ -106,6 +112,7 @@ export const headingOf = ({origin}: OrderTable, input: Head & Paper) => ({
 export const headingValues = (order: OrderTable) => ({
   ...order,
   delegationCited: answered(order.delegationCited),
-  // with its year, so that what follows a stroke of its own is not taken for one
+  // Append the year if the number itself contains a slash, so that the part after that slash is not mistaken for the
+  // year.
   number: order.number?.includes('/') ? writtenOrder(order) : order.number,
 })

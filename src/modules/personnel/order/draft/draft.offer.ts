@@ -11,8 +11,8 @@ import type {OrderTable} from '../tables.ts'
 const t = translator('th')
 
 /**
- * The text for the committee says what the order does and how many people it is about. Their names go into the list
- * of people concerned.
+ * Offers unissued orders as committee agenda items. The text gives only the order's action and number of people; their
+ * names go in the list of people concerned.
  */
 export const offeredOrders: OfferKind = {
   label: 'order.offered',
@@ -61,7 +61,7 @@ async function peopleInOrder(db: Reader, orderId: string): Promise<{officialId: 
   return [...new Map(rows.map((row) => [row.id, {officialId: row.id, name: fullName(row)}])).values()]
 }
 
-/** A draft of the province's own order, if the reader may change it. Only there can a resolution still be cited. */
+/** Finds a draft of the province's own order that the user may edit. Only such a draft can still cite a resolution. */
 export const draftToCite = (db: Reader, ability: Ability, id: string): Promise<OrderTable | undefined> =>
   db
     .selectFrom('personnelOrder')

@@ -29,7 +29,10 @@ import {
 const one = orderPath(':id')
 const offered = 200
 
-/** `official` is the one with whom the order was begun from another list. */
+/**
+ * The fields for a new order. The hidden `official` is the person preselected when the order is started from another
+ * page.
+ */
 const newFields = {kind: kindField, ...headFields, official: field.hidden(z.unknown().transform(requestedId))}
 
 /** The pages to begin an order, to change the heading of a draft, and to discard the draft. */

@@ -1,5 +1,5 @@
-// An order takes effect in one transaction, together with the mark that it did. If the program dies halfway, the next
-// attempt applies the order once.
+// Applies orders to personnel files. An order is applied and marked as applied in one transaction, so that a retry
+// after a crash applies it exactly once.
 
 import {insertMany, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
@@ -43,8 +43,8 @@ export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
 }
 
 /**
- * Applies an issued order whose day has come; does nothing when that is done already.
- * @throws HeldUp with the problems that stand in the way
+ * Applies an issued order whose effective date has come. Does nothing if it is already applied.
+ * @throws OrderBlockedError with the problems that prevent it
  */
 export async function applyOrder(tx: Tx, id: string): Promise<void> {
   const order = await orders.locked(tx, id, null)
@@ -65,7 +65,10 @@ export async function applyOrder(tx: Tx, id: string): Promise<void> {
   await orders.change(tx, order, {state: 'applied', appliedAt: tx.now, heldUp: null}, 'applied', {after})
 }
 
-/** Writes what lines without problems do. @returns each file before and after, for the caller to tell */
+/**
+ * Writes the effects of validated order entries.
+ * @returns each official's row before and after, for the caller's audit events
+ */
 export async function carryOut(
   tx: Tx,
   order: OrderTable,
@@ -131,7 +134,8 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked:
       })),
     )
   }
-  // a new file says that he has always been here, which would put him into the rounds and counts of earlier days
+  // Mark newcomers as serving elsewhere before the move. Otherwise a new file would include them in earlier rounds and
+  // staff counts.
   const newcomers = onItsDay.filter(({line, row}) => line.action === 'move-in' && !row.isElsewhere)
   await insertMany(
     tx.db,

@@ -1,5 +1,5 @@
-// What an order changes in the files of its people, and everything that prevents it, line by line. It is asked before an
-// order is proposed, issued and applied.
+// Calculates what each entry of an order changes in a personnel file, and validates the entries before the order is
+// submitted, issued and applied.
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
@@ -33,8 +33,8 @@ export function valuesAfter(line: OrderLineTable, row: OfficialRow, on: Day): Va
 }
 
 /**
- * What prevents lines of one sort: only those whom a line concerns are asked about it. The problems are by line, and take
- * a fixed number of queries, however many lines there are.
+ * A validator for one sort of order entry, run only if `concerns` matches an entry. `problems` returns messages by
+ * entry id, using a fixed number of queries.
  */
 type Ask = {
   concerns(line: OrderLineTable): boolean
@@ -55,8 +55,8 @@ const asks: readonly Ask[] = [
 ]
 
 /**
- * The problems of lines, which may not be in the order yet; none when they can be carried out today. Pass `officials` if
- * they are loaded already.
+ * Validates order entries, which need not be stored yet. Returns no problems if they can be applied today. Pass
+ * `officials` if they are already loaded.
  */
 export async function problemsOfLines(
   db: Reader,
@@ -64,7 +64,8 @@ export async function problemsOfLines(
   lines: readonly OrderLineTable[],
   officials?: ReadonlyMap<string, OfficialRow>,
 ): Promise<LineProblem[]> {
-  // a round has judged its people itself, and what was signed of it is applied and then amended
+  // A salary round validates its own people. Once signed, its orders are applied as they are and amended afterwards if
+  // necessary.
   const isOfRound = order.salaryRoundId !== null
   if (isOfRound && (order.state !== 'draft' || amends(order))) return []
   const ids = lines.map(({officialId}) => officialId)
@@ -105,13 +106,14 @@ const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<st
   })
 
 /**
- * What prevents an order from being issued. For an order that undoes another, these are later changes that depend on
- * that one, and problems of the power that a correction gives, because that begins by itself. The other lines of a
- * correction would conflict with the order that is corrected, which stands until its day.
+ * Lists the problems that prevent an order from being issued. A correcting or cancelling order is checked only for
+ * later changes that depend on the original, and for its mandates, which start automatically. Its other entries would
+ * conflict with the original, which stays in force until the effective date.
  */
 export async function problemsBefore(db: Reader, order: OrderTable, read?: OrderLineTable[]): Promise<LineProblem[]> {
   const lines = read ?? (await linesOf(db, order.id))
-  // only a draft is asked: its lines can still be answered, also those that came from a workbook
+  // Missing transfer details are reported only for a draft, whose entries, including imported ones, can still be
+  // completed.
   const open = order.state === 'draft' ? byLine(lines, [await transferQuestions(db, order, lines)]) : []
   return [...(await obstaclesOf(db, order, lines)), ...open]
 }
@@ -139,16 +141,16 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
   const add = (key: string, values?: Message['values']) =>
     problems.push(values ? {key: `order.problem.${key}`, values} : {key: `order.problem.${key}`})
   if (on < row.enteredOn) add('beforeEntry', {day: row.enteredOn})
-  // pay is ordered weeks after its day, and is owed also to whoever has left since
+  // Pay orders are issued weeks after their effective date, and the pay is also owed to officials who have left since.
   const leftLater = isPay(line) && (latest.status ?? '') > on
   const movesIn = line.action === 'move-in'
-  // an increase for his time here may take effect after his move
+  // A salary increase earned in this province may take effect after the official has moved out.
   const mayBeGone = line.action === 'instate' || leftLater || (row.isElsewhere && (movesIn || line.action === 'salary'))
   if (row.status === leftService && !mayBeGone)
     add(row.isElsewhere ? 'movedOut' : movesIn ? 'notMovedOut' : 'leftService')
   if (movesIn && row.status !== leftService && latest.status) add('hereAlready')
   if (line.action === 'move-out' && !line.otherOffice) add('officeMissing')
-  // without it he would be back in his old post, which somebody else may hold by now
+  // Without a new position number, the official would return to the old position, which someone else may now hold.
   if (movesIn && row.positionNumber !== null && line.toPositionNumber === null) add('postMissing')
   // officials who retire get their last increase on the day they leave
   const isLastPay = line.action === 'salary' && row.retiresOn === on
@@ -169,7 +171,7 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
   return problems
 }
 
-/** A line may give only the type or only the level, which must then fit the other one in the file. */
+/** Checks that the position type and level fit together after an entry, which may set only one of them. */
 export function levelProblems(line: OrderLineTable, row: OfficialRow): Message[] {
   // the day has no bearing on type and level
   const values = explicitValues(line, row.enteredOn)

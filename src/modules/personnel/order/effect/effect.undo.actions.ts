@@ -21,7 +21,10 @@ import {undoTransfers} from '../transfer/transfer.actions.ts'
 
 const kinds = Object.keys(datedTables) as DatedKind[]
 
-/** @returns the later changes that depend on the order; if there are any, nothing is written */
+/**
+ * Undoes an order and marks it as cancelled.
+ * @returns the later changes that depend on the order; if there are any, nothing is written
+ */
 export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promise<LineProblem[]> {
   const order = await orders.locked(tx, id, null)
   const lines = await linesOf(tx.db, id)
@@ -37,7 +40,10 @@ export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promi
   return []
 }
 
-/** Takes back what these lines wrote. @returns each file before and after, for the caller to tell */
+/**
+ * Reverts the changes that these order entries made.
+ * @returns each official's row before and after, for the caller's audit events
+ */
 export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
   const locked = await lockOfficials(tx.db, ids)
@@ -90,7 +96,7 @@ function rowBefore(
   return {...next, ...derivedAnew(row, next), changedAt: tx.now, version: row.version + 1}
 }
 
-/** The rows that these lines wrote on later days, because they came late. */
+/** Lists the ids of the extra rows that backdated entries wrote for later dates. */
 async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderLineTable[]): Promise<string[]> {
   const rows = await readInBatches(kind === 'status' ? [] : lines, (batch) =>
     db
@@ -107,10 +113,16 @@ async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderL
   return idsOf(rows)
 }
 
-/** A later salary is given in full, so nothing rests on a typed one; rounds that were worked out from it are amended. */
+/**
+ * Whether an entry was entered manually rather than calculated. No later salary depends on such an entry: salaries are
+ * absolute amounts, and rounds calculated from it are amended.
+ */
 const isTyped = (line: OrderLineTable) => orderActions.some((each) => each === line.action) && !figuresOf(line)
 
-/** Lines whose dated rows are no longer the latest of their kind, with the later order if there is one. */
+/**
+ * Finds the entries that cannot be undone because a later change follows their dated rows, naming the later order if
+ * there is one.
+ */
 export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): Promise<LineProblem[]> {
   const found = new Map<string, {line: OrderLineTable; laterRow: string}>()
   for (const kind of kinds) {
@@ -132,7 +144,10 @@ export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): P
   })
 }
 
-/** The id of the latest valid row of a kind, or of the line that it follows from, by official. */
+/**
+ * Finds each official's latest valid row of a kind, and returns the id of the order entry that caused it, or else the
+ * row's own id.
+ */
 async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>
     db

@@ -1,4 +1,5 @@
-// An order may arrive after later ones. Its rows go in between, and the later rows that only repeated a value follow it.
+// Handles backdated orders. Their rows are inserted before existing later rows, and later rows that merely repeated the
+// old value are updated.
 import {inBatches, insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
@@ -14,8 +15,8 @@ type Posting = Dated & PostingColumns
 type Promotion = {eve: Posting; later: Posting[]}
 
 /**
- * Promotions within the same post that have postings after them, by line. One into another post is not among them: the
- * later orders would have moved him out of a post that he no longer held.
+ * Finds backdated promotions within the same position that have later postings, by entry id. Promotions to another
+ * position are excluded, because the later orders would then move the official out of a position they no longer held.
  */
 export async function latePromotions(db: Reader, lines: Lines, on: Day): Promise<Map<string, Promotion>> {
   const promotions = lines.filter(({action}) => action === 'promote')
@@ -43,7 +44,10 @@ export const withPosting = (row: OfficialRow, posting: Posting | undefined): Off
 
 type Change = {line: OrderLineTable; row: OfficialRow; next: OfficialRow}
 
-/** Writes the rows that follow from lines whose own are written. @returns the changes, each with the file as it is today */
+/**
+ * Carries backdated salaries and promotions forward into later dated rows, after the entries' own rows are written.
+ * @returns the changes, each with the official's row as of today
+ */
 export async function writeLaterRows(tx: Tx, changes: Change[], promotions: Map<string, Promotion>, on: Day) {
   const following = ({id: lineId, officialId}: OrderLineTable, validFrom: Day | null) => {
     const pending = Number((validFrom ?? '') > tx.today)
@@ -53,7 +57,8 @@ export async function writeLaterRows(tx: Tx, changes: Change[], promotions: Map<
   const giving = changes.filter(({line}) => line.toSalary !== null)
   const latest = await holdingOn(tx.db, 'officialSalary', peopleOf(giving), endOfTime)
   const paid = giving.filter(({line}) => latest.get(line.officialId)?.id !== line.id || figuresOf(line)?.restated)
-  // of two rows of one day the one with the later id counts, but ids are given when an order is typed
+  // Of two rows with the same date the higher id wins, but an entry's id dates from when it was typed, so a new row may
+  // be needed.
   const onDay = await holdingOn(tx.db, 'officialSalary', peopleOf(paid), on)
   const salaries = paid.flatMap(({line}) => {
     const own = onDay.get(line.officialId)?.id === line.id ? [] : [{validFrom: on, salary: line.toSalary}]

@@ -1,5 +1,5 @@
-// What the law needs to know about an official in an order, besides what the order does. Some of it may be known only
-// later. Null: not known. Undefined: not sent, so what is stored stays.
+// Form fields for the facts that the law requires about an order entry, some of which are known only later. Null means
+// unknown; undefined means not submitted, which keeps the stored value.
 import type {z} from 'zod'
 import type {Translate} from '#core'
 import {field, type Input, optionsOf} from '#web'

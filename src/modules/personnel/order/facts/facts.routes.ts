@@ -11,7 +11,10 @@ import {answered, appointmentFacts, factFields, orderFacts, resignationFacts} fr
 
 const one = linePath(':line')
 
-/** The results of rules link to a line of an order. This address leads on to the page of its order. */
+/**
+ * Routes for an order entry: a redirect to its order, which compliance results link to, and the form for the facts
+ * required by law.
+ */
 export function factsRoutes(router: Routes, deps: Deps): void {
   router.get(one, async (ctx) => ctx.redirect(orderPath((await orderWithLine(ctx, deps)).id)))
   orderForms(router, deps)('fact', {
@@ -22,7 +25,7 @@ export function factsRoutes(router: Routes, deps: Deps): void {
       return order
     },
     fields: factFields,
-    // for the province's own orders it is clear whose power they use
+    // `orderedBy` is not asked for the province's own orders, whose authority is always known.
     adapt: ({isResignation, origin}) =>
       isResignation
         ? leftOut({...orderFacts, ...appointmentFacts})
@@ -58,7 +61,10 @@ export function factsRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The line with this address, if rules judge it and this reader may see its order. */
+/**
+ * Loads the appointment or resignation entry named in the URL, with its order. Throws `not-found` for other entries or
+ * if the user may not see the order.
+ */
 async function orderWithLine(ctx: Ctx, deps: Deps) {
   const line = await lineById(deps.db, idParam(ctx, 'line'))
   const order = line && (await orders.one(deps.db, ctx.state.caller.ability, line.orderId))

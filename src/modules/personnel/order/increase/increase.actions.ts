@@ -18,11 +18,15 @@ export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | '
     kind: 'salary' | 'special-pay'
     salaryRoundId: string
     terms: IncreaseTerms
-    /** `eve`: his post and salary on the day before. */
+    /** The order's entries. `eve` is the official's position and salary on the day before the order takes effect. */
     lines: readonly {officialId: string; eve: {salary: number | null}; figures: IncreaseFigures}[]
   }
 
-/** @returns the draft, and what the files would not take of it. @throws Refusal forbidden */
+/**
+ * Drafts a salary increase or special pay order for a salary round.
+ * @returns the draft's id and the validation problems of its entries
+ * @throws Refusal `forbidden`
+ */
 export async function draftIncrease(
   tx: Tx,
   {lines, terms, ...head}: IncreaseOrder,
@@ -56,21 +60,24 @@ export async function draftIncrease(
   return {id, problems: await problemsOfLines(tx.db, order, rows)}
 }
 
-/** Copies the own wording of a replaced order and of its memorandum. */
+/** Copies the custom wording of a replaced order, and of its memorandum, to the new order. */
 async function inheritWording(tx: Tx, order: OrderTable, replacedId: string): Promise<void> {
   const {id, unitId} = order
   for (const kind of [`order-${roundVariant(order)}`, folderMemoKind])
     await copyWording(tx, {kind, unitId}, replacedId, id, {subject: 'Order', subjectId: id, unitId})
 }
 
-/** Replaces the figures of its pool that a draft prints. An order that was proposed stays as it is. */
+/** Updates the pool's budget figures printed on a draft salary order. A submitted order stays unchanged. */
 export async function restateBudget(tx: Tx, id: string, figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>) {
   const order = await orders.locked(tx, id, null)
   const terms = JSON.stringify({...termsOf(order), ...figures})
   if (order.state === 'draft' && terms !== order.terms) await orders.change(tx, order, {terms})
 }
 
-/** Gives up an order that binds nobody yet, or no longer. @throws Refusal conflict: it is with the governor, or issued */
+/**
+ * Discards a draft salary order. Does nothing if it is already discarded, rejected or cancelled.
+ * @throws Refusal `conflict` if the order has been submitted or issued
+ */
 export async function discardIncrease(tx: Tx, id: string, reason: string): Promise<void> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (['discarded', 'rejected', 'cancelled'].includes(order.state)) return

@@ -12,10 +12,15 @@ import {figuresOf, type IncreaseFigures, type MonthAmount, sumOf, termsOf} from 
 const money = (satang: number | null) => (satang ? formatBaht(satang) : '-')
 const hundredths = (value: number | null) => (value === null ? '-' : (value / 100).toFixed(2))
 
-/** The archive holds only this placeholder, which is filled in for each reader. */
+/**
+ * The placeholder key for an official's national ID. The archived document holds only the placeholder, which is filled
+ * in for each reader.
+ */
 export const nationalIdPassage = (officialId: string): string => `nationalId:${officialId}`
 
-/** Totals and counts are for whoever may see the pay of everybody in the order. */
+/**
+ * The redaction key for totals and counts, which are shown only to users who may see the pay of everyone in the order.
+ */
 export const totalsPassage = 'totals'
 
 export function totalsOf(people: readonly IncreaseFigures[]) {
@@ -38,7 +43,10 @@ export const monthsText = (months: readonly MonthAmount[]): string =>
 type Person = {line: OrderLineTable; name: string; posting: Partial<PostingColumns>; salary: unknown}
 type Figured = Omit<Person, 'salary'> & IncreaseFigures & {salary: number}
 
-/** Whoever may not see the official's pay sees neither amounts nor his result. */
+/**
+ * Builds one official's annex row. The amounts and appraisal result are marked to be withheld from users who may not
+ * see that official's pay.
+ */
 function rowOf(person: Figured) {
   const {line, name, posting, salary, ceiling, base, score, percent, calculated, raised, specialPay} = person
   const own = (text: string) => withheld(line.officialId, text)
@@ -67,7 +75,10 @@ function arrearsRow({line, name, arrears = [], arrearsBefore = []}: Figured) {
   return {place: String(line.place), name, months, before, total: own(arrearsText(sumOf(arrears)))}
 }
 
-/** What the order says, and its annex. `cited`: the increase from which special pay follows. */
+/**
+ * Builds the text and annex of a salary increase order. For a special pay order, `cited` is the increase order on which
+ * it is based.
+ */
 export function increasePaper(order: OrderTable, persons: readonly Person[], cited: OrderTable | undefined) {
   const people = persons.map((each) => ({
     ...each,

@@ -1,4 +1,4 @@
-// The one memorandum over a folder of salary orders. It has totals; the people are in the annexes behind it.
+// The single approval memorandum for a folder of salary orders. It gives the totals, and its annexes list the people.
 
 import type {Reader} from '#core'
 import {cell, type DocumentBlock, figure, heading, labelled} from '#services/approvals'
@@ -72,7 +72,10 @@ function factsOf(orders: Read[]): string {
   ])
 }
 
-/** Each round has budgets of its own, so those of two rounds are never added up. */
+/**
+ * Describes the budget and spending of each salary round separately, because budgets of different rounds must not be
+ * added together.
+ */
 function budgetOf(orders: Read[]): string {
   const pools = [...new Map(orders.map((order) => [order.poolId, order])).values()]
   const rounds = [...Map.groupBy(pools, ({roundOn, pay}) => `${pay}รอบ ${formatDay(roundOn, 'th', 'long')}`)]
@@ -120,7 +123,7 @@ export async function folderMemo(db: Reader, folder: readonly OrderTable[], say:
     orders.flatMap((order) => [order.cites, order.resolutionCited]),
     ' และ',
   )
-  // the order that was drafted last knows whether amounts have changed since the screening
+  // Use the screening note of the most recent draft, which says whether amounts have changed since the screening.
   const body = shippedBody({
     kind: folderMemoKind,
     unitId: first.unitId,

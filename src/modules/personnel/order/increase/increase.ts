@@ -5,12 +5,14 @@ import {conflict, type Message, readJson, sum} from '#lib'
 import type {Day} from '#thai'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
-/** `month`: its first day. A negative amount is to be paid back. */
+/** An amount of arrears for one month, identified by its first day. A negative amount must be repaid. */
 export type MonthAmount = {month: Day; amount: number}
 
 export const sumOf = (months: readonly MonthAmount[]): number => sum(months.map(({amount}) => amount))
 
-/** Amounts are in satang, score and percent in hundredths. */
+/**
+ * The calculation of one official's salary increase. Amounts are in satang; `score` and `percent` are in hundredths.
+ */
 export type IncreaseFigures = {
   ceiling: number | null
   base: number | null
@@ -22,19 +24,28 @@ export type IncreaseFigures = {
   specialPay: number
   remark: string
   agency?: string
-  /** Later salaries in his file that the line puts right, because their orders only repeated the one before. */
+  /**
+   * Later salaries in the personnel file that this entry corrects, because their orders merely repeated the previous
+   * salary.
+   */
   restated?: {validFrom: Day; salary: number}[]
-  /** For an amendment: what is owed by it, and what by the salary recorded late before its day. */
+  /**
+   * For an amendment, the monthly arrears that it causes. `arrearsBefore` holds those caused by a late-recorded salary
+   * before its effective date.
+   */
   arrears?: MonthAmount[]
   arrearsBefore?: MonthAmount[]
 }
 
-/** Frozen with an order when its round drafts it. Orders from before there was one for each department have none. */
+/**
+ * The pool and round details frozen with a salary order when it is drafted. Orders of earlier releases, which were not
+ * split by department, have none.
+ */
 export type IncreaseTerms = {
   poolId: string
   department: string
   roundOn: Day
-  /** The word for what is raised. */
+  /** The Thai term for the type of pay that is increased, such as เงินเดือน (salary). */
   pay: string
   budget: number
   used: number
@@ -50,15 +61,15 @@ export type IncreaseTerms = {
 
 export const termsOf = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
 
-/** What only the module of the rounds can say about their orders. */
+/** The functions that the salary round module provides for its orders. */
 export type SalaryRounds = {
-  /** How these orders differ from what the records would give now. */
+  /** Lists the ways in which these orders differ from a recalculation with current records. */
   outdated(deps: Deps, db: Reader, orders: readonly OrderTable[]): Promise<Message[]>
-  /** Replaces the drafts that differ. `href`: the page to go to, if nothing can be submitted yet. */
+  /** Replaces outdated drafts. `href` is the page to redirect to if nothing can be submitted yet. */
   redraft(tx: Tx, deps: Deps, drafts: readonly OrderTable[]): Promise<{orderIds: string[]; href: string | null}>
-  /** Whether this official's increase in the round is the one that the table of his pool gives. */
+  /** Whether the official's increase in the round matches the table of their pool. */
   followsTable(db: Reader, roundId: string, officialId: string): Promise<boolean>
-  /** What is asked once before an order of this round is issued. */
+  /** Lists the warnings that the user must confirm before an order of this round is issued. */
   questions(db: Reader, roundId: string): Promise<Message[]>
   /** Returns the links by which this reader can amend the results that an issued order still determines. */
   amendmentLinks(db: Reader, ability: Ability, orderId: string): Promise<{text: string; href: string}[]>
@@ -79,21 +90,27 @@ export function salaryRounds({modules}: Pick<Deps, 'modules'>): Promise<SalaryRo
 export const figuresOf = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
   readJson<{increase?: IncreaseFigures}>(details ?? '{}').increase ?? null
 
-/** He stands in the order only so that it says why. */
+/** Whether an entry gives no increase. Such an official is listed only so that the order states the reason. */
 export const isNotRaised = (line: Pick<OrderLineTable, 'details'>): boolean => figuresOf(line)?.percent === 0
 
-/** It replaces what an earlier order of its round gave these people, and leaves the others as they are. */
+/** Whether an order amends an earlier order of its salary round, replacing the results of only the people it lists. */
 export const amends = (order: OrderTable): boolean =>
   order.salaryRoundId !== null && Boolean(order.correctsOrderId ?? termsOf(order)?.arrearsUntil)
 
-/** Only the round knows the budget, so only it may change the lines. @throws Refusal conflict */
+/**
+ * Rejects manual edits to a salary round's order, because only the round can check the budget.
+ * @throws Refusal `conflict`
+ */
 export function assertTyped({salaryRoundId}: OrderTable): void {
   if (salaryRoundId !== null) throw conflict('order.problem.ofSalaryRound')
 }
 
-/** Names the wording of a round's order. Offices have saved their wording under these names. */
+/**
+ * Returns the key of the wording template for a salary round's order. Keep the keys stable, because offices have saved
+ * wording under them.
+ */
 export const roundVariant = ({kind, correctsOrderId}: OrderTable): string =>
   `${correctsOrderId ? 'amend' : 'round'}-${kind}`
 
-/** Names the wording of the memorandum that proposes a round's orders. */
+/** The key of the wording template for the memorandum that submits a salary round's orders. */
 export const folderMemoKind = 'salary-order-request'

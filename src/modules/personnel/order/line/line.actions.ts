@@ -15,13 +15,13 @@ import {filledFromPosts, withPosts} from './line.posts.store.ts'
 import {type LineInput, openLine, storedLine} from './line.ts'
 import {assertPlausible} from './line.warnings.ts'
 
-/** The reader and the database to ask. */
+/** The acting user and the database, as needed to validate order entries. */
 export type Sight = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
 
 /**
- * Adds an official to an order.
- * @throws Refusal invalid when the official is unknown, out of reach or already in the order, or when the unit is
- * closed, and as `assertPlausible`
+ * Adds an official to a draft order.
+ * @throws Refusal `invalid` if the official is unknown, outside the user's scope or already in the order, if the unit
+ * is closed, or as `assertPlausibleOrderLine`
  */
 export async function addLine(tx: Tx, orderId: string, input: LineInput): Promise<void> {
   const order = await draftOf(tx, orderId)
@@ -46,9 +46,9 @@ const kindsWithoutChanges: readonly OrderKind[] = [
 const needsNoChanges = (kind: OrderKind): boolean => kindsWithoutChanges.includes(kind)
 
 /**
- * Adds the official for whom a new order was begun, if his name is all that the line needs. Otherwise leads to the
- * form for the rest.
- * @returns the address to go to
+ * Adds the official for whom a new order was started, if the entry needs no other details. Otherwise returns the path
+ * of the entry form.
+ * @returns the path to redirect to
  */
 export async function beginWith(tx: Tx, orderId: string, officialId: string | null): Promise<string> {
   const path = orderPath(orderId)
@@ -60,7 +60,10 @@ export async function beginWith(tx: Tx, orderId: string, officialId: string | nu
   return path
 }
 
-/** Checks a line of an acting order. @throws Refusal invalid when it names agencies outside the office */
+/**
+ * Validates the agencies of an acting order's entry and converts it to an ordinary entry.
+ * @throws Refusal `invalid` if it names agencies outside the office
+ */
 export async function withinOffice(tx: Tx, deps: Deps, input: ActingLine): Promise<LineInput> {
   const reached = await reachOf(tx, deps, input.toUnitId)
   if (input.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
@@ -68,8 +71,8 @@ export async function withinOffice(tx: Tx, deps: Deps, input: ActingLine): Promi
 }
 
 /**
- * Changes a line of an order. The official and his place in the list stay.
- * @throws Refusal not-found, and as `addLine`
+ * Changes an entry of a draft order, keeping its official and its sequence number.
+ * @throws Refusal `not-found`, or as `addOrderLine`
  */
 export async function changeLine(tx: Tx, orderId: string, lineId: string, input: LineInput): Promise<void> {
   const order = await draftOf(tx, orderId)
@@ -86,7 +89,10 @@ export async function changeLine(tx: Tx, orderId: string, lineId: string, input:
   }
 }
 
-// not the number of lines, because an earlier one may have been removed
+/**
+ * Returns the highest sequence number among an order's entries. It can exceed their count, because earlier entries may
+ * have been removed.
+ */
 export const lastPlace = (lines: readonly Pick<OrderLineTable, 'place'>[]): number => lines.at(-1)?.place ?? 0
 
 export function assertFits(found: readonly Problem[][]): void {
@@ -97,8 +103,8 @@ export function assertFits(found: readonly Problem[][]): void {
 type Officials = ReadonlyMap<string, OfficialRow>
 
 /**
- * The problems with adding each of these to an order that has `lines` already, each at its field. Takes one query,
- * however many there are.
+ * Validates new entries for an order that already has `lines`, and returns the field problems of each input. Runs one
+ * query for all inputs.
  */
 export async function problemsOfInput(
   {db, ability, actor}: Sight,
@@ -123,7 +129,10 @@ export async function problemsOfInput(
   })
 }
 
-/** What the lines of an order do. @throws Refusal conflict for an order that only cancels another */
+/**
+ * Returns the action that the entries of an order perform.
+ * @throws Refusal `conflict` for a cancelling order or an order of a salary round
+ */
 export async function actionOfLines(db: Reader, order: OrderTable): Promise<OrderAction> {
   assertTyped(order)
   const action = await actionOf(db, order)
@@ -131,7 +140,7 @@ export async function actionOfLines(db: Reader, order: OrderTable): Promise<Orde
   return action
 }
 
-/** The rows for these lines, numbered after the place `last`, each with the post that it names. */
+/** Builds the rows of new order entries, numbered from `last` + 1 and linked to the positions that they name. */
 export async function rowsOfLines(
   db: Reader,
   order: OrderTable,
@@ -158,7 +167,10 @@ const newRow = (order: OrderTable, action: OrderAction, place: number, input: Li
   appliedAt: null,
 })
 
-/** @throws Refusal not-found; forbidden for one's own line */
+/**
+ * Removes an entry from a draft order.
+ * @throws Refusal `not-found`, or `forbidden` if the entry is about the user
+ */
 export async function removeLine(tx: Tx, orderId: string, lineId: string): Promise<void> {
   const order = await draftOf(tx, orderId)
   assertTyped(order)

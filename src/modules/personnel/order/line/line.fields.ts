@@ -1,4 +1,4 @@
-// The fields of a line. Orders that give power and orders that renew a contract have their own.
+// Form fields for an order entry. Acting orders and contract renewals have their own sets of fields.
 
 import {offices} from '#core'
 import {field, type Input, type Option, plainOptions} from '#web'
@@ -36,7 +36,10 @@ export const checkLevel = ({toPositionType: type, toPositionLevel: level}: Parti
     ? [problemAt('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
     : []
 
-/** Shows only what this kind of order can say. Programs may send the rest, and the order's own checks judge it. */
+/**
+ * Hides the entry fields that do not apply to the order's action. API clients may still send them, and the order's
+ * validation checks them.
+ */
 export function lineWidgets(does: OrderAction | null, units: readonly Option[]) {
   const kinds = does === null ? [] : kindsOfAction[does]
   const only = (isShown: boolean, ...names: (keyof typeof lineFields)[]) =>
@@ -66,7 +69,10 @@ export function lineWidgets(does: OrderAction | null, units: readonly Option[]) 
 
 const mandate = (name: string) => ({label: `mandate.${name}`, help: `mandate.${name}Help`})
 
-/** Who acts, for which office, with which power and until when. `matters` are all kinds of paper there are. */
+/**
+ * The fields of an acting or delegation entry: who acts, for which office, with what limits and until when. `matters`
+ * lists all document types.
+ */
 export const actingFields = (matters: readonly string[]) => ({
   officialId,
   office: field.radios(offices.toReversed(), 'decision.office', mandate('office')),
@@ -79,7 +85,7 @@ export const actingFields = (matters: readonly string[]) => ({
   consent: appointmentFacts.consent,
 })
 
-/** Whose contract is renewed and until when. */
+/** The fields of a contract renewal entry: the employee, the end date and the contract number. */
 export const renewalFields = {
   officialId,
   untilOn: field.date({label: 'order.renewal.untilOn'}),
@@ -92,7 +98,7 @@ export const renewalFields = {
 
 const {office, toUnitId, position, matters, limit, agencies} = actingFields([])
 
-/** The fields of all kinds, in an order that suits each of them. */
+/** The entry fields of all order types together, in a sequence that suits every type's form. */
 export const anyLineFields = {
   ...{officialId, office, toUnitId, position},
   ...lineFields,

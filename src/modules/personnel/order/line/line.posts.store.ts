@@ -12,10 +12,10 @@ import {emptiesPost, kindsOfAction} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /**
- * Adds to each line the post it names. Looked up again each time, because the post may have been created since. Unless
- * one post of the department has the number and the title, only the number is kept. Somebody who is seconded keeps his
- * own post. `final`: the lines are no longer filled in from their posts, so one without a title leaves him his own.
- * `isNew`: a move that names nothing but a number may mean the only post that has it, whose unit the draft then shows.
+ * Links each order entry to the numbered position that it names, looking it up afresh because the position may be new.
+ * A link needs exactly one position in the department with that number and title; secondments are never linked. With
+ * `final`, an entry without a title uses the official's current title. With `isNew`, a move that gives only a number
+ * may match the only position with that number in another department.
  */
 export async function withPosts(
   db: Reader,
@@ -72,8 +72,8 @@ export async function filledFromPosts(db: Reader, lines: readonly OrderLineTable
 }
 
 /**
- * What prevents lines from filling the posts they name: another line or another order fills the post on that day, or it
- * cannot be filled.
+ * Checks that the positions named by entries can be filled on the effective date, and are not also filled by another
+ * entry or order.
  */
 export async function postProblems(
   db: Reader,
@@ -81,7 +81,8 @@ export async function postProblems(
   named: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<Map<string, Message[]>> {
-  // another title does not make a held or frozen number free
+  // Look up again by number alone, because a different title does not make an occupied or frozen position number
+  // available.
   const untitled = (await withPosts(db, named, people)).map((line) => ({...line, toPositionTitle: null}))
   const lines = await withPosts(db, untitled, people)
   const repeated = repeatedIn(lines)
@@ -100,9 +101,8 @@ export async function postProblems(
 }
 
 /**
- * The problems by line: its post is abolished, frozen, or still held by somebody who does not leave before that day,
- * whether by this order, by another one in force, or by retiring. Takes four queries, however many lines there are,
- * and none if no line names a post.
+ * Reports, by entry id, positions that are abolished, frozen, or occupied by someone who does not leave by that date
+ * through this order, another order or retirement. Runs at most four queries.
  */
 async function unfilled(db: Reader, lines: readonly OrderLineTable[], on: Day): Promise<Map<string, Message[]>> {
   const posts = await postsOf(db, lines)

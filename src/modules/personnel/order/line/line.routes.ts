@@ -21,7 +21,7 @@ import {actingFields, anyLineFields, checkLevel, lineFields, lineWidgets, renewa
 import {readFound} from './line.store.ts'
 import {type LineInput, requestedId} from './line.ts'
 
-/** `line` is null while one is added. */
+/** An order with the entry being edited. `line` is null when a new entry is being added. */
 type WithLine = OrderTable & {line: OrderLineTable | null}
 
 export function orderLineRoutes(router: Routes, deps: Deps): void {
@@ -46,7 +46,7 @@ export async function orderWithLine(ctx: Ctx, deps: Deps) {
   return {...order, line}
 }
 
-/** Leads back to the part of a long list where the line is. */
+/** Returns the URL of the order's page, at the part of a long list that contains the entry. */
 export const backToLine = (_: unknown, {id, line}: WithLine): string =>
   line && line.place > linesShown ? `${orderPath(id)}?after=${line.place - 1}` : orderPath(id)
 
@@ -55,7 +55,7 @@ export async function nameIn({db}: Deps, {officialId}: OrderLineTable): Promise<
   return official ? fullName(official) : ''
 }
 
-/** A correction has a reason and a version; the lines of a draft have neither. */
+/** Configures the entry forms for either a draft or a correction. Only a correction needs a reason and a version. */
 type Stage = {
   base(orderId: string): string
   isCorrection: boolean
@@ -161,7 +161,7 @@ function valuesOf(line: OrderLineTable) {
   }
 }
 
-/** Reads the valid form once more by the fields of its own kind, which gives the line that kind's type. */
+/** Parses the validated form again with the fields of its order type, to get a correctly typed entry. */
 async function lineInput(tx: Tx, deps: Deps, {line, does, acting}: Loaded, {state}: Ctx): Promise<LineInput> {
   const body = {...state.body, ...(line && {officialId: line.officialId})}
   if (acting) return withinOffice(tx, deps, parseFields(acting, body))

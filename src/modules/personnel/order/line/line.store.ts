@@ -1,4 +1,5 @@
-// Whom and what a new line of an order may name, and who leaves by one.
+// Queries for order entries: the choices for a new entry, the salaries that entries wrote, and the departures that they
+// cause.
 import {type Ability, can, type Deps, type Reader, readInBatches} from '#core'
 import {type Day, fullName} from '#thai'
 import {officialsToCorrect} from '../../official/list/list.read.ts'
@@ -10,7 +11,7 @@ import {unitDirectory} from '../../unit/unit-directory.ts'
 import {appoints, binding} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
-/** An official, if the reader may add him to an order. */
+/** Loads an official, or returns null if the user may not add that official to an order. */
 export async function officialToOrder(db: Reader, ability: Ability, id: string): Promise<OfficialRow | null> {
   const row = await visibleOfficial(db, ability, id)
   return row && can(ability, 'correct', 'Official', row) ? row : null
@@ -33,7 +34,7 @@ export async function readFound({db}: Deps, ability: Ability, q: string, id: str
   }
 }
 
-/** The dated rows of an order bear the ids of its line. */
+/** Whether an order wrote a dated row. Such a row has, or refers to, an id of the order's entry. */
 export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: Dated): Promise<boolean> =>
   Boolean(
     lineId ??
@@ -45,7 +46,7 @@ export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: Dat
         .executeTakeFirst()),
   )
 
-/** Salaries in order of day, each with what the order that wrote it did, and that order's round. */
+/** Builds the query for salary rows in date order, each with the action and salary round of the order that wrote it. */
 export const salariesWithSource = (db: Reader) =>
   db
     .selectFrom('officialSalary as pay')
@@ -66,7 +67,7 @@ export const salariesWithSource = (db: Reader) =>
     .orderBy('pay.validFrom')
     .orderBy('pay.id')
 
-/** For the lines that give a salary: those in the file from this day on, by official. */
+/** Loads the salary rows that start on or after a date, by official, for the entries that set a salary. */
 export async function salariesFrom(db: Reader, lines: readonly OrderLineTable[], day: Day) {
   const query = salariesWithSource(db).where('pay.supersededAt', 'is', null).where('pay.validFrom', '>=', day)
   const ids = lines.flatMap(({officialId, toSalary}) => (toSalary === null ? [] : officialId))
@@ -79,7 +80,10 @@ export async function salariesFrom(db: Reader, lines: readonly OrderLineTable[],
   return Map.groupBy(described, ({officialId}) => officialId)
 }
 
-/** `on`: the first day on which he is gone. Null where the register does not say when, or why. */
+/**
+ * An official's past or expected departure. `on` is the first date of absence. `on` or `how` is null if the register
+ * does not record it.
+ */
 export type Leaving = {officialId: string; on: Day | null; how: 'resigned' | 'retired' | 'moved' | 'other' | null}
 
 const reasons = {
@@ -90,7 +94,10 @@ const reasons = {
   'move-out': 'moved',
 } as const
 
-/** Only to warn the keeper of a case, who must hear even of a draft order. Decisions rest on `departure/`. */
+/**
+ * Lists the past or expected departures of officials, including those in draft orders. Use it only to warn a case
+ * manager; base decisions on `departure/`.
+ */
 export async function leavingOf(db: Reader, ids: readonly string[], today: Day): Promise<Leaving[]> {
   if (ids.length === 0) return []
   const [officials, statuses, lines] = await Promise.all([

@@ -16,10 +16,13 @@ type Rare =
   | 'administration'
   | keyof typeof resignationFacts
 
-/** What only some kinds of order say may be missing. */
+/** The input for a new order entry. Fields that only some order types use are optional. */
 export type NewLine = Omit<Typed, Rare> & Partial<Pick<Typed, Rare>>
 
-/** `details`: what only this kind of line has. `confirmed`: its unusual values are meant. */
+/**
+ * A submitted order entry. `details` holds data specific to its action, `confirmed` means that the user confirmed
+ * unusual values, and `byPerson` that it came from a browser form.
+ */
 export type LineInput = NewLine & {details?: object; confirmed?: boolean; byPerson?: boolean}
 
 /** A line that names an official and leaves everything else open. */
@@ -63,6 +66,6 @@ export const storedLine = (line: NewLine): LinePayload => ({
   politicalOrElection: storedAnswer(line.politicalOrElection),
 })
 
-/** The id that a request names, if it is one. */
+/** Returns a request value if it is a well-formed id, and otherwise null. */
 export const requestedId = (value: unknown): string | null =>
   typeof value === 'string' && idPattern.test(value) ? value : null

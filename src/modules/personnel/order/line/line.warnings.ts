@@ -1,4 +1,4 @@
-// What is unusual in the lines of an order, for whoever types, proposes or signs it.
+// Warnings about unusual values in order entries, shown to the people who enter, submit or sign the order.
 
 import type {Reader, Translate} from '#core'
 import {idsOf, invalid, type Message} from '#lib'
@@ -61,10 +61,16 @@ export type LineWarning = Pick<OrderLineTable, 'id' | 'place' | 'officialId'> & 
 export const warningText = ({messages}: LineWarning, t: Translate): string =>
   messages.map(({key, values}) => t(key, values)).join(' · ')
 
-/** Another commander's penalty lowers pay on purpose. It is recorded as a change of salary, so its subject tells. */
+/**
+ * Matches the subject of a disciplinary order from another authority. Such an order is recorded as a salary change and
+ * lowers pay on purpose.
+ */
 const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
 
-/** The lines with something unusual. It includes what forms do not ask back, because it is often right. */
+/**
+ * Lists the warnings for an order's entries. These include cases that the form does not ask to confirm, because they
+ * are often correct.
+ */
 export async function lineWarnings(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
   const changes = await changesOf(db, order, lines)
   const sharing = await sharingNumbers(db, changes, order.effectiveOn)
@@ -87,7 +93,10 @@ export async function lineWarnings(db: Reader, order: OrderTable, lines: readonl
   })
 }
 
-/** The lines that give a number which somebody else keeps. For posts in the register, `postProblems` refuses that. */
+/**
+ * Finds the entries that assign a position number which another official still holds. For registered positions,
+ * `validateLinePositions` rejects this instead.
+ */
 async function sharingNumbers(db: Reader, changes: readonly Change[], on: string): Promise<Set<OrderLineTable>> {
   const numbered = changes.filter(
     ({line, before, after}) => line.toPositionId === null && after.positionNumber !== before.positionNumber,

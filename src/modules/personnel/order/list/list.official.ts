@@ -1,4 +1,4 @@
-// The orders about an official, shown in his file to those who may read about his service.
+// The orders about an official, shown in the personnel file to users who may read the official's service history.
 import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
 import {endOfDay, type Moment} from '../../entry/entry.ts'
@@ -9,10 +9,13 @@ import {type IssuedOrder, issuedOrdersOf} from './list.store.ts'
 
 type OwnOrder = IssuedOrder & {isReinstatement: boolean}
 
-/** An order that the reader may know of. `readable`: he may also open it. */
+/** An order that the user may see listed in a personnel file. `readable` means that the user may also open it. */
 export type OrderKnown = {order: OwnOrder; readable: boolean}
 
-/** Latest first. A secret order is included only if the reader may read the order itself. */
+/**
+ * Lists the issued orders about an official, newest first. A secret order is included only if the user may read the
+ * order itself.
+ */
 export async function ordersKnown(db: Reader, ability: Ability, row: OfficialRow): Promise<OrderKnown[]> {
   if (!can(ability, 'read', 'Official', row, 'enteredOn')) return []
   const issued = await issuedOrdersOf(db, row.id)
@@ -60,7 +63,10 @@ const byRow = (orders: readonly OrderKnown[], describe: (order: OwnOrder) => str
 export const ordersByRow = (orders: readonly OrderKnown[], t: Translate) =>
   byRow(orders, (order) => t('order.restsOn', {order: nameOf(order, t), issuer: order.issuer}))
 
-/** The same with the number alone, or with the subject if there is no number. */
+/**
+ * Maps each dated row's id to the number of the applied order that wrote it, or to the order's subject if it has no
+ * number.
+ */
 export const numbersByRow = (orders: readonly OrderKnown[]) =>
   byRow(
     orders.filter(({order}) => order.state === 'applied'),
@@ -68,8 +74,8 @@ export const numbersByRow = (orders: readonly OrderKnown[]) =>
   )
 
 /**
- * Orders that wrote no row in his file, such as an order to act for somebody. For an earlier moment: those applied by
- * then.
+ * Builds timeline events for orders that wrote no row in the personnel file, such as acting orders. For a past date,
+ * includes only orders applied by then.
  */
 export const ordersBeside = (
   orders: readonly OrderKnown[],

@@ -30,7 +30,7 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
       where.selectFrom('personnelOrderLine').select('orderId').where('officialId', '=', officialId),
     )
   if (text === '') return query
-  // text without letters is an order number, not the number of a post, by which people could be found too
+  // Treat text without letters as an order number only, because searching people by it would match position numbers.
   const person = /\p{L}/u.test(text) ? searchText(text) : ''
   return query.where((where) => {
     const found: Expression<SqlBool>[] = [matches(where.ref('subject'), text), ...numberCondition(text, where)]
@@ -62,7 +62,7 @@ function numberCondition(text: string, where: ExpressionBuilder<Database, 'perso
   return [where.and([where('number', 'in', [number.trim(), written]), where('numberYear', '=', Number(year))])]
 }
 
-/** Newest first, at most `limit` after a place. */
+/** Lists up to `limit` orders that match the filter, newest first, after the cursor `from`. */
 export function listOrders(
   db: Reader,
   ability: Ability,
@@ -99,7 +99,7 @@ const countApproved = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .where('state', '=', 'approved'),
 )
 
-/** The orders that `countOrdersToNumber` counts, the oldest first. */
+/** Lists the approved orders that await a number, oldest first. */
 export const listOrdersToNumber = (db: Reader, ability: Ability, limit: number) =>
   db
     .selectFrom('personnelOrder')
@@ -179,7 +179,7 @@ export const issuedOrdersOf = (db: Reader, officialId: string) =>
 
 export type IssuedOrder = Awaited<ReturnType<typeof issuedOrdersOf>>[number]
 
-/** What applied orders did with these officials, latest effective day first. */
+/** Lists the entries of applied orders about these officials, latest effective date first. */
 export async function appliedLinesOf(db: Reader, officialIds: string[]) {
   const lines = db
     .selectFrom('personnelOrderLine')

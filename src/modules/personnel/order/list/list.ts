@@ -1,14 +1,14 @@
-// The filter of the list of orders, as given in the address.
+// The filter of the order list, parsed from the URL's query parameters.
 import {idPattern} from '#lib'
 import type {Query} from '../../official/list/list.ts'
 import {disciplineKinds, orderKinds, orderOrigins, orderStates} from '../order.ts'
 
 export const pageSize = 50
 
-/** Both begin with the newest: by the time of recording, or by the effective day. */
+/** The sort orders of the list, both newest first: by time of recording or by effective date. */
 export const orderings = ['recorded', 'effective'] as const
 
-/** Filters with fixed values, by their names in the address. */
+/** The allowed values of each fixed-choice filter, by query parameter name. */
 export const choices = {
   kind: [...orderKinds, 'special-pay', ...disciplineKinds],
   state: orderStates,
@@ -42,7 +42,7 @@ export function readOrderFilter(query: Query): OrderFilter {
   }
 }
 
-/** The filter as fields of an address, optionally without one of them. */
+/** Converts the filter to query parameters, omitting the parameter named `without`. */
 export function fieldsOf({text, year, officialId, only, ordering}: OrderFilter, without = ''): [string, string][] {
   const order = ordering === 'recorded' ? '' : ordering
   const all = Object.entries({q: text, year: String(year ?? ''), official: officialId ?? '', ...only, order})

@@ -1,4 +1,4 @@
-// One line on the page of an order: what was, what it changes, and what the reader may do with it.
+// The view model of one entry on an order's page: the previous values, the changes and the user's actions.
 
 import {type Caller, can, type Translate} from '#core'
 import {fullName, type Lang} from '#thai'
@@ -26,7 +26,7 @@ export type LinesRead = {
   reinstatements: ReadonlySet<string>
   directory: Directory
   warnings: LineWarning[]
-  /** By line, for those who go to another department. */
+  /** The new department details of officials who transfer to another department, by entry id. */
   belongings: ReadonlyMap<string, Belonging>
   /** The limits of the power that a line gives, by line. */
   limits: ReadonlyMap<string, string>
@@ -35,7 +35,10 @@ export type LinesRead = {
 export const seesPayOf = (ability: Caller['ability'], row: OfficialRow): boolean =>
   can(ability, 'read', 'Official', row, 'salary')
 
-/** `may`: the reader may change or remove the line, if the state of the order allows it. */
+/**
+ * The viewing user's context. `may` means that the user may change or remove the entry, if the order's status allows
+ * it.
+ */
 type Reading = {ability: Caller['ability']; may: boolean; lang: Lang; t: Translate}
 
 export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, read: LinesRead, reading: Reading) {

@@ -34,11 +34,10 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
 
-// The stages of an order, from its draft to its effect.
-
+/** The stages of the province's own order, from draft to applied. */
 const ownPath: OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
-/** An order that is only recorded here was approved and numbered elsewhere. */
+/** The stages of a recorded order, which was approved and numbered elsewhere. */
 const recordedPath: OrderState[] = ['draft', 'in-force', 'applied']
 
 function orderStages({origin, state, orderedOn, effectiveOn}: OrderTable, lang: Lang, t: Translate) {
@@ -52,22 +51,22 @@ function orderStages({origin, state, orderedOn, effectiveOn}: OrderTable, lang: 
 const problemsShown = 20
 
 type OrderRead = LinesRead & {
-  /** Which lines to show: those with this part of a name, after this place. */
+  /** The entries requested: those whose official matches `q`, after the sequence number `after`. */
   asked: {q: string; after: number}
-  /** One line more than the page shows tells that there is another page. */
+  /** The entries of this page, plus one extra entry if another page follows. */
   lines: OrderLineTable[]
   count: number
   people: ReadonlyMap<string, OfficialRow>
   /** Whether people can be added from a workbook. */
   listed: boolean
-  /** Whether the order changes the reader's own file; then he may not discard the draft. */
+  /** Whether the order changes the user's own personnel file, in which case the user may not discard the draft. */
   aboutReader: boolean
   signerNote: string | null
   requestId: string | null
   /** The request with the text that the signer changed by hand. */
   changedRequestId: string | null
   problems: LineProblem[]
-  /** Why it was returned or rejected, for whoever may read its approval. */
+  /** The reason why the order was returned or rejected, if the user may read its approval request. */
   remarks: string | null
   original: OrderTable | undefined
   files: object[]
@@ -224,7 +223,7 @@ function factsOf({order, original, signerNote, requestId, changedRequestId}: Ord
   ]
 }
 
-/** Until an order has changed the files, a mistake in it can still be stopped. */
+/** The statuses in which warnings are shown: a mistake can still be stopped until the order is applied. */
 const warnedStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force']
 
 /** The page of an order, with some of its lines. */
@@ -277,7 +276,9 @@ export async function orderShown(
   }
 }
 
-/** For those who make orders. */
+/**
+ * Builds the notice that an order no longer matches the current records. It is shown only to users who draft orders.
+ */
 export async function differencesShown(deps: Deps, {ability}: Caller, order: OrderTable, lang: Lang) {
   const found = mayDraft(ability, order.unitId) ? await orderDifferences(deps, deps.db, order) : []
   const showsItems = found.length > 0 && !(await hidesPay(deps, ability, order.id))

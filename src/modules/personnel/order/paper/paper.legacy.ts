@@ -84,7 +84,7 @@ const paid = (pay: string): string => (pay === '' ? '' : `เงินเดื�
 
 const sentenceOf = ({name, old, next, nextPay}: Item, kind: string): string => {
   const place = (of: Omit<Item['old'], 'more'>) => joined(of.post, numbered(of.number), of.unit)
-  // whoever enters service may be in the register already, in the post that the order gives him
+  // A new recruit may already be in the register with the position that the order assigns.
   const goes = place(next) !== '' && place(next) !== place(old)
   return joined(
     kind,

@@ -1,4 +1,4 @@
-// The memorandum that proposes an order, and its two earlier forms, which requests that are still open may have.
+// The memorandum that submits an order for approval, and its two older formats, which open requests may still use.
 import {translator} from '#core'
 import {type DocumentBlock, type DocumentBody, heading, text} from '#services/approvals'
 import {shippedBody} from '#services/documents'
@@ -26,7 +26,10 @@ const shipped = `
   # 4. ข้อเสนอ
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้`
 
-/** The opinion is the proposer's to edit. The warnings are a required fact, so no wording can leave them out. */
+/**
+ * Builds the body of an order's approval memorandum. The submitter may edit the opinion, but the warnings are a
+ * required placeholder and cannot be left out.
+ */
 export function memoBody(order: OrderTable, lines: OrderLineTable[], {kind, table, count, warned, undone}: Facts) {
   const conditions = lines.flatMap((line) => {
     const terms = frozenLineTerms(line)
@@ -79,7 +82,7 @@ export function legacyMemo(order: OrderTable, {kind, table, count, warned, undon
   }
 }
 
-/** The request from before there was a memorandum. */
+/** Builds an approval request in the oldest format, from before requests were written as memoranda. */
 export function plainRequest(
   {kind, subject, effectiveOn, cites, resolutionCited}: OrderTable,
   blocks: DocumentBlock[],

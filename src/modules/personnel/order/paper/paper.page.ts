@@ -45,11 +45,11 @@ import {orderBody} from './paper.wording.ts'
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
-/** The files of the people in an order, by each id under which its paper may name them. */
+/** Loads the officials in an order, keyed by their current ids and by the ids of files merged into theirs. */
 async function filesIn(db: Reader, order: OrderTable) {
   const ids = await concernedOfficialIds(db, order)
   const people = await officialsByIds(db, ids)
-  // a paper that went out before a merger names the file that has ended
+  // A document issued before a merger still refers to the merged file's id.
   for (const former of await mergedInto(db, ids)) {
     const row = people.get(former.officialId ?? '')
     if (row) people.set(former.id, row)
@@ -57,14 +57,20 @@ async function filesIn(db: Reader, order: OrderTable) {
   return people
 }
 
-/** Whose pay a reader may see in an order: what is withheld from the others is named by the official's id. */
+/**
+ * Returns a test of whether the user may see a withheld pay passage of an order. A passage's key is the official's id,
+ * or `totalsPassage`.
+ */
 export async function paysSeen(db: Reader, order: OrderTable, {ability}: Caller): Promise<(what: string) => boolean> {
   const people = await filesIn(db, order)
   const seen = new Set([...people].flatMap(([id, row]) => (can(ability, 'read', 'Official', row, 'salary') ? id : [])))
   return (what) => (what === totalsPassage ? seen.size === people.size : seen.has(what))
 }
 
-/** The national ids that a reader may see in the annex of a salary round, by their passages. A token opens none. */
+/**
+ * Decrypts the national IDs that the user may see in a salary round's annex, by placeholder key. Returns none for an
+ * API token.
+ */
 export async function nationalIdsSeen({db, keys}: Deps, order: OrderTable, {ability, actor}: Caller) {
   if (order.salaryRoundId === null || actor.token) return {}
   const seen = [...(await filesIn(db, order))].filter(([, row]) => can(ability, 'reveal', 'Official', row))
@@ -138,7 +144,7 @@ async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Pro
   return [{view: 'personnel/order/warnings', model: modelReadBy(model, await paysSeen(db, order, caller))}]
 }
 
-/** The orders of a request as they are signed: number and day are written in by hand. */
+/** Builds the signing copies of the orders in a request. The number and date are left to be written by hand. */
 export async function orderToSign(db: Reader, id: string, signature: string[], caller: Caller) {
   const first = await orderById(db, id)
   if (!first) return null
@@ -154,7 +160,10 @@ export async function orderToSign(db: Reader, id: string, signature: string[], c
   return sheets
 }
 
-/** The paragraphs that a request shows to whoever signs on screen. A salary round shows them only if it has its own words. */
+/**
+ * Returns the order's paragraphs as shown to an approver who signs on screen. A salary round's order returns them only
+ * if it has custom wording or a preamble.
+ */
 export async function proposedText(db: Reader, order: OrderTable): Promise<string[]> {
   if (order.state !== 'proposed') return []
   const {document, wording} = orderBody(order, await readContent(db, order))
@@ -163,7 +172,10 @@ export async function proposedText(db: Reader, order: OrderTable): Promise<strin
   return modelReadBy(paragraphsOf(reworded ?? document), (passage) => passage !== totalsPassage)
 }
 
-/** `deps` is needed for a draft, whose terms are not frozen yet. `on`: use the names of that day. */
+/**
+ * Options for rendering an order. `deps` is needed for a draft, whose terms are not frozen yet, and `on` selects the
+ * names valid on that date.
+ */
 type Drawing = {deps?: Deps; on?: Day | undefined}
 
 async function readContent(db: Reader, order: OrderTable, {deps, on}: Drawing = {}) {
@@ -221,7 +233,7 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: Drawing = {}): 
   }
   const {document, wording} = orderBody(order, content, request?.orderText)
   const frame = orderFrame(order, content.people.map(annexRow))
-  // Programs read the body in these three fields.
+  // API clients read the order's body from `opening`, `also` and `from`.
   const [opening = '', ...rest] = paragraphsOf(
     (await rewordedBody(db, wording, order.id, {requestId: request?.id})) ?? document,
   )

@@ -9,7 +9,10 @@ import {renewalOf} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
 import {dots, joined} from './paper.text.ts'
 
-/** `posting`, `salary` and `oldUnit` are those of the day before the order. */
+/**
+ * An official as printed in an order. `posting`, `salary` and `oldUnit` are those of the day before the order takes
+ * effect.
+ */
 export type OrderedPerson = {
   line: OrderLineTable
   name: string
@@ -30,7 +33,7 @@ const payText = (person: OrderedPerson, satang: unknown): string =>
 
 const prefixed = (prefix: string, text: string | null | undefined): string => (text ? prefix + text : '')
 
-/** The file of a newcomer does not describe an earlier post. */
+/** Whether the official is newly appointed or moves in, in which case the personnel file holds no previous position. */
 const isNewcomer = ({line}: OrderedPerson): boolean => line.action === 'instate' || line.action === 'move-in'
 
 function formerPlace(person: OrderedPerson): string {
@@ -39,7 +42,7 @@ function formerPlace(person: OrderedPerson): string {
   return joined(prefixed('ตำแหน่ง', postName(posting)), prefixed('ตำแหน่งเลขที่ ', posting.positionNumber), oldUnit)
 }
 
-/** The post that a line gives. `kept` supplies what the line leaves open. */
+/** Formats the position that an entry assigns, taking from `current` any values that the entry leaves empty. */
 function newPostText(line: OrderLineTable, kept: Partial<PostingColumns>): string {
   const positionType = line.toPositionType ?? kept.positionType ?? null
   const keptLevel = positionType === kept.positionType ? kept.positionLevel : null
@@ -54,7 +57,7 @@ function newPostText(line: OrderLineTable, kept: Partial<PostingColumns>): strin
   )
 }
 
-/** The words that continue the command without a space: the new post, the office or the unit. */
+/** Returns the new position, office or unit, worded to follow the order's verb without a space. */
 function destination({line, posting, oldUnit, newUnit, terms}: OrderedPerson): string {
   if (appoints.includes(line.action)) return joined(newPostText(line, posting), newUnit || oldUnit)
   if (line.action === 'second') return joined(prefixed('ที่', newUnit), prefixed('ในหน้าที่', newPostText(line, {})))
@@ -70,7 +73,10 @@ function conditions(person: OrderedPerson): string {
   )
 }
 
-/** A move is โอน if the line names a receiving department, and otherwise ย้าย. */
+/**
+ * Returns the Thai verb for a move: โอน (transfer) if the entry names a receiving department, and otherwise ย้าย
+ * (reassign).
+ */
 export const moveVerb = ({action, toDepartment}: OrderLineTable): string =>
   `${action === 'move-in' ? 'รับ' : ''}${toDepartment === null ? 'ย้าย' : 'โอน'}`
 
@@ -83,7 +89,10 @@ function verbOf(person: OrderedPerson): string {
 
 const distinct = (texts: string[]): string => [...new Set(texts)].join('และ')
 
-/** The placeholders of a command. Thai puts a space before a name, but none before a common noun. */
+/**
+ * Builds the placeholder values for an order's operative sentence. Thai puts a space before a name, but none before a
+ * common noun.
+ */
 export function commandFacts(people: OrderedPerson[]) {
   const isOnProbation = people.every(({isReinstated, personnelType}) => !isReinstated && personnelType === civilServant)
   const common = {การดำเนินการ: distinct(people.map(verbOf)), probation: isOnProbation ? 'โดยให้ทดลองปฏิบัติหน้าที่ราชการ' : ''}

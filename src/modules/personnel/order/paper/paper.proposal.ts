@@ -1,4 +1,4 @@
-// The paper on which an order is decided, with the list of its people.
+// The approval request for an order, with the list of its people.
 
 import {type Reader, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
@@ -79,7 +79,10 @@ export const orderApproval: ApprovalKind = {
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
-/** Those who only pass the paper on read this too, so it has no amounts and nothing of a secret order. */
+/**
+ * Summarises an order's warnings beside its request. Staff who only forward the request see this too, so it has no
+ * amounts and is omitted for secret orders.
+ */
 async function warningsBeside(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const order = await orderById(db, id)
   if (order?.secret !== 0 || order.terms) return undefined
@@ -100,7 +103,10 @@ type Say = ReturnType<typeof nameFreezer>['say']
 
 const isEditable = (frozen: Frozen): boolean => frozen === undefined || 'orderText' in frozen
 
-/** The text of the orders, for whoever signs on screen. It is frozen like a name, because it contains names. */
+/**
+ * Builds the text of the orders for an approver who signs on screen. It contains names, so it is frozen with the
+ * request's names.
+ */
 async function attachedText(db: Reader, folder: OrderTable[], frozen: Frozen, say: Say): Promise<DocumentBlock[]> {
   if (!isEditable(frozen)) return []
   const texts: string[] = []
@@ -129,13 +135,13 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const warningsNow = (await lineWarnings(db, order, lines)).map((each) =>
     t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: warningText(each, t)}),
   )
-  // Warnings are frozen like names, because they also depend on other people's files. A paper from before papers had
-  // warnings and old salaries is drawn without them and can still be signed, unless there is something to warn of.
+  // Warnings are frozen with the names, because they depend on other personnel files. Requests from releases without
+  // warnings and previous salaries are rendered without them, and can still be signed unless a warning now applies.
   const warnings = paragraphs(say('warnings', warningsNow.join('\n')))
   const showsOldPay = frozen === undefined || 'warnings' in frozen
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
     showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
-  // Frozen too, so that a paper that went up as an instatement can still be signed.
+  // Reinstatements are frozen too, so that a request submitted as a first appointment can still be signed.
   const reinstatements = frozen ? (frozen.reinstatements ?? '') : [...(await reinstatementsIn(db, [order]))].join(' ')
   if (reinstatements !== '') say('reinstatements', reinstatements)
   const isMove = isEditable(frozen) && lines.some(({action}) => crossesProvince(action))
@@ -145,7 +151,8 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isNotRaised)) && say('notRaised', t('order.notRaised'))
   function actionOf(line: OrderLineTable): string {
     if (notRaised && isNotRaised(line)) return notRaised
-    // The amount follows with the word for salary, which earlier requests printed twice.
+    // Omit the action's label, because the amount already comes with the word for salary. Older requests printed the
+    // word twice.
     if (line.action === 'salary' && (frozen === undefined || 'salaryVerb' in frozen)) return say('salaryVerb', '')
     return kindText(line.action, reinstatements.includes(line.id), t)
   }
@@ -205,7 +212,7 @@ async function undoneBy(db: Reader, {correctsOrderId}: OrderTable): Promise<stri
 
 const numbered = (number: string | null | undefined): string => (number ? `ตำแหน่งเลขที่ ${number}` : '')
 
-/** Where somebody is on the day before the order. */
+/** Formats an official's position and unit on the day before the order takes effect. */
 const placeText = (old: Partial<PostingColumns>, unit: string): string =>
   joined(postName(old), numbered(old.positionNumber), unit)
 

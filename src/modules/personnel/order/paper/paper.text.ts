@@ -12,7 +12,7 @@ export const joined = (...parts: (string | null | undefined)[]): string => parts
 
 type Post = Partial<Pick<PostingColumns, 'positionTitle' | 'positionType' | 'positionLevel'>>
 
-/** The new post. If the order leaves its level open, the official keeps the one he has. */
+/** Formats the new position in an entry. If the entry gives no level, the official keeps their current level. */
 export function newPost(line: OrderLineTable, {positionType = null, positionLevel = null}: Post): string {
   const {action, toPositionTitle, toPositionType, toPositionLevel} = line
   const isNamed = toPositionTitle !== null || toPositionType !== null
@@ -24,7 +24,10 @@ export function newPost(line: OrderLineTable, {positionType = null, positionLeve
 
 type AnnexRow = {place: string; name: string; was: string; becomes: string}
 
-/** `isLegacy`: the order keeps the spaces that earlier versions printed around the slash of its number. */
+/**
+ * Builds the heading, signature block and annex title of a printed order. `isLegacy` keeps the spaces that earlier
+ * releases printed around the slash in the number.
+ */
 export function orderFrame(order: OrderTable, items: AnnexRow[], {isLegacy = false} = {}) {
   const {issuer, number, numberYear, subject, orderedOn} = order
   const slash = isLegacy || number === null ? ' / ' : '/'

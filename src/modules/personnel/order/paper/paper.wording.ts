@@ -1,4 +1,4 @@
-// The shipped wording of each kind of order: reason, power, command and effective day.
+// The default wording of each type of order: reason, legal authority, operative sentence and effective date.
 import {amountWithholder, shippedBody} from '#services/documents'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {roundVariant} from '../increase/increase.ts'
@@ -7,7 +7,10 @@ import type {OrderTable} from '../tables.ts'
 import {commandFacts, type OrderedPerson} from './paper.people.ts'
 import {joined} from './paper.text.ts'
 
-/** `{การดำเนินการ}` is the verb where that depends on the people, such as ย้าย or โอน. */
+/**
+ * The operative sentence for each order action. `{การดำเนินการ}` is the placeholder for a verb that depends on the
+ * entries, such as ย้าย (reassign) or โอน (transfer).
+ */
 const commands: Readonly<Record<string, string>> = {
   instate: 'ให้บรรจุ{บุคคล} {การดำเนินการ} และแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด} {การทดลองปฏิบัติราชการ}',
   relocate: 'ให้ย้าย{บุคคล} ไปแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด}',
@@ -36,7 +39,9 @@ export function preambleText({preamble}: OrderTable): string {
   return text === '' || /^(ด้วย|ตาม|เพื่อ|เนื่อง|สืบเนื่อง|โดยที่|อนุสนธิ)/.test(text) ? text : `ด้วย${text}`
 }
 
-/** The cited power as a phrase, whether or not the writer has typed its first words. */
+/**
+ * Formats the legal authority that an order cites, adding the standard opening phrase if the writer has not typed it.
+ */
 export function citedPower({cites}: OrderTable): string {
   const cited = (cites ?? '').replace(/\s+/g, ' ').replace(/^(อาศัยอำนาจ)?ตาม ?/, '')
   return cited && `อาศัยอำนาจตาม${/^(มาตรา|ข้อ ?[\d๐-๙])/.test(cited) ? 'ความใน' : ''}${cited}`
@@ -57,7 +62,10 @@ const citation = (order: OrderTable): string =>
     `เรื่อง ${order.subject}`,
   )
 
-/** `original`: the order that this one corrects or cancels. `roundResult`: what an order of a salary round gives. */
+/**
+ * The data printed in an order. `original` is the order that it corrects or cancels, and `roundResult` is the result
+ * text of a salary round's order.
+ */
 export type Content = {
   people: OrderedPerson[]
   original: OrderTable | undefined
@@ -65,7 +73,10 @@ export type Content = {
   privateAmounts: string[]
 }
 
-/** An amendment of a round replaces the results of its own people only. A correction replaces the whole earlier order. */
+/**
+ * Chooses an order's operative sentence and wording variant. A salary amendment replaces only its own people's results,
+ * while a correction replaces the whole earlier order.
+ */
 function commandOf(order: OrderTable, {original, roundResult}: Content): {variant: string; command: string} {
   const {kind} = order
   if (kind === 'cancel') return {variant: kind, command: 'ให้ยกเลิก{คำสั่งเดิม}'}
@@ -89,7 +100,10 @@ function commandOf(order: OrderTable, {original, roundResult}: Content): {varian
 
 const remedy = 'หากไม่เห็นด้วยกับคำสั่งนี้ ผู้ถูกสั่งมีสิทธิอุทธรณ์หรือร้องทุกข์ แล้วแต่กรณี ตามหลักเกณฑ์และภายในระยะเวลาที่กฎหมายกำหนด'
 
-/** `frozenText` is the order's text in its approval request. An order that was proposed without the remedy stays so. */
+/**
+ * Builds the body of a printed order. `frozenText` is its text in the approval request: an order submitted without the
+ * notice of legal remedies stays without it.
+ */
 export function orderBody(order: OrderTable, content: Content, frozenText?: string) {
   const {issuer, cites, resolutionCited, preamble} = order
   const {people, original, roundResult, privateAmounts} = content

@@ -12,7 +12,7 @@ import {obstacleOf, renewalOf} from './renewal.ts'
 const kind = 'contract'
 const isRenewal = ({action}: OrderLineTable): boolean => action === 'renew'
 
-/** The problems by line. Takes one query, however many lines there are, and none if nothing is renewed. */
+/** Validates contract renewal entries and returns the problems by entry id. Runs at most one query. */
 export async function renewalProblems(
   db: Reader,
   order: OrderTable,
@@ -67,7 +67,7 @@ export async function renewContracts(
   }
 }
 
-/** The contracts written by an order that is undone are no longer valid. */
+/** Removes the contracts that these entries created, when their order is undone. */
 export async function undoRenewals(
   tx: Tx,
   lines: readonly OrderLineTable[],

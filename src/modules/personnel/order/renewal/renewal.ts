@@ -20,7 +20,7 @@ type Renewal = {contractNumber: string | null}
 
 type RenewalLine = Input<typeof renewalFields>
 
-/** Turns it into a line like those of other orders, with the contract in its details. */
+/** Converts the input of the renewal form to an ordinary order entry, with the contract number in `details`. */
 export const lineOfRenewal = ({officialId, untilOn, contractNumber}: RenewalLine): NewLine & {details: Renewal} => ({
   ...openLine(officialId),
   untilOn,
@@ -30,7 +30,7 @@ export const lineOfRenewal = ({officialId, untilOn, contractNumber}: RenewalLine
 export const renewalOf = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Renewal | null =>
   action !== 'renew' || details === null ? null : readJson<Renewal>(details)
 
-/** The number of the new contract in words; null if the line renews none. */
+/** Formats the new contract number of a renewal entry, or returns null if there is none. */
 export function renewalText(line: Pick<OrderLineTable, 'action' | 'details'>, t: Translate): string | null {
   const number = renewalOf(line)?.contractNumber ?? null
   return number === null ? null : t('order.renewal.contract', {number})

@@ -55,9 +55,9 @@ export function appointmentFactsOf(line: RuleSubjectLine): Facts {
 type Ranks = {fromLevelRank: number | null; toLevelRank: number | null}
 
 /**
- * Levels can be ranked only within one type of position, because the law gives no order between types. There HR says
- * which level is lower, and the ranks 2 and 1 stand for the answer. Somebody who enters service had no level before,
- * which is rank 0.
+ * Ranks the old and new level, so that rules can detect a demotion. The law orders levels only within one position
+ * type; across types, HR states whether the new level is lower, which is encoded as ranks 2 and 1. A new recruit's old
+ * rank is 0.
  */
 function ranksOf({action, before, lowerLevel}: RuleSubjectLine, type: string | null, level: string | null): Ranks {
   const toLevelRank = rankOf(type, level)

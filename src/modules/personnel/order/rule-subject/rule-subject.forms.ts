@@ -19,7 +19,10 @@ const factFields: Readonly<Record<string, string>> = {
   politicalOrElection: 'politicalOrElection',
 }
 
-/** The other facts are the order's content. Only a draft, or an order copied from paper, has a form for them. */
+/**
+ * Finds the form on which a fact about an entry can be changed. Facts outside `factFields` are part of the order
+ * itself, so they need a draft, a recalled request or an order recorded from paper.
+ */
 async function formPath(db: Reader, order: OrderTable, lineId: string, fact: string): Promise<string | null> {
   if (fact in factFields) return `${linePath(lineId)}/facts#f-${factFields[fact]}`
   if (order.state === 'draft') return `${orderPath(order.id)}/lines/${lineId}/change`
@@ -28,7 +31,10 @@ async function formPath(db: Reader, order: OrderTable, lineId: string, fact: str
   return isCorrectable(order) ? `${correctionPath(order.id)}/lines/${lineId}/change` : null
 }
 
-/** Finds the form that resolves a result about a line of an order. Nobody changes a line about themselves. */
+/**
+ * Finds the form on which a compliance result about an order entry can be resolved. Users may not change an entry about
+ * themselves.
+ */
 export const findLineForm: RuleSubject['mend'] = async (id, fact, {deps, caller: {ability, actor}}) => {
   const order = await orderOfLine(deps.db, id)
   if (!order) return {href: linePath(id), isAllowed: false}

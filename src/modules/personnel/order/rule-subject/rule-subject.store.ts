@@ -9,7 +9,7 @@ import {appoints, binding, type OrderAction, resigns} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {RuleSubjectLine} from './rule-subject-line.ts'
 
-/** With the columns that identify it in a list. */
+/** An order entry as the rules read it, with the id, unit and official's name that identify it in a list. */
 export type LineRead = RuleSubjectLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
 type Person = {title: string; firstName: string; surname: string}
 
@@ -17,8 +17,8 @@ const linesDoing = (db: Reader, actions: readonly OrderAction[]) =>
   db.selectFrom('personnelOrderLine').selectAll().where('action', 'in', actions)
 
 /**
- * Loads lines in order of id, a batch at a time. Reads on until the batch is full, since lines of orders that bind
- * nobody are skipped.
+ * Loads a batch of order entries for a compliance check, in id order. Entries of inactive orders are skipped, so it
+ * keeps reading until the batch is full.
  */
 export async function linesToEvaluate(
   db: Reader,
@@ -61,7 +61,9 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
   })
 }
 
-/** The orders that bind people. For another day: those that had been issued and not yet undone by then. */
+/**
+ * Loads the active orders among `ids`. If `on` is given, loads those that were issued and not yet undone on that date.
+ */
 async function ordersOf(db: Reader, ids: string[], on: Day | null): Promise<Map<string, OrderTable>> {
   const found: OrderTable[] = await readInBatches(ids, (batch) =>
     db.selectFrom('personnelOrder').selectAll().where('id', 'in', batch),
@@ -83,7 +85,10 @@ async function peopleOf(db: Reader, ids: string[]): Promise<Map<string, Person &
 
 type Dated = {id: string; validFrom: Day | null}
 
-/** The latest of these rows that began on this day or before. They must be sorted by day. */
+/**
+ * Finds the latest row that started before `day` (or on it, with `sameDay`), ignoring the row `own`. `rows` must be in
+ * date order.
+ */
 const latestBefore = <Row extends Dated>(rows: readonly Row[] | undefined, own: string, day: Day, sameDay = false) =>
   rows?.findLast(
     ({id, validFrom}) => id !== own && (validFrom === null || validFrom < day || (sameDay && validFrom === day)),
@@ -109,7 +114,7 @@ async function postingsOf(db: Reader, officialIds: string[]): Promise<Map<string
   return Map.groupBy(found, ({officialId}) => officialId)
 }
 
-/** Loaded only for people who are instated, since they may have served before. */
+/** Loads the status history of the officials being appointed, to detect who has served before. */
 async function statusesOf(db: Reader, lines: readonly OrderLineTable[]) {
   const ids = lines.filter(({action}) => action === 'instate').map(({officialId}) => officialId)
   const found = await readInBatches(new Set(ids), (batch) =>
@@ -124,7 +129,7 @@ async function statusesOf(db: Reader, lines: readonly OrderLineTable[]) {
   return Map.groupBy(found, ({officialId}) => officialId)
 }
 
-/** The post that a line leads to. If it names none, the official keeps his post. */
+/** Returns the id of the position that an entry assigns, or of the current position if the entry names none. */
 const postOf = ({toPositionId, toPositionNumber}: OrderLineTable, posting: Posting | undefined) =>
   toPositionId ?? (toPositionNumber === null ? (posting?.positionId ?? null) : null)
 
@@ -158,10 +163,13 @@ async function ruleSubjectLinesOf(
   return idsOf(rows)
 }
 
-/** When more files than this change at once, their lines are judged again only at night. */
+/** If more personnel files than this change at once, their order entries are rechecked only in the nightly run. */
 const mostFiles = 500
 
-/** The lines to judge again after an order or a file changed, since somebody's former level may be different now. */
+/**
+ * Creates a function that lists the entries to recheck after an order or personnel file changes. A corrected file may
+ * alter an official's previous level.
+ */
 export const linesTouched =
   (actions: readonly OrderAction[]) =>
   async (db: Reader, events: readonly Recorded[]): Promise<string[]> => {
@@ -193,7 +201,7 @@ export const readableLineIds = (db: Reader, ability: Ability) =>
         .where(visible(ability, 'read', 'OrderLine', 'personnelOrder')),
     )
 
-/** The same as a subquery for one order or one official. */
+/** Builds a subquery for the ids of the appointment and resignation entries of one order or one official. */
 export const lineIdsWithin = (db: Reader, by: 'orderId' | 'officialId', id: string) =>
   db
     .selectFrom('personnelOrderLine')

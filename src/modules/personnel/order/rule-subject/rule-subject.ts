@@ -12,8 +12,8 @@ import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './ru
 const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
 
 /**
- * One official whom an order appoints. `orderedOn` decides which version of the law applies; without it, the day of
- * the check does.
+ * The rule subject for one official's appointment by an order. `orderedOn` selects the version of the law; if it is
+ * missing, the date of the check is used.
  */
 const appointment: Subject = {
   name: 'appointment',
@@ -50,7 +50,7 @@ const appointment: Subject = {
   },
 }
 
-/** One official whom an order lets resign. */
+/** The rule subject for one official's resignation under an order. */
 const resignation: Subject = {
   name: 'resignation',
   label: {th: 'การลาออกจากราชการ', en: 'resignation'},
@@ -90,10 +90,13 @@ const lineRuleSubject = (
   touchedBy: {hears: ['Order', 'Official'], ids: linesTouched(actions)},
 })
 
-/** The pages that show the results of lines, and the column by which each finds its lines. */
+/** The record pages that show compliance results of order entries, each with the column that selects its entries. */
 const pages: Readonly<Record<string, 'orderId' | 'officialId'>> = {Order: 'orderId', Official: 'officialId'}
 
-/** Their facts are kept with the declarations of interests. */
+/**
+ * The appointment rules about NACC-designated positions. Their facts come from the declarations of interests, not from
+ * orders.
+ */
 export const rulesOfListedPosts = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']
 
 export const appointmentRuleSubject = {

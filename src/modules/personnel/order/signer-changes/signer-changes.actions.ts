@@ -19,7 +19,11 @@ export async function beginSignerChanges(tx: Tx, id: string): Promise<void> {
   await orders.change(tx, order, {state: 'draft'}, 'recalled', {after: {day: tx.today}, reason})
 }
 
-/** Checks and freezes the corrected order as any proposal, and records its signature again. @throws Refusal conflict, invalid */
+/**
+ * Validates and resubmits an order that was corrected to match the signer's handwritten changes, and records its
+ * signature again.
+ * @throws Refusal `conflict` or `invalid`
+ */
 export async function completeSignerChanges(tx: Tx, deps: Deps, id: string, scan: Upload | null): Promise<void> {
   const order = await draftOf(tx, id)
   const approval = await pendingApproval(tx.db, order)

@@ -27,7 +27,10 @@ export async function pendingApproval(db: Reader, {id, state, decisionId}: Order
   return {requestId: request.id, name: name.slice(1, -1), day: step.signedOn ?? ''}
 }
 
-/** Returns the id of the request with the text that the signer changed. The trail has no salaries, but this text has. */
+/**
+ * Finds the id of the approval request that holds the text before the signer's changes. Unlike the audit trail, that
+ * text includes the original salaries.
+ */
 export async function requestBeforeChanges(db: Reader, {id, decisionId}: OrderTable): Promise<string | null> {
   for (const request of decisionId ? (await decisionsOf(db, 'Order', id)).toReversed() : [])
     if (request.state === 'recalled' && (await approvingStep(db, request.id))) return request.id

@@ -9,7 +9,10 @@ import type {Transfer} from './transfer.ts'
 
 const kind = 'belonging'
 
-/** Writes into the files where their officials belong from the day of the order. */
+/**
+ * Records each transferred official's new department, register keeper and paying office, from the order's effective
+ * date.
+ */
 export async function writeTransfers(
   tx: Tx,
   order: OrderTable,
@@ -29,7 +32,7 @@ export async function writeTransfers(
   await insertOrdered(tx.db, rows)
 }
 
-/** The officials of these lines belong again where they did before. */
+/** Removes the department changes that these order entries recorded. */
 export async function undoTransfers(
   tx: Tx,
   lines: readonly OrderLineTable[],

@@ -18,7 +18,7 @@ const belongingsOf = (db: Reader, lines: Lines) =>
     'belonging',
   )
 
-/** Where lines that have not taken effect would make their officials belong, by line. */
+/** Calculates the change of department that each unapplied entry would cause, by entry id. */
 export async function transfersOf(db: Reader, order: OrderTable, all: Lines): Promise<Map<string, Transfer>> {
   const found = new Map<string, Transfer>()
   const people = await officialsByIds(
@@ -39,7 +39,7 @@ export async function transfersOf(db: Reader, order: OrderTable, all: Lines): Pr
     const own = entries
       .get(line.officialId)
       ?.findLast(({entryId, validFrom}) => !undone.has(entryId) && (validFrom ?? '') <= order.effectiveOn)
-    // what HR has entered for that very day stands
+    // Keep an affiliation that HR has already entered for the effective date.
     if (!row || own?.validFrom === order.effectiveOn) continue
     const named = posts.get(line.toPositionId)
     const transfer = transferOf(line, {
@@ -54,7 +54,7 @@ export async function transfersOf(db: Reader, order: OrderTable, all: Lines): Pr
 
 const columns = ['ministry', 'department', 'administration', 'registerKeeper', 'payer'] as const
 
-/** What the official's own file says takes precedence over what his post says. */
+/** Resolves an official's affiliation, preferring the values in the personnel file to those of the position. */
 const belongingIn = (own?: Record<string, unknown>, post?: Belonging) =>
   Object.fromEntries(columns.map((name) => [name, own?.[name] ?? post?.[name] ?? null])) as Belonging
 
@@ -68,7 +68,10 @@ async function postsById(db: Reader, ids: string[]) {
   return new Map<string | null, Belonging>(rows.map((row) => [row.id, row]))
 }
 
-/** Units do not know their department, but the posts of their office do. */
+/**
+ * Loads lookups for a unit's ministry and for the positions of its office. Only positions record a department; units do
+ * not.
+ */
 async function officesOf(db: Reader, lines: Lines) {
   const units = await directoryOn(db)
   const officeOf = (unitId: string | null) => units.get(unitId ?? '')?.officeId
@@ -93,7 +96,7 @@ async function officesOf(db: Reader, lines: Lines) {
   }
 }
 
-/** What HR has to say before a transfer goes on, by line. */
+/** Lists the details that HR must still enter before each transfer can proceed, by entry id. */
 export async function transferQuestions(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Message[]>> {
   const transfers = await transfersOf(
     db,
@@ -103,13 +106,15 @@ export async function transferQuestions(db: Reader, order: OrderTable, lines: Li
   return new Map([...transfers].map(([id, {open}]) => [id, open.map((name) => ({key: `order.problem.open.${name}`}))]))
 }
 
-/** The valid entries that these lines wrote; each has the id of its line as `entryId`. */
+/**
+ * Loads the valid `belonging` file entries that these order entries wrote. Each has its order entry's id as `entryId`.
+ */
 export async function belongingsWritten(db: Reader, lines: Lines) {
   const entries = await belongingsOf(db, appointing(lines))
   return lines.flatMap(({id, officialId}) => entries.get(officialId)?.find(({entryId}) => entryId === id) ?? [])
 }
 
-/** What the lines wrote or will write, by line. */
+/** Loads the new affiliation that each order entry has recorded or will record, by entry id. */
 export async function belongingsAfter(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Belonging>> {
   return order.appliedAt === null
     ? new Map([...(await transfersOf(db, order, lines))].map(([id, {to}]) => [id, to]))

@@ -1,25 +1,35 @@
-// Whoever goes to another department (กรม) has his register kept and his salary paid by others from then on.
+// Calculates a transfer to another department (กรม), which also changes who keeps the official's record and who pays
+// the salary.
 import type {Translate} from '#core'
 import {sameText} from '#thai'
 import type {OrderLineTable} from '../tables.ts'
 
 const transferFields = ['department', 'registerKeeper', 'payer'] as const
 
-/** As in the entry `belonging` of a file, and in a post. Null: not known. */
+/**
+ * The ministry, department, administration, register keeper and paying office of an official or a position. Null means
+ * unknown.
+ */
 export type Belonging = Record<(typeof transferFields)[number] | 'ministry' | 'administration', string | null>
 
-/** `open`: what the file knew of the old department, and nothing says of the new one. */
+/**
+ * The outcome of a transfer. `open` lists the fields that were known for the old department but are still unknown for
+ * the new one.
+ */
 export type Transfer = {to: Belonging; leavesPost: boolean; open: (typeof transferFields)[number][]}
 
 export type Move = {
   was: Belonging
   /** The post that the line names, or else all posts of the office it leads to. */
   posts: readonly Belonging[]
-  /** The ministries of the units he leaves and goes to. */
+  /** The ministries of the official's old and new units. */
   ministries: {from: string | null; to: string | null}
 }
 
-/** What the line says comes first, then what those posts agree on. Null if the official belongs where he did. */
+/**
+ * Determines the official's new affiliation from the order entry, or else from values that all candidate positions
+ * share. Returns null if the affiliation does not change.
+ */
 export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
   const {was} = move
   if (!mayLeave(line, move)) return null
@@ -38,7 +48,10 @@ export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
   return {to, leavesPost, open: transferFields.filter((name) => was[name] !== null && to[name] === null)}
 }
 
-/** An order of another kind shows it only by its post, or by a unit of another ministry. */
+/**
+ * Whether an entry may change the official's department. Entries other than transfers imply this only by naming a
+ * position or a unit of another ministry.
+ */
 const mayLeave = ({action, toPositionId, toDepartment}: OrderLineTable, {was, ministries: {from, to}}: Move): boolean =>
   action === 'transfer' ||
   (action === 'move-in' && toDepartment !== null) ||

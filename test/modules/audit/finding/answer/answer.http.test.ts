@@ -9,7 +9,7 @@ import {samples} from '../../../../support/services/files.ts'
 
 const bare = (text: string) => text.replace(/<[^>]+>|[\s\u200b\u2060]/g, '')
 
-test('the governor reads under each finding what the agency said and the reply, on his page, in print and in Word', async (t) => {
+test('the report shows the auditee’s response and the auditors’ reply under each finding, on screen, in print and in Word', async (t) => {
   const office = await hearing(t)
   const {governor, report, answers} = office
   const [agreed = '', disputed = ''] = await office.several('เรื่องหนึ่ง', 'เรื่องสอง', 'เรื่องสาม')
@@ -50,7 +50,7 @@ test('the governor reads under each finding what the agency said and the reply, 
   }
 })
 
-test('an objection holds the report up until the auditors reply, and the agency reads the reply', async (t) => {
+test('an auditee’s objection blocks the report until the auditors reply, and the auditee can read the reply', async (t) => {
   const office = await hearing(t)
   const {auditor, chief, contact, governor, report, blocks} = office
   const id = await office.issued()
@@ -80,7 +80,7 @@ test('an objection holds the report up until the auditors reply, and the agency 
   t.regex(problemsOf(changed.text), /อยู่ในรายงานที่เสนอแล้ว/)
 })
 
-test('an answer that comes while the report waits stands beside it, and the report stays as it went up', async (t) => {
+test('a response that arrives after the report was submitted is shown beside the report and does not change it', async (t) => {
   const office = await hearing(t)
   const {governor, report} = office
   const id = await office.issued()
@@ -97,7 +97,7 @@ test('an answer that comes while the report waits stands beside it, and the repo
   t.deepEqual((await read(governor, `${report}/print`)).document, document)
 })
 
-test('quality counts an objection as reported only if the report had it', async (t) => {
+test('the quality assessment counts an auditee’s objection as reported only if the report included it', async (t) => {
   const office = await hearing(t)
   const {db} = office.deps
   const id = await office.issued()
@@ -113,12 +113,12 @@ test('quality counts an objection as reported only if the report had it', async 
     return findingCollectors.disagreementReported({conduct} as never)
   }
   t.like(await seen(), {shows: [{id}]})
-  // as a report was written before it had answers
+  // Simulates a report from the time before reports included the auditee's responses.
   await db.updateTable('findingResponse').set({reportedOn: null, confirmedOn: '2027-01-12'}).execute()
   t.like(await seen(), {against: [{id}]})
 })
 
-test('the files of an answer reach the auditors with its confirmation, and stay from then on', async (t) => {
+test('a response’s attachments become visible to the auditors when it is confirmed, and can then no longer be removed', async (t) => {
   const {issued, auditor, governor, contact, head, stranger} = await hearing(t)
   const id = await issued()
   const path = `/audits/findings/${id}`

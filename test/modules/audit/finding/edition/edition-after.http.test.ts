@@ -3,7 +3,7 @@ import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
 import {approval, ordered, read, send, takenNote} from '../../../../support/audit/audit-plans.ts'
 import {penOf} from '../../../../support/services/pen.ts'
 
-test('a withdrawal after the governor’s order stands beside that order, and its letter gets its number', async (t) => {
+test('a finding withdrawn after the governor’s order is marked beside that order, and the withdrawal letter can be numbered', async (t) => {
   const office = await hearing(t)
   const {auditor, chief, contact, governor, report, agency, engagementId} = office
   const id = await office.issued()
@@ -33,7 +33,7 @@ test('a withdrawal after the governor’s order stands beside that order, and it
   t.regex(await textOf(contact, `/audits/findings/${id}`), /มห 0017\.6\/77/)
 })
 
-test('the days to answer an amendment are the office’s own, and the form says so', async (t) => {
+test('the default number of days to respond to an amendment is an office setting, as the form explains', async (t) => {
   const office = await hearing(t)
   const form = `/audit/findings/${await office.issued()}/editions/amendment`
   const offered = async () => (await read(office.auditor, form)).form.fields.answerDays
@@ -44,7 +44,7 @@ test('the days to answer an amendment are the office’s own, and the form says 
   t.is((await offered()).value, '7')
 })
 
-test('the sheet of a finding prints the answer, the reply and why it was amended or withdrawn', async (t) => {
+test('a printed finding shows the response, the reply, and the reason for its amendment or withdrawal', async (t) => {
   const office = await hearing(t)
   const id = await office.issued()
   const sheet = () => textOf(office.governor, `/audit/findings/${id}/print`)
@@ -58,7 +58,7 @@ test('the sheet of a finding prints the answer, the reply and why it was amended
   t.is((await read(office.contact, `/audits/findings/${id}`)).badge.label, 'ถอนแล้ว')
 })
 
-test('the pen signature that withdraws a reported finding waits for a second person', async (t) => {
+test('a paper signature that withdraws a reported finding must be verified by a second person', async (t) => {
   const office = await hearing(t)
   const {chief, governor, staff, rowOf} = office
   const id = await office.issued()

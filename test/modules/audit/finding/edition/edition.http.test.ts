@@ -8,7 +8,7 @@ import {finding} from '../../../../support/audit/findings.ts'
 import {answer} from '../../../../support/audit/follow-up.ts'
 import {officialIn} from '../../../../support/personnel/officials.ts'
 
-test('an amendment reaches the agency once a second person issues it, with what changed and the earlier edition', async (t) => {
+test('the auditee sees an amendment only after a second person issues it, together with the changes and the previous version', async (t) => {
   const office = await hearing(t)
   const {auditor, chief, contact, governor, rowOf, blocks} = office
   const id = await office.issued()
@@ -40,7 +40,7 @@ test('an amendment reaches the agency once a second person issues it, with what 
   t.regex(report, /9 รายการ.*แก้ไขเพิ่มเติมเป็นฉบับที่ 2.*พบใบสำคัญเพิ่ม 3 รายการ.*เรียกคืน 9,000 บาท/)
 })
 
-test('the agency has its time anew, and its silence leaves its earlier objection in the report', async (t) => {
+test('an amendment restarts the auditee’s response period, and without a new response the report shows the earlier objection', async (t) => {
   const office = await hearing(t)
   const {deps, contact, auditor, governor, blocks} = office
   const [id = '', unanswered = ''] = await office.several('หนึ่ง', 'สอง')
@@ -65,7 +65,7 @@ test('the agency has its time anew, and its silence leaves its earlier objection
   await office.answers(id)
 })
 
-test('nobody answers or confirms for words he has not seen', async (t) => {
+test('a response or confirmation that was made for an outdated version of the finding is rejected', async (t) => {
   const office = await hearing(t)
   const {contact, head} = office
   const id = await office.issued()
@@ -81,7 +81,7 @@ test('nobody answers or confirms for words he has not seen', async (t) => {
   t.is(await office.blocks(), '')
 })
 
-test('a withdrawn finding keeps its number and counts nowhere, and agency and governor read why', async (t) => {
+test('a withdrawn finding keeps its number and is left out of all totals, and the auditee and the governor see the reason', async (t) => {
   const office = await hearing(t)
   const {deps, unit, address: path, chief, contact, governor} = office
   const [id = '', kept = ''] = await office.several('เรื่องที่ผิด', 'เรื่องที่คงไว้')
@@ -107,7 +107,7 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
   t.notRegex(report, /25,001/)
 })
 
-test('the head of the unit is one of the two, and one who is alone looks again, which the report says', async (t) => {
+test('the chief auditor must propose or issue a finding’s new version; a sole auditor self-checks it later, and the report discloses that', async (t) => {
   const office = await hearing(t)
   const {deps, unit, auditor, chief} = office
   const third = await office.staff('auditor', 'คนที่สาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
@@ -136,7 +136,7 @@ test('the head of the unit is one of the two, and one who is alone looks again, 
   t.regex(await textOf(office.governor, await office.sendsUp()), /ผู้เสนอทบทวนซ้ำด้วยตนเอง/)
 })
 
-test('an amendment is complete, changes something and waits alone; a dropped one is begun again', async (t) => {
+test('an amendment must be complete, change something and be the only one pending; a dropped amendment can be restarted', async (t) => {
   const office = await hearing(t)
   const {auditor, agency} = office
   const id = await office.issued()
@@ -162,7 +162,7 @@ test('an amendment is complete, changes something and waits alone; a dropped one
   t.like(await office.rowOf(id), {edition: 2, seriousNotedOn: '2027-01-15'})
 })
 
-test('a cancelled engagement leaves no proposal that nobody could settle', async (t) => {
+test('cancelling an engagement drops the pending amendments and withdrawals of its findings', async (t) => {
   const office = await hearing(t)
   const {chief, address: path} = office
   const id = await office.issued()
@@ -176,7 +176,7 @@ test('a cancelled engagement leaves no proposal that nobody could settle', async
   t.notRegex((await chief.client.get(`/audit/findings/${id}`)).text, /\/reply"|editions\/withdrawal/)
 })
 
-test('a report on its way is recalled first; what the governor has decided on is changed by him alone', async (t) => {
+test('changing a finding requires recalling a submitted report, or the governor’s approval if the report is already decided', async (t) => {
   const office = await hearing(t)
   const {auditor, chief, contact, governor, report, rowOf} = office
   const [id = '', other = ''] = await office.several('หนึ่ง', 'สอง')

@@ -17,7 +17,7 @@ async function answeredFinding(t: ExecutionContext) {
   }
 }
 
-test('Today opens the decision on an extension, which shows both dates and the agency’s reason first', async (t) => {
+test('Today links to the extension decision form, which starts with both due dates and the auditee’s reason', async (t) => {
   const {contact, agencyPath, path, htmlOf} = await answeredFinding(t)
   await send(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
   t.true((await htmlOf('/')).includes(`${path}/extension`))
@@ -25,7 +25,7 @@ test('Today opens the decision on an extension, which shows both dates and the a
   t.regex(await htmlOf(path), /\/extension".*รอใบสำคัญ.*id="parts"/s)
 })
 
-test('Today opens the verification and the closure, which show the last report and its files first', async (t) => {
+test('Today links to the verification and closure forms, which start with the latest follow-up and its files', async (t) => {
   const {auditor, head, id, agencyPath, path, htmlOf, rowOf} = await answeredFinding(t)
   await head.client.upload(`${agencyPath}/progress`, {words: 'เรียกคืนครบแล้ว', percent: '100'}, evidence)
   t.true((await htmlOf('/')).includes(`${path}/verification`))

@@ -10,7 +10,7 @@ import {countQueries} from '../../../../support/queries.ts'
 const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจใบสำคัญครบ', returned: ''}
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
 
-test('a finding goes from answer to closure only by progress, evidence and verification', async (t) => {
+test('a finding can be closed only after a response, a progress report, evidence and verification', async (t) => {
   const {auditor, chief, contact, head, issued, answered, rowOf} = await auditedAgency(t)
   const finding = await issued()
   const agency = `/audits/findings/${finding}`
@@ -58,7 +58,7 @@ test('a finding goes from answer to closure only by progress, evidence and verif
   t.false(told.includes('ผู้ตรวจสอบ"'))
 })
 
-test('whoever verifies is told beforehand whether he has to attach evidence himself', async (t) => {
+test('the verification form requires evidence only if the auditee has not uploaded any', async (t) => {
   const {auditor, contact, issued, answered} = await auditedAgency(t)
   const finding = await issued()
   await answered(finding)
@@ -73,7 +73,7 @@ test('whoever verifies is told beforehand whether he has to attach evidence hims
   t.notRegex((await field()).help, /ยังไม่ได้ส่งหลักฐาน/)
 })
 
-test('an agency that let its time to answer pass keeps no finding from being verified', async (t) => {
+test('a finding without a response can be verified once the response period has ended', async (t) => {
   const {auditor, chief, issued, rowOf, bring} = await auditedAgency(t)
   const finding = await issued()
   const audit = `/audit/findings/${finding}`
@@ -96,7 +96,7 @@ test('an agency that let its time to answer pass keeps no finding from being ver
   t.is((await rowOf(finding)).state, 'closed')
 })
 
-test('an extension is asked with reasons and granted or refused by the head of the unit alone', async (t) => {
+test('the auditee requests an extension with a reason, and only the chief audit executive can decide on it', async (t) => {
   const {auditor, chief, contact, issued, answered, rowOf} = await auditedAgency(t)
   const finding = await issued()
   await answered(finding)
@@ -116,7 +116,7 @@ test('an extension is asked with reasons and granted or refused by the head of t
   t.is((await chief.client.post(`${audit}/extension`, {...granted, version: String(row.version)})).status, 409)
 })
 
-test('a finding of a closed engagement is not reopened there', async (t) => {
+test('a finding cannot be reopened once its engagement is closed', async (t) => {
   const {chief, issued, answered, rowOf, bring, auditor} = await auditedAgency(t)
   const finding = await issued()
   await answered(finding)
@@ -128,7 +128,7 @@ test('a finding of a closed engagement is not reopened there', async (t) => {
   t.is((await chief.client.post(`${audit}/reopening`, {words: 'เกิดซ้ำ', version: await version()})).status, 409)
 })
 
-test('what others found is registered, answered by the agency and followed up on the same board', async (t) => {
+test('an external body’s finding is registered, answered by the auditee, and followed up in the same list as internal findings', async (t) => {
   const {auditor, contact, head, stranger, governor, agency, rowOf} = await auditedAgency(t)
   const path = await send(t, auditor, '/audit/findings/others', {
     source: 'state-audit-office',
@@ -164,7 +164,7 @@ test('what others found is registered, answered by the agency and followed up on
   t.is((await governor.client.get(`/audit/findings/report?from=1/1/2570&to=31/1/2570`)).status, 200)
 })
 
-test('a finding of others is put right with a reason, of two who do it at once the second is told', async (t) => {
+test('an external body’s finding is corrected with a reason, and a concurrent correction gets a conflict', async (t) => {
   const {auditor, chief, contact, head, governor, agency, id, rowOf, issued, deps} = await auditedAgency(t)
   const typed = {
     source: 'ministry',
@@ -215,7 +215,7 @@ test('a finding of others is put right with a reason, of two who do it at once t
   t.is((await auditor.client.get(`/audit/findings/${await issued()}/correction`)).status, 404, 'of an engagement')
 })
 
-test('the board pages through all of it in each order, with as many queries for one as for two hundred', async (t) => {
+test('the findings list pages through all rows in every sort order, with as many queries for 200 findings as for one', async (t) => {
   const {auditor, contact, head, issued, rowOf, deps} = await auditedAgency(t)
   const row = await rowOf(await issued())
   const queries = countQueries(deps)
@@ -276,7 +276,7 @@ test('the board pages through all of it in each order, with as many queries for 
   t.true(queries.count() <= 8, String(queries.count()))
 })
 
-test('no sequence closes a finding that was not verified, nor judges one its agency may still answer, nor by an auditor who worked there within a year', async (t) => {
+test('no sequence of actions closes an unverified finding, verifies one that may still get a response, or bypasses the cooling-off period', async (t) => {
   const office = await auditedAgency(t)
   const {auditor, chief, contact, head, agency, deps, rowOf, add, engagement, issued} = office
   await issued()

@@ -32,7 +32,7 @@ async function happened(
     .execute()
 }
 
-test('a part of a finding that is empty is a part it has not', async (t) => {
+test('an empty or null part of a finding counts as missing in the rule facts', async (t) => {
   const {deps, place} = await auditUnit(t)
   t.like(await factsOf(deps, await findingIn(deps, place)), {
     hasCriteria: true,
@@ -58,7 +58,7 @@ test('a part of a finding that is empty is a part it has not', async (t) => {
   }
 })
 
-test('a finding is judged from its issue on, and no more once withdrawn', async (t) => {
+test('rules evaluate issued findings, but not drafts or withdrawn findings', async (t) => {
   const {deps, place} = await auditUnit(t)
   const draft = await findingIn(deps, place, {state: 'draft', issuedOn: null})
   const withdrawn = await findingIn(deps, place, {state: 'withdrawn'})
@@ -71,7 +71,7 @@ test('a finding is judged from its issue on, and no more once withdrawn', async 
   t.deepEqual(await findingRuleSubject.facts(deps, {ids: [draft, withdrawn]}), [])
 })
 
-test('as of a past day a finding stands as its follow-up tells: closed, reopened, extended', async (t) => {
+test('a finding’s facts for a past date are rebuilt from its closures, reopenings and extensions', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await findingIn(deps, place, {lastFollowedUpOn: '2027-01-10', dueOn: '2027-03-31', state: 'in-progress'})
   await happened(deps, id, 'followed-up', '2026-12-10')
@@ -94,7 +94,7 @@ test('as of a past day a finding stands as its follow-up tells: closed, reopened
   t.is(first?.dueOn, undefined, 'the day before the first extension is not on record')
 })
 
-test('a batch of findings costs the same queries, however many they are', async (t) => {
+test('loading the facts of many findings takes as many queries as for one finding', async (t) => {
   const {deps, place} = await auditUnit(t)
   for (let at = 0; at < 70; at++) await findingIn(deps, place)
   const queries = countQueries(deps)

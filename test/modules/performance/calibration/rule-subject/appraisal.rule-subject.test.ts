@@ -23,12 +23,12 @@ const form = {
   bands,
 }
 
-test('a form is judged by the bands of its own round, whose lower end belongs to them', (t) => {
+test('an appraisal is rated by its own round’s bands, whose lower bounds are inclusive', (t) => {
   t.like(factsOfAppraisal(form, null), {score: 89.99, grade: 'ดีมาก', gradeFromBands: 'ดีมาก', resultsWeight: 70})
   t.is(factsOfAppraisal({...form, score: 9000}, null).gradeFromBands, 'ดีเด่น')
 })
 
-test('before the day on which it was scored in Thailand a form had no level', (t) => {
+test('an appraisal has no rating before the date, in Thai time, on which it was scored', (t) => {
   t.is(factsOfAppraisal(form, '2027-04-06').grade, 'ดีมาก')
   const before = factsOfAppraisal(form, '2027-04-05')
   t.is(before.grade, null)

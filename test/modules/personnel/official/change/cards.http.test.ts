@@ -6,7 +6,7 @@ import {asShown, correct, type Fields, officialIn} from '../../../../support/per
 import {office} from '../../../../support/personnel/personnel-file.ts'
 import {province} from '../../../../support/personnel/province.ts'
 
-/** The province's head of HR, and one official. */
+/** Sets up the province's head of HR and one official. */
 async function hrOffice(t: ExecutionContext, more: Fields = {}) {
   const deps = await testDeps(t)
   const unitId = (await province(deps)).id(office)
@@ -18,7 +18,9 @@ async function hrOffice(t: ExecutionContext, more: Fields = {}) {
   const path = `/personnel/officials/${id}`
   const row = () => deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-  /** Opens the form of a card. `send` submits that page later, with some fields typed over. */
+  /**
+   * Opens the edit form of one card of the personnel file. `send` submits that form later, overriding the given fields.
+   */
   async function openCard(card: string) {
     const {form, action} = (await client.getJson(`${path}/correction?card=${card}`)).json()
     const shown = {...asShown(form), baseline: form.baseline, reason: 'ตามเอกสาร'}
@@ -57,7 +59,7 @@ test('every field of the whole form is on a card, and each card saves its change
   t.like(await row(), {surname: 'ใจงาม', salary: 2_600_000, birthDate: '1988-03-06', onProbationSince: '2026-10-01'})
 })
 
-test('a change that is refused at a field of another card shows that card too', async (t) => {
+test('when a change causes an error at a field of another card, the form shows that card too', async (t) => {
   const {openCard} = await hrOffice(t, {onProbationSince: '1/10/2556'})
   const {status, text} = await (await openCard('days')).send({enteredOn: '1/10/2557'})
   t.is(status, 422)
@@ -86,7 +88,7 @@ test('two changes to one posting conflict, and the conflict lists only what the 
   t.regex(text, /name="positionNumber"[^>]*value="77"/)
 })
 
-test('the file offers its cards and orders to HR, and neither to a mere reader', async (t) => {
+test('the personnel file offers edit links and new orders to HR, but not to a read-only user', async (t) => {
   const {deps, nobody, client, unitId, path} = await hrOffice(t, {onProbationSince: '1/10/2569'})
   const {text} = await client.get(path)
   t.deepEqual(await htmlProblems(text), [])

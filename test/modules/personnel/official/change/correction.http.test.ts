@@ -16,7 +16,7 @@ import {
 import {idOf, office} from '../../../../support/personnel/personnel-file.ts'
 import {province} from '../../../../support/personnel/province.ts'
 
-/** Each has a surname of his own, so that nobody is asked back as a namesake. */
+/** Builds a new-official form with a unique surname for each `number`, to avoid the duplicate-name confirmation. */
 const filledForm = (number: number, unitId: string, more: Fields = {}) =>
   namesakeForm(number, unitId, {surname: 'ใจดี'.padEnd(4 + number, 'ก'), ...more})
 
@@ -38,7 +38,7 @@ async function hrOffice(t: ExecutionContext) {
 
 const errorsOf = (answer: {json(): {error: {fields: Record<string, string>}}}) => answer.json().error.fields
 
-test('somebody new is added with what is true of him from the day it is known', async (t) => {
+test('adding an official stores dated rows with their known start dates, and an event with the national ID encrypted', async (t) => {
   const at = await hrOffice(t)
   const made = await at.client.post(
     '/personnel/officials',
@@ -64,7 +64,7 @@ test('somebody new is added with what is true of him from the day it is known', 
   t.false(JSON.stringify(event).includes(idOf(2)))
 })
 
-test('a form for somebody new says everything that is wrong at once, and keeps what was typed', async (t) => {
+test('the new-official form shows all errors at once, and keeps the input', async (t) => {
   const at = await hrOffice(t)
   const wrong = filledForm(2, '', {
     nationalId: '1234567890123',
@@ -102,7 +102,7 @@ test('a form for somebody new says everything that is wrong at once, and keeps w
   t.true(answer.text.includes('value="ตามวุฒิ"'))
 })
 
-test('the rules of the workbook on birth and entry hold in the form', async (t) => {
+test('the form validates the dates of birth and first appointment by the same rules as the import', async (t) => {
   const at = await hrOffice(t)
   const fieldsOf = async (more: Record<string, string>) =>
     Object.keys(errorsOf(await at.client.postJson('/personnel/officials', filledForm(2, at.unitId, more))))
@@ -120,7 +120,7 @@ test('the rules of the workbook on birth and entry hold in the form', async (t) 
   )
 })
 
-test('a national id that is taken is refused in the same words whoever bears it', async (t) => {
+test('a duplicate national ID gets the same error whether or not its holder is in the user’s scope', async (t) => {
   const at = await hrOffice(t)
   await officialIn(at.deps, 2, at.otherUnit)
   const told = async (number: number) =>
@@ -135,7 +135,7 @@ test('a national id that is taken is refused in the same words whoever bears it'
   t.is(json().error.fields.nationalId, (await told(1)).nationalId)
 })
 
-test('a change counts from its day and leaves the past as it was', async (t) => {
+test('a change applies from its effective date and keeps the earlier values', async (t) => {
   const at = await hrOffice(t)
   const answer = await correct(at.client, at.official.id, {
     salary: '27,000',
@@ -176,7 +176,7 @@ test('a change counts from its day and leaves the past as it was', async (t) => 
   })
 })
 
-test('a correction takes the place of what was recorded wrongly, which stays marked', async (t) => {
+test('a correction replaces the wrong value, which is kept and marked as superseded', async (t) => {
   const at = await hrOffice(t)
   await correct(at.client, at.official.id, {
     salary: '25,740',
@@ -205,7 +205,7 @@ test('a correction takes the place of what was recorded wrongly, which stays mar
   t.deepEqual(await htmlProblems(page.text), [])
 })
 
-test('what counts from a later day waits for it, and can be withdrawn', async (t) => {
+test('a future-dated change stays pending until its date, and can be withdrawn', async (t) => {
   const at = await hrOffice(t)
   await correct(at.client, at.official.id, {salary: '27,000', salaryManner: 'change', salarySince: '1/4/2570'})
   await correct(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
@@ -226,7 +226,7 @@ test('what counts from a later day waits for it, and can be withdrawn', async (t
   t.deepEqual(event?.payload, {before: {salary: 2_547_000}, after: {salary: 2_700_000}})
 })
 
-test('values that differ need a word on how they are meant, and days an order', async (t) => {
+test('an edited value must be marked as a change or a correction, and its dates must be in a valid sequence', async (t) => {
   const at = await hrOffice(t)
   const wrongs: [typed: Record<string, string>, field: string][] = [
     [{salary: '27,000'}, 'salaryManner'],
@@ -253,7 +253,7 @@ test('values that differ need a word on how they are meant, and days an order', 
   t.deepEqual(await htmlProblems(html.text), [])
 })
 
-test('a correction says everything that is wrong at once, what was read and what was not', async (t) => {
+test('the correction form reports parsing errors and validation errors together', async (t) => {
   const at = await hrOffice(t)
   const answer = await at.client.postJson(`${at.address}/correction`, {
     ...(await correctionForm(at.client, at.official.id)),
@@ -277,7 +277,7 @@ test('a correction says everything that is wrong at once, what was read and what
   ])
 })
 
-test('the retirement day follows the birth date, unless somebody says another', async (t) => {
+test('the retirement date follows the birth date unless it is set manually', async (t) => {
   const at = await hrOffice(t)
   await correct(at.client, at.official.id, {birthDate: '2/10/2531'})
   t.is((await at.row()).retiresOn, '2049-10-01')
@@ -289,7 +289,7 @@ test('the retirement day follows the birth date, unless somebody says another', 
   t.is((await at.row()).retiresOn, '2049-10-01')
 })
 
-test('probation, absence and the case about it are kept of civil servants alone', async (t) => {
+test('probation, absence and disciplinary case fields are stored only for civil servants', async (t) => {
   const at = await hrOffice(t)
   const typed = {
     absentSince: '4/1/2570',
@@ -322,7 +322,7 @@ test('probation, absence and the case about it are kept of civil servants alone'
   })
 })
 
-test("nobody is moved to a unit beyond the writer's reach", async (t) => {
+test('an official cannot be added or moved to a unit outside the user’s scope', async (t) => {
   const at = await hrOffice(t)
   const {text, status} = await correct(at.client, at.official.id, {
     unitId: at.otherUnit,
@@ -337,7 +337,7 @@ test("nobody is moved to a unit beyond the writer's reach", async (t) => {
   t.false((await at.client.get('/personnel/officials/new')).text.includes(at.otherUnit))
 })
 
-test('two people at one file: the second sees both versions, and loses nothing', async (t) => {
+test('when two users edit the same file, the second sees both versions and keeps their input', async (t) => {
   const at = await hrOffice(t)
   const shown = await correctionForm(at.client, at.official.id)
   await correct(at.client, at.official.id, {surname: 'ใจงาม', salary: '26,000', salaryManner: 'correction'})
@@ -357,7 +357,7 @@ test('two people at one file: the second sees both versions, and loses nothing',
   t.like(await at.row(), {surname: 'ใจเย็น', salary: 2_600_000, version: 3})
 })
 
-test('a form sent back for an error still notices who changed the file meanwhile', async (t) => {
+test('a form redisplayed after a validation error still detects a concurrent change', async (t) => {
   const at = await hrOffice(t)
   const shown = await correctionForm(at.client, at.official.id)
   const refused = await at.client.post(`${at.address}/correction`, {...shown, surname: '', reason: 'ก'})
@@ -366,7 +366,7 @@ test('a form sent back for an error still notices who changed the file meanwhile
   t.is((await at.client.post(`${at.address}/correction`, {...shown, surname: 'ใหม่', reason: 'ก'})).status, 409)
 })
 
-test('a correction without the version it was made from is not taken', async (t) => {
+test('a correction without a version number is rejected', async (t) => {
   const at = await hrOffice(t)
   const {version: _, ...shown} = await correctionForm(at.client, at.official.id)
   const answer = await at.client.postJson(`${at.address}/correction`, {...shown, surname: 'ใหม่', reason: 'ก'})
@@ -374,7 +374,7 @@ test('a correction without the version it was made from is not taken', async (t)
   t.is((await at.row()).version, 1)
 })
 
-test('the same form sent twice has one effect', async (t) => {
+test('submitting the new-official or correction form twice has only one effect', async (t) => {
   const at = await hrOffice(t)
   const submission = newId()
   const form = filledForm(2, at.unitId, {submission})
@@ -400,7 +400,7 @@ test('the same form sent twice has one effect', async (t) => {
   t.is((await at.row()).version, 2)
 })
 
-test('the history tells a reader only of the fields he may see', async (t) => {
+test('a file’s history shows only the fields that the reader may see', async (t) => {
   const at = await hrOffice(t)
   await correct(at.client, at.official.id, {
     salary: '27,000',
@@ -420,7 +420,7 @@ test('the history tells a reader only of the fields he may see', async (t) => {
   for (const hidden of ['25,470', '27,000', 'เข้ารหัสไว้', 'เงินเดือนเดิมผิด']) t.false(head.text.includes(hidden), hidden)
 })
 
-test('file and forms stand in English too, with what is to come, what went wrong and what differs', async (t) => {
+test('the personnel file and its forms render in English, including pending changes, errors and conflicts', async (t) => {
   const at = await hrOffice(t)
   const shown = await correctionForm(at.client, at.official.id)
   await correct(at.client, at.official.id, {

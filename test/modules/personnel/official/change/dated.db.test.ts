@@ -54,10 +54,10 @@ const formOf = (row: OfficialRow): Record<string, string> => {
 
 const ended = {signal: new AbortController().signal} as JobRun
 
-/** What is true from which day, by kind, as a person would note it by hand. Latest first. */
+/** The reference model: for each type of dated row, the values with their start dates, latest first. */
 type Ledger = Record<DatedKind, {from: Day | null; value: string | number}[]>
 
-/** Writes the same step into the notes. */
+/** Applies a change or correction to the reference model. */
 function pencil(ledger: Ledger, {kind, manner, value}: Move, since: Day | null, today: Day) {
   const list = ledger[kind]
   const stored = sayings[kind](value)[2]
@@ -69,7 +69,7 @@ function pencil(ledger: Ledger, {kind, manner, value}: Move, since: Day | null, 
 
 const isMove = (each: Step): each is Move => 'kind' in each
 
-test('the row of today is always what the latest rows of days say, whatever is changed, corrected or yet to come', async (t) => {
+test('an official’s current values always match the dated rows in force, after any changes, corrections and future-dated changes', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const caller = await consoleCaller(deps)

@@ -29,7 +29,7 @@ async function withPaper(t: ExecutionContext) {
   return {deps, official, address: path, as, officer, paper: documents.files[0]}
 }
 
-test('a paper lies encrypted in the file, and every reading of it stands in the trail', async (t) => {
+test('a personnel document is stored encrypted, and every download is recorded in the trail', async (t) => {
   const {deps, officer, paper, official} = await withPaper(t)
   t.is(paper.name, 'กพ7 สมชาย.pdf')
   const stored = await deps.db.selectFrom('file').selectAll().executeTakeFirstOrThrow()
@@ -53,7 +53,7 @@ test('a paper lies encrypted in the file, and every reading of it stands in the 
   )
 })
 
-test('papers are for who may read the whole file', async (t) => {
+test('personnel documents are available only to users who may read the whole file', async (t) => {
   const {as, paper, address: path, official} = await withPaper(t)
   const readers: [Role | null, number][] = [
     ['hr-head', 200],
@@ -74,7 +74,7 @@ test('papers are for who may read the whole file', async (t) => {
   }
 })
 
-test('what is no scan is refused on the page itself', async (t) => {
+test('an upload that is not a valid scan is rejected with an error at its field', async (t) => {
   const {officer, address: path, deps} = await withPaper(t)
   const wrong = await officer.upload(
     `${path}/documents`,
@@ -89,7 +89,7 @@ test('what is no scan is refused on the page itself', async (t) => {
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
 })
 
-test('a paper is deleted by who keeps the register, and by its own file only', async (t) => {
+test('a document can be deleted only by a registrar, and only through the personnel file that it belongs to', async (t) => {
   const {officer, as, address: path, paper, deps, official} = await withPaper(t)
   const removal = `${path}/documents/${paper.id}/removal`
   t.is((await (await as(null, official.id)).post(removal)).status, 403)

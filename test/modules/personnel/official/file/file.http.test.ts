@@ -32,13 +32,13 @@ async function register(t: ExecutionContext) {
 
 const file = (id: string) => `/personnel/officials/${id}`
 
-/** The page without the ids of the record and the request. */
+/** Masks record and request ids in a page, so that two responses can be compared. */
 const plain = (text: string, ...ids: string[]) =>
   ids
     .reduce((all, id) => all.replaceAll(id, 'ID'), text)
     .replaceAll(/[0-9A-HJKMNP-TV-Z]{26}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'X')
 
-/** All addresses of an official's file, and how to request each. */
+/** Every route of an official's file, each with a name and a function that requests it. */
 const asked: [name: string, ask: (client: Client, id: string) => Promise<{status: number; text: string}>][] = [
   ['the file', (client, id) => client.get(file(id))],
   ['the file as JSON', (client, id) => client.getJson(file(id))],
@@ -63,7 +63,7 @@ const limited: [role: Role | null, where: 'here' | 'province'][] = [
 ]
 
 for (const [role, where] of limited) {
-  test(`an official beyond the reach of ${role ?? 'an ordinary official'} is as if he did not exist`, async (t) => {
+  test(`an official outside the scope of ${role ?? 'an ordinary official'} gets the same 404 as a non-existent official`, async (t) => {
     const at = await register(t)
     const client = await at.as(role, where === 'here' ? at.unitId : at.provinceId, role ? null : at.here.id)
     for (const [name, ask] of asked) {
@@ -83,7 +83,7 @@ for (const [role, where] of limited) {
   })
 }
 
-test('the administrator sees nothing of any official, and neither does nobody', async (t) => {
+test('neither the administrator nor an anonymous visitor can access any personnel file', async (t) => {
   const at = await register(t)
   const administrator = await at.as('administrator', null)
   for (const [name, ask] of asked) {
@@ -95,14 +95,14 @@ test('the administrator sees nothing of any official, and neither does nobody', 
   t.is((await administrator.postJson('/personnel/officials', filledForm(9, at.unitId))).status, 403)
 })
 
-test('an address that is no id is not found', async (t) => {
+test('a malformed official id in the URL returns 404', async (t) => {
   const at = await register(t)
   const client = await at.as('hr-head', at.provinceId)
   for (const id of ['x', '%00', 'a'.repeat(26), "'", '..%2f'])
     for (const [name, ask] of asked) t.is((await ask(client, id)).status, 404, `${name} ${id}`)
 })
 
-/** What a page would contain if it showed this group of fields, in either form. */
+/** For each group of fields, the strings that reveal the group in an HTML or JSON response. */
 const signs = {
   nationalId: ['x-xxxx-xxxxx-', 'nationalId'],
   birthDate: ['5 มี.ค. 2531', '1988-03-05'],
@@ -127,7 +127,7 @@ const sees: [role: Role | 'himself', groups: Group[]][] = [
 ]
 
 for (const [role, groups] of sees) {
-  test(`${role} sees of an official ${groups.join(', ') || 'who holds which post'} and no more`, async (t) => {
+  test(`the reader ${role} sees only these parts of an official's file: ${groups.join(', ') || 'who holds which post'}`, async (t) => {
     const at = await register(t)
     await at.deps.db.updateTable('official').set({absentSince: '2027-01-04', absenceExcused: 0}).execute()
     const client = role === 'himself' ? await at.as(null, null, at.here.id) : await at.as(role, at.provinceId)
@@ -148,7 +148,7 @@ for (const [role, groups] of sees) {
   })
 }
 
-test('only who keeps the register may change a file, and nobody his own', async (t) => {
+test('only registrars can change a personnel file, and never their own', async (t) => {
   const at = await register(t)
   for (const role of ['governor', 'deputy-governor', 'head-of-office', 'unit-head', 'auditor'] as const) {
     const client = await at.as(role, at.provinceId)
@@ -162,7 +162,7 @@ test('only who keeps the register may change a file, and nobody his own', async 
   t.is((await officer.getJson(file(at.here.id))).json().correction, null)
 })
 
-test('a national id is shown once to who may know it, and the trail says who looked', async (t) => {
+test('a national ID is revealed once per request to an authorised user, and the trail records who revealed it', async (t) => {
   const at = await register(t)
   const client = await at.as('hr-officer', at.unitId)
   const {reveal} = (await client.getJson(file(at.here.id))).json()
@@ -215,7 +215,7 @@ test('a file costs the same number of queries however long its history is', asyn
   t.true(then <= 8, `of a past day ${then}: who asks, the official, what was said of him, and by which orders`)
 })
 
-test('a day that cannot be read is told above what is shown instead', async (t) => {
+test('an invalid as-of date shows a notice above the current data', async (t) => {
   const at = await register(t)
   const client = await at.as('hr-head', at.provinceId)
   for (const page of ['/personnel/officials', file(at.here.id)]) {

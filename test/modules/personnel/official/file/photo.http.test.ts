@@ -8,7 +8,7 @@ import {samples} from '../../../../support/services/files.ts'
 
 const officials = '/personnel/officials'
 
-/** The sample with one more chunk after its header. */
+/** Returns the sample PNG with an extra chunk inserted after its header. */
 function pngWith(name: string, content: Buffer): Buffer {
   const length = Buffer.alloc(4)
   length.writeUInt32BE(content.length)
@@ -19,13 +19,13 @@ function pngWith(name: string, content: Buffer): Buffer {
 const photo = (bytes: Buffer) => ({field: 'photo', name: 'IMG_1.png', bytes})
 const scan = (name: string, bytes: Buffer) => ({field: 'document', name, bytes})
 
-quick(test)('sex follows a title that says it, and is never guessed from a rank', (t) => {
+quick(test)('sex is derived from a gendered title, and is never guessed from a rank', (t) => {
   const of = (title: string) => sexOf({title, sex: null})
   t.deepEqual(['นาย', 'นาง', 'นางสาว', 'ว่าที่ร้อยตรีหญิง'].map(of), ['ชาย', 'หญิง', 'หญิง', 'หญิง'])
   t.deepEqual(['ว่าที่ร้อยตรี', 'พันตำรวจโท', 'ม.ล.', 'นาวาเอก'].map(of), [null, null, null, null])
 })
 
-test('a stated sex is stored, survives a program that does not know the field, and can be taken back', async (t) => {
+test('an entered sex is stored, survives an update from a client that omits the field, and can be cleared', async (t) => {
   const {hr, own} = await rosterOffice(t)
   const form = filledForm(1, own, {title: 'ร้อยตรี'})
   t.regex((await hr.post(officials, {...form, sex: 'x'})).text, /href="#f-sex-0"/)
@@ -40,7 +40,7 @@ test('a stated sex is stored, survives a program that does not know the field, a
   t.is(await stored(), null)
 })
 
-test('a photo is stored without its metadata, replaces the one before, and is no document', async (t) => {
+test('a photo is stored without metadata, replaces the previous photo, and is not listed among the documents', async (t) => {
   const {deps, hr, as, add, own} = await rosterOffice(t)
   const {id} = await add('กมล')
   const path = `${officials}/${id}`
@@ -61,7 +61,7 @@ test('a photo is stored without its metadata, replaces the one before, and is no
   t.is((await hr.get(`${path}/photo`)).status, 404)
 })
 
-test('what is no picture, damaged or not made small is refused at its field', async (t) => {
+test('a photo upload that is not an image, is damaged or is too large is rejected at its field', async (t) => {
   const {hr, add} = await rosterOffice(t)
   const {id} = await add('กมล')
   for (const bytes of [samples.pdf, samples.jpeg, pngWith('IDAT', Buffer.alloc(301 * 1024))]) {
@@ -71,7 +71,7 @@ test('what is no picture, damaged or not made small is refused at its field', as
   }
 })
 
-test('several documents are attached at once with their kind, all or none, and the kind can be put right', async (t) => {
+test('several documents are attached together with their type, all or none, and the type can be corrected', async (t) => {
   const {hr, as, add, own} = await rosterOffice(t)
   const {id} = await add('กมล')
   const path = `${officials}/${id}`

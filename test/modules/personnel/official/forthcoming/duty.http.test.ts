@@ -15,7 +15,7 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const left = (status: string) => ({status, statusManner: 'change', statusSince: '15/1/2570'})
 const moved = (unitId: string, postingSince: string) => ({unitId, postingManner: 'change', postingSince})
 
-/** Somebody of the treasury with a role, and HR, who records what becomes of him. */
+/** Sets up an official of `unit` who has `role`, and the head of HR, who records changes to that official. */
 async function holder(t: ExecutionContext, role: Role, unit = treasury) {
   const office = await auditOffice(t)
   const officialId = await officialIn(office.deps, office.id(unit))
@@ -26,7 +26,7 @@ async function holder(t: ExecutionContext, role: Role, unit = treasury) {
   return {...office, officialId, hr, own, rolesOf}
 }
 
-test('who left service has neither role nor session from that day, and the trail says why', async (t) => {
+test('an official who leaves service loses roles and sessions from that date, and the trail records the reason', async (t) => {
   const {deps, officialId, hr, own, rolesOf} = await holder(t, 'agency-hr-clerk')
   t.is((await own.client.get('/personnel/officials/export.csv')).status, 200)
   t.is((await correct(hr.client, officialId, left('พ้นจากราชการ'))).status, 303)
@@ -42,7 +42,7 @@ test('who left service has neither role nor session from that day, and the trail
   t.is(event?.payload?.reason, 'พ้นจากราชการ')
 })
 
-test('who is suspended has no role either, and who is only corrected keeps his', async (t) => {
+test('a suspension ends an official’s roles, but an ordinary correction of the file does not', async (t) => {
   const {officialId, hr, own, rolesOf} = await holder(t, 'agency-hr-clerk')
   t.is((await correct(hr.client, officialId, {phone: '042-611-111'})).status, 303)
   t.deepEqual(await rolesOf(), ['agency-hr-clerk'])
@@ -51,7 +51,7 @@ test('who is suspended has no role either, and who is only corrected keeps his',
   t.deepEqual(await rolesOf(), [])
 })
 
-test('an auditor who goes to another agency sees no audits, from the day he goes', async (t) => {
+test('an auditor who moves to another agency loses access to audits from the date of the move', async (t) => {
   const {deps, id, officialId, hr, own, rolesOf} = await holder(t, 'auditor', 'หน่วยงานตรวจสอบภายใน')
   t.is((await own.client.get('/audit/engagements')).status, 200)
   t.is((await correct(hr.client, officialId, moved(id(treasury), '20/1/2570'))).status, 303)
@@ -63,7 +63,7 @@ test('an auditor who goes to another agency sees no audits, from the day he goes
   t.is((await own.client.get('/')).status, 200, 'he still signs in for his own file')
 })
 
-test('who had left before roles ended with duties loses them in the next night', async (t) => {
+test('the nightly job ends the roles of an official who left service before roles were ended automatically', async (t) => {
   const {deps, officialId, rolesOf} = await holder(t, 'agency-hr-clerk')
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', officialId).execute()
   t.deepEqual(await rolesOf(), ['agency-hr-clerk'])
@@ -71,7 +71,7 @@ test('who had left before roles ended with duties loses them in the next night',
   t.deepEqual(await rolesOf(), [])
 })
 
-test('a role given for the new office stays, whatever is corrected later', async (t) => {
+test('a role assigned after a move is not ended by later corrections of the file', async (t) => {
   const {id, officialId, hr, deps, rolesOf} = await holder(t, 'auditor', 'หน่วยงานตรวจสอบภายใน')
   t.is((await correct(hr.client, officialId, moved(id(treasury), '10/1/2570'))).status, 303)
   t.deepEqual(await rolesOf(), [])
@@ -81,7 +81,7 @@ test('a role given for the new office stays, whatever is corrected later', async
   t.deepEqual(await rolesOf(), ['unit-head'])
 })
 
-test('who goes to another office acts for nobody in the old one, and the administrator and the head see what nobody does now', async (t) => {
+test('a move ends the official’s acting orders in the old office, and the administrator and unit head see the unfilled role', async (t) => {
   const {deps, id, officialId, hr, own, staff} = await holder(t, 'agency-hr-clerk')
   const admin = await staff('administrator', 'ผู้ดูแลระบบ')
   const head = await staff('unit-head', 'คลังจังหวัดมุกดาหาร', {unitId: id(treasury)})
@@ -109,7 +109,7 @@ test('who goes to another office acts for nobody in the old one, and the adminis
   t.is(await undone(), null)
 })
 
-test('a leaving that is recorded late ends the role on its day, also when that day is corrected', async (t) => {
+test('a departure recorded late ends the role as of the departure date, and follows a correction of that date', async (t) => {
   const {deps, officialId, hr, own, staff} = await holder(t, 'unit-head')
   const admin = await staff('administrator', 'ผู้ดูแลระบบ')
   const grants = deps.db.selectFrom('roleGrant').select('id').where('accountId', '=', own.accountId)

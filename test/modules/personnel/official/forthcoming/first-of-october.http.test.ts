@@ -16,7 +16,7 @@ const october = '2027-10-01'
 const elsewhere = {status: 'รับราชการที่อื่น'}
 const sixty = {birthDate: '5/3/2510'}
 
-/** An official with an account, and those who give and confirm roles. */
+/** Sets up an official with an account, an administrator who assigns roles, and a second person who confirms them. */
 async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []) {
   const desk = await hrDesk(t)
   const {deps, province: unitId, treasury} = desk
@@ -71,7 +71,7 @@ async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []
 }
 
 for (const who of ['newcomer', 'returner'])
-  test(`a ${who} keeps what he was given for his coming post`, async (t) => {
+  test(`a ${who} keeps the role and mandate assigned in advance for their new position`, async (t) => {
     const o = await (who === 'newcomer' ? office(t, elsewhere) : office(t, {}, ['auditor']))
     if (who === 'returner') await o.inForce({kind: 'move-out'}, {officialId: o.id, otherOffice: 'จังหวัดนครพนม'})
     await o.grant('governor')
@@ -84,7 +84,7 @@ for (const who of ['newcomer', 'returner'])
     t.notRegex((await o.second.get('/alerts')).text, /สิ้นสุด/)
   })
 
-test('without an order the role ends on its first day, and returns with the late order', async (t) => {
+test('a newcomer’s role ends on its start date if no move-in order exists, and is restored when the order is recorded', async (t) => {
   const o = await office(t, elsewhere)
   await o.grant('governor')
   await o.night(october)
@@ -99,7 +99,7 @@ const extensions: Record<string, Fields | null> = {
   'an order': null,
 }
 for (const [name, fields] of Object.entries(extensions))
-  test(`roles and mandates end by age, and return with ${name}`, async (t) => {
+  test(`roles and mandates end on the retirement date, and are restored by ${name}`, async (t) => {
     const o = await office(t, sixty, ['head-of-office'])
     const isAsked = async () => (await o.hr.get('/')).text.includes('ผู้ที่ถึงวันเกษียณแล้ว')
     const inOffice = [['head-of-office', 'acting-for'], false]
@@ -117,7 +117,7 @@ for (const [name, fields] of Object.entries(extensions))
     t.deepEqual([await o.powers(), await isAsked()], inOffice)
   })
 
-test('a role that is given anew after the retirement day stays', async (t) => {
+test('a role assigned after the retirement date is not ended by the nightly job', async (t) => {
   const o = await office(t, sixty)
   await o.mandate('2027-01-01')
   await o.night(october)
@@ -127,7 +127,7 @@ test('a role that is given anew after the retirement day stays', async (t) => {
   t.deepEqual(await o.powers(), ['head-of-office'])
 })
 
-test('an overseer retires earlier only with an order and an alert', async (t) => {
+test('bringing forward an oversight officer’s retirement requires an order number and raises an alert', async (t) => {
   const o = await office(t, {}, ['head-of-office'])
   for (const fields of [sixty, {retiresOn: '1/10/2570'}] as Fields[])
     t.regex((await correct(o.hr, o.id, {...fields, orderNumber: ''})).text, /โปรดระบุเลขที่และวันที่ของคำสั่ง/)
@@ -136,7 +136,7 @@ test('an overseer retires earlier only with an order and an alert', async (t) =>
   t.regex((await o.second.get('/alerts')).text, /9\/2570/)
 })
 
-test('a workbook brings no retirement of an overseer forward', async (t) => {
+test('an import cannot bring forward an oversight officer’s retirement', async (t) => {
   const {deps, province: unitId} = await hrDesk(t)
   const send = async (birthDate: string) =>
     importOfficials(deps, await consoleCaller(deps), await fileOf([7, 8].map((at) => row(at, {birthDate}))))
@@ -148,7 +148,7 @@ test('a workbook brings no retirement of an overseer forward', async (t) => {
   t.deepEqual(await unchanged(), [{id}])
 })
 
-test('page and paper of a handover follow the role of the successor', async (t) => {
+test('the handover page and its printout show the current status of the successor’s role assignment', async (t) => {
   const o = await office(t)
   await o.as({roles: ['auditor'], officialId: o.official.id})
   const path = `/personnel/officials/${o.official.id}/handover`

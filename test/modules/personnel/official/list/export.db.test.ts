@@ -7,7 +7,7 @@ import {person as account} from '../../../../support/people.ts'
 import {fileOf, office, person} from '../../../../support/personnel/personnel-file.ts'
 import {province} from '../../../../support/personnel/province.ts'
 
-test('what is exported and imported again changes nothing', async (t) => {
+test('importing an export of the register changes nothing', async (t) => {
   const deps = await testDeps(t)
   await province(deps)
   const caller = await consoleCaller(deps)
@@ -41,7 +41,7 @@ test('an export of an earlier day shows what was true then', async (t) => {
   ])
 })
 
-test('an export holds those the caller keeps, and a formula in it is text', async (t) => {
+test('an export contains only officials whose records the caller maintains, and writes formulas as text', async (t) => {
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const caller = await consoleCaller(deps)

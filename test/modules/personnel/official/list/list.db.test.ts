@@ -53,7 +53,7 @@ const official = (unitIds: string[]): fc.Arbitrary<Omit<OfficialRead, 'nationalI
       ...rest,
     }))
 
-/** Generated officials in a few units of two provinces. */
+/** Sets up `count` generated officials in six units of the province. */
 async function register(t: ExecutionContext, count = 230) {
   const deps = await testDeps(t)
   const units = await seededUnits(deps)
@@ -76,7 +76,7 @@ const inNameOrder = (a: OfficialTable, b: OfficialTable) =>
 const queryOf = (address: string | null): Query | null =>
   address === null ? null : Object.fromEntries(new URLSearchParams(address.split('?')[1] ?? ''))
 
-/** The ids on all pages, following the link of each page to the next. */
+/** Collects the ids on all pages of the list by following each page's next link. */
 async function allPages(deps: Deps, ability: Parameters<typeof readOfficials>[1], query: Query) {
   const pages: string[][] = []
   const addresses: Query[] = []
@@ -124,7 +124,7 @@ async function callerOf(deps: Deps, units: SeededUnits, role: Role, unit: string
 }
 
 for (const own of [false, true])
-  test(`every role sees in the list whom its ability allows, row by row${own ? ', and himself' : ''}`, async (t) => {
+  test(`for every role, the list shows exactly the officials that the row-level permission allows${own ? ', and himself' : ''}`, async (t) => {
     const {deps, units, rows} = await register(t)
     for (const [at, [role, unit]] of scopes.entries()) {
       const self = own ? (rows[at * 3]?.id ?? null) : null
@@ -136,7 +136,7 @@ for (const own of [false, true])
     }
   })
 
-test('what every reader of a row sees of it are its basic fields', async (t) => {
+test('anyone who may read an official may read all fields shown in the list, and `canOn` agrees with `can`', async (t) => {
   const {deps, units, rows} = await register(t, 60)
   const shown = [
     'title',
@@ -163,7 +163,7 @@ test('what every reader of a row sees of it are its basic fields', async (t) => 
   }
 })
 
-test('the administrator sees nobody, and an official without a role himself alone', async (t) => {
+test('the list is empty for the administrator, and shows an official without a role only their own record', async (t) => {
   const {deps, units, rows} = await register(t, 20)
   const admin = await callerOf(deps, units, 'administrator', null, null)
   t.deepEqual((await allPages(deps, admin.ability, {})).ids, [])
@@ -171,7 +171,7 @@ test('the administrator sees nobody, and an official without a role himself alon
   t.deepEqual((await allPages(deps, caller.ability, {})).ids, [rows[7]?.id])
 })
 
-test('a role over the Provincial Office sees nobody of the audit unit housed in it', async (t) => {
+test('a role scoped to the Provincial Office does not see the staff of the audit unit that belongs to it', async (t) => {
   const {deps, units, rows} = await register(t)
   const {ability} = await callerOf(deps, units, 'hr-head', provincialOffice, null)
   const {ids} = await allPages(deps, ability, {})
@@ -181,7 +181,7 @@ test('a role over the Provincial Office sees nobody of the audit unit housed in 
   t.deepEqual((await allPages(deps, ability, {unit: units.named(auditUnit).id})).ids, [])
 })
 
-test('filters narrow what is seen, by unit with all that belongs to it, and by kind', async (t) => {
+test('the list can be filtered by unit including its subunits, staff category, position type and status', async (t) => {
   const {deps, units, rows} = await register(t)
   const {ability} = await callerOf(deps, units, 'hr-head', province, rows[0]?.id ?? null)
   const inOffice = new Set(
@@ -209,7 +209,7 @@ test('filters narrow what is seen, by unit with all that belongs to it, and by k
   }
 })
 
-test('a filter shows one outside the units in reach only to himself', async (t) => {
+test('filtering by a unit outside the reader’s scope shows only the reader’s own record', async (t) => {
   const {deps, units, rows} = await register(t)
   const self = rows.find(({unitId}) => unitId === units.named(auditUnit).id)
   const {ability} = await callerOf(deps, units, 'hr-head', treasury, self?.id ?? null)
@@ -218,7 +218,7 @@ test('a filter shows one outside the units in reach only to himself', async (t) 
   t.false((await allPages(deps, ability, {unit: units.named(treasury).id})).ids.includes(self?.id ?? ''))
 })
 
-test('pages lead back the way they lead on', async (t) => {
+test('each page’s previous link returns exactly the preceding page', async (t) => {
   const {deps, units} = await register(t)
   const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   const {pages, addresses} = await allPages(deps, ability, {})
@@ -231,7 +231,7 @@ test('pages lead back the way they lead on', async (t) => {
   t.is((await pageOf(deps, ability, {})).address.previous, null)
 })
 
-test('a page asked for from nowhere in particular is still a page', async (t) => {
+test('arbitrary cursor and filter parameters still return a valid page', async (t) => {
   const {deps, units} = await register(t, 60)
   const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   await fc.assert(
@@ -246,7 +246,7 @@ test('a page asked for from nowhere in particular is still a page', async (t) =>
   )
 })
 
-test('people are found by part of a name, of a position, by its number, however it is written', async (t) => {
+test('search finds officials by part of a name or position title, or by position number, in various spellings', async (t) => {
   const {deps, units} = await register(t, 30)
   const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   const unitId = units.named(treasury).id
@@ -284,7 +284,7 @@ test('people are found by part of a name, of a position, by its number, however 
   t.deepEqual((await pageOf(deps, ability, {q: '%'})).items, [])
 })
 
-test('a national id finds its holder for those who may see it, and for others finds nobody', async (t) => {
+test('searching by national ID finds the official only for users who may see that ID', async (t) => {
   const {deps, units, rows} = await register(t, 60)
   const [first] = rows.filter(({unitId}) => unitId === units.named(treasury).id)
   const at = await deps.db
@@ -310,7 +310,7 @@ test('a national id finds its holder for those who may see it, and for others fi
   t.deepEqual(await seen('auditor', province, at.id), [[at.id], [at.id]])
 })
 
-test('a page costs the same few queries whoever asks and however many there are', async (t) => {
+test('a list page takes a fixed small number of queries, whatever the reader and the filter', async (t) => {
   const {deps, units, rows} = await register(t)
   const callers = [
     await callerOf(deps, units, 'hr-head', province, rows[3]?.id ?? null),
@@ -322,7 +322,7 @@ test('a page costs the same few queries whoever asks and however many there are'
     queries.reset()
     for (const query of [{}, {kind: 'ข้าราชการ'}, {unit: units.named(treasury).id}, {q: 'สม'}]) {
       await readOfficials(deps, ability, query)
-      // in a large register, a text is looked up first
+      // In a large register, a text search needs one extra query to look up the search index.
       t.is(queries.count(), 'q' in query && at === 0 ? 2 : 1)
       queries.reset()
     }
@@ -333,7 +333,7 @@ test('a page costs the same few queries whoever asks and however many there are'
   t.true(queries.count() <= 3)
 })
 
-test('walking along all names and along those of each unit show the same', async (t) => {
+test('the register-wide and per-unit query strategies return the same officials', async (t) => {
   const {deps, units, rows} = await register(t)
   const ids = [treasury, auditUnit, provincialOffice].map((name) => units.named(name).id)
   await fc.assert(
@@ -362,7 +362,7 @@ test('walking along all names and along those of each unit show the same', async
   )
 })
 
-test('the example province in one database with another is not counted with it', async (t) => {
+test('officials of another province in the same database are neither listed nor counted', async (t) => {
   const {deps} = await register(t, 40)
   const other = `name,abbreviation,parent,reports_to,ministry,kind
 จังหวัดนครพนม,จ.นพ,,,กระทรวงมหาดไทย,province

@@ -33,7 +33,7 @@ async function register(t: ExecutionContext) {
   return {deps, named, sign, client, ids}
 }
 
-test('a list says what it shows, and its filters stand in the address as chips that can be taken away', async (t) => {
+test('the list summarises its results, and shows the URL’s filters as removable chips', async (t) => {
   const {named, sign} = await register(t)
   const head = await sign(['hr-head'], province)
   const all = await head.get('/personnel/officials')
@@ -55,7 +55,7 @@ test('a list says what it shows, and its filters stand in the address as chips t
   t.is(some.chips[1].href, `/personnel/officials?${without}`)
 })
 
-test('an empty list says why, and what to do', async (t) => {
+test('an empty list explains why it is empty and suggests a next step', async (t) => {
   const {sign} = await register(t)
   const head = await sign(['hr-head'], province)
   const page = (await head.getJson(`/personnel/officials?q=${encodeURIComponent('ไม่มีชื่อนี้')}`)).json()
@@ -67,7 +67,7 @@ test('an empty list says why, and what to do', async (t) => {
   t.is(none.empty.action.href, '/personnel/imports')
 })
 
-test('what a program gets of a list holds nothing but basic fields', async (t) => {
+test('the JSON list contains only the officials’ basic fields', async (t) => {
   const {sign} = await register(t)
   for (const role of ['hr-head', 'governor', 'unit-head', 'auditor'] as const) {
     const {items} = (await (await sign([role], province)).getJson('/personnel/officials')).json()
@@ -93,13 +93,13 @@ test('what a program gets of a list holds nothing but basic fields', async (t) =
   }
 })
 
-test('who is not signed in is led to sign in, and a program is told', async (t) => {
+test('without a session, a browser is redirected to sign in and an API client gets 401', async (t) => {
   const {client} = await register(t)
   t.is((await client.getJson('/personnel/officials')).status, 401)
   t.is((await client.get('/personnel/officials')).status, 303)
 })
 
-test('filters are a page of their own, or a part of the list for a script', async (t) => {
+test('the filters are served as a full page, or as a fragment for an htmx request', async (t) => {
   const {named, sign} = await register(t)
   const clerk = await sign(['agency-hr-clerk'], treasury)
   const page = await clerk.get(`/personnel/officials/filters?unit=${named(treasury).id}&q=x`)
@@ -112,7 +112,7 @@ test('filters are a page of their own, or a part of the list for a script', asyn
   t.true(part.text.includes('<details class="list-filters" id="filters" open>'))
 })
 
-test('an export holds exactly what the list shows, and the trail says how many were taken by whom', async (t) => {
+test('an export contains exactly the filtered list, and the trail records its row count and filters', async (t) => {
   const {deps, named, sign} = await register(t)
   const head = await sign(['hr-head'], province)
   const url = new URL('/personnel/officials/export.xlsx', 'http://x')
@@ -139,7 +139,7 @@ async function cookieOf(deps: Parameters<typeof person>[0], named: (name: string
   return (await person(deps, {roles: ['hr-officer'], unitId: named(province).id})).cookie
 }
 
-test('an export made in the background holds those its asker keeps when it is written, and the trail says so', async (t) => {
+test('a background export contains the officials in the requester’s scope when the job runs, and is recorded in the trail', async (t) => {
   const {deps, named, sign} = await register(t)
   const clerk = await sign(['agency-hr-clerk'], treasury)
   const list = `status=${encodeURIComponent('ปฏิบัติราชการ')}`
@@ -158,7 +158,7 @@ test('an export made in the background holds those its asker keeps when it is wr
   t.is((await governor.post('/personnel/officials/export', {form: 'csv', submission: newId()})).status, 403)
 })
 
-test('a list offers as many to be taken away as may be, and to others none', async (t) => {
+test('the export link counts only the officials that the user may export, and is hidden from users who may not export', async (t) => {
   const {sign, ids} = await register(t)
   const clerk = (await (await sign(['agency-hr-clerk'], health, ids[0])).getJson('/personnel/officials')).json()
   t.is(clerk.total, 2)
@@ -169,7 +169,7 @@ test('a list offers as many to be taken away as may be, and to others none', asy
   t.is((await governor.get('/personnel/officials/export.csv')).status, 403)
 })
 
-test('whose list holds nobody but himself has no list in the menu', async (t) => {
+test('the menu has no link to the officials list for a user who can see only their own record', async (t) => {
   const {sign, ids} = await register(t)
   const official = await sign([], undefined, ids[0])
   t.false((await official.get('/account')).text.includes('href="/personnel/officials"'))

@@ -1,4 +1,4 @@
-// The questions that the governor asks of HR, answered on the staff list as a browser gets it.
+// Tests that the staff list, as a browser sees it, answers the governor's typical questions to HR.
 import test from 'ava'
 import {degreeMatcher} from '#modules/personnel/entry/degree-search.ts'
 import type {Client} from '../../../../support/app.ts'
@@ -17,7 +17,7 @@ async function namesAt(client: Client, address: string): Promise<string[]> {
 }
 const json = async (client: Client, address: string) => (await client.getJson(address)).json()
 
-test('a browser is shown those in service, and a program everybody', async (t) => {
+test('by default the HTML list shows only serving officials, and the JSON list shows everyone', async (t) => {
   const {hr, add} = await rosterOffice(t)
   await add('กมล')
   await add('งาม', {status: gone})
@@ -29,7 +29,7 @@ test('a browser is shown those in service, and a program everybody', async (t) =
   t.is((await json(hr, staff)).total, 2)
 })
 
-test('the range of a fiscal year finds the people who retire at its end, and nobody who left earlier', async (t) => {
+test('filtering retirement dates by a fiscal year finds officials who retire at its end, but not those who left earlier', async (t) => {
   const {hr, add} = await rosterOffice(t)
   await add('กมล', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
   await add('ขจร', {birthDate: '5/3/2511', enteredOn: '1/10/2540'})
@@ -88,7 +88,7 @@ test('sorting by a column shows that column, and the workbook has the same order
   t.deepEqual(await namesAt(hr, (await hr.get(saved.location ?? '')).location ?? ''), ['ขจร', 'กมล'])
 })
 
-test('a reader who may not see salaries can neither sort nor count by them, and HR’s look is recorded', async (t) => {
+test('a reader who may not see salary or age cannot sort or count by them, and HR’s view of salaries is recorded', async (t) => {
   const {deps, hr, as, add, own} = await rosterOffice(t)
   await add('กมล', {salary: '20000'})
   await add('ขจร', {salary: '30000'})
@@ -100,7 +100,7 @@ test('a reader who may not see salaries can neither sort nor count by them, and 
   t.is((await looks.execute()).length, 1)
 })
 
-test('a reader who may see only his own retirement date is told that the figures leave out the others', async (t) => {
+test('a reader who may see only their own retirement date gets a notice that the figures exclude everyone else', async (t) => {
   const {hr, as, add, own} = await rosterOffice(t)
   const head = await as('unit-head', own, (await add('กมล')).id)
   for (const address of [`${staff}/retirements`, `${staff}/retirements/print`]) {

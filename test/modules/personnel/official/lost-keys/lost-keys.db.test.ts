@@ -10,7 +10,7 @@ import {person} from '../../../../support/people.ts'
 
 const lost = {field: Buffer.alloc(32, 7), index: Buffer.alloc(32, 8), file: Buffer.alloc(32, 9)}
 
-onceOf(test)('who lost the key file keeps the register, and a workbook gives the national ids back', async (t) => {
+onceOf(test)('after the key file is lost, the register stays usable with new keys, and a workbook restores the national IDs', async (t) => {
   const deps = await seeded(t, seedProvince)
   const caller = await consoleCaller(deps)
   await confirmKeys(deps.db, deps.keys, 'secret')

@@ -36,7 +36,7 @@ async function register(t: ExecutionContext) {
   return {deps, caller, provinceId, official, write, on}
 }
 
-test('an absence that has ended is known of the days it lasted, also of those before it was written down', async (t) => {
+test('rule facts show a past absence on every day that it lasted, including days before it was recorded', async (t) => {
   const {write, on} = await register(t)
   await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
   await write('2027-03-01', {absentSince: '', absenceExcused: ''})
@@ -46,21 +46,21 @@ test('an absence that has ended is known of the days it lasted, also of those be
   t.like(await on('2027-03-01'), {absentSince: null})
 })
 
-test('a good cause that came to light later holds of the whole absence', async (t) => {
+test('an excuse recorded later applies to the whole absence', async (t) => {
   const {write, on} = await register(t)
   await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
   await write('2027-02-20', {absenceExcused: 'yes'})
   t.like(await on('2027-02-12'), {absenceExcused: true})
 })
 
-test('a slip that was put right the same day was never so', async (t) => {
+test('an absence entered and removed on the same day never appears in rule facts', async (t) => {
   const {write, on} = await register(t)
   await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
   await write('2027-02-10', {absentSince: '', absenceExcused: ''})
   t.like(await on('2027-02-05'), {absentSince: null})
 })
 
-test('who passed his probation was on it before; how often he had been evaluated before that was written nobody knows', async (t) => {
+test('rule facts show probation on dates before it was passed, and omit the evaluation count on dates before it was recorded', async (t) => {
   const {deps, caller, provinceId, official, write, on} = await register(t)
   await write('2027-02-10', {onProbationSince: '1/10/2569', probationEvaluations: '1'})
   const effectiveOn = '2027-04-01'

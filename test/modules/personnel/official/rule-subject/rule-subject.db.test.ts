@@ -19,7 +19,7 @@ async function register(t: ExecutionContext, count: number) {
   return {deps, people, unitId: id(office)}
 }
 
-test('the rules learn of an official what is recorded: none and not happened are known, an unknown cause is not', async (t) => {
+test('an official’s rule facts report empty fields as null, but omit `absenceExcused` while it is unknown', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
   const [row] = people
   t.deepEqual(await officialRuleSubject.facts(deps, {ids: [row?.id ?? '']}), [
@@ -51,7 +51,7 @@ test('the rules learn of an official what is recorded: none and not happened are
   t.like(again?.facts, {absentSince: '2027-01-04', absenceExcused: false, positionType: null, probationExtended: true})
 })
 
-test('every official is judged once, in pieces, by one query a piece; who has left service is not', async (t) => {
+test('rule facts are loaded in batches of one query each, covering every serving official once and no one who has left', async (t) => {
   const {deps, people} = await register(t, 7)
   await deps.db
     .updateTable('official')
@@ -76,7 +76,7 @@ test('every official is judged once, in pieces, by one query a piece; who has le
   t.deepEqual(named.map(({id}) => id).sort(), expected)
 })
 
-test('an id sealed with a key that is lost is not known, and stops neither a check nor the page', async (t) => {
+test('a national ID encrypted with a lost key is treated as unknown, and breaks neither the check nor the page', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
   const lost = {...deps, keys: {...deps.keys, field: randomBytes(32)}}
   const [judged] = await officialRuleSubject.facts(lost, {ids: [people[0]?.id ?? '']})
@@ -91,7 +91,7 @@ test('an id sealed with a key that is lost is not known, and stops neither a che
   t.is((await client.post(`/personnel/officials/${people[0]?.id}/revelation`)).status, 409)
 })
 
-test('whatever a rule finds missing can be put right at its place in the form', async (t) => {
+test('every fact that a rule can find missing links to its field in the correction form', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
   const {cookie, caller} = await person(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
@@ -107,7 +107,7 @@ test('whatever a rule finds missing can be put right at its place in the form', 
   }
 })
 
-test('the rule on retirement finds the day right that the register works out', async (t) => {
+test('rule facts contain the retirement date that the register calculates from the birth date', async (t) => {
   const {deps, unitId} = await register(t, 0)
   for (let number = 1; number <= 4; number += 1) {
     const birth = addDays('1967-09-30', number)

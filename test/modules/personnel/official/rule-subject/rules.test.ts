@@ -12,7 +12,7 @@ const catalogue = loadCatalogue('rules', subjects)
 const asOf = '2027-01-15'
 const calendar = shippedCalendar()
 
-/** A person to whom every rule applies, and who breaks them all. */
+/** Facts of an official who breaches every rule that applies. */
 const amiss = {
   nationalId: '1234567890122',
   birthDate: '1990-01-01',
@@ -27,23 +27,23 @@ const amiss = {
 
 for (const rule of [...catalogue.rules.values()].filter(({subject}) => subject === official))
   for (const personnelType of [undefined, ...personnelTypes])
-    test(`${rule.id} and ${personnelType ?? 'an unnamed kind of staff'}`, async (t) => {
+    test(`${rule.id} is breached only if it applies to ${personnelType ?? 'an unnamed kind of staff'}`, async (t) => {
       const civil = personnelType === undefined || personnelType === 'ข้าราชการ'
       const facts = personnelType ? {...amiss, personnelType} : amiss
       const {outcome} = await evaluate(catalogue, rule.id, {asOf, facts, calendar})
       t.is(outcome, civil || !rule.id.startsWith('civil-service/') ? 'breached' : 'not-applicable')
     })
 
-test('civil-service rules do not wait for other facts of those they do not concern', async (t) => {
+test('civil-service rules are not applicable to a permanent employee, even when all other facts are missing', async (t) => {
   for (const rule of catalogue.rules.values()) {
-    // rules about committees do not depend on the kind of staff
+    // Skips rules that do not depend on the staff category, such as those about committees.
     if (!rule.id.startsWith('civil-service/') || !('personnelType' in rule.subject.facts)) continue
     const {outcome} = await evaluate(catalogue, rule.id, {asOf, facts: {personnelType: 'ลูกจ้างประจำ'}, calendar})
     t.is(outcome, 'not-applicable')
   }
 })
 
-test('who is born on 1 October leaves that same day, who is born on 2 October a year later', (t) => {
+test('an official born on 1 October retires on their 60th birthday, and one born on 2 October retires a year later', (t) => {
   t.is(retirementDay('1949-10-01', 60), '2009-10-01')
   t.is(retirementDay('1949-10-02', 60), '2010-10-01')
 })

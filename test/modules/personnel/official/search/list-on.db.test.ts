@@ -69,7 +69,7 @@ async function province(t: ExecutionContext, count: number) {
   return {deps, named, units: ids, rows, files}
 }
 
-test('the list as of a day shows whom their files show of that day, in name order, page by page', async (t) => {
+test('the list as of a date matches the officials’ files on that date, in name order and across pages', async (t) => {
   const {deps, units, rows, files} = await province(t, 70)
   const then = (row: OfficialRow, asOf: string, knownOn: string | null) =>
     officialThen(
@@ -138,7 +138,7 @@ test('the list as of a day shows whom their files show of that day, in name orde
   t.true(found > 100, `${found}`)
 })
 
-test('the list as of a day walks the names, and each row of that day is told by an index alone', async (t) => {
+test('the list as of a date scans the name index, and reads dated rows from covering indexes only', async (t) => {
   const {deps, named} = await province(t, 60)
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const moment = {asOf: '2021-01-01', knownOn: null}
@@ -153,7 +153,7 @@ test('the list as of a day walks the names, and each row of that day is told by 
   const [list = []] = (await plans()).filter((steps) => steps.join().includes('official_by_name'))
   t.true(list.length > 3)
   for (const step of list) {
-    // MySQL sorts the few rows of one person, though not the list
+    // MySQL sorts the few dated rows of one official, which is acceptable because the list itself is not sorted.
     if (!(isMysqlPass && step.startsWith('dated ref'))) t.notRegex(step, /TEMP B-TREE|filesort/i)
     if (/dated/.test(step))
       t.regex(step, /COVERING INDEX official_\w+_by_official|official_\w+_by_official .*Using index/)

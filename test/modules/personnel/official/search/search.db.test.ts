@@ -86,7 +86,7 @@ const write = async (
     tx.record({type: 'test.officials.written', subject: 'Official', subjectId: id})
   })
 
-/** A part of somebody's searched text, or a text that matches nobody. */
+/** Generates search terms: a substring of an official's search text, or a random name. */
 const part = (rows: readonly OfficialRow[]) =>
   fc.oneof(
     fc
@@ -95,7 +95,7 @@ const part = (rows: readonly OfficialRow[]) =>
     name.map((text) => searchText(text)),
   )
 
-test('whoever a search finds on the shelves is found by looking at everybody, page by page', async (t) => {
+test('a search through the trigram index returns the same pages as a full scan', async (t) => {
   const {deps, units, rows} = await register(t, 400)
   const renamed = rows.filter((_, at) => at % 5 === 0)
   const names = fc.sample(person, {numRuns: renamed.length, seed: 9})
@@ -131,7 +131,7 @@ test('whoever a search finds on the shelves is found by looking at everybody, pa
   t.true(found > 1000)
 })
 
-test('who is written one by one is found as well, and what tells of it stays small', async (t) => {
+test('officials updated one at a time are found by search, and the trigram index stays compact', async (t) => {
   const {deps, rows} = await register(t, 60)
   for (const [at, row] of rows.entries()) {
     const values = {...row, surname: `ทอง${syllables[at % 12]}`}
@@ -150,7 +150,7 @@ test('who is written one by one is found as well, and what tells of it stays sma
   t.true(many <= 12, `${many} rows of one trigram`)
 })
 
-test('a search for part of a name reads no whole table', async (t) => {
+test('a search for part of a name does no full table scan', async (t) => {
   const {deps, units} = await register(t, 200)
   for (const text of ['สมชาย', 'สม', 'ส']) {
     const {db, plans} = watch(deps.db)
@@ -164,7 +164,7 @@ test('a search for part of a name reads no whole table', async (t) => {
   }
 })
 
-quick(test)('shelves follow the order of names, and are told in few bytes', (t) => {
+quick(test)('search buckets follow name order, and survive packing and unpacking', (t) => {
   const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
   const ranges = names.sort().map((key) => rangeOf(bucketOf(key)))
   t.deepEqual(

@@ -55,7 +55,7 @@ async function house(t: ExecutionContext) {
 const inForce = ({deps, delegate}: Awaited<ReturnType<typeof house>>, day: string) =>
   mandatesInForce(deps.db, delegate.accountId, day)
 
-test('an order gives exactly its scope from its first to its last day, once a second person confirmed it', async (t) => {
+test('a delegation order grants authority only within its scope and period, after a second person confirms it', async (t) => {
   const here = await house(t)
   const {office, delegate, recorded, line, night, deps} = here
   const {order, enforced} = await recorded({}, line())
@@ -80,7 +80,7 @@ test('an order gives exactly its scope from its first to its last day, once a se
   t.true(page.facts.some(({href}: {href: string | null}) => href === order))
 })
 
-test('power begins at midnight in Bangkok and ends after the last day, though no job ever ran', async (t) => {
+test('delegated authority starts and ends at midnight in Bangkok, without any background job running', async (t) => {
   const here = await house(t)
   const {office, delegate, recorded, line, deps} = here
   await recorded({effectiveOn: '20/1/2570'}, line({untilOn: '21/1/2570'}))
@@ -103,7 +103,7 @@ test('power begins at midnight in Bangkok and ends after the last day, though no
   t.is((await deps.db.selectFrom('personnelOrder').select('state').executeTakeFirstOrThrow()).state, 'in-force')
 })
 
-test('another order ends the power from its day, and no page does', async (t) => {
+test('authority granted by an order ends on the date of a cancelling order, and cannot be ended on the mandate’s page', async (t) => {
   const here = await house(t)
   const {office, recorded, line, night, deps} = here
   const {order} = await recorded({kind: 'act-for'}, line())
@@ -122,7 +122,7 @@ test('another order ends the power from its day, and no page does', async (t) =>
   t.deepEqual(await days(), [1, 0])
 })
 
-test('delegated power is not handed on: an order of delegation that a delegate approved is refused, one of the holder is not', async (t) => {
+test('a delegation order can be approved by the post holder but not by a delegate', async (t) => {
   const here = await house(t)
   const {office, deps, hr, delegate, line} = here
   await office.mandate(delegate)
@@ -140,7 +140,7 @@ test('delegated power is not handed on: an order of delegation that a delegate a
   t.is((await hr.client.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว รอออกเลข')
 })
 
-test('a unit says who acts for its head today and until when, and who did before; so does the file of who acts', async (t) => {
+test('a unit’s page lists its current and former acting heads, and the acting official’s file shows the assignment', async (t) => {
   const here = await house(t)
   const {office, official, recorded, line, hr, deps} = here
   const unitId = office.id(treasury)
@@ -161,7 +161,7 @@ test('a unit says who acts for its head today and until when, and who did before
   t.notRegex((await stranger.client.get(`/personnel/units/${unitId}`)).text, /นายสมชาย/)
 })
 
-test('backward days, two who act for one head, and oneself are refused', async (t) => {
+test('an acting order is rejected if it ends before it starts, overlaps another for the same head, or names its author', async (t) => {
   const {office, hr, recorded, line, night, deps} = await house(t)
   const {enforced} = await recorded({kind: 'act-for'}, line({untilOn: '9/1/2570'}))
   t.is(enforced.status, 422)
@@ -183,7 +183,7 @@ test('backward days, two who act for one head, and oneself are refused', async (
   t.is((await hr.client.get(`${without.order}/lines/new`)).status, 200)
 })
 
-test('somebody without an account signs on paper within the days and the limit of his order', async (t) => {
+test('a delegate without an account can sign on paper only within the period and amount limit of the order', async (t) => {
   const {office, deps, recorded, line} = await house(t)
   const other = await officialIn(deps, 2, office.home)
   const {enforced} = await recorded(
@@ -205,7 +205,7 @@ test('somebody without an account signs on paper within the days and the limit o
   t.is((await lastLines(office, within))[1], 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
 })
 
-test('who leaves service acts for nobody from that day on', async (t) => {
+test('an official’s mandates end on the date they leave service', async (t) => {
   const here = await house(t)
   const {official, recorded, line, night} = here
   await recorded({}, line())

@@ -28,7 +28,7 @@ async function desk(t: ExecutionContext, kind = 'relocate') {
   return {...hr, order, send: (bytes: Uint8Array) => hr.send(`${order}/annexes`, bytes)}
 }
 
-test('every form of an annex gives its right result: the official form the lines of the plain one', async (t) => {
+test('the official annex layout gives the same order lines as the plain layout, and errors are reported at their columns', async (t) => {
   const {client, send, page} = await desk(t)
   const {items} = await send(formFile('86-annex-with-errors.xlsx'))
   t.deepEqual(
@@ -44,7 +44,7 @@ test('every form of an annex gives its right result: the official form the lines
   t.like(await page(plain.at), {wrong: false, total: 5, apply: null})
 })
 
-once('a refused row of the official form comes back as a table that is read the same', async (t) => {
+once('a rejected row of the official annex layout can be downloaded, corrected and uploaded again with the same result', async (t) => {
   const {send, download} = await desk(t)
   const file = formFile('87-annex-official-form.xlsx')
   const sent = await send(workbookOf(JSON.parse(JSON.stringify(await parseSheets(file)).replace('9101', '#REF!'))))
@@ -52,7 +52,7 @@ once('a refused row of the official form comes back as a table that is read the 
   t.deepEqual(linesOn(await send(fileIn(corrected))), linesOn(await send(file)).slice(0, 1))
 })
 
-once('office, post and level in one cell are taken apart in any order', async (t) => {
+once('a cell that combines office, position and level is parsed in any order', async (t) => {
   const {send} = await desk(t)
   for (const cell of [
     `นักวิชาการคลังชำนาญการ\n${treasury}`,
@@ -64,7 +64,7 @@ once('office, post and level in one cell are taken apart in any order', async (t
   }
 })
 
-once('“as before” is no title and no number, and an office in the next row is not lost', async (t) => {
+once('a cell saying “unchanged” is not read as a title or number, and an office continued in the next row is not lost', async (t) => {
   const {send, answered} = await desk(t)
   const headings = ['ชื่อ-สกุล', 'หน่วยงานใหม่', 'ตำแหน่งใหม่', 'เลขที่ตำแหน่งใหม่']
   t.is((await send(fileIn({headings, rows: [[name, treasury, 'ตำแหน่งเดิม', 'คงเดิม']]}))).items[0].says, treasury)
@@ -81,7 +81,7 @@ once('“as before” is no title and no number, and an office in the next row i
   t.is((await answered(sent, 'joined')).items[0].says, `นิติกร · ${treasury}`)
 })
 
-once('a column that may be the old one is asked about for each file, and never beside the new one', async (t) => {
+once('a column that may hold old values raises a question on every upload, unless the column of new values is also present', async (t) => {
   const {send, answered} = await desk(t, 'promote')
   const file = (...headings: string[]) =>
     fileIn({headings: ['ชื่อ-สกุล', ...headings], rows: [[name, 'ชพ.', 40_000, 41_000].slice(0, headings.length + 1)]})
@@ -98,7 +98,7 @@ once('a column that may be the old one is asked about for each file, and never b
 })
 
 for (const kind of ['relocate', 'second', 'salary', 'resign'] as const)
-  once(`the example for "${kind}" gives the same lines in every layout and in their mixtures`, async (t) => {
+  once(`the example annex for "${kind}" gives the same order lines in every layout and combination of layouts`, async (t) => {
     const {send, download, order, units} = await desk(t, kind)
     const clean = reworded(await download(`${order}/annexes/example.xlsx`), {
       '9-0000-00000-01-2': '9000000701371',
@@ -113,7 +113,7 @@ for (const kind of ['relocate', 'second', 'salary', 'resign'] as const)
     readsAlikeInMixtures(t, clean, annexForm(annexColumns(kind)!, units))
   })
 
-test('an unknown heading and office are asked and remembered; a tab that has not seen the answer adds nobody', async (t) => {
+test('answers about an unknown heading and office are remembered, and a stale tab cannot apply the annex', async (t) => {
   const {client, order, send, answer, answered, id} = await desk(t)
   const file = fileIn(
     reworded(await cleanTable(formFile('85-annex-control.xlsx')), {ชื่อและนามสกุล: 'ผู้ย้าย', [treasury]: 'ตึกสอง'}),
@@ -131,7 +131,7 @@ test('an unknown heading and office are asked and remembered; a tab that has not
   t.is((await answer(now, '')).status, 409)
 })
 
-test('an annex from before answers were kept opens and is applied', async (t) => {
+test('an annex uploaded by an older release, without a `sentTable` row, can still be opened and applied', async (t) => {
   const {deps, client, send, page} = await desk(t)
   const {at} = await send(formFile('85-annex-control.xlsx'))
   await deps.db.deleteFrom('sentTable').execute()

@@ -47,7 +47,7 @@ async function house(t: ExecutionContext, people = 5) {
 
 type Item = {row: number; problems: {column: string; problem: string; todo: string | null}[]}
 
-test('an annex is looked at, accepted, and stands in the draft; sent again it adds nobody twice', async (t) => {
+test('an annex is previewed and applied to the draft order, and applying it again adds no duplicates', async (t) => {
   const {hr, officials, draft, send, lines} = await house(t)
   const order = await draft('salary')
   const page = await hr.get(`${order}/annexes`)
@@ -71,7 +71,7 @@ test('an annex is looked at, accepted, and stands in the draft; sent again it ad
   t.is((await lines()).length, 5)
 })
 
-test('bad rows are told at their cells, the good ones are taken, and the bad ones come back with their reasons', async (t) => {
+test('invalid annex rows show errors at their cells and can be downloaded with reasons, while valid rows are applied', async (t) => {
   const {deps, hr, officials, draft, send, lines, download} = await house(t, 9)
   const [gone, old, ...others] = officials
   await deps.db
@@ -137,7 +137,7 @@ test('bad rows are told at their cells, the good ones are taken, and the bad one
   t.is((await send(order, file)).status, 303, 'it can be sent again')
 })
 
-test('a transfer names units, posts and levels as people write them; two for one post and a day that is none are refused', async (t) => {
+test('a reassignment annex accepts abbreviated units and levels, and rejects duplicate positions and invalid dates', async (t) => {
   const {hr, officials, draft, send, lines, id} = await house(t)
   const order = await draft('relocate')
   const to = {toUnitId: 'สนง.จังหวัดมุกดาหาร', toPositionTitle: 'นักจัดการงานทั่วไป', toPositionLevel: 'K2'}
@@ -177,7 +177,7 @@ test('a transfer names units, posts and levels as people write them; two for one
   t.deepEqual(await until('30 ก.ย. 2570'), [])
 })
 
-test('a file that is no list is refused beside its field, and who makes no orders reaches none of it', async (t) => {
+test('a file that is not a valid annex is rejected, and users who cannot draft orders cannot access annexes', async (t) => {
   const {hr, as, officials, draft, send} = await house(t, 1)
   const order = await draft('salary')
   const good = await workbook([{nationalId: officials[0]?.nationalId, toSalary: 31_000}], salaries)
@@ -199,7 +199,7 @@ test('a file that is no list is refused beside its field, and who makes no order
   t.is((await hr.post(`${annex}/application`, {})).status, 409)
 })
 
-test('a line is changed where it stands, with what was said of it before in the form', async (t) => {
+test('an order line is edited in place, in a form pre-filled with its current values', async (t) => {
   const {hr, officials, draft, lines} = await house(t, 2)
   const order = await draft('salary')
   for (const {id} of officials) await hr.post(`${order}/lines`, {officialId: id, toSalary: '30,000'})

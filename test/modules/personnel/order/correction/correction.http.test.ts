@@ -32,7 +32,7 @@ async function house(t: ExecutionContext) {
   }
 }
 
-test('number and day are corrected with a reason, and the file follows', async (t) => {
+test('an order’s number and effective date are corrected with a reason, and the personnel file is updated', async (t) => {
   const {inForce, heading, paid, told, record} = await house(t)
   const at = await inForce({}, {toSalary: '26,000'})
   const {text} = await heading(at, {reason: '', number: '87/2569', orderedOn: 'เมื่อวาน'})
@@ -46,7 +46,7 @@ test('number and day are corrected with a reason, and the file follows', async (
   t.is((await record()).status, 303, 'the mistyped number is free')
 })
 
-test('an order whose true day has not come waits for it again', async (t) => {
+test('correcting an applied order to a future date undoes its effect until that date', async (t) => {
   const {deps, inForce, heading, file} = await house(t)
   const at = await inForce({kind: 'resign'})
   await heading(at, {effectiveOn: '1/10/2570'})
@@ -81,7 +81,7 @@ test('the wrong person is taken out and the right one added; the order can still
   t.like(await file(id), {salary: 2_547_000})
 })
 
-test('a transfer is corrected until a later post rests on it', async (t) => {
+test('a transfer can be corrected until a later order’s posting depends on it', async (t) => {
   const {inForce, line, file, page} = await house(t)
   const at = await inForce({kind: 'transfer'}, {toPositionTitle: 'นิติก', toDepartment: 'กรมที่ดน'})
   await line(at, {toPositionTitle: 'นิติกร', toDepartment: 'กรมที่ดิน'})
@@ -91,7 +91,7 @@ test('a transfer is corrected until a later post rests on it', async (t) => {
   t.regex((await page(at)).lines[0].after, /นิติกร.*กรมที่ดิน/)
 })
 
-test('somebody whose secondment has truly ended is back at once', async (t) => {
+test('correcting a secondment’s end to a past date returns the official to their unit immediately', async (t) => {
   const {inForce, line, file, province, treasury} = await house(t)
   const at = await inForce({kind: 'second'}, {toUnitId: province, untilOn: '12/1/2571'})
   await line(at, {untilOn: '12/1/2570'})
@@ -108,7 +108,7 @@ test('a contract that was named after its order gets the corrected number', asyn
   )
 })
 
-test('corrected power ends the mistyped one and waits for a second person', async (t) => {
+test('correcting an acting order ends the wrong mandate and creates one that awaits a second person', async (t) => {
   const {deps, as, official, province, inForce, heading, line} = await house(t)
   await as({officialId: official.id})
   const at = await inForce(
@@ -123,7 +123,7 @@ test('corrected power ends the mistyped one and waits for a second person', asyn
   ])
 })
 
-test('nobody corrects his own file so, nor an order that was decided here', async (t) => {
+test('an order cannot be corrected by someone named in it, or if it was approved in Mukda rather than recorded', async (t) => {
   const {deps, as, hr, official, inForce, page} = await house(t)
   const at = await inForce({}, {toSalary: '26,000'})
   const own = await as({roles: ['hr-officer'], officialId: official.id})

@@ -33,7 +33,7 @@ async function house(t: ExecutionContext) {
   return {deps, client, governor, official, own: served.as(cookie), recorded}
 }
 
-test('the heading of a draft is put right; what another wrote meanwhile is not lost', async (t) => {
+test('a draft order’s heading can be edited, and a concurrent edit causes a conflict', async (t) => {
   const {client, recorded} = await house(t)
   const {at} = await recorded()
   const form = (await client.get(`${at}/heading`)).text
@@ -53,7 +53,7 @@ test('the heading of a draft is put right; what another wrote meanwhile is not l
   t.is((await recorded({number: '77'})).answer.status, 303, 'the old one is free again')
 })
 
-test('a draft is given up with a reason, and its number may be used again', async (t) => {
+test('a draft order is discarded with a reason, and its number can be reused', async (t) => {
   const {deps, client, recorded, official} = await house(t)
   const {at} = await recorded()
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
@@ -70,7 +70,7 @@ test('a draft is given up with a reason, and its number may be used again', asyn
   t.is(order?.state, 'discarded')
 })
 
-test('only who drafts orders changes or gives up a draft', async (t) => {
+test('only users who may draft orders can edit or discard a draft', async (t) => {
   const {client, governor, recorded, official} = await house(t)
   const {at} = await recorded()
   for (const noun of ['heading', 'discard']) {
@@ -83,7 +83,7 @@ test('only who drafts orders changes or gives up a draft', async (t) => {
   t.is((await client.get(`${at}/heading`)).status, 409)
 })
 
-test('who is named in an order neither takes himself out of it nor takes it back alone', async (t) => {
+test('an HR officer named in an order can neither remove their own line nor put its cancellation in force', async (t) => {
   const {client, official, own, recorded} = await house(t)
   const {at} = await recorded({subject: 'ตัดเงินเดือน'})
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
@@ -99,7 +99,7 @@ test('who is named in an order neither takes himself out of it nor takes it back
   t.is((await client.post(`${location}/enforcement`, {version: '1'})).status, 303, 'a colleague looked at it')
 })
 
-test('who is named in a draft leaves it to a colleague to give it up', async (t) => {
+test('a draft order cannot be discarded by an HR officer who is named in it', async (t) => {
   const {deps, client, official, own, recorded} = await house(t)
   const input = {version: '1', reason: 'ไม่ออกแล้ว'}
   const {at} = await recorded({subject: 'ตัดเงินเดือน'})
@@ -119,7 +119,7 @@ test('who is named in a draft leaves it to a colleague to give it up', async (t)
   t.is((await client.post(`${back}/discard`, input)).status, 303)
 })
 
-test("nor by making a colleague's draft take it back", async (t) => {
+test('an HR officer cannot cancel an order that names them by pointing a colleague’s cancellation draft at it', async (t) => {
   const {deps, client, official, own, recorded} = await house(t)
   const {at: harmless} = await recorded({number: '1'})
   const {at} = await recorded({number: '2'})

@@ -5,13 +5,13 @@ import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 
-quick(test)('what follows the last stroke of a number is its year, if it can be one', (t) => {
+quick(test)('the part after the last slash of a document number is read as its year, if it is a plausible year', (t) => {
   for (const typed of ['๒๔๕/๒๕๗๐', 'ที่ 245 / 2570', '245/70', '245/2027'])
     t.deepEqual(readPaperNumber(typed), {number: '245', year: 2570}, typed)
   for (const number of ['245', '245/1', 'มท 0208/2027']) t.deepEqual(readPaperNumber(number), {number, year: null})
 })
 
-test('a number is recorded as typed, once, and a year that contradicts is said with the other mistakes', async (t) => {
+test('a recorded order’s number is normalised and must be unique, and a conflicting year is reported with the other errors', async (t) => {
   const {deps, draft, record, page} = await hrDesk(t)
   const at = await draft({number: '๒๔๕/๒๕๗๐'})
   t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)')
@@ -25,7 +25,7 @@ test('a number is recorded as typed, once, and a year that contradicts is said w
   t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)', 'as an earlier version stored it')
 })
 
-test('the register goes on after the orders that the province issued on paper', async (t) => {
+test('the number register continues after the numbers of orders that the province issued on paper', async (t) => {
   const {deps, province, draft, record, send} = await hrDesk(t)
   await record({number: '5000'})
   const at = await draft({issuer: 'ผู้ว่าราชการจังหวัดมุกดาหาร', number: '13120'})

@@ -56,7 +56,7 @@ const keysOf = async (t: ExecutionContext, act: Promise<unknown>) => {
   return refused?.problems.map(({message}) => message.key)
 }
 
-test('an order of the past counts from its day, and the file says what held before', async (t) => {
+test('a backdated order applies from its effective date, and the file keeps the earlier values', async (t) => {
   const {deps, official, other, order, night} = await house(t)
   const id = await order(
     head({kind: 'relocate'}),
@@ -77,7 +77,7 @@ test('an order of the past counts from its day, and the file says what held befo
   t.is((await stateOf(deps, id)).state, 'applied')
 })
 
-test('an order to come waits for its day, and is applied once, however often the night comes', async (t) => {
+test('a future order is applied on its effective date, and only once however often the nightly job runs', async (t) => {
   const {deps, official, order, night} = await house(t)
   const id = await order(head({effectiveOn: '2027-02-01'}), line(official.id, {toSalary: 3_000_000}))
   await night()
@@ -89,7 +89,7 @@ test('an order to come waits for its day, and is applied once, however often the
   t.is((await stateOf(deps, id)).state, 'applied')
 })
 
-test('an order whose application dies in the middle is applied once, whole', async (t) => {
+test('an order that fails while being applied is rolled back, and later applied in full exactly once', async (t) => {
   const {deps, unitId, official, order, night} = await house(t)
   const second = await officialIn(deps, 2, unitId)
   const id = await order(head(), line(official.id, {toSalary: 3_000_000}), line(second.id, {toSalary: 3_100_000}))
@@ -113,7 +113,7 @@ test('an order whose application dies in the middle is applied once, whole', asy
   t.is((await rowOf(deps, second.id)).salary, 3_100_000)
 })
 
-test('a secondment ends by itself, and the post stays', async (t) => {
+test('a secondment ends automatically, and the official keeps their position number during it', async (t) => {
   const {deps, official, other, order, night} = await house(t)
   await order(head({kind: 'second'}), line(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
   await night()
@@ -124,7 +124,7 @@ test('a secondment ends by itself, and the post stays', async (t) => {
   t.like(await rowOf(deps, official.id), {unitId: official.unitId, status: 'ปฏิบัติราชการ'})
 })
 
-test('an order is taken back by another: the file says again what held before', async (t) => {
+test('a cancelling order restores the values that the file had before the cancelled order', async (t) => {
   const {deps, official, other, order, night} = await house(t)
   const first = await order(head({kind: 'second'}), line(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
   await night()
@@ -138,7 +138,7 @@ test('an order is taken back by another: the file says again what held before', 
   t.is(status.filter(({supersededAt}) => supersededAt === null).length, 1)
 })
 
-test('a correction puts its own lines in the place of those it corrects', async (t) => {
+test('a correcting order replaces the lines of the order that it corrects', async (t) => {
   const {deps, official, order, night} = await house(t)
   const first = await order(head(), line(official.id, {toSalary: 3_000_000}))
   await night()
@@ -148,7 +148,7 @@ test('a correction puts its own lines in the place of those it corrects', async 
   t.is((await stateOf(deps, first)).state, 'cancelled')
 })
 
-test('what a later order rests on cannot be taken back before it: the order waits, and says why', async (t) => {
+test('cancelling an order is blocked, with the reason, until a later order that depends on it is cancelled', async (t) => {
   const {deps, official, order, night} = await house(t)
   const first = await order(head({kind: 'relocate'}), line(official.id, {toPositionTitle: 'นิติกร', toSalary: 3_000_000}))
   await night()
@@ -171,7 +171,7 @@ test('what a later order rests on cannot be taken back before it: the order wait
   t.is((await stateOf(deps, third)).state, 'applied')
 })
 
-test('an order is refused with all that stands in its way', async (t) => {
+test('an order is rejected with a specific error for a salary conflict, an invalid date, a used number or an official who has left', async (t) => {
   const {deps, official, other, order, night} = await house(t)
   const pay = line(official.id, {toSalary: 3_000_000})
   const first = head()
@@ -189,7 +189,7 @@ test('an order is refused with all that stands in its way', async (t) => {
   t.deepEqual(await keysOf(t, order(later, pay)), ['order.problem.leftService'])
 })
 
-test('who has retired stands in no order but the one by which he leaves, and is paid more on that day at the latest', async (t) => {
+test('from the retirement date, an official can appear only in the retirement order or in a salary increase effective on that date', async (t) => {
   const {deps, official, other, order} = await house(t)
   await deps.db.updateTable('official').set({retiresOn: '2027-01-10'}).where('id', '=', official.id).execute()
   const moved = line(official.id, {toUnitId: other})
@@ -201,7 +201,7 @@ test('who has retired stands in no order but the one by which he leaves, and is 
   await t.notThrowsAsync(order(head({kind: 'retire', effectiveOn: '2027-01-10'}), line(official.id)))
 })
 
-test('two orders cannot give one post on one day', async (t) => {
+test('two order lines cannot fill the same position on the same date', async (t) => {
   const {deps, unitId, other, official, order} = await house(t)
   const second = await officialIn(deps, 2, unitId)
   const post = {toUnitId: other, toPositionNumber: '77'}
@@ -244,7 +244,7 @@ const postNumbered = async (deps: Deps, number: string, unitId: string, more: {f
   return post.id
 }
 
-test('who is transferred holds the post that the order names, of its unit and title', async (t) => {
+test('a reassigned official gets the position that the order names, with its unit and title', async (t) => {
   const {deps, official, other, order, night} = await house(t)
   const postId = await postNumbered(deps, '901', other)
   await order(head({kind: 'relocate'}), line(official.id, {toPositionNumber: '901'}))
@@ -259,7 +259,7 @@ test('who is transferred holds the post that the order names, of its unit and ti
   t.is(posting[0]?.positionId, postId)
 })
 
-test('a number that no post bears stays a number until a post bears it', async (t) => {
+test('an order’s position number is linked to a position that is created before the order takes effect', async (t) => {
   const {deps, official, other, order, night} = await house(t)
   await order(
     head({kind: 'relocate', effectiveOn: '2027-02-01'}),
@@ -270,7 +270,7 @@ test('a number that no post bears stays a number until a post bears it', async (
   t.is((await rowOf(deps, official.id)).positionId, postId)
 })
 
-test('an order gives nobody the post of another ministry or of another title', async (t) => {
+test('an order does not link an official to a position with the same number but another ministry or title', async (t) => {
   const {deps, official, other, unitId, order, night} = await house(t)
   const second = await officialIn(deps, 2, unitId)
   await postNumbered(deps, '906', other)
@@ -285,7 +285,7 @@ test('an order gives nobody the post of another ministry or of another title', a
   t.like(await rowOf(deps, second.id), {positionNumber: '907', positionId: null})
 })
 
-test('a post is filled by one alone: its holder leaves it first, by the same order or one in force, and none is frozen', async (t) => {
+test('an order can fill a position only if it is not frozen and its holder leaves by the same order or one in force', async (t) => {
   const {deps, official, other, unitId, order, night} = await house(t)
   await postNumbered(deps, '903', other)
   await postNumbered(deps, '904', other, {frozen: 1})
@@ -310,6 +310,6 @@ test('a post is filled by one alone: its holder leaves it first, by the same ord
   t.is((await rowOf(deps, third.id)).positionNumber, '903')
 })
 
-quick(test)('held up is a refusal with its lines', (t) => {
+quick(test)('the error for a blocked order is a `Refusal` of kind `conflict`', (t) => {
   t.is(new HeldUp([]).kind, 'conflict')
 })

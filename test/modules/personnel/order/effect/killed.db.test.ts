@@ -17,7 +17,7 @@ import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
 import {office} from '../../../../support/personnel/personnel-file.ts'
 import {province} from '../../../../support/personnel/province.ts'
 
-test('a program killed while it applies an order leaves nothing of it, and the next one applies it once', async (t) => {
+test('a process killed while applying an order writes nothing, and the next run applies the order once', async (t) => {
   t.timeout(120_000)
   const url = await freshDatabaseUrl()
   const db = openDatabase(url)

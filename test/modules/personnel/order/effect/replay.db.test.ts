@@ -1,5 +1,5 @@
-// Runs orders, cancellations, corrections and imports in any sequence. The file as of any day, as known on any day,
-// must match a plain list of statements.
+// Runs orders, cancellations, corrections and imports in random sequences. The personnel file as of any date, as known
+// on any date, must match a reference model: a plain list of statements.
 
 import test from 'ava'
 import fc from 'fast-check'
@@ -75,7 +75,7 @@ const always: Day = '0000-00-00'
 const endOf = (day: Day) => `${day}T17:00:00.000Z`
 
 /**
- * What the list of statements says about a kind on a day, as known at the end of another day; null for today's
+ * Returns the reference model's value of `kind` on `day`, as known at the end of `known`. A null `known` means current
  * knowledge.
  */
 function saidOn(said: readonly Statement[], kind: Kind, day: Day, known: Day | null): unknown {
@@ -88,7 +88,7 @@ function saidOn(said: readonly Statement[], kind: Kind, day: Day, known: Day | n
   return holding[0]?.value
 }
 
-/** The first day of the pay that is true on a day. */
+/** Returns the start date of the salary that is in force on `day`. */
 const latestPay = (said: readonly Statement[], day: Day): Day | undefined =>
   said
     .filter(({kind, from, until}) => kind === 'pay' && until === null && from <= day)
@@ -101,12 +101,12 @@ const thai = (day: Day) => {
   return `${date}/${month}/${Number(year) + 543}`
 }
 
-test('any sequence of orders, corrections and imports is what a plain replay says, on any day, as known on any day', async (t) => {
+test('after any sequence of orders, corrections and imports, as-of and known-on queries match a reference model', async (t) => {
   t.timeout(280_000)
   const base = await testDeps(t)
   let today = begin
   let seconds = 0
-  // instants follow the simulated day, and no two are the same
+  // Timestamps fall on the simulated date and are all different.
   const now = () => {
     seconds += 1
     return new Date(Date.parse(`${today}T01:00:00.000Z`) + seconds).toISOString()
@@ -152,7 +152,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
       done: boolean
     }[] = []
 
-    /** Runs the nightly jobs, and adds to the list what the applied orders say. */
+    /** Runs the nightly jobs, and adds the effects of the newly applied orders to the reference model. */
     const night = async () => {
       await applyOrders(deps, run)
       await takeEffectNightly(deps, run)
@@ -243,7 +243,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'],
         )
         const report = await importOfficials(deps, run.caller, bytes, {answers: {'newer:all': 'workbook'}})
-        // what an order gave is kept; a correction since then may have given the same
+        // An import cannot overwrite a salary that an order set. A later correction may have set the same amount.
         const ordered = whose.said.filter(({kind, order}) => kind === 'pay' && order !== null)
         if (report.refused === 1) {
           t.true(ordered.some(({value}) => value === row.salary))

@@ -11,12 +11,12 @@ import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
 import {office} from '../../../../support/personnel/personnel-file.ts'
 import {province} from '../../../../support/personnel/province.ts'
 
-quick(test)('a name added after another was taken out gets a place of its own', (t) => {
+quick(test)('`lastPlace` returns the highest line position, so that a line added after a removal gets an unused position', (t) => {
   t.is(lastPlace([]), 0)
   t.is(lastPlace([{place: 2}, {place: 3}]), 3)
 })
 
-test('the history of an order tells what changed for somebody in it, but not what he is paid', async (t) => {
+test('an order’s history records the changed fields of a line, but not the salary', async (t) => {
   const deps = await testDeps(t)
   const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''

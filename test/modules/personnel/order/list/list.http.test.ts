@@ -36,7 +36,7 @@ async function house(t: ExecutionContext) {
   return {deps, hr, official, make, subjects, exported}
 }
 
-test('orders are narrowed by kind, state, year and origin, found by number and person, and taken away as shown', async (t) => {
+test('orders can be filtered by type, status, year and origin, searched by number and person, and exported as shown', async (t) => {
   const {hr, official, make, subjects, exported} = await house(t)
   const first = await make('เลื่อนเงินเดือนรอบแรก', {number: '77'})
   await hr.post(`${first}/lines`, {officialId: official.id, toSalary: '30,000'})
@@ -69,7 +69,7 @@ test('orders are narrowed by kind, state, year and origin, found by number and p
   t.is((await hr.get('/personnel/orders/filters?kind=salary')).status, 200)
 })
 
-test('a long list is read page by page in either order, each order once', async (t) => {
+test('paging through a long list in either sort order returns each order exactly once', async (t) => {
   const {deps, hr, make} = await house(t)
   await make('ต้นแบบ')
   const row = await deps.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()

@@ -9,7 +9,7 @@ import {emptyLayout, modelReadBy, readSheet, write} from '#services/documents'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 import {officialIn} from '../../../../support/personnel/official-form.ts'
 
-/** The columns that are not varied below, by the reason. A new column must be varied or listed here. */
+/** The columns that the test below does not vary, grouped by reason. A new column must be varied or listed here. */
 const notPrinted = {
   bookkeeping: 'id backId orderId unitId origin folderId issued state heldUp heldBefore decisionId appliedAt version',
   typist: 'recordedBy recordedByName recordedAt',

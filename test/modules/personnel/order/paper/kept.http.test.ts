@@ -15,7 +15,7 @@ import {province} from '../../../../support/personnel/province.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
-/** An order of the province over two people, in force. */
+/** Sets up an issued provincial order that concerns two officials. */
 async function issued(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await province(deps)
@@ -44,7 +44,7 @@ async function issued(t: ExecutionContext) {
 
 type Made = {deps: Deps; officialId: string; unitId: string}
 
-/** What happens to people and units after an order went out. */
+/** Changes that can be made to officials, units and the order's record after the order is issued. */
 const changes = {
   'another surname': ({deps, officialId}: Made, word: string) =>
     deps.db.updateTable('official').set({surname: word}).where('id', '=', officialId).execute(),
@@ -58,7 +58,7 @@ const changes = {
     deps.db.updateTable('personnelOrder').set({subject: word}).execute(),
 }
 
-test('whatever changes after an order went out, its text stays; who is called otherwise is told beside it', async (t) => {
+test('an issued order’s text is unaffected by later changes, and a changed name is noted beside it', async (t) => {
   const {deps, hr, officials, print, unitId} = await issued(t)
   const officialId = officials[0]?.id ?? ''
   const before = sheetOf((await hr.get(print)).text)
@@ -79,7 +79,7 @@ test('whatever changes after an order went out, its text stays; who is called ot
   t.is((await hr.get(`${print}?as=word`)).status, 200)
 })
 
-test('who may not see what somebody earns does not see it in a kept order either', async (t) => {
+test('an archived order hides salaries from readers who may not see them', async (t) => {
   const {hr, deputy, print} = await issued(t)
   const read = async (reader: Client) => [(await reader.get(print)).text, (await reader.getJson(print)).text]
   for (const text of await read(hr)) t.true(text.includes('41,230'))
@@ -91,13 +91,13 @@ test('who may not see what somebody earns does not see it in a kept order either
   }
 })
 
-test('an order that went out before papers were kept is drawn once, and marked so', async (t) => {
+test('an order issued before archiving existed is archived once, and marked as a copy made afterwards', async (t) => {
   const {deps, hr, print} = await issued(t)
   const text = sheetOf((await hr.get(print)).text)
   const before = {...deps, modules: deps.modules}
   const row = await deps.db.selectFrom('issuedPaper').selectAll().executeTakeFirstOrThrow()
   t.is(row.afterwards, 0)
-  // a second order, whose paper was never kept
+  // Adds a second order, whose document was never archived.
   const order = await deps.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
   const earlier = {...order, id: `${order.id.slice(0, -3)}AAA`, number: '77', subject: 'คำสั่งเดิม'}
   await deps.db.insertInto('personnelOrder').values(earlier).execute()
@@ -110,7 +110,7 @@ test('an order that went out before papers were kept is drawn once, and marked s
   t.regex(page, /คำสั่งเดิม/)
 })
 
-test('beside a kept paper stands since when somebody or a unit is called otherwise', async (t) => {
+test('a note beside an archived order states when an official or unit was renamed', async (t) => {
   const {deps, hr, officials, print, unitId} = await issued(t)
   const change = {
     formerTitle: 'นาย',

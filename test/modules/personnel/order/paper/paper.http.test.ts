@@ -32,7 +32,7 @@ async function house(t: ExecutionContext) {
   return {deps, hr, governor, drafted, moved, official}
 }
 
-test('an order over one person says it in a sentence, over several in a list that is attached', async (t) => {
+test('a printed order names one official in a sentence, and several officials in an annex', async (t) => {
   const {hr, drafted, moved, official} = await house(t)
   const at = await drafted()
   await moved(at, (await official(1)).id)
@@ -51,7 +51,7 @@ test('an order over one person says it in a sentence, over several in a list tha
   t.is(word.headers.get('content-type'), wordType)
 })
 
-test('an order goes up under a memorandum, with the clean order behind it for the governor to sign', async (t) => {
+test('an order is submitted with a covering memorandum, followed by the final text for the governor to sign', async (t) => {
   const {hr, drafted, moved, official} = await house(t)
   const at = await drafted()
   await moved(at, (await official(1)).id)
@@ -63,7 +63,7 @@ test('an order goes up under a memorandum, with the clean order behind it for th
   t.is((await hr.get(`${location}/print?as=word`)).headers.get('content-type'), wordType)
 })
 
-test('an order that went up as a plain request can still be signed', async (t) => {
+test('an order submitted in the older format, without a memorandum, can still be signed', async (t) => {
   const {deps, hr, governor, drafted, moved, official} = await house(t)
   const at = await drafted()
   await moved(at, (await official(1)).id)
@@ -80,7 +80,7 @@ test('an order that went up as a plain request can still be signed', async (t) =
   t.is((await governor.post(`${location}/signature`, {outcome: 'approve', version: '1'})).status, 303)
 })
 
-test('an approval recorded wrongly from paper is taken back until the order has its number', async (t) => {
+test('an approval wrongly recorded from paper can be withdrawn until the order is numbered', async (t) => {
   const {deps, hr, drafted, moved, official} = await house(t)
   const at = await drafted()
   await moved(at, (await official(1)).id)
@@ -105,7 +105,7 @@ test('an approval recorded wrongly from paper is taken back until the order has 
   t.is((await hr.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว')
 })
 
-test('a draft is HR’s alone to print, and another office’s order is its own paper', async (t) => {
+test('only HR can print a draft order, and an order recorded from another office has no print page', async (t) => {
   const {hr, governor, drafted, moved, official} = await house(t)
   const at = await drafted()
   await moved(at, (await official(1)).id)
@@ -124,7 +124,7 @@ test('a draft is HR’s alone to print, and another office’s order is its own 
   t.is((await hr.get(`${location?.split('?')[0]}/print`)).status, 404)
 })
 
-test('the paper for the governor says where each person is and goes, with the level he keeps', async (t) => {
+test('the approval request shows each official’s old and new position, including an unchanged level', async (t) => {
   const {hr, governor, drafted, moved, official} = await house(t)
   const at = await drafted()
   for (const number of [1, 2]) await moved(at, (await official(number)).id)

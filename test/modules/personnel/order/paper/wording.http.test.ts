@@ -111,7 +111,7 @@ test('pay that is typed into an opinion is withheld, and a warning that arises a
   t.regex(await printedText(hr, `${request}/print`), /พบภายหลัง.*ต่ำกว่าเงินเดือนปัจจุบัน/s)
 })
 
-test('a number from e-saraban may leave a gap that stays usable; a duplicate is refused and a far jump asked back', async (t) => {
+test('a number from e-saraban may skip numbers, which stay usable; a duplicate is rejected and a large jump needs confirmation', async (t) => {
   const {hr, drafted, propose, approve, send} = await office(t)
   async function issued(number: string, manner = 'external') {
     const {at} = await drafted()
@@ -126,7 +126,7 @@ test('a number from e-saraban may leave a gap that stays usable; a duplicate is 
   t.regex(await issued('', 'next'), /ที่ 139\/2570/)
 })
 
-test('an order that was proposed before wording could be edited is signed and archived in its earlier sentences', async (t) => {
+test('an order submitted before wording became editable is signed and archived with its original wording', async (t) => {
   const {deps, hr, drafted, propose, approve, send} = await office(t)
   const {at, id} = await drafted('salary', {toSalary: '26000'})
   const request = await propose(at)
@@ -170,7 +170,7 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
   t.is((await hr.get(`${certificate}?as=scan`)).status, 200)
 })
 
-test('a removal after probation states the remedy, unless it was proposed without that sentence', async (t) => {
+test('a removal order after probation states the legal remedy, unless it was submitted without that sentence', async (t) => {
   const {deps, hr, drafted, propose} = await office(t)
   const {at} = await drafted('probation-failed')
   const remedy = /หากไม่เห็นด้วยกับคำสั่งนี้.*?ที่กฎหมายกำหนด/
@@ -189,7 +189,7 @@ for (const [kind, line] of [
   ['salary', {toSalary: '26000'}],
   ['probation-passed', {}],
 ] as const)
-  test(`the old pay is refused in the wording and withheld in the reason of a ${kind} order`, async (t) => {
+  test(`the former salary is rejected in the wording of a ${kind} order, and is hidden from unauthorised readers in its preamble`, async (t) => {
     const {deps, hr, as, drafted, propose, governor, send} = await office(t)
     await deps.db.updateTable('officialSalary').set({salary: 2_513_000}).execute()
     const head = await as({roles: ['head-of-office']})
@@ -216,7 +216,7 @@ for (const [kind, line] of [
     await assertWithheld(`${await propose(location?.split('?')[0] ?? '', 'head-of-office')}/print`)
   })
 
-test('each year has its own retirement announcement, and the province’s id rewords the present year', async (t) => {
+test('each year’s retirement announcement has its own wording, and an editor URL without a year edits the current year', async (t) => {
   const {hr, province} = await office(t)
   const print = (year: number) => `/personnel/officials/retirements/notice?year=${year}`
   const [editor = ''] = /\/documents\/[\w/-]+\/wording/.exec((await hr.get(print(2571))).text) ?? []

@@ -60,7 +60,7 @@ async function house(t: ExecutionContext) {
   return {deps, client, id, official, night, order, line, enforced, contracts}
 }
 
-test('a renewal writes the next contract on its day, pay group and insurance as before', async (t) => {
+test('a renewal order creates the next contract on its effective date, with the same pay group and insurance', async (t) => {
   const {client, official, night, order, line, enforced, contracts} = await house(t)
   const at = await order()
   t.regex((await client.get(`${at}/lines/new?q=${encodeURIComponent('สมชาย')}`)).text, /สัญญาใหม่/)
@@ -80,7 +80,7 @@ test('a renewal writes the next contract on its day, pay group and insurance as 
   t.regex((await client.get(`/personnel/officials/${official.id}`)).text, /9\/2570/)
 })
 
-test('only a government employee’s contract is renewed, after the one that runs', async (t) => {
+test('a contract can be renewed only for a government employee, and only from after the current contract ends', async (t) => {
   const {deps, id, official, order, line, enforced} = await house(t)
   const refusedFor = async (at: string) => (await enforced(at)).text
   const early = await order({effectiveOn: '1/9/2570'})
@@ -95,7 +95,7 @@ test('only a government employee’s contract is renewed, after the one that run
   t.true(open.text.includes(official.id))
 })
 
-test('a renewal is taken back by another order, unless its contract was put right since', async (t) => {
+test('a renewal can be cancelled by another order, unless its contract has been corrected since', async (t) => {
   const {client, deps, official, night, order, line, enforced, contracts} = await house(t)
   const first = await order()
   await line(first)

@@ -5,7 +5,7 @@ import {
   resignationFactsOf,
 } from '#modules/personnel/order/rule-subject/rule-subject-line.ts'
 
-/** Somebody who moves within his type of position, with nothing else known. */
+/** An order line that reassigns an official within the same position type, with all optional facts unknown. */
 const moved: RuleSubjectLine = {
   action: 'relocate',
   toPositionType: null,
@@ -24,13 +24,13 @@ const moved: RuleSubjectLine = {
   administration: null,
 }
 
-test('a line that names no level leaves the official in his', (t) => {
+test('an order line without a new level keeps the official’s current level', (t) => {
   const facts = appointmentFactsOf(moved)
   t.like(facts, {positionType: 'วิชาการ', positionLevel: 'ชำนาญการ', fromLevelRank: 2, toLevelRank: 2})
   for (const unknown of ['consentOnFile', 'delegationCited', 'provincialService']) t.false(unknown in facts, unknown)
 })
 
-test('between two types of position nobody guesses which level is lower, until it is said', (t) => {
+test('for a move between position types, the new level’s rank is unknown until the user states whether it is lower', (t) => {
   const across = {...moved, toPositionType: 'ทั่วไป', toPositionLevel: 'ชำนาญงาน'}
   t.false('toLevelRank' in appointmentFactsOf(across))
   t.like(appointmentFactsOf({...across, lowerLevel: 1}), {fromLevelRank: 2, toLevelRank: 1})
@@ -38,14 +38,14 @@ test('between two types of position nobody guesses which level is lower, until i
   t.false('positionLevel' in appointmentFactsOf({...across, toPositionLevel: null}))
 })
 
-test('who enters held no level before, who comes back held the one he left with', (t) => {
+test('a new recruit has no previous level, and a reinstated official has the level they left with', (t) => {
   const enters = {...moved, action: 'instate' as const, toPositionType: 'วิชาการ', toPositionLevel: 'ปฏิบัติการ'}
   t.like(appointmentFactsOf(enters), {action: 'instate', fromLevelRank: 0, toLevelRank: 1})
   const back = {...enters, before: {...moved.before, hadLeft: true}}
   t.like(appointmentFactsOf(back), {action: 'reinstate', fromLevelRank: 2, toLevelRank: 1})
 })
 
-test('no days of holding back are known, which is not the same as none written down', (t) => {
+test('a resignation deferred by zero days is distinguished from one whose deferral is not recorded', (t) => {
   const leaves = {...moved, action: 'resign' as const, submittedOn: '2027-01-01'}
   t.false('heldDays' in resignationFactsOf(leaves))
   t.is(resignationFactsOf({...leaves, heldDays: 0}).heldDays, 0)

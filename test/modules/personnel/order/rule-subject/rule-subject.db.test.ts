@@ -39,7 +39,7 @@ async function house(t: ExecutionContext) {
 
 const risen = {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'} as const
 
-test('an order is judged on the days between its issue and the day it was taken back', async (t) => {
+test('an order is subject to rule checks from its issue date until its cancellation takes effect', async (t) => {
   const {officials, order, judged} = await house(t)
   const head = {kind: 'promote', orderedOn: '2027-01-05', orderedBy: 'department'} as const
   const promoted = await order({...head, effectiveOn: '2027-01-10'}, [lineOf(officials[0] ?? '', risen)])
@@ -56,7 +56,7 @@ test('an order is judged on the days between its issue and the day it was taken 
     t.is((await judged(day)).length, count, day)
 })
 
-test('a draft is judged until it is given up; what only changes pay is not', async (t) => {
+test('a draft order is subject to appointment rules until it is discarded, and a salary-only order never is', async (t) => {
   const {deps, caller, provinceId, officials, order, judged} = await house(t)
   await order({kind: 'salary'}, [lineOf(officials[0] ?? '', {toSalary: 3_000_000})])
   const draft = await transact(deps, caller, async (tx) => {
@@ -73,7 +73,7 @@ test('a draft is judged until it is given up; what only changes pay is not', asy
   t.is((await judged()).length, 0)
 })
 
-test('many lines are judged in lots, each by the same few queries, and none is missed', async (t) => {
+test('rule facts of order lines load in batches with a fixed number of queries, and no line is missed', async (t) => {
   const {deps, officials, order} = await house(t)
   await order(
     {kind: 'promote'},

@@ -28,7 +28,7 @@ async function said(client: Client, page: string): Promise<Line[]> {
 
 const line = {toPositionType: 'วิชาการ', consent: '', administration: 'provincial'}
 
-/** A draft of the province with one official in it. */
+/** Creates a draft provincial order with one line, and returns its path. */
 async function drafted({hr, official}: Awaited<ReturnType<typeof house>>, head: object, more: object) {
   const {location} = await hr.post('/personnel/orders', {subject: 'คำสั่ง', effectiveOn: '20/2/2570', ...head})
   const added = await hr.post(`${location}/lines`, {officialId: official.id, ...more})
@@ -51,7 +51,7 @@ const answers = async (client: Client, place: string): Promise<Record<string, st
   }
 }
 
-test('a draft promotion by the governor says that it cites no delegation, and is met once it does', async (t) => {
+test('a draft promotion by the governor breaches the rule until it cites a delegation', async (t) => {
   const all = await house(t)
   const {deps, hr, as} = all
   const order = await drafted(all, {kind: 'promote', delegationCited: 'no'}, {...line, toPositionLevel: 'ชำนาญการพิเศษ'})
@@ -70,7 +70,7 @@ test('a draft promotion by the governor says that it cites no delegation, and is
   t.deepEqual([...new Set((await said(hr, order)).map(({outcome}) => outcome))], ['met'])
 })
 
-test('who decides an order is told on its paper what speaks against it', async (t) => {
+test('the approver of an order sees its rule breaches on the approval request', async (t) => {
   const all = await house(t)
   const {deps, hr, as} = all
   const governor = await as('governor')
@@ -90,7 +90,7 @@ test('who decides an order is told on its paper what speaks against it', async (
   t.deepEqual([await list(governor), await list(deputy)], [1, 0])
 })
 
-test('a level below the old one needs consent, which nobody guesses', async (t) => {
+test('a move to a lower level is undecided until the official’s consent or refusal is recorded', async (t) => {
   const all = await house(t)
   const {deps, hr} = all
   const order = await drafted(
@@ -114,7 +114,7 @@ test('a level below the old one needs consent, which nobody guesses', async (t) 
   }
 })
 
-test('a resignation is asked for its notice, and its order may still be put right', async (t) => {
+test('a resignation is checked for 30 days’ notice, and checked again when its effective date is edited', async (t) => {
   const all = await house(t)
   const {deps, hr, official} = all
   const order = await drafted(
@@ -140,7 +140,7 @@ test('a resignation is asked for its notice, and its order may still be put righ
   t.is((await said(hr, order))[0]?.outcome, 'met')
 })
 
-test('the day of a letter of resignation is listed as recorded later, and asked back if it is far', async (t) => {
+test('a backdated resignation letter appears in the recorded-later list, and a date far in the past needs confirmation', async (t) => {
   const all = await house(t)
   const {deps, hr, as} = all
   await drafted(all, {kind: 'resign'}, {submittedOn: '10/1/2570', heldDays: '0', politicalOrElection: 'no'})

@@ -76,7 +76,7 @@ test('an amount and a date that the signer changed are applied, with the date an
   for (const path of [begin, complete]) t.is((await hr.post(path, {})).status, 409)
 })
 
-test('a person can be replaced, and a signer whose name was typed keeps post and capacity', async (t) => {
+test('the signer’s changes can replace an official in the order, and a manually entered signer keeps position and capacity', async (t) => {
   const {deps, hr, order, treasury, begin, complete, page, requests, signOnPaper} = await proposedOrder(t)
   await signOnPaper({
     signer: 'typed',
@@ -95,7 +95,7 @@ test('a person can be replaced, and a signer whose name was typed keeps post and
   t.regex((await stepsOf(deps.db, corrected?.id ?? ''))[0]?.signature ?? '', /อำนาจ มาแทน.*"ปลัดจังหวัด รักษาราชการแทน"/)
 })
 
-test('an order that is unsigned or was signed on screen takes no handwritten changes', async (t) => {
+test('handwritten changes cannot be recorded for an order that is unsigned or was signed on screen', async (t) => {
   const {hr, governor, order, request, begin, complete, send} = await proposedOrder(t)
   t.is((await hr.post(begin, {})).status, 409)
   await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
@@ -104,7 +104,7 @@ test('an order that is unsigned or was signed on screen takes no handwritten cha
   t.is((await send(`${order}/issue`, {})).status, 303)
 })
 
-test('changes need a scan if the front office recorded the signature without one', async (t) => {
+test('the signer’s changes require a scan if the front office recorded the signature without one', async (t) => {
   const {hr, as, request, signature, begin, complete} = await proposedOrder(t)
   const frontOffice = await as({roles: ['front-office'], name: 'นางมาลี หน้าห้อง'})
   t.is((await frontOffice.post(`${request}/paper`, signature)).status, 303)
@@ -113,7 +113,7 @@ test('changes need a scan if the front office recorded the signature without one
   t.is((await hr.upload(complete, {}, scan)).status, 303)
 })
 
-test('changes to an order that names the typist count only after a second person has compared them', async (t) => {
+test('signer’s changes entered by someone named in the order apply only after a second person verifies the scan', async (t) => {
   const {as, official, order, begin, complete, page, signOnPaper, changeSalary} = await proposedOrder(t)
   const typist = await as({roles: ['hr-officer'], officialId: official.id, name: 'นายสมชาย ใจดี'})
   const auditor = await as({roles: ['chief-auditor'], name: 'นางปราณี ตรวจดี'})

@@ -18,7 +18,7 @@ async function house(t: ExecutionContext) {
   return {...desk, toUnitId, belongs, addPost}
 }
 
-test('where an order made somebody belong is not changed by hand', async (t) => {
+test('a department entry created by an order cannot be corrected or removed manually', async (t) => {
   const {addPost, inForce, hr, official, belongs} = await house(t)
   await addPost()
   await inForce({kind: 'transfer'}, {toPositionNumber: '55'})
@@ -31,7 +31,7 @@ test('where an order made somebody belong is not changed by hand', async (t) => 
 })
 
 for (const kind of ['transfer', 'relocate'])
-  test(`a post of another department brings its keeper and payer, until the order is cancelled: ${kind}`, async (t) => {
+  test(`moving to another department's position sets its register keeper and paying office, until the order is cancelled: ${kind}`, async (t) => {
     const {addPost, inForce, belongs, record, enforce} = await house(t)
     await addPost()
     const at = await inForce({kind}, {toPositionNumber: '๕๕'})
@@ -41,7 +41,7 @@ for (const kind of ['transfer', 'relocate'])
     t.like(await belongs(), old)
   })
 
-test('without a post, the posts of the new office tell, and the old post is given up', async (t) => {
+test('a transfer without a position number takes the department from the new office’s positions, and clears the old number', async (t) => {
   const {addPost, inForce, belongs, toUnitId, file} = await house(t)
   await addPost()
   await inForce({kind: 'transfer'}, {toUnitId})
@@ -49,7 +49,7 @@ test('without a post, the posts of the new office tell, and the old post is give
   t.like(await file(), {unitId: toUnitId, positionNumber: null})
 })
 
-test('a transfer asks for what nothing tells', async (t) => {
+test('a transfer requires the department, register keeper and paying office when they cannot be derived', async (t) => {
   const {draft, enforce, page, send, belongs, toUnitId} = await house(t)
   const at = await draft({kind: 'transfer'}, {toUnitId})
   t.is(await enforce(at), 422)
@@ -61,7 +61,7 @@ test('a transfer asks for what nothing tells', async (t) => {
   t.regex((await page(at)).lines[0].after, /ผู้เบิกจ่ายเงินเดือน กองคลัง/)
 })
 
-test('an annex answers for all its lines, in columns of its own', async (t) => {
+test('a transfer annex can supply the department, register keeper and paying office in its columns', async (t) => {
   const {record, hr, official, page, enforce, belongs} = await house(t)
   const at = (await record({kind: 'transfer'})).location?.match(/^.*\/orders\/\w+/)?.[0] ?? ''
   const headings = ['ชื่อและนามสกุล', 'หน่วยงานใหม่', 'กรมที่รับโอน', 'ผู้เก็บทะเบียนประวัติใหม่', 'ผู้เบิกจ่ายเงินเดือนใหม่']
@@ -75,7 +75,7 @@ test('an annex answers for all its lines, in columns of its own', async (t) => {
   t.like(await belongs(), next)
 })
 
-test('a transfer that was issued without answers takes effect, and the old payer no longer stands', async (t) => {
+test('a transfer issued without department details still takes effect, and clears the old paying office', async (t) => {
   const {deps, draft, belongs, toUnitId} = await house(t)
   await draft({kind: 'transfer'}, {toUnitId})
   await deps.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
@@ -84,7 +84,7 @@ test('a transfer that was issued without answers takes effect, and the old payer
   t.like(await belongs(), {ministry: next.ministry, payer: null})
 })
 
-test('whoever goes to another ministry leaves his number behind, also if his department was never entered', async (t) => {
+test('a transfer to another ministry clears the position number, even if no department was recorded', async (t) => {
   const {inForce, named, file} = await hrDesk(t)
   await inForce({kind: 'transfer'}, {toUnitId: named('ที่ทำการปกครองจังหวัดมุกดาหาร').id})
   t.like(await file(), {positionNumber: null})

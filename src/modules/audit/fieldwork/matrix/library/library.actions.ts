@@ -7,7 +7,10 @@ import type {RowTexts} from '../tables.ts'
 import {libraryOf, templates} from './library.store.ts'
 import {mostTemplates} from './library.ts'
 
-/** @throws Refusal conflict: another of the unit's rows in use says the same; invalid: there are too many */
+/**
+ * @throws Refusal conflict: the entry duplicates or contradicts another active entry of the unit; invalid: the library
+ * is full
+ */
 async function assertFitsLibrary(tx: Tx, unitId: string, input: RowTexts, self: string | null): Promise<void> {
   const {inUse} = await libraryOf(tx.db, tx.ability, unitId)
   const others = inUse.filter(({id, own}) => own !== null && id !== self)
@@ -21,14 +24,20 @@ export async function addTemplate(tx: Tx, unitId: string, input: RowTexts): Prom
   return templates.add(tx, 'edit', {unitId, ...labelsOf(input), withdrawn: 0})
 }
 
-/** Matrices that took it over earlier stay as they are. @throws Refusal conflict: changed meanwhile */
+/**
+ * Changes an entry of the risk and control library. Matrices that copied the entry earlier are not affected.
+ * @throws Refusal conflict: the entry has changed meanwhile
+ */
 export async function changeTemplate(tx: Tx, id: string, input: RowTexts & {version: number}): Promise<void> {
   const row = await templates.lockForUpdate(tx, id, 'edit', input.version)
   await assertFitsLibrary(tx, row.unitId, input, id)
   await templates.change(tx, row, labelsOf(input))
 }
 
-/** Withdraws a row from use, or restores it. @throws Refusal conflict: done already */
+/**
+ * Withdraws a library entry from use, or restores it.
+ * @throws Refusal conflict: the entry already has the requested status
+ */
 export async function withdrawTemplate(tx: Tx, id: string, withdrawn: boolean): Promise<void> {
   const row = await templates.lockForUpdate(tx, id, 'edit', null)
   if ((row.withdrawn === 1) === withdrawn) throw conflict('programme.problem.withdrawnAlready')

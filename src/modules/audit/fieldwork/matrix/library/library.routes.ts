@@ -13,7 +13,7 @@ import {type LibraryRow, type libraryFrom, libraryPath, startingRows, templatePa
 
 const subjectPath = (subject: string): string => withSubject(libraryPath, subject)
 
-/** The subjects, and the rows of one of them: by default the first. */
+/** Builds the library page: the list of subjects, and the entries of the selected subject, by default the first. */
 function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: string | undefined, reader: PageReader) {
   const {ability, t} = reader
   const {inUse, withdrawn} = library
@@ -82,7 +82,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
     postTo: libraryPath,
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'edit', 'MatrixTemplate')) throw forbidden()
-      // `like` names a starting row of which the unit writes its own.
+      // The `like` parameter is the id of a starter entry that the unit is adapting.
       const {like, subject = ''} = queryOf(ctx)
       return startingRows().find(({id}) => id === like) ?? {subject}
     },
@@ -130,7 +130,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** At the address of a row, the library opens at its subject. */
+/** Shows the library. If the URL names an entry, the page opens at that entry's subject. */
 async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'MatrixTemplate')) throw notFound()

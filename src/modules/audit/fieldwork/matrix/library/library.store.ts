@@ -15,11 +15,13 @@ export const templates = entity('matrixTemplate', {
     },
   },
   known: ['risk'],
-  // the event's type
+  // The event's type already shows whether the entry was withdrawn or restored.
   unlogged: ['withdrawn'],
 })
 
-/** The library of one unit or, with null, of all that the reader may see. */
+/**
+ * Loads a unit's risk and control library. If `unitId` is null, loads the entries of all units that the user may see.
+ */
 export const libraryOf = async (db: Reader, ability: Ability, unitId: string | null) =>
   libraryFrom(
     await templates

@@ -1,4 +1,5 @@
-// The library of risks and controls by subject: the rows that come with the program, and those the unit adds.
+// The library of risks and controls by subject: the starter entries supplied with Mukda, and the entries that the unit
+// adds.
 import {readFileSync} from 'node:fs'
 import {once} from '#lib'
 import {inThaiOrder} from '#thai'
@@ -10,10 +11,16 @@ export const templatePath = (id: string): string => `${libraryPath}/${id}`
 
 export const mostTemplates = 1000
 
-/** `own`: the unit's record of it; null for a row that came with the program. */
+/**
+ * An entry of the risk and control library. `own` is the unit's stored record, or null for a starter entry supplied
+ * with Mukda.
+ */
 export type LibraryRow = RowTexts & {id: string; own: MatrixTemplateTable | null}
 
-/** They name usual practice and cite no law: what binds an agency is for the engagement's criteria to say. */
+/**
+ * Loads the starter entries supplied with Mukda. They describe usual practice and cite no law, because each
+ * engagement's criteria state which law binds the agency.
+ */
 export const startingRows = once((): LibraryRow[] => {
   const file = readFileSync(new URL('./starting-rows.json', import.meta.url), 'utf8')
   return Object.entries(JSON.parse(file) as Record<string, Omit<LibraryRow, 'subject' | 'own'>[]>).flatMap(
@@ -21,7 +28,10 @@ export const startingRows = once((): LibraryRow[] => {
   )
 })
 
-/** Both in the order of their subjects. Where the unit has written of a risk itself, its rows replace the starting one. */
+/**
+ * Combines the unit's entries with the starter entries, and returns the active and withdrawn entries sorted by subject.
+ * The unit's own entries for a risk replace the starter entry for that risk.
+ */
 export function libraryFrom(templates: readonly MatrixTemplateTable[]) {
   const all = templates.map((own): LibraryRow => ({...own, own}))
   const used = all.filter(({own}) => own?.withdrawn === 0)

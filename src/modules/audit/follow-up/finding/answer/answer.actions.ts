@@ -8,12 +8,13 @@ import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
 import {answersIn} from './answer.store.ts'
 import {isConfirmed, mayReply} from './answer.ts'
 
-/** `answer`: the id of the answer that the auditor read. */
+/** The auditors' reply to a response. `answer` is the id of the agency response that the auditor saw. */
 type Reply = {reply: string; answer: string | null; version: number}
 
 /**
- * Replies to the agency's latest answer, or corrects the reply. The agency sees it at once.
- * @throws Refusal not-found, forbidden; conflict: no answer, a newer one, changed meanwhile, or the report has it
+ * Saves or corrects the auditors' reply to the agency's latest response. The agency sees the reply at once.
+ * @throws Refusal not-found, forbidden; conflict: there is no response, there is a newer response, it has changed
+ * meanwhile, or the submitted report includes the reply
  */
 export async function replyToAnswer(tx: Tx, id: string, {reply, answer, version}: Reply): Promise<void> {
   const seen = orNotFound(await findings.one(tx.db, tx.ability, id))
@@ -30,7 +31,10 @@ export async function replyToAnswer(tx: Tx, id: string, {reply, answer, version}
   await answers.change(tx, latest, payload, 'response-replied', {unitId: finding.unitId})
 }
 
-/** Notes the answers that go up with the report, so that the governor can be told of those that come after it. */
+/**
+ * Marks the responses that the submitted report includes, so that the governor can be shown responses that arrive
+ * later.
+ */
 export async function answersReported(tx: Tx, {id, unitId}: EngagementTable): Promise<void> {
   for (const own of Map.groupBy(await answersIn(tx.db, id), ({findingId}) => findingId).values()) {
     const latest = await answers.locked(tx, own.at(-1)?.id ?? '', null)

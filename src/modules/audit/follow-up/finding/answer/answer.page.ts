@@ -5,7 +5,10 @@ import {editionOf} from './answer.ts'
 
 type Around = {finding: Pick<FindingTable, 'edition'>; files: ReadonlyMap<string, ShownFile[]>}
 
-/** An answer with its files and the reply (view `audit/auditee/_response`). The auditors appear as their unit. */
+/**
+ * Builds the view model of an agency's response, with its files and the auditors' reply (view
+ * `audit/auditee/_response`). The reply does not name its author.
+ */
 export const shownAnswer = (row: FindingResponseTable, {finding, files}: Around, t: Translate) => ({
   stance: t(`auditee.stance.${row.stance}`),
   toEdition: editionOf(finding) > 1 ? t('answer.toEdition', {edition: editionOf(row)}) : null,

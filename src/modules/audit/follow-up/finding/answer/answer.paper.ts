@@ -1,4 +1,4 @@
-// What the agency said to a finding and what the auditors replied, as the governor reads it. Always in Thai.
+// Builds the report's text on an agency's response to a finding and the auditors' reply, always in Thai.
 import {type Reader, translator} from '#core'
 import {type DocumentBlock, heading, labelled, text} from '#services/approvals'
 import {filesOfRecords} from '#services/files'
@@ -14,10 +14,10 @@ import {answerFiles, editionOf, isConfirmed} from './answer.ts'
 
 const t = translator('th')
 
-/** The latest answer to a finding, and the names of the files that came with it or with one before. */
+/** The latest response to a finding, with the names of the files attached to it or to earlier responses. */
 type Answered = {answer: FindingResponseTable; files: string[]}
 
-/** By finding, of these confirmed answers. */
+/** Groups confirmed responses by finding id, keeping each finding's latest response and all its file names. */
 export async function answeredBy(db: Reader, answers: FindingResponseTable[]): Promise<Map<string, Answered>> {
   const ids = answers.map(({id}) => id)
   const sent = Map.groupBy(await filesOfRecords(db, answerFiles, ids), ({subjectId}) => subjectId)
@@ -29,14 +29,17 @@ export async function answeredBy(db: Reader, answers: FindingResponseTable[]): P
   return found
 }
 
-/** `final`: the agency's time is over. */
+/** The deadline for the agency's response. `final` is true once the time to respond has ended. */
 type Time = {responseDueOn: string | null; final: boolean}
 
 const answersIt = (finding: FindingTable, {answer}: Answered): boolean => editionOf(answer) === editionOf(finding)
 
 const silent = (final: boolean) => (final ? 'ไม่ได้ชี้แจง' : 'ยังไม่ได้ชี้แจง')
 
-/** What stands under an issued finding. Silence about an amended finding leaves the earlier answer standing. */
+/**
+ * Builds the section on the agency's response, printed under an issued finding. If the agency has not responded to an
+ * amendment, its earlier response is shown.
+ */
 export function answerBlocks(finding: FindingTable, payload: Answered | undefined, time: Time): DocumentBlock[] {
   if (finding.issuedOn === null) return []
   const name = `คำชี้แจงของหน่วยรับตรวจ${finding.engagementId === null ? '' : `ต่อข้อตรวจพบที่ ${finding.number}`}`
@@ -71,11 +74,11 @@ function responseBlocks({number, engagementId}: FindingTable, {answer, files}: A
   ]
 }
 
-/** For the head of a report: which findings the agency objects to, accepts, or has not answered. */
+/** Builds the report's summary rows on which findings the agency disputes, accepts or has not responded to. */
 export function answerFacts(findings: readonly FindingTable[], payload: ReadonlyMap<string, Answered>, final: boolean) {
   const standOf = (finding: FindingTable): string => {
     const own = payload.get(finding.id)
-    // an objection to an earlier edition is not dropped by silence
+    // An objection to an earlier version still counts if the agency does not respond to the amendment.
     if (own && (own.answer.stance !== 'agree' || answersIt(finding, own))) return stanceOf(own)
     return silent(final)
   }
@@ -89,9 +92,11 @@ export function answerFacts(findings: readonly FindingTable[], payload: Readonly
   })
 }
 
-// What became of a finding after its issue, for its own sheet.
 
-/** Its amendments, the answer with the reply, and its withdrawal, as a report tells them. */
+/**
+ * Builds the printed history of an issued finding: its amendments, the response with the auditors' reply, and its
+ * withdrawal.
+ */
 export async function heardBlocks(db: Reader, finding: FindingTable, today: Day): Promise<DocumentBlock[]> {
   const {id, engagementId, answerDueOn, state} = finding
   const issued = engagementId === null ? [] : await editionsIssuedIn(db, engagementId)
@@ -100,7 +105,7 @@ export async function heardBlocks(db: Reader, finding: FindingTable, today: Day)
   const responseDueOn = (await engagementById(db, engagementId ?? ''))?.responseDueOn ?? null
   const due = answerDueOn ?? responseDueOn
   const time = {responseDueOn, final: due !== null && !awaitsAnswer(finding, due, today)}
-  // nobody is asked to answer a withdrawal
+  // A withdrawal needs no response, so a withdrawn finding is never reported as unanswered.
   const answered = state === 'withdrawn' ? payload && {...finding, edition: payload.answer.edition} : finding
   return [
     ...amendedBlocks(editions, id),

@@ -32,7 +32,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
       const files = await filesForMany(deps, answerFiles, [latest.id], t)
       return {
         ...(await page()),
-        // A refused form shows the latest answer, so it names that one and not the one that was sent.
+        // A rejected form shows the latest response, so it carries that response's id instead of the submitted id.
         hidden: [{name: 'answer', value: latest.id}],
         response: {...shownAnswer(latest, {finding, files}, t), reply: null},
       }

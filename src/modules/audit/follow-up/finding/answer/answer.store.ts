@@ -2,7 +2,7 @@ import {type ExpressionBuilder, sql} from 'kysely'
 import {type Ability, type Database, type Reader, visible} from '#core'
 import type {FindingResponseTable} from '../tables.ts'
 
-/** The latest confirmed answer to the finding of the surrounding query. */
+/** Builds a subquery for the latest confirmed response to the outer query's finding. */
 export const latestAnswer = (select: ExpressionBuilder<Database, 'finding'>) =>
   select
     .selectFrom('findingResponse')
@@ -11,7 +11,7 @@ export const latestAnswer = (select: ExpressionBuilder<Database, 'finding'>) =>
     .orderBy('findingResponse.id', 'desc')
     .limit(sql.lit(1))
 
-/** The columns of `Heard`, for a query of findings. */
+/** Builds the subqueries that add the columns of `FindingResponseSummary` to a query of findings. */
 export const heardColumns = (select: ExpressionBuilder<Database, 'finding'>) => [
   latestAnswer(select).select('findingResponse.stance').as('stance'),
   latestAnswer(select).select('findingResponse.repliedOn').as('repliedOn'),

@@ -1,21 +1,33 @@
 // An agency's answer as the auditors and the governor read it, and the auditors' reply.
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
 
-/** The files of an answer: open to its agency, and to the auditors once its head has confirmed the answer. */
+/**
+ * The subject name for files attached to a response. The agency can open them, and so can the auditors once the
+ * agency's head has confirmed the response.
+ */
 export const answerFiles = 'AgencyAnswer'
 
-/** The edition of a finding, or the one that an answer is about. */
+/** Returns the version number of a finding, or of the finding that a response refers to. Null means version 1. */
 export const editionOf = ({edition}: {edition: number | null}): number => edition ?? 1
 
 export const isConfirmed = ({confirmedOn}: Pick<FindingResponseTable, 'confirmedOn'>): boolean => confirmedOn !== null
 
-/** The latest confirmed answer to a finding, and the id of an edition of it that is proposed. */
+/**
+ * The stance and reply date of a finding's latest confirmed response. `proposed` is the id of a pending amendment or
+ * withdrawal, if any.
+ */
 export type Heard = {stance: FindingResponseTable['stance'] | null; repliedOn: string | null; proposed: string | null}
 
-/** The governor is not left alone with an objection: the auditors say what they make of it. */
+/**
+ * Whether the agency disputes an open finding and the auditors have not replied. The governor must get their reply
+ * together with the objection.
+ */
 export const awaitsReply = ({state, stance, repliedOn}: Pick<FindingTable, 'state'> & Heard): boolean =>
   (stance === 'in-part' || stance === 'disagree') && repliedOn === null && state !== 'withdrawn' && state !== 'closed'
 
-/** A reply that went to the governor stays as he read it. A first reply is never too late. */
+/**
+ * Whether the auditors may write or change their reply. A first reply is always allowed, but a reply submitted with the
+ * report is final.
+ */
 export const mayReply = ({reply, reportedOn}: FindingResponseTable, reportSubmittedOn: string | null): boolean =>
   reply === null || reportedOn === null || reportSubmittedOn === null

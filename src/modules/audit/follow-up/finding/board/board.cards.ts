@@ -30,7 +30,7 @@ export async function findingsCard(db: Reader, units: readonly string[], reader:
 
 const maxAgencies = 4
 
-/** No card while no agency is late. */
+/** Builds the overview card of the agencies with the most overdue findings. Returns no card if nothing is overdue. */
 export function lateAgenciesCards(counts: FindingCounts, agencies: ReadonlyMap<string, Agency>, t: Translate): Card[] {
   if (counts.overdue === 0) return []
   const title = t('overview.lateFindings.title')

@@ -29,7 +29,7 @@ const cellsOn = cached(async (db: Reader, today: Day): Promise<Cell[]> => {
   return rows.map((row) => ({...row, ...Object.fromEntries(counted.map((name) => [name, Number(row[name])]))}))
 })
 
-/** `answered`: the agency has answered, and nobody has followed up yet. */
+/** Counts of open findings by what they await. `answered` counts the findings with a response but no follow-up yet. */
 export type FindingCounts = Record<Exclude<What, 'reply'> | 'all' | 'answered', number> & {
   overdueOf: {agencyId: string; count: number}[]
 }
@@ -62,7 +62,7 @@ export async function findingCounts(db: Reader, units: readonly string[], today:
   return {...counts, overdueOf}
 }
 
-/** An open finding is in the first of these ages, in months, that it has passed. */
+/** The age bands of open findings, in months. A finding belongs to the first band whose age it exceeds. */
 const ages = [12, 6, 3, 0]
 
 const agesOn = cached((db: Reader, today: Day) => {
@@ -85,13 +85,16 @@ export async function findingAges(db: Reader, units: readonly string[], today: D
   })
 }
 
-/** The earliest day by which one of these open findings had to be put right. */
+/** Returns the earliest due date among these audit units' open findings whose corrective action is incomplete. */
 export async function firstDueOn(db: Reader, units: readonly string[], today: Day): Promise<Day | null> {
   const days = (await cellsOn(db, today)).flatMap((cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [])
   return days.sort()[0] ?? null
 }
 
-/** The open findings that wait for a decision of the auditors. One cached answer serves all readers. */
+/**
+ * Lists the open findings that await an auditor's decision on verification, closure or an extension. All users share
+ * one cached result.
+ */
 export const awaitingAuditors = cached((db: Reader) =>
   db
     .selectFrom('finding')

@@ -1,4 +1,4 @@
-// The board of findings, as programs are told of it.
+// The API description of the findings board.
 import {z} from 'zod'
 import {
   arrangementQuery,

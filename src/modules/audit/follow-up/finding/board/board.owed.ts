@@ -1,4 +1,5 @@
-// What is owed for a finding besides putting it right: a reply to the body that reported it, money, a step of tort.
+// A finding's obligations besides the corrective action: a reply to the body that reported it, repayment, and the next
+// step of its tort case.
 
 import type {Ability, Reader, Translate} from '#core'
 import type {Day} from '#thai'
@@ -20,7 +21,7 @@ export async function owedFor(db: Reader, ability: Ability, rows: readonly Board
   const torts = await tortsOf(
     db,
     ability,
-    // a case outlasts an amendment that takes the damage away
+    // Look up tort cases for all findings, because a case continues after an amendment removes the damage amount.
     ids(() => true),
     today,
   )
@@ -29,7 +30,10 @@ export async function owedFor(db: Reader, ability: Ability, rows: readonly Board
   return (id) => ({reply: lastReply(byFinding.get(id) ?? []), tort: tortOf.get(id)})
 }
 
-/** What came back is one sum: what the agency returned, and what was paid in the tort case. */
+/**
+ * Formats a finding's amounts for the board. The repaid amount combines what the agency returned and what was paid in
+ * the tort case.
+ */
 export function owedText({damage, toReturn, returned}: BoardRow, tort: Tort | undefined, t: Translate): string | null {
   const recovered = tort?.recovered ?? 0
   const {returned: back, outstanding} = balanceOf({toReturn, returned, recovered})
@@ -40,7 +44,10 @@ export function owedText({damage, toReturn, returned}: BoardRow, tort: Tort | un
   return labels.join(' · ') || null
 }
 
-/** Until somebody has judged a case, its amount is only the damage, which may have been made good in another way. */
+/**
+ * Returns a tort case's outstanding amount, or null until the amount has been assessed. Before that it is only the
+ * reported damage, which may have been repaid another way.
+ */
 export const assessedOutstanding = ({basis, outstanding}: Tort): number | null =>
   basis === null || basis === 'reported' ? null : outstanding
 

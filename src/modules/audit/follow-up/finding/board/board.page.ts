@@ -35,7 +35,7 @@ export type BoardRead = {
   agencies: ReadonlyMap<string, Agency>
   /** The first audit unit for which the reader can register findings of other bodies. */
   unit: {id: string} | null
-  /** The office's words for severity, the gravest first. */
+  /** The office's severity levels, most severe first. */
   severities: readonly string[]
 }
 
@@ -55,7 +55,7 @@ export function standingBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | '
   return stateBadge(row, t)
 }
 
-/** Days until an open finding is due, or since it was. */
+/** Describes how many days remain until an open finding is due, or how many days it is overdue. */
 export function describeDue(
   {dueOn, ...row}: Completion & Pick<BoardRow, 'state' | 'dueOn'>,
   today: string,
@@ -155,7 +155,7 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
   }
 }
 
-/** The filter fields. The tiles and the order have links of their own. */
+/** Returns the filter values that the filter form edits. `what` and `order` are set by links instead. */
 const chosenOf = ({what, order, ...chosen}: BoardFilter) => chosen
 
 export function boardFilters(

@@ -37,7 +37,10 @@ export function boardRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** @throws Refusal forbidden for everybody but the audit unit and the governor */
+/**
+ * Returns the ids of the audit units whose findings the user may inspect.
+ * @throws Refusal forbidden: the user is neither in the audit unit nor the governor
+ */
 async function unitsOf(ctx: Ctx, deps: Deps): Promise<string[]> {
   await loadOwnUnit(deps, 'inspect', 'Finding')(ctx)
   return unitsInspected(deps.db, ctx.state.caller.ability)
@@ -69,7 +72,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     severities,
   }
   const page = boardPage(read, reader)
-  // whoever has narrowed the list or turned its page wants the rows
+  // Show the charts only on the unfiltered first page, because a user who filters or pages wants the rows.
   const isWhole = page.total !== null && from === null && list.rows === null
   const cards = isWhole
     ? [await findingsCard(db, units, reader), ...lateAgenciesCards(read.counts, read.agencies, reader.t)]

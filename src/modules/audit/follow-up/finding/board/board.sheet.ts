@@ -46,7 +46,10 @@ const widths = [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 
 /** The English workbook's last columns. The stored Thai values keep their columns, which programs and the import read. */
 const englishHeadings = ['followUp.column.agencyInEnglish', 'followUp.column.severityInEnglish']
 
-/** Reads the rows in batches. @throws Refusal forbidden */
+/**
+ * Builds the worksheet of the findings board, reading its rows in batches.
+ * @throws Refusal forbidden
+ */
 export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lang}) => {
   const units = await unitsInspected(db, ability)
   const [unitId] = units

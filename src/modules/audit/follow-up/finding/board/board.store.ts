@@ -1,5 +1,5 @@
-// Reads the board quickly however many findings there are: one index walk for each state, each limited to a page, then
-// merged.
+// Queries for the findings board. To stay fast with many findings, they run one index scan per status, limit each scan
+// to a page, and merge the results.
 import {type Ability, askTexts, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
 import {addDays, type Day} from '#thai'
 import {ownAuditUnits} from '../../../own-unit.ts'
@@ -41,7 +41,10 @@ const all = {
 
 type Columns = Readonly<Partial<Record<keyof FindingTable, string>>>
 
-/** `place`: the position of its severity in the office's list, or 0 in the other orders. */
+/**
+ * A board row with the columns `C`. `place` is the rank of its severity when the board is sorted by severity, and
+ * otherwise 0.
+ */
 type RowOf<C> = Pick<FindingTable, keyof C & keyof FindingTable> & {place: number; engagementTitle: string | null}
 
 export type BoardRow = RowOf<typeof shown>
@@ -67,7 +70,10 @@ const asks: Record<What, (today: Day) => Piece> = {
 
 const orderedBy = {due: 'due_on', severity: 'due_on', age: 'issued_on'} as const satisfies Record<Order, string>
 
-/** The index that has the order of the list. The findings of one agency are few enough to be sorted. */
+/**
+ * Chooses the database index that matches the board's sort order. One agency's findings are few enough to sort without
+ * such an index.
+ */
 function indexOf({agency, severity, order}: BoardFilter): string {
   if (agency !== undefined) return 'finding_by_agency'
   if (order === 'age') return 'finding_by_age'
@@ -75,8 +81,8 @@ function indexOf({agency, severity, order}: BoardFilter): string {
 }
 
 /**
- * One grade of severity, or all of them if `severity` is null. `between`: all grades that sort between two words of the
- * office.
+ * The severity level that one index scan covers, or all levels if `severity` is null. `between` selects obsolete levels
+ * whose names sort between two current levels.
  */
 type Grade = {severity: string | null; rank: number; between?: {above?: string | undefined; below?: string | undefined}}
 
@@ -88,7 +94,10 @@ const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: Grade)
   )
 }
 
-/** In the order of the office's list. Grades it used in earlier years come last. */
+/**
+ * Lists the severity levels to scan, in the order of the office's list. Levels that the office no longer uses come
+ * last.
+ */
 function gradesOf({order, severity}: BoardFilter, severities: readonly string[]): Grade[] {
   if (severity !== undefined) return [{severity, rank: 0}]
   if (order !== 'severity') return [{severity: null, rank: 0}]
@@ -131,16 +140,16 @@ function walkOf(
   }
 }
 
-/** Findings without a date come first, in both databases. */
+/** Builds the SQL condition for rows after a cursor. Findings without a date sort first in both databases. */
 const beyond = (day: string, {day: since, id}: BoardPlace): Piece =>
   since === null
     ? {text: `(${day} is not null or id > ?)`, values: [id]}
     : {text: `${day} >= ? and (${day} > ? or id > ?)`, values: [since, since, id]}
 
-/** `severities`: the office's words, the gravest first. */
+/** The paging options of a board query. `severities` lists the office's severity levels, most severe first. */
 type BoardQuery = {today: Day; from: BoardPlace | null; limit: number; severities: readonly string[]}
 
-/** One page of findings in the order asked for, continued after a place. */
+/** Lists one page of findings in the requested order, after the cursor `query.from`. */
 export const listBoard = (
   db: Reader,
   units: readonly string[],
@@ -148,7 +157,7 @@ export const listBoard = (
   query: BoardQuery,
 ): Promise<BoardRow[]> => walks(db, units, filter, {...query, columns: shown})
 
-/** The same, with everything the workbook shows. */
+/** Lists one page of findings with the extra columns that the exported workbook needs. */
 export const boardToExport = (
   db: Reader,
   units: readonly string[],
@@ -162,7 +171,7 @@ async function walks<R extends BoardRow>(
   filter: BoardFilter,
   {columns, severities, ...params}: BoardQuery & {columns: Columns},
 ): Promise<R[]> {
-  // a reply can be owed for a finding that is closed
+  // The reply filter includes closed findings, because a reply can still be due after closure.
   const usual = filter.what === 'reply' ? boardStates : openStates
   const states = filter.state ? [filter.state] : usual
   const grades = gradesOf(filter, severities).filter(({rank}) => params.from === null || rank >= params.from.rank)

@@ -10,10 +10,13 @@ import {awaitingAuditors, findingCounts, firstDueOn} from './board.counts.store.
 import {unitsInspected} from './board.store.ts'
 import {type BoardFilter, boardFields, boardPath} from './board.ts'
 
-/** How many agencies are named. */
+/** The maximum number of agencies with overdue findings that get their own task. */
 const maxAgencies = 5
 
-/** Up to so many findings that wait for the same decision are named. More are one row, which opens their list. */
+/**
+ * The maximum number of findings awaiting the same decision that are listed individually. Above it, a single row links
+ * to their list.
+ */
 const maxNamed = 5
 
 /** The permission that the form of each decision needs. */
@@ -33,7 +36,7 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
   if (!works) {
     const agencies = await agenciesById(db)
-    // only the JSON of the page names the agencies
+    // The tasks for individual agencies appear only in the page's JSON.
     const overdue = counts.overdueOf.slice(0, maxAgencies).flatMap(({agencyId, count}) =>
       countTask('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), {
         label: {key: 'followUp.tile.overdueOf', values: {agency: agencies.get(agencyId)?.name ?? ''}},

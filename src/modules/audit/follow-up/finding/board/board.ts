@@ -1,4 +1,4 @@
-// What can be asked of the board of open findings: filters, order and place, as they appear in the address.
+// The query parameters of the findings board: filters, sort order and paging cursor.
 
 import {idPattern} from '#lib'
 import {isDay} from '#thai'
@@ -6,18 +6,23 @@ import {withQuery} from '#web'
 import {findingsPath} from '../finding.ts'
 import {openStates} from '../follow-up/follow-up.ts'
 
-/** What a tile counts. Words `followUp.what.<what>`. */
+/**
+ * The board's quick filters, each with a tile that counts its findings. Their labels have the message keys
+ * `followUp.what.<filter>`.
+ */
 export const whats = ['overdue', 'soon', 'response', 'verification', 'extension', 'closure', 'reply'] as const
 export type What = (typeof whats)[number]
 
 export const orders = ['due', 'age', 'severity'] as const
 export type Order = (typeof orders)[number]
 
-/** Only open findings, unless a state is asked for. */
+/** The statuses that the board can be filtered by. Without this filter, it shows only open findings. */
 export const boardStates = [...openStates, 'closed'] as const
 type BoardState = (typeof boardStates)[number]
 
-/** `origin`: found by the audit unit, or registered from other bodies. */
+/**
+ * The filter of the findings board. `origin` distinguishes the audit unit's own findings from those of other bodies.
+ */
 export type BoardFilter = {
   what?: What
   agency?: string
@@ -35,7 +40,7 @@ type Query = Record<string, string | undefined>
 const among = <const V extends string>(values: readonly V[], value: string | undefined): V | undefined =>
   values.find((each) => each === value)
 
-/** Reads the filter from an address and ignores impossible values. */
+/** Parses the board's filter from the query string, ignoring invalid values. */
 export function readBoardFilter(query: Query): BoardFilter {
   const what = among(whats, query.what)
   const state = among(boardStates, query.state)
@@ -57,12 +62,12 @@ export const boardFields = (filter: BoardFilter, without?: keyof BoardFilter): [
     return value === undefined || key === without || (key === 'order' && value === 'due') ? [] : [[key, value]]
   })
 
-/** The kind of job that writes a long board. */
+/** The type of the background job that exports a large findings board. */
 export const exportFindingsJob = 'audit.export-findings'
 
 export const boardPath = (fields: [string, string][], end = ''): string => withQuery(findingsPath + end, fields)
 
-/** A place in the list: the rank of its severity (0 in the other orders), its day and its id. */
+/** A paging cursor for the board: the last row's severity rank (0 unless sorted by severity), date and id. */
 export type BoardPlace = {rank: number; day: string | null; id: string}
 
 export const cursorOf = ({rank, day, id}: BoardPlace): string => `${rank}.${day ?? ''}.${id}`

@@ -30,7 +30,7 @@ async function draftedEngagement(tx: Tx, id: string): Promise<EngagementTable> {
 
 /**
  * Adds a finding as a draft, which may still be incomplete.
- * @throws Refusal invalid; conflict: not in fieldwork, or issued
+ * @throws Refusal invalid; conflict: fieldwork has not started, or the draft report has been issued
  */
 export async function addFinding(tx: Tx, engagementId: string, input: FindingInput): Promise<string> {
   const engagement = await draftedEngagement(tx, engagementId)
@@ -56,7 +56,10 @@ export async function addFinding(tx: Tx, engagementId: string, input: FindingInp
   return id
 }
 
-/** The day from which the time to inform the governor runs is an event of its own. */
+/**
+ * Records a separate audit trail event for the date on which a finding was noted as serious. The time limit for
+ * informing the governor runs from that date.
+ */
 const recordNoted = (tx: Tx, {id, unitId}: Pick<FindingTable, 'id' | 'unitId'>, seriousNotedOn: Day) =>
   tx.record({
     type: 'audit.finding.serious-noted',
@@ -67,8 +70,9 @@ const recordNoted = (tx: Tx, {id, unitId}: Pick<FindingTable, 'id' | 'unitId'>, 
   })
 
 /**
- * The finding, locked, if it is a draft the actor may change.
- * @throws Refusal not-found, forbidden; conflict with `theirs` if somebody else has changed it meanwhile
+ * Locks a draft finding that the actor may change.
+ * @throws Refusal not-found, forbidden; conflict, with the current row as `theirs`: someone else has changed the
+ * finding meanwhile
  */
 async function draftFinding(tx: Tx, id: string, version: number | null) {
   const seen = await findings.one(tx.db, tx.ability, id)
@@ -103,9 +107,9 @@ export const draftWithdrawal = findings.withdrawal({
 })
 
 /**
- * Issues all complete drafts to the agency, which can see them from that day. Called by the step that issues the draft
- * report; its gate has already refused incomplete findings.
- * @returns how many were issued
+ * Issues all complete draft findings to the agency, which can see them from that date. Called when the draft report is
+ * issued, a step that incomplete findings already block.
+ * @returns how many findings were issued
  */
 export async function issueFindings(
   tx: Tx,
@@ -120,7 +124,10 @@ export async function issueFindings(
   return drafts.length
 }
 
-/** Checks what the form alone cannot tell. @throws Refusal invalid, with all fields at once */
+/**
+ * Validates a finding's input against stored data, such as agencies, severity levels and working papers.
+ * @throws Refusal invalid, listing all invalid fields together
+ */
 async function assertKnown(
   tx: Tx,
   engagement: EngagementTable,
@@ -151,8 +158,8 @@ async function assertKnown(
 }
 
 /**
- * The day from which the time to inform the governor runs: as typed, otherwise today. Null if the finding is not
- * serious, unless the governor has been informed already.
+ * Returns the date from which the time limit for informing the governor runs: the date entered or stored, or else
+ * today. Null if the finding is not serious, unless the governor has already been informed.
  */
 async function notedOn(tx: Tx, input: FindingInput, current: FindingTable | null): Promise<Day | null> {
   if (current?.seriousReportedOn) return current.seriousNotedOn
@@ -192,8 +199,9 @@ async function paperNames(
 }
 
 /**
- * Makes the issued findings drafts again. A draft can be rewritten, so nothing may refer to its text yet.
- * @throws Refusal conflict: one has a response, a follow-up or an edition
+ * Returns an engagement's issued findings to draft. A draft can be rewritten, so no other record may depend on its
+ * text.
+ * @throws Refusal conflict: a finding has a response, a follow-up or an amendment
  */
 export async function unissueFindings(tx: Tx, engagementId: string, reason: string): Promise<void> {
   for (const {id, issuedOn} of await findingsOf(tx.db, engagementId)) {
@@ -206,15 +214,18 @@ export async function unissueFindings(tx: Tx, engagementId: string, reason: stri
   }
 }
 
-// Files of a finding: evidence, or the letter by which it was reported.
 
-/** @throws Refusal not-found, forbidden; conflict: over; invalid at `file`: too large, or not an accepted type */
+/**
+ * Attaches a file to a finding, such as evidence or the letter that reported it.
+ * @throws Refusal not-found, forbidden; conflict: the finding is closed or withdrawn; invalid at `file`: too large, or
+ * not an accepted type
+ */
 export async function attachToFinding(tx: Tx, id: string, {name, bytes}: Upload): Promise<void> {
   const row = await attachable(tx, id)
   await storeFile(tx, {name, bytes, subject: 'Finding', subjectId: id, unitId: row.unitId})
 }
 
-/** Only while the finding is a draft: files that were issued with it stay. */
+/** Removes a file from a draft finding. Files cannot be removed once the finding is issued. */
 export async function removeFromFinding(tx: Tx, id: string, fileId: string): Promise<void> {
   const row = await attachable(tx, id)
   if (row.state !== 'draft') throw conflict('finding.problem.notADraft')

@@ -4,7 +4,10 @@ import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
 import type {FindingTable} from '../../../tables.ts'
 import {moneyParts, shownParts} from '../finding.ts'
 
-/** What another person saved meanwhile, to be shown beside what was typed. After a merge the notice says that. */
+/**
+ * After an edit conflict, lists the values that the other user saved, to show beside the submitted values. Returns null
+ * after a merge, because the merge notice covers them.
+ */
 function theirsOf({detail, merge}: FormState, lang: Lang, t: Translate) {
   const theirs = detail.theirs as FindingTable | undefined
   if (!theirs || merge) return null
@@ -23,7 +26,7 @@ function theirsOf({detail, merge}: FormState, lang: Lang, t: Translate) {
   return rows.filter(({text}) => text !== null)
 }
 
-/** The view model of `audit/finding/form`. */
+/** Builds the view model of `audit/finding/form`, including the other user's values after an edit conflict. */
 export const withTheirs = async (_: unknown, {page, state}: ShownForm, ctx: Ctx) => ({
   ...(await page()),
   theirs: theirsOf(state, ctx.state.lang, translatorFor(ctx)),

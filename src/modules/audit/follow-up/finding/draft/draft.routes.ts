@@ -40,7 +40,10 @@ import {withTheirs} from './draft.page.ts'
 
 type Breach = Awaited<ReturnType<typeof breachesForFinding>>[number]
 
-/** Below the 8,000 characters that the finding's own form takes, with room to write on. */
+/**
+ * The maximum length of a generated text. It is below the finding form's limit of 8,000 characters, so that the auditor
+ * can add more.
+ */
 const maxCharacters = 7000
 
 function listOf(texts: readonly string[]): string {
@@ -56,7 +59,10 @@ function listOf(texts: readonly string[]): string {
 
 const joined = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ')
 
-/** Cause and effect are left to the auditor's judgement. */
+/**
+ * Generates a finding's criteria, condition and recommendation from compliance breaches. Cause and effect are left to
+ * the auditor's judgement.
+ */
 function partsOf(breaches: readonly Breach[]) {
   const rules = [...new Map(breaches.map((breach) => [breach.ruleId, breach])).values()]
   const criterion = ({rule, citation, doubt}: Breach) =>
@@ -70,7 +76,7 @@ function partsOf(breaches: readonly Breach[]) {
   }
 }
 
-/** A draft finding from breaches that the rule checks found. */
+/** The form that drafts a finding from breaches found by the compliance checks. */
 export const fromResultsRoutes: DefinePages = (router, deps) =>
   formGroup(router, deps, {messages: 'resultFinding'})('new', {
     path: findingFromResultsPath,
@@ -79,7 +85,7 @@ export const fromResultsRoutes: DefinePages = (router, deps) =>
       if (!canSome(ability, 'draft', 'Finding')) throw forbidden()
       const running = await engagements.all(deps.db, ability).where('closedOn', 'is', null).orderBy('id').execute()
       const open = running.filter((each) => takesDrafts(each) && !isConsulting(each))
-      // in Thai for every reader, since this is the text that the finding gets
+      // Load the breaches in Thai for every user, because their text goes into the finding.
       return {open, breaches: await breachesForFinding(deps, ability, query, 'th')}
     },
     fields: {...tickFields, engagementId: field.reference({help: true}), title: titleField, severity: severityField},
@@ -144,7 +150,7 @@ function requireDraft({state}: FindingRow): void {
   if (state !== 'draft') throw conflict('finding.problem.notADraft')
 }
 
-/** The findings of an engagement, and what its team does with the drafts. */
+/** Routes that list an engagement's findings, and create, edit and withdraw drafts. */
 export function draftRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: ofEngagement, view: 'audit/finding/index', page: (ctx) => loadFindings(ctx, deps)})
   const findingForm = {fields: findingFields, check: checkFinding, view: 'audit/finding/form', model: withTheirs}

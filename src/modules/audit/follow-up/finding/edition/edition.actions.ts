@@ -37,7 +37,10 @@ import {
   wordingOf,
 } from './edition.ts'
 
-/** An issued finding, locked, of which the actor may propose an edition. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Locks an issued finding that the actor may propose to amend or withdraw.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 async function findingToRevise(tx: Tx, id: string, version: number): Promise<FindingTable> {
   const seen = await findings.one(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
@@ -67,7 +70,11 @@ function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: 
   return editions.add(tx, row, 'edition-proposed', extras)
 }
 
-/** @returns the id of the edition. @throws Refusal invalid: nothing changes, or less is due than was repaid */
+/**
+ * Proposes an amendment of an issued finding.
+ * @returns the id of the new edition
+ * @throws Refusal invalid: nothing changes, or the amount to return is less than was already repaid
+ */
 export async function proposeAmendment(tx: Tx, id: string, input: Amendment): Promise<string> {
   const {reason, answerDays, version, ...wording} = input
   const finding = await findingToRevise(tx, id, version)
@@ -85,7 +92,10 @@ export async function proposeAmendment(tx: Tx, id: string, input: Amendment): Pr
   return addEdition(tx, finding, {kind: 'amendment', reason, answerDays}, changes)
 }
 
-/** @returns the id of the edition */
+/**
+ * Proposes the withdrawal of an issued finding.
+ * @returns the id of the new edition
+ */
 export async function proposeWithdrawal(tx: Tx, id: string, input: {reason: string; version: number}) {
   const finding = await findingToRevise(tx, id, input.version)
   return addEdition(tx, finding, {kind: 'withdrawal', reason: input.reason, answerDays: null}, {})
@@ -117,7 +127,11 @@ async function proposedEdition(
 const reviewMethodFor = async (tx: Tx, {engagement, edition}: LockedEdition) =>
   reviewMethodOf(await requestedEditionReview(tx.db, engagement, edition, tx.today), tx.actor.accountId)
 
-/** The second person issues the edition to the agency. @throws Refusal forbidden: it is not for the actor to do so */
+/**
+ * Issues a proposed amendment or withdrawal to the agency. The actor must be its eligible reviewer, normally someone
+ * other than the proposer.
+ * @throws Refusal forbidden: the actor is not eligible
+ */
 export async function issueEdition(
   tx: Tx,
   deps: Deps,
@@ -134,7 +148,11 @@ export async function issueEdition(
 
 type Numbering = OriginalInput & {letter: string; signedOn?: Day | null; reason: string | null; version: number}
 
-/** Puts the number that the registry gave on the letter, or with a reason corrects it. @throws Refusal conflict */
+/**
+ * Records the registry's number for the letter about an amendment or withdrawal. With a reason, corrects an existing
+ * number.
+ * @throws Refusal conflict
+ */
 export async function numberLetter(
   tx: Tx,
   deps: Deps,
@@ -156,7 +174,7 @@ export async function numberLetter(
   await attachOriginal(tx, deps, {kind: editionLetter.name, subjectId: id, record: findingRecord(finding)}, original)
 }
 
-/** Gives the edition up. The agency never learns of it. */
+/** Discards a proposed amendment or withdrawal. The agency never sees it. */
 export async function dropEdition(tx: Tx, id: string, {words: text, version}: {words: string; version: number}) {
   const locked = await proposedEdition(tx, id, 'work', version)
   if ((await reviewMethodFor(tx, locked)) === null) await requireTeam(tx, locked.engagement)
@@ -164,7 +182,10 @@ export async function dropEdition(tx: Tx, id: string, {words: text, version}: {w
   await withdrawReturned(tx, editionSubject, id)
 }
 
-/** Nobody could issue or drop an edition after its engagement is cancelled. */
+/**
+ * Discards the pending amendments and withdrawals of an engagement that is being cancelled, because no one could issue
+ * or discard them afterwards.
+ */
 export async function dropEditionsIn(tx: Tx, engagement: EngagementTable, text: string): Promise<void> {
   for (const finding of await findingsOf(tx.db, engagement.id)) {
     const edition = (await editionsOf(tx.db, finding.id)).find(isWaiting)
@@ -185,7 +206,10 @@ function drop(
   })
 }
 
-/** Asks the governor to approve the edition of a finding he has decided on. @returns the id of the paper */
+/**
+ * Submits an amendment or withdrawal for the governor's approval, which is required once the report has been decided.
+ * @returns the id of the approval request
+ */
 export async function sendEditionUp(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const {engagement, finding, edition} = await proposedEdition(tx, id, 'propose', null)
   if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
@@ -195,7 +219,7 @@ export async function sendEditionUp(tx: Tx, deps: Deps, id: string, input: Routi
   return decisionId
 }
 
-/** Applies what the governor did with the edition, or its recall. */
+/** Updates an amendment or withdrawal when its approval request ends: approved, rejected, returned or recalled. */
 export async function editionEnded(tx: Tx, id: string, {state, words: text}: Ended): Promise<void> {
   const seen = await findingById(tx.db, (await editionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
@@ -210,7 +234,7 @@ export async function editionEnded(tx: Tx, id: string, {state, words: text}: End
   await editions.change(tx, locked.edition, {state: 'proposed'}, 'edition-came-back', extras)
 }
 
-/** Makes it the finding's edition, which the agency sees from now on. */
+/** Applies an amendment or withdrawal to its finding. The agency sees the new version from now on. */
 async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEditionTable>): Promise<void> {
   const {finding, edition} = locked
   const {changes} = contentOf(edition)
@@ -218,7 +242,7 @@ async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEdi
   const issued = {...how, content, state: 'issued', endedOn: tx.today} as const
   await editions.change(tx, edition, issued, 'edition-issued', {unitId: finding.unitId})
   const step = {onDay: tx.today, words: edition.reason, newDueOn: changes.dueOn ?? null}
-  // what was reported or verified as put right was so for the earlier words
+  // Reset any reported or verified completion, because it applied to the earlier wording.
   const anew = {edition: edition.edition, doneAwaitsHeadOn: null, doneReportedOn: null, verifiedOn: null}
   if (edition.kind === 'withdrawal') {
     await saveFollowUp(tx, finding, 'withdrawn', step, {...anew, state: 'withdrawn', extensionAskedOn: null})
@@ -235,20 +259,26 @@ async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEdi
   await returnWaitingAnswer(tx, finding)
 }
 
-/** An amendment never shortens the agency's time. */
+/** Calculates the due date for responding to an amendment. It is never earlier than the existing due date. */
 function answerDue({engagement, finding, edition}: LockedEdition, today: Day): Day {
   const before = finding.answerDueOn ?? engagement.responseDueOn ?? today
   const anew = addDays(today, edition.answerDays ?? 0)
   return anew > before ? anew : before
 }
 
-/** A finding that becomes serious is to be reported to the governor from today. */
+/**
+ * Returns the date on which an amended finding counts as noted serious, or null if it is not serious. If it becomes
+ * serious, the time limit for informing the governor starts today.
+ */
 async function notedOn(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
   if (finding.seriousReportedOn !== null) return finding.seriousNotedOn
   return isSerious(severity, await severitiesOn(tx.db, tx.today)) ? (finding.seriousNotedOn ?? tx.today) : null
 }
 
-/** The head of an agency does not confirm an answer to words that no longer stand: its contact looks at it again. */
+/**
+ * Returns an unconfirmed response to the agency's contact, so that the agency's head does not confirm a response to
+ * outdated wording.
+ */
 async function returnWaitingAnswer(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
   const waiting = (await responsesOf(tx.db, id)).find((row) => !isConfirmed(row))
   if (!waiting || waiting.returnedOn !== null) return

@@ -1,4 +1,4 @@
-// The fields that propose an edition of a finding.
+// The fields for proposing the amendment or withdrawal of an issued finding.
 import {field, type Versioned} from '#web'
 import {amountField, repeatField, severityField, titleField} from '../finding.fields.ts'
 import {each, longParts} from '../finding.ts'
@@ -6,7 +6,10 @@ import {amounts} from './edition.ts'
 
 export const reasonField = field.prose(4000, {label: 'edition.reason', help: 'edition.form.reasonHelp'})
 
-/** An issued finding stays complete. */
+/**
+ * The fields for amending a finding. Unlike in a draft, the main parts are required, because an issued finding must
+ * stay complete.
+ */
 export const amendmentFields = {
   reason: reasonField,
   title: titleField,

@@ -1,4 +1,4 @@
-// The letter that tells the agency of an amendment or a withdrawal.
+// The letter that notifies the agency that a finding is amended or withdrawn.
 import type {Reader} from '#core'
 import {orNotFound} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
@@ -14,7 +14,10 @@ import {editionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
 import {contentOf, editionPath, lacksLetter} from './edition.ts'
 
-/** An edition with its finding, and how papers call the two. For a document, so without checking who reads. */
+/**
+ * Loads an amendment or withdrawal with its finding, and the Thai phrases by which documents refer to them. Makes no
+ * permission check.
+ */
 export async function editionToWrite(db: Reader, id: string, {quotesTitle = false} = {}) {
   const edition = await editionById(db, id)
   const finding = edition && (await findingById(db, edition.findingId))
@@ -36,7 +39,10 @@ const shippedWithdrawal = `
   {เหตุผลและรายละเอียด}
   จึงเรียนมาเพื่อโปรดทราบ ทั้งนี้ ไม่ต้องชี้แจงหรือดำเนินการตามข้อตรวจพบนี้อีก`
 
-/** Without `signedOn` the letter keeps its archived date, which at first is the day on which the edition was issued. */
+/**
+ * Builds the template of the letter about an amendment or withdrawal, dated `signedOn`. If that is null, the letter
+ * keeps its archived date, initially the date of issue.
+ */
 export const editionLetterOn = (signedOn: Day | null): DocumentTemplate => ({
   name: 'finding-edition',
   view: 'audit/letter',

@@ -32,7 +32,10 @@ const badgeOf = ({state}: FindingEditionTable, t: Translate) => ({
   label: t(`edition.state.${state}`),
 })
 
-/** What both sides read of an edition (view `audit/finding/_edition`): why, what changed, and the edition before it. */
+/**
+ * Builds the view of an amendment or withdrawal for both auditors and agency (`audit/finding/_edition`): the reason,
+ * the changes and the previous version.
+ */
 export function shownEdition(row: FindingEditionTable, {lang, t}: Locale) {
   const {was} = contentOf(row)
   const parts = amendable.flatMap((part) => {
@@ -49,7 +52,10 @@ export function shownEdition(row: FindingEditionTable, {lang, t}: Locale) {
   }
 }
 
-/** The editions on the auditors' page of a finding, and what this reader can propose. */
+/**
+ * Builds the list of amendments and withdrawals on the auditors' page of a finding, with the links for proposing
+ * another.
+ */
 export function editionsOfFinding(
   {finding, engagement, rows}: {finding: FindingTable; engagement: EngagementTable; rows: FindingEditionTable[]},
   {ability, t}: PageReader,
@@ -84,7 +90,7 @@ export type EditionRead = {
   papers: ApprovalRef[]
 }
 
-/** One edition for the auditors, with the form by which the second person issues it. */
+/** Builds the auditors' page of an amendment or withdrawal, with the form by which its reviewer issues it. */
 export function editionPage(read: EditionRead, {form, state}: ShownForm, reader: PageReader) {
   const {edition, finding, engagement, review: params} = read
   const {ability, t} = reader

@@ -1,4 +1,4 @@
-// The paper that asks the governor to amend or withdraw a finding on which he has decided.
+// The approval request that asks the governor to amend or withdraw a finding of a report that is already decided.
 
 import {orNotFound} from '#lib'
 import {type ApprovalKind, type DocumentBlock, heading, labelled, nameFreezer, ownDuty, text} from '#services/approvals'
@@ -16,7 +16,7 @@ import {editionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
 import {contentOf, editionPath, editionSubject, isProposed, wordingOf} from './edition.ts'
 
-/** An order need not name its finding, so the governor is shown all that he gave this agency. */
+/** Lists all of the governor's orders to the agency, because an order need not name the finding that it concerns. */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
   if (orders.length === 0) return []
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
@@ -27,14 +27,20 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
   ]
 }
 
-/** The letter as the archive knows it: a number that is entered with the signed original also goes into the edition. */
+/**
+ * The letter's template as registered with the archive. A letter number entered with the signed original is also saved
+ * on the amendment or withdrawal.
+ */
 export const archivedEditionLetter: DocumentTemplate = {
   ...editionLetter,
-  // A version is compared only when a number is corrected.
+  // Version 0 is safe here, because the version is checked only when an existing number is corrected.
   recordNumber: (tx, deps, id, numbered) => numberLetter(tx, deps, id, {...numbered, reason: null, version: 0}),
 }
 
-/** A request without this key in its frozen names quoted the engagement's title, and is drawn that way again. */
+/**
+ * A marker in an approval request's frozen names. Older requests lack it and put the engagement's title in quotation
+ * marks, so they are regenerated in that form.
+ */
 const plainTitleKey = 'plainTitle'
 
 const shipped = `
@@ -63,7 +69,7 @@ export const editionApproval: ApprovalKind = {
     const read = await editionToWrite(db, id, {quotesTitle})
     if (!read) return null
     const {finding, act, about} = read
-    // it replaces the finding as that stands by now, whose day an extension may have moved
+    // Compare with the finding's current values, because an extension may have changed its due date since the proposal.
     const edition = {...read.edition, content: JSON.stringify({...contentOf(read.edition), was: wordingOf(finding)})}
     const {unitId, agencyId, agencyName, engagementId} = finding
     const {say, usedNames} = nameFreezer(names)

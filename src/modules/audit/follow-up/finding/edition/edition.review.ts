@@ -1,4 +1,5 @@
-// Who may issue a proposed edition: never its proposer alone, unless nobody else is there.
+// Decides who may issue a proposed amendment or withdrawal of a finding. The proposer may do so only if no other
+// auditor is available.
 import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -9,8 +10,9 @@ import type {EngagementTable} from '../../../tables.ts'
 import type {FindingEditionTable} from '../tables.ts'
 
 /**
- * The head of the unit issued the finding, so he is one of the two unless he is impaired (`byHead`: it is for him to
- * issue). A peer from outside reads no findings.
+ * Loads the data that decides who may issue an amendment or withdrawal. The chief audit executive issued the finding,
+ * and so must either propose or issue the change, unless impaired. `byHead` is true if the chief audit executive must
+ * issue it. Peer reviewers are excluded, because they cannot read findings.
  */
 export async function requestedEditionReview(
   db: Reader,

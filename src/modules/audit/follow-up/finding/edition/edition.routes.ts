@@ -38,7 +38,7 @@ const one = editionPath(':id')
 type Revised = Awaited<ReturnType<typeof findingToRevise>>
 type Found = Awaited<ReturnType<typeof editionOf>>
 
-/** Amending and withdrawing a finding that the agency has. */
+/** Routes for amending and withdrawing a finding that has been issued to the agency. */
 export function editionRoutes(router: Routes, deps: Deps): void {
   newEditionRoutes(router, deps)
   const form = formGroup(router, deps, {
@@ -67,7 +67,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     version: ({edition}) => edition.version,
     view: 'audit/finding/edition',
     async model(found, shown, ctx) {
-      // an external assessor reads the edition, but not its way to the governor
+      // An external assessor may read the amendment or withdrawal, but not its approval requests.
       const readsPapers = can(ctx.state.caller.ability, 'read', 'AuditUnit', found.engagement)
       const data = {
         ...found,
@@ -172,7 +172,7 @@ function newEditionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The edition named by the address, for those who may see all of its finding. */
+/** Loads the amendment or withdrawal named in the URL, if the user may inspect its finding. */
 async function editionOf(ctx: Ctx, {db}: Deps) {
   const {id = ''} = ctx.params
   const edition = idPattern.test(id) ? await editionById(db, id) : undefined

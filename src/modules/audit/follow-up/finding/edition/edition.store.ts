@@ -6,19 +6,19 @@ export const editions = withEvents('findingEdition', {
   of: 'findingId',
   event: 'audit.finding',
   known: ['edition'],
-  // the event's type, its changes, its reason and its actor
+  // Left out of the audit trail, because the event's type, changes, reason and actor already record them.
   unlogged: ['state', 'content', 'reason', 'droppedWords', 'proposedBy'],
 })
 
 export const editionById = (db: Reader, id: string) => rowById(db, 'findingEdition', id)
 
-/** All that were proposed for a finding, the oldest first. */
+/** Lists all amendments and withdrawals ever proposed for a finding, oldest first. */
 export const editionsOf = (db: Reader, findingId: string): Promise<FindingEditionTable[]> =>
   db.selectFrom('findingEdition').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
 
 export type IssuedEdition = Awaited<ReturnType<typeof editionsIssuedIn>>[number]
 
-/** Those that reached an agency in an engagement, by finding, the oldest first. */
+/** Lists the issued amendments and withdrawals of an engagement's findings, by finding number and then oldest first. */
 export const editionsIssuedIn = (db: Reader, engagementId: string) =>
   db
     .selectFrom('findingEdition')
@@ -31,7 +31,7 @@ export const editionsIssuedIn = (db: Reader, engagementId: string) =>
     .orderBy('findingEdition.id')
     .execute()
 
-/** Those of the findings that the reader inspects, as a subquery. */
+/** Builds a subquery for the ids of the amendments and withdrawals whose findings the user may inspect. */
 export const inspectedEditionIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('findingEdition')

@@ -1,4 +1,4 @@
-// An edition in words: on pages, and in Thai on papers.
+// Formats the amendments and withdrawals of findings, for pages and, in Thai, for documents.
 
 import {type Translate, translator} from '#core'
 import {type DocumentBlock, heading, labelled, text} from '#services/approvals'
@@ -9,7 +9,7 @@ import type {IssuedEdition} from './edition.store.ts'
 import {type Amendable, amendable, contentOf, editionPath, type Wording} from './edition.ts'
 
 export function describePart(wording: Wording, part: Amendable, lang: Lang): string | null {
-  // an edition that was stored before a part existed lacks it
+  // The field is missing in versions that were stored before the field was introduced.
   const value = wording[part] ?? null
   if (typeof value === 'number') return translator(lang)('audit.baht', {amount: formatBaht(value)})
   return part === 'dueOn' && value !== null ? formatDay(value, lang, 'long') : value
@@ -28,13 +28,13 @@ export function describeChanges(edition: FindingEditionTable, lang: Lang) {
     }))
 }
 
-/** Stands beside a paper that went out before the edition. */
+/** Builds the note about an amendment or withdrawal that is shown beside a document issued before it. */
 export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Translate) => ({
   text: t(`edition.since.${kind}`, {number, day: endedOn ?? ''}),
   href: editionPath(id),
 })
 
-/** The reason and all that changes. */
+/** Builds the printed text of an amendment or withdrawal: the reason, and each changed field before and after. */
 export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
   heading('เหตุผล'),
   ...typedBlocks(edition.reason),
@@ -45,7 +45,10 @@ export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => 
   ]),
 ]
 
-/** What a report says of an edition besides: a review by its own proposer, and what the governor was told before. */
+/**
+ * Builds the report's disclosures about an amendment or withdrawal: that the proposer reviewed it alone, and that the
+ * finding had already been reported to the governor as serious.
+ */
 const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): DocumentBlock[] => [
   ...(way === 'second-look' ? [text('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')] : []),
   ...(seriousReportedOn !== null && seriousReportedOn <= (endedOn ?? '')
@@ -53,7 +56,7 @@ const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEditi
     : []),
 ]
 
-/** Under a finding in a report: when and why it was amended. */
+/** Builds the paragraphs under a finding in a report that state when and why it was amended. */
 export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: string): DocumentBlock[] =>
   issued
     .filter((each) => each.findingId === findingId && each.kind === 'amendment')
@@ -63,7 +66,10 @@ export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: strin
       return [text(what), ...labelled('เหตุผล', each.reason), ...disclosed(each)]
     })
 
-/** A withdrawn finding keeps its number, and the governor is told why it is missing. */
+/**
+ * Builds the report's list of withdrawn findings with the reasons. They keep their numbers, so the list explains the
+ * gaps in the numbering.
+ */
 export function withdrawnBlocks(issued: readonly IssuedEdition[]): DocumentBlock[] {
   const blocks = issued
     .filter(({kind}) => kind === 'withdrawal')

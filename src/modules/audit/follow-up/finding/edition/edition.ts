@@ -10,16 +10,18 @@ export const editionMatter = 'finding-edition'
 export const editionSubject = 'FindingEdition'
 export const editionPath = (id: string): string => `${findingsPath}/editions/${id}`
 
-/** What was repaid is a figure of the follow-up, and no part of an edition. */
+/** The amounts that an amendment can change. The repaid amount is excluded, because it belongs to the follow-up. */
 export const amounts = ['damage', 'wronglyPaid', 'toReturn'] as const
 
-/** What an amendment can change, in the order shown. Words `finding.field.<part>`. */
+/**
+ * The fields that an amendment can change, in display order. Their labels have the message keys `finding.field.<part>`.
+ */
 export const amendable = ['title', 'severity', ...shownParts, 'owner', 'dueOn', ...amounts] as const
 
 export type Amendable = (typeof amendable)[number]
 export type Wording = Pick<FindingTable, Amendable>
 
-/** `was`: the edition before, whole. */
+/** The content of an amendment: the finding's complete previous version (`was`) and the changed fields. */
 export type Content = {was: Wording; changes: Partial<Wording>}
 
 type ReadEditionContent = (json: string) => AcceptedBy<typeof editionContentSchema, Content>
@@ -38,11 +40,14 @@ export const isProposed = ({state}: Pick<FindingEditionTable, 'state'>): boolean
 export const isWaiting = ({state}: Pick<FindingEditionTable, 'state'>): boolean =>
   state === 'proposed' || state === 'with-governor'
 
-/** What the governor has decided on is changed by him alone. */
+/**
+ * Whether changing a finding needs the governor's approval, which is the case once the governor has decided on the
+ * report.
+ */
 export const needsGovernor = ({reportDecidedOn}: Pick<EngagementTable, 'reportDecidedOn'>): boolean =>
   reportDecidedOn !== null
 
-/** Why the finding can have no further edition now. Null if it can. */
+/** Returns the reason why a finding cannot be amended or withdrawn now, or null if it can. */
 export function whyNoEdition(
   finding: Pick<FindingTable, 'state'>,
   {state}: Pick<EngagementTable, 'state'>,
@@ -54,7 +59,10 @@ export function whyNoEdition(
   return state === 'response' || state === 'follow-up' ? null : {key: 'engagement.problem.over'}
 }
 
-/** Its letter went out with the number left open, as it does when the governor approves, and is still the latest. */
+/**
+ * Whether this is the finding's current version and its letter has no number yet, as happens after the governor's
+ * approval.
+ */
 export const lacksLetter = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
   isInForce(edition, finding) && edition.letter === null
 

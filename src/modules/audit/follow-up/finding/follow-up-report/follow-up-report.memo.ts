@@ -1,4 +1,5 @@
-// The follow-up reports as memoranda to the governor. They show how things stand, and are not archived.
+// The follow-up reports as memoranda to the governor. They are generated from the current records, and are not
+// archived.
 import {type Ability, can, type Reader} from '#core'
 import {notFound} from '#lib'
 import {type DocumentTemplate, signedCopiesOf} from '#services/documents'
@@ -27,7 +28,7 @@ export const engagementFollowUpMemo: DocumentTemplate = {
   view: 'audit/print',
   async draw(deps, db, id) {
     const row = await engagementById(db, id)
-    // An audit that was reported on paper has no findings tied to it, so the memorandum would say that it had none.
+    // An audit reported on paper has no linked findings, so the memorandum would wrongly state that it found nothing.
     if (!row || isReportedOnPaper(row)) return null
     const day = deps.clock.today()
     const found = await findingsReported(db, {engagementId: id}, day)
@@ -47,8 +48,8 @@ export const engagementFollowUpMemo: DocumentTemplate = {
 const periodReportName = 'follow-up-period-report'
 
 /**
- * Finds the latest closing balance before a period, in a signed copy or an annual report. For the same date a copy
- * counts before the annual report, and of two copies the one that was signed later counts.
+ * Finds the latest closing balance before a period, from a signed copy of a follow-up report or from an annual report.
+ * For the same date, a signed copy takes precedence, and of two copies the later signed wins.
  */
 async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
   const ofCopies = (await signedCopiesOf(db, periodReportName, unitId)).flatMap(
@@ -60,8 +61,8 @@ async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<S
 }
 
 /**
- * The report of a period belongs to the audit unit, and not to a record of its own. Without a request, the report
- * covers the current fiscal year and leaves out the totals of tort cases.
+ * Builds the template of a period's follow-up report, which belongs to the audit unit and has no record of its own.
+ * Without `request`, it covers the current fiscal year and omits the totals of tort cases.
  */
 export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; ability: Ability}): DocumentTemplate => ({
   name: periodReportName,

@@ -20,7 +20,10 @@ const short = (day: Day | null) => (day === null ? '-' : formatDay(day, 'th', 's
 
 const isLate = (row: ReportedFinding, day: Day) => awaitsAgency(row) && row.dueOn !== null && row.dueOn < day
 
-/** `tort` is null for a reader to whom a case is closed. One engagement's report has none: the agency gets it. */
+/**
+ * The scope of a follow-up report: one engagement or a period. `tort` is null if the user may not read every tort case.
+ * An engagement's report never has tort totals, because the agency receives it.
+ */
 type Of = {unitId: string; unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
   | {engagement: string}
   | {from: Day; to: Day; balances: PeriodBalances}
@@ -36,7 +39,7 @@ const shipped = `
   {ผลการติดตามรายข้อ}
   จึงเรียนมาเพื่อโปรดทราบ {คำขอให้เร่งรัด}`
 
-/** The counts, the findings by agency with their progress, and the amounts. */
+/** Builds the follow-up report: the counts, the findings by agency with their progress, and the amounts. */
 export function followUpReport(all: readonly ReportedFinding[], withdrawn: readonly WithdrawnFinding[], of: Of) {
   const rows = all.filter(({closedOn}) => !('from' in of) || closedOn === null || closedOn >= of.from)
   const open = rows.filter(isFollowedUp)
@@ -102,9 +105,11 @@ function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {
   return [heading('เงินที่ได้คืนในช่วงนี้'), {kind: 'table', head, rows: [...rows, [cell('รวมได้คืนในช่วงนี้'), cell(''), total]]}]
 }
 
-/** A table to take in at a glance. The long texts follow it, because a column is too narrow for their lists and tables. */
+/**
+ * Builds a summary table of findings, followed by their long texts, whose lists and tables would not fit in a column.
+ */
 function progressBlocks(findings: readonly ReportedFinding[], of: Of): DocumentBlock[] {
-  // within one engagement a finding is known by the number that it has in the report
+  // In the report on one engagement, each finding keeps its number from the audit report.
   const numberOf = (row: ReportedFinding, at: number) => String('engagement' in of ? row.number : at + 1)
   const rows = findings.map((row, at) => [
     figure(numberOf(row, at)),
@@ -121,7 +126,7 @@ function progressBlocks(findings: readonly ReportedFinding[], of: Of): DocumentB
       heading(`${numberOf(row, at)}. ${row.title}`),
       ...labelled('ข้อเสนอแนะ', row.recommendation),
       ...labelled('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
-      // an agency's own claim must not read as what the auditors found
+      // State the source of the latest update, so that an agency's own claim is not mistaken for the auditors' result.
       ...labelled('ที่มา', row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`),
       ...labelled('หนังสือตอบ', replyStanding(row, undefined, of.day, t)?.label ?? null),
     ]),

@@ -9,7 +9,10 @@ import {repliesTo} from '../others/others.store.ts'
 import {findingThen, followUpsOf} from '../rule-subject/rule-subject.store.ts'
 import type {FindingState} from '../tables.ts'
 
-/** The most findings a report lists. It counts all, and says so if there are more. */
+/**
+ * The maximum number of findings that a follow-up report lists. Its counts include all findings, and it states when the
+ * list is cut short.
+ */
 export const mostReported = 500
 
 type Scope = {engagementId: string} | {unitId: string; from: Day; to: Day}
@@ -17,8 +20,9 @@ type Scope = {engagementId: string} | {unitId: string; from: Day; to: Day}
 export type ReportedFinding = Awaited<ReturnType<typeof findingsReported>>[number]
 
 /**
- * The issued findings of an engagement, or those of a unit that were open at any time in a period or are about money, by agency.
- * Each stands as on `day`, with the text of its latest follow-up, without what the head of an agency told his own people.
+ * Lists the findings for a follow-up report by agency: an engagement's issued findings, or a unit's findings that were
+ * open during a period or involve money. Each has its status as of `day` and its latest follow-up text, excluding the
+ * agency head's internal comments.
  */
 export async function findingsReported(db: Reader, of: Scope, day: Day) {
   const eve = 'from' in of ? addDays(of.from, -1) : day
@@ -95,7 +99,9 @@ export async function findingsReported(db: Reader, of: Scope, day: Day) {
 
 export type WithdrawnFinding = Awaited<ReturnType<typeof findingsWithdrawn>>[number]
 
-/** Those that were open in the same scope and have been withdrawn. A draft that nobody was sent is not among them. */
+/**
+ * Lists the findings of an engagement or period that were issued and later withdrawn. Withdrawn drafts are excluded.
+ */
 export async function findingsWithdrawn(db: Reader, of: Scope) {
   const all = db
     .selectFrom('findingEdition')

@@ -30,8 +30,8 @@ import {
 type Followed = FindingTable & Pick<FindingRow, 'responseDueOn' | 'recovered'>
 
 /**
- * The finding, locked, for an auditor who may do this.
- * @throws Refusal not-found, forbidden; conflict: changed meanwhile
+ * Locks a finding, and checks that the actor may perform `action` and is not barred by an impairment.
+ * @throws Refusal not-found, forbidden; conflict: the finding has changed meanwhile
  */
 export async function findingToFollow(
   tx: Tx,
@@ -50,7 +50,7 @@ export const assertFollowedUp = (finding: FindingTable): void => {
   if (!isFollowedUp(finding)) throw conflict('followUp.problem.notOpen')
 }
 
-/** @throws Refusal conflict: the agency has not answered, and still has time to */
+/** @throws Refusal conflict: the agency has not responded, and its time to respond has not ended */
 function assertHeard(finding: Followed, today: Day): void {
   const waiting = notHeard(finding, today)
   if (waiting) throw new Refusal('conflict', waiting)
@@ -77,7 +77,8 @@ export async function saveFollowUp(
     accountId,
     officialId,
   })
-  // what the head of an agency returns to its contact is recorded where the auditors do not read it
+  // When an agency's head returns a completion to the contact, the event goes into the agency's own history, which
+  // auditors cannot read.
   const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
   await findings.change(tx, finding, changes, kind, {
     ...payload,
@@ -97,17 +98,23 @@ function assertDay({issuedOn}: FindingTable, onDay: Day, today: Day): void {
 
 const latest = (one: Day | null, other: Day): Day => (one !== null && one > other ? one : other)
 
-/** Once an agency has answered, any further step means that it is working on the finding. */
+/**
+ * Returns the change from 'responded' to 'in-progress', because any step after the response means that corrective
+ * action has begun.
+ */
 const onward = ({state}: FindingTable): Partial<FindingTable> => (state === 'responded' ? {state: 'in-progress'} : {})
 
-/** A total of an earlier day, typed late, does not replace a newer one. */
+/**
+ * Returns the change to a finding's repaid total. A total entered late for an earlier date does not replace a newer
+ * total.
+ */
 async function repaid(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
   if (returned === null) return {}
   assertWithinDebt(finding, returned)
   return (settersOf(await followUpsOf(tx.db, finding.id)).returned?.onDay ?? '') > onDay ? {} : {returned}
 }
 
-/** After the governor's decision, findings that were answered are to be put right. */
+/** Moves an engagement's findings from 'responded' to 'in-progress' after the governor's decision on the report. */
 export async function beginRemedies(tx: Tx, engagementId: string): Promise<void> {
   for (const row of await lockedFindingsOf(tx.db, engagementId, 'responded')) {
     await findings.change(tx, row, {state: 'in-progress'}, 'in-progress')
@@ -128,8 +135,8 @@ export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...
 }
 
 /**
- * Grants the extension, to the day asked for or to another one, or refuses it.
- * @throws Refusal conflict: none was asked for
+ * Grants a requested extension, to the requested date or another date, or rejects it.
+ * @throws Refusal conflict: no extension was requested
  */
 export async function decideExtension(tx: Tx, id: string, input: ExtensionDecision): Promise<void> {
   const {outcome, newDueOn, words: text, version} = input
@@ -150,7 +157,8 @@ export async function decideExtension(tx: Tx, id: string, input: ExtensionDecisi
 }
 
 /**
- * An auditor who worked at the agency within a year, or is impaired otherwise, may not judge.
+ * Checks that the actor may verify or close a finding. An auditor who worked at the agency within a year, or is
+ * otherwise impaired, may not.
  * @throws Refusal forbidden
  */
 export async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
@@ -162,8 +170,10 @@ export async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<voi
 }
 
 /**
- * Records whether an auditor found the matter put right. The evidence is his own files or those the agency sent.
- * @throws Refusal conflict: the agency still has time to answer; forbidden: barred; invalid: no evidence
+ * Records an auditor's verification of the corrective action. The evidence is the auditor's uploads or the files that
+ * the agency sent.
+ * @throws Refusal conflict: the agency still has time to respond; forbidden: the auditor is impaired; invalid: there is
+ * no evidence
  */
 export async function verifyFinding(
   tx: Tx,
@@ -203,7 +213,11 @@ export async function verifyFinding(
 type FollowUpPayload = {words: string; version: number}
 type Closure = FollowUpPayload & {unreturnedReason?: string | null; onDay?: Day | null}
 
-/** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred; invalid: money is owed */
+/**
+ * Closes a finding.
+ * @throws Refusal conflict: it is not verified, or an amendment or withdrawal is pending; forbidden: the auditor is
+ * impaired; invalid: money is outstanding and no reason is given
+ */
 export async function closeFinding(
   tx: Tx,
   id: string,
@@ -234,12 +248,13 @@ export async function closeFinding(
 }
 
 /**
- * Reopens a finding that recurred or was not put right after all.
- * @throws Refusal conflict: not closed, or its engagement is closed
+ * Reopens a finding that recurred or turned out not to be corrected.
+ * @throws Refusal conflict: the finding is not closed, or its engagement is closed
  */
 export async function reopenFinding(tx: Tx, id: string, {words: text, version}: FollowUpPayload): Promise<void> {
   const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
-  // locks the engagement first, in the same order as closing it does: a closed engagement has no open findings
+  // Lock the engagement first, in the same order as when it is closed, so that a closed engagement never has an open
+  // finding.
   const engagement = seen?.engagementId ? await engagements.locked(tx, seen.engagementId, null) : undefined
   const finding = await findingToFollow(tx, id, 'close', version)
   if (finding.state !== 'closed') throw conflict('followUp.problem.notClosed')

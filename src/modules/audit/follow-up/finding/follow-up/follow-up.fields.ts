@@ -60,7 +60,10 @@ export const unreturnedReason = field.textarea(2000, {
   rows: 2,
 })
 
-/** Asked only while money is owed. `values`: what its label needs besides. */
+/**
+ * Returns the widget options for the reason to close with money outstanding, or null to hide the field if nothing is
+ * owed. `values` are extra values for its label.
+ */
 export function unreturnedWidget(finding: Repaid, values = {}) {
   const amount = balanceOf(finding).outstanding
   return amount ? {values: {...values, amount}} : null

@@ -119,8 +119,8 @@ function notYetOf(toVerify: boolean, waiting: Message | null, t: Translate): str
 }
 
 /**
- * The follow-up panel of a finding (view `audit/follow-up/_panel`), for those who may see all of the finding. Null if
- * it is not issued or does not exist.
+ * Loads a finding's follow-up panel (view `audit/follow-up/_panel`). Returns null if the finding does not exist, is not
+ * issued, or may not be inspected by the user.
  */
 async function followUpOf(
   deps: Deps,

@@ -11,8 +11,8 @@ import {answeredFindingIds, followUpIds} from './follow-up.store.ts'
 import {agencyFiles, agencyFinding, auditorFiles} from './follow-up.ts'
 
 /**
- * Files that an agency sends with its progress are open to both sides. Files that an auditor adds to a verification are
- * open to the audit unit. What happens to a finding within its agency is open to the agency alone.
+ * The record types of the follow-up, and who may read each. An agency's progress files are open to the agency and the
+ * auditors, verification files only to the audit unit, and the agency's internal events only to the agency.
  */
 export const followUpRecords: Record<string, RecordKind> = {
   [agencyFinding]: {

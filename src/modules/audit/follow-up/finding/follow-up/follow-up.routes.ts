@@ -62,7 +62,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     version: (row: FindingRow) => row.version,
     lead: ({title, agencyName}: FindingRow) => ({title, agency: agencyName}),
   })
-  /** Shows what is decided above the form. */
+  /** Returns form options that show a summary of the matter to decide above the form. */
   const withSummary = (summaryOf: (deps: Deps, row: FindingRow, reader: PageReader) => Promise<object>) => ({
     view: 'audit/follow-up/decision',
     model: async (row: FindingRow, {page}: ShownForm, ctx: Ctx) => ({

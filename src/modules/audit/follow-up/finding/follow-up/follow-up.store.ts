@@ -15,7 +15,8 @@ export const followUps = withEvents('followUp', {
   event: 'audit.finding',
   own: ['recordedAt', 'recordedByName'],
   as: {returned: 'returnedAmount'},
-  // the event's type, its reason and its actor; a withdrawn step is told by its day and words; the finding's `before`
+  // Left out of the audit trail, because the event already records the type, reason, actor and previous values. A
+  // withdrawn step is identified by its date and text.
   unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasReturned'],
 })
 
@@ -35,13 +36,13 @@ export type FindingRow = FindingTable & {
   reportSubmittedOn: string | null
   recovered: number | null
   reason: string | null
-  /** The last day for an answer to its present edition. */
+  /** The due date for the agency's response to the finding's current version. */
   responseDueOn: string | null
 }
 
 /**
- * A finding, if the reader may do this with it: 'inspect' is for the audit unit and the governor, 'answer' for the
- * agency. Undefined if it does not exist or the reader may not see it.
+ * Loads a finding if the user may perform `action` on it: 'inspect' for the audit unit and the governor, 'answer' for
+ * the agency. Otherwise returns undefined.
  */
 export async function findingFor(
   db: Reader,
@@ -79,7 +80,10 @@ export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTabl
 
 export const standingSteps = async (db: Reader, id: string) => withoutWithdrawals(await followUpsOf(db, id))
 
-/** The withdrawal of a letter also cancels the last report of progress before it. */
+/**
+ * Removes withdrawal entries from a list of follow-up steps. A 'progress-withdrawn' entry also removes the last
+ * progress report before it.
+ */
 export function withoutWithdrawals<Step extends Pick<FollowUpTable, 'kind'>>(all: readonly Step[]): Step[] {
   const steps: Step[] = []
   for (const step of all)
@@ -103,7 +107,10 @@ export async function hasEvidence(db: Reader, findingId: string): Promise<boolea
 export const responsesOf = (db: Reader, findingId: string): Promise<FindingResponseTable[]> =>
   db.selectFrom('findingResponse').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
 
-/** The follow-up steps of these kinds whose findings the reader may do this with, as a subquery. */
+/**
+ * Builds a subquery for the ids of follow-up steps on findings for which the user has the permission `action`. `kinds`
+ * limits the types of step, unless it is null.
+ */
 export const followUpIds = (
   db: Reader,
   ability: Ability,
@@ -118,7 +125,7 @@ export const followUpIds = (
   return kinds === null ? query : query.where('followUp.kind', 'in', kinds)
 }
 
-/** The findings that the reader answers for his agency, as a subquery. */
+/** Builds a subquery for the ids of the findings that the user may respond to for an agency. */
 export const answeredFindingIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('finding')

@@ -4,13 +4,13 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import type {FindingState, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 
-/** Issued and not yet closed. These are on the board. */
+/** The statuses of a finding that is issued and not yet closed. The findings board shows these by default. */
 export const openStates = ['issued', 'responded', 'in-progress'] as const satisfies readonly FindingState[]
 
 export const isFollowedUp = ({state}: Pick<FindingTable, 'state'>): boolean =>
   (openStates as readonly FindingState[]).includes(state)
 
-/** The agency has answered and is working on it. */
+/** Whether the agency has responded to the finding and is working on the corrective action. */
 export const isUnderWay = ({state}: Pick<FindingTable, 'state'>): boolean =>
   state === 'responded' || state === 'in-progress'
 
@@ -24,7 +24,10 @@ export const awaitsAnswer = (
   today: Day,
 ): boolean => engagementId !== null && state === 'issued' && (responseDueOn === null || today <= responseDueOn)
 
-/** Why nobody may judge it yet. Null once the agency has answered, or its time is over. */
+/**
+ * Returns the reason why a finding cannot be verified or closed yet. Returns null once the agency has responded or its
+ * time to respond has ended.
+ */
 export function notHeard(
   finding: Pick<FindingTable, 'state' | 'engagementId'> & {responseDueOn: Day | null},
   today: Day,
@@ -36,22 +39,28 @@ export function notHeard(
     : {key: 'followUp.problem.stillAnswering', values: {day: responseDueOn}}
 }
 
-/** The agency reports it as put right, and no auditor has checked yet. */
+/** Whether the agency has reported the corrective action as complete and no auditor has verified it yet. */
 export const awaitsVerification = (finding: Pick<FindingTable, 'state' | 'doneReportedOn' | 'verifiedOn'>): boolean =>
   isFollowedUp(finding) && finding.doneReportedOn !== null && finding.verifiedOn === null
 
 export type Completion = Pick<FindingTable, 'doneReportedOn' | 'verifiedOn'>
 
-/** Only then does the deadline run against the agency: verifying and closing are the audit unit's acts. */
+/**
+ * Whether an open finding still awaits the agency's corrective action. Only then can the agency be overdue, because
+ * verifying and closing are the audit unit's tasks.
+ */
 export const awaitsAgency = (finding: Completion & Pick<FindingTable, 'state'>): boolean =>
   isFollowedUp(finding) && finding.doneReportedOn === null && finding.verifiedOn === null
 
-/** The same in SQL, for open findings. */
+/** The SQL condition that an open finding's corrective action is neither reported complete nor verified. */
 export const notDone = 'done_reported_on is null and verified_on is null'
 
 export const earliest = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
 
-/** A completion on this day would put a late finding in time. A demand has a second, later limit in its rule. */
+/**
+ * Whether recording a completion on `day` would make a late finding count as on time. For a demand of the Auditor
+ * General any earlier date counts, because its rule has a second, later limit.
+ */
 export function liftsDelay({dueOn, doneReportedOn, verifiedOn, source}: FindingTable, day: Day, today: Day): boolean {
   const was = earliest(doneReportedOn, verifiedOn) ?? today
   return dueOn !== null && dueOn < was && (source === 'auditor-general' ? day < was : day <= dueOn)
@@ -64,7 +73,10 @@ export const restartsWork = ({kind}: Step): boolean => ['not-verified', 'reopene
 export const undoesReport = (step: Step): boolean =>
   restartsWork(step) || step.kind === 'done-returned' || (step.percent ?? 100) < 100
 
-/** What stands after these steps. To report or verify it once more does not make a completion later. */
+/**
+ * Derives from the follow-up steps the dates on which completion was reported and verified. Repeating a report or
+ * verification does not move these dates later.
+ */
 export function completionIn(steps: readonly Step[]): Completion {
   const verdicts = steps.slice(steps.findLastIndex(restartsWork) + 1).filter(({kind}) => kind === 'verified')
   const reports = steps.slice(steps.findLastIndex(undoesReport) + 1)
@@ -72,14 +84,20 @@ export function completionIn(steps: readonly Step[]): Completion {
   return {doneReportedOn: report?.onDay ?? null, verifiedOn: earliest(...verdicts.map(({onDay}) => onDay))}
 }
 
-/** Files an agency sends with its progress, which both sides can read, and files an auditor adds to a verification. */
+/**
+ * The subject name for files that an agency sends with a progress report. Both the agency and the auditors can read
+ * them.
+ */
 export const agencyFiles = 'AgencyFollowUp'
 export const auditorFiles = 'FollowUp'
 
-/** A finding within its agency: events that do not concern the auditors. */
+/** The subject name for an agency's internal events about a finding, which the auditors cannot read. */
 export const agencyFinding = 'AgencyFinding'
 
-/** The auditors' own steps, with the permission that takes and withdraws each. A closure is undone by reopening. */
+/**
+ * Maps each type of auditor's step to the permission needed to take or withdraw it. A closure is undone by reopening
+ * instead.
+ */
 export const withdrawnBy: Partial<Record<FollowUpKind, 'follow-up' | 'verify' | 'extend'>> = {
   'followed-up': 'follow-up',
   verified: 'verify',
@@ -94,7 +112,10 @@ export const isOrderStep = ({kind}: Pick<FollowUpTable, 'kind'>): boolean =>
 export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDueOn'>): boolean =>
   newDueOn !== null && kind !== 'extension-asked'
 
-/** The steps that gave the finding its repaid amount and its due day: the latest by their day, whenever they were typed. */
+/**
+ * Finds the steps that last set a finding's repaid amount and its due date, by the steps' dates and not by when they
+ * were entered.
+ */
 export function settersOf(steps: readonly FollowUpTable[]) {
   const byDay = steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay))
   return {returned: byDay.findLast(({returned}) => returned !== null), dueOn: byDay.findLast(setsDueDay)}

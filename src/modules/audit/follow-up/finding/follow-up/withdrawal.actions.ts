@@ -1,5 +1,5 @@
-// Withdraws an auditor's step of a follow-up, and works out from the other steps where the finding stands. Also takes
-// out files that were attached wrongly.
+// Withdraws an auditor's follow-up step and recalculates the finding's status from the remaining steps. Also removes
+// files that were attached by mistake.
 
 import type {Reader, Tx} from '#core'
 import {conflict, idsOf, invalidField, notFound} from '#lib'
@@ -33,7 +33,7 @@ function lastLook(steps: Steps) {
 
 function verdictOf(steps: Steps, {percent}: FindingTable) {
   const {verifiedOn, doneReportedOn: doneOn} = completionIn(steps)
-  // a completion that waits for the agency's head is not yet in the finding's percent
+  // The finding's `percent` reaches 100 only after the agency's head has confirmed the completion.
   if (percent === 100) return {verifiedOn, doneReportedOn: doneOn}
   return {verifiedOn, doneAwaitsHeadOn: verifiedOn === null ? doneOn : null}
 }
@@ -45,7 +45,10 @@ function waitingRequest(steps: Steps) {
 
 type Withdrawal = {reason: string; returned: number | null; dueOn: Day | null}
 
-/** @throws Refusal not-found, forbidden; conflict: the finding's closure may rest on it; invalid at `dueOn` */
+/**
+ * Withdraws an auditor's follow-up step.
+ * @throws Refusal not-found, forbidden; conflict: the finding's closure may depend on the step; invalid at `dueOn`
+ */
 export const followUpWithdrawal = followUps.withdrawal({
   parent: (tx, id, version) => findingToFollow(tx, id, 'follow-up', version),
   version: 'parent',
@@ -81,7 +84,10 @@ export const followUpWithdrawal = followUps.withdrawal({
   },
 })
 
-/** An answer that its head has not confirmed is still the agency's own. */
+/**
+ * Lists the files that the agency sent for a finding. Files of an unconfirmed response are excluded, because they are
+ * still internal to the agency.
+ */
 export const filesFromAgency = async (db: Reader, id: string) => [
   ...(await filesOfRecords(db, answerFiles, idsOf((await responsesOf(db, id)).filter(isConfirmed)))),
   ...(await filesOfRecords(db, agencyFiles, idsOf(await followUpsOf(db, id)))),
@@ -101,6 +107,7 @@ export async function removeAgencyFiles(tx: Tx, id: string, {wrongScans, reason}
   for (const fileId of wrongScans) await removeFile(tx, fileId, reason)
   if (finding.verifiedOn && !(await isVerdictSupported(tx.db, id)))
     throw conflict('auditCorrection.problem.lastEvidence')
-  // the files' own events belong to answers and steps, which show no history
+  // Record the removal on the finding too, because the files' own events belong to responses and steps, which have no
+  // visible history.
   findings.tell(tx, finding, 'agency-files-removed', {reason})
 }

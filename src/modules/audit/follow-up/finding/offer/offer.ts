@@ -1,5 +1,5 @@
-// A finding that is offered to a committee to follow up. The committee sees what the agency was told, and nothing of
-// the audit's own papers.
+// Proposes findings as agenda items for a committee to follow up. The committee sees only what was issued to the
+// agency, and no working papers.
 import {canSome} from '#core'
 import type {OfferKind} from '#services/agenda-offers'
 import {formatDay} from '#thai'

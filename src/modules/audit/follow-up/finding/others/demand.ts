@@ -1,4 +1,5 @@
-// Keeps the days of the Auditor General's demand within those of its rules, so that board, tasks and results agree.
+// Keeps the due dates of a demand from the Auditor General within the limits of its rules, so that the board, tasks and
+// compliance results agree.
 import type {Deps, Reader} from '#core'
 import {invalidField} from '#lib'
 import {deadlines} from '#modules/compliance'
@@ -10,13 +11,19 @@ import {isDemand} from './others.ts'
 
 const rules = {report: 'state-audit/demand-reported', end: 'state-audit/demand-completed'}
 
-/** A letter may set an earlier day. */
+/**
+ * Returns the entered date, or the legal deadline if none was entered. A letter may set an earlier date, but a later
+ * date is rejected.
+ */
 function within(field: string, typed: Day | null, day: Day | null): Day | null {
   if (typed && day && typed > day) throw invalidField(field, 'others.problem.demandDay', {day})
   return typed ?? day
 }
 
-/** @throws Refusal invalid: no day of receipt, or a day beyond the limit */
+/**
+ * Validates the dates of a demand from the Auditor General, and returns the due date of the reply.
+ * @throws Refusal invalid: the date of receipt is missing, or a date exceeds the legal limit
+ */
 export async function demandDays(
   deps: Deps,
   db: Reader,
@@ -32,7 +39,10 @@ export async function demandDays(
   return {replyDueOn: within('replyDueOn', input.replyDueOn, dueOn('report', facts))}
 }
 
-/** While a demand is open, each report owes the next. */
+/**
+ * Returns the due date of the next reply. While a demand of the Auditor General is open, each reply starts the time
+ * limit for the next.
+ */
 export async function nextReplyDay(deps: Deps, db: Reader, row: FindingTable, sentOn: Day, typed: Day | null) {
   if (!isDemand(row) || !isFollowedUp(row)) return typed
   const {dueOn} = await deadlines(deps, db, rules)

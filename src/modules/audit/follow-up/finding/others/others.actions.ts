@@ -39,7 +39,10 @@ export async function registerFinding(
   return id
 }
 
-/** Checks what the form alone cannot tell. A severity or agency that was there already may stay. */
+/**
+ * Validates another body's finding against stored data. An unchanged severity or agency is accepted even if it is no
+ * longer in use.
+ */
 async function problemsOf(tx: Tx, input: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
@@ -82,7 +85,7 @@ export async function correctOtherFinding(
   await findings.change(tx, row, input, 'corrected', {reason, ...(amount > 0 && {alert})})
 }
 
-/** Fields that can no longer change because of what has been done since. */
+/** Returns errors for changes that conflict with responses, follow-ups or replies already recorded for the finding. */
 async function tooLate(tx: Tx, row: FindingTable, input: OtherFinding): Promise<Problem[]> {
   const steps = await followUpsOf(tx.db, row.id)
   const responses = await responsesOf(tx.db, row.id)
@@ -112,8 +115,10 @@ async function toReplyTo(tx: Tx, id: string, version: number | null): Promise<Fi
 }
 
 /**
- * Records a reply, also for the findings of the same letter that it answers. A closed finding can still owe one.
- * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: changed meanwhile; invalid
+ * Records a reply to the body that reported a finding, and to the selected other findings of the same letter. A closed
+ * finding can still need a reply.
+ * @throws Refusal not-found: the finding does not exist or belongs to an engagement; forbidden; conflict: it has
+ * changed meanwhile; invalid
  */
 export async function recordReply(
   tx: Tx,
@@ -154,7 +159,7 @@ export async function recordReply(
   }
 }
 
-/** Withdraws the last reply, which was recorded by mistake. It is owed again by the day it was. */
+/** Withdraws the last reply, which was recorded by mistake, and restores the previous due date for replying. */
 export const replyWithdrawal = findings.withdrawal({
   lock: toReplyTo,
   async apply(tx, row, {reason}: Reasoned) {

@@ -12,10 +12,10 @@ type Source = (typeof otherSources)[number] | 'own'
 const sourceOf = (sources: readonly Source[]) =>
   field.select(sources, 'followUp.source', {label: 'followUp.otherForm.source'})
 
-/** For a finding of the unit itself from before its records began. */
+/** The source field for the audit unit's own findings that predate its records in Mukda. */
 export const ownSource = sourceOf(['own'])
 
-/** `issuedOn`: the date of the letter that reported it. */
+/** The fields about the letter that reported the finding. `issuedOn` is the letter's date. */
 const letterFields = {
   source: sourceOf(otherSources),
   sourceLetter: field.text(120, {label: 'followUp.otherForm.letter'}),
@@ -59,7 +59,10 @@ export const checkDays = ({issuedOn = '', ...days}: Partial<OtherFinding>) =>
       problemAt(name, name === 'dueOn' ? 'followUp.problem.dueBeforeIssue' : 'others.problem.beforeLetter'),
     )
 
-/** `also`: other findings of the same letter that it answers. `nextDueOn`: when a further reply is owed. */
+/**
+ * The fields of a reply to another body. `also` selects other findings of the same letter that the reply covers.
+ * `nextDueOn` is when a further reply is due.
+ */
 export const replyFields = {
   letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
   sentOn: field.actDay({label: 'finding.field.replySentOn'}),

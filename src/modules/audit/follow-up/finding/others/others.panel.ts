@@ -34,7 +34,10 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
       ? {tone: 'attention', label: t('others.roundSkipped', {number: key, day: dueOn})}
       : [],
   )
-  /** A reply that names its round is measured against the deadline of that round. */
+  /**
+   * Describes how late a reply was sent, or returns null. A reply for a specific reporting round is compared with that
+   * round's deadline.
+   */
   function describeLateness(reply: SourceReplyTable) {
     const round = reply.roundCountsFrom ? rounds.find(({act}) => act?.id === reply.id) : undefined
     const dueOn = round?.dueOn ?? reply.wasDueOn

@@ -1,4 +1,4 @@
-// A finding of another body on paper. Always in Thai, as official papers are.
+// Builds the printout of a finding reported by another body. Always in Thai, like all official documents.
 
 import {translator} from '#core'
 import {type DocumentBlock, type DocumentBody, heading} from '#services/approvals'
@@ -13,7 +13,7 @@ const t = translator('th')
 export const whoseFinding = ({source, sourceLetter}: Pick<FindingTable, 'source' | 'sourceLetter'>): string =>
   `ข้อตรวจพบของ${t(`followUp.source.${source}`)} ตามหนังสือที่ ${sourceLetter}`
 
-/** Its sheet for the file, without the parts that its letter does not have. */
+/** Builds the printed sheet of another body's finding, omitting its empty parts. */
 export function otherFindingSheet(
   row: FindingRow,
   replies: readonly SourceReplyTable[],

@@ -24,8 +24,8 @@ import {lastReply, othersPath, replyProblems} from './others.ts'
 const one = findingPath(':id')
 
 /**
- * Findings of other bodies. Register before the routes of a single finding, whose `:id` would match these addresses
- * too.
+ * Registers the routes for findings made by other bodies. Call this before registering the routes of a single finding,
+ * whose `:id` would also match these addresses.
  */
 export function otherFindingRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'finding', keyOf: () => 'followUp.otherForm', above: (_, t) => [boardCrumb(t)]})(
@@ -126,7 +126,10 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** `before`: a finding of the same letter, which need not be typed again. */
+/**
+ * Loads the context of the form that registers another body's finding. `before` is an earlier finding from the same
+ * letter, and prefills the letter's details.
+ */
 async function registering(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
@@ -136,7 +139,9 @@ async function registering(ctx: Ctx, {db}: Deps) {
   return {unitId: unit.id, before: found?.engagementId === null ? found : undefined}
 }
 
-/** Other bodies look back: the subjects of this many earlier years are offered too. */
+/**
+ * The number of earlier fiscal years whose auditable areas the form also offers, because other bodies audit past years.
+ */
 const yearsBack = 3
 
 async function choicesFor(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undefined, severity?: string) {

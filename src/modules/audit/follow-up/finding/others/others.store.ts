@@ -10,17 +10,20 @@ export const replies = withEvents('sourceReply', {
   own: ['recordedAt', 'recordedByName'],
   as: {letter: 'replyLetter', sentOn: 'replySentOn'},
   known: ['letter'],
-  // the event's reason, and what the finding's day was before
+  // Left out of the event: `words` and `withdrawnReason` are logged as its reason, and `wasDueOn` is the finding's
+  // previous reply due date.
   unlogged: ['words', 'withdrawnReason', 'wasDueOn'],
 })
 
-/** The replies to these findings in the order in which they were recorded, with those that were withdrawn. */
+/**
+ * Lists the replies sent to the bodies that reported these findings, in recording order, including withdrawn replies.
+ */
 export const repliesTo = async (db: Reader, findingIds: readonly string[]): Promise<SourceReplyTable[]> =>
   findingIds.length === 0
     ? []
     : db.selectFrom('sourceReply').selectAll().where('findingId', 'in', findingIds).orderBy('id').execute()
 
-/** The replies whose findings the reader oversees, as a subquery. */
+/** Builds a subquery for the IDs of replies whose findings the user may inspect. */
 export const replyIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('sourceReply')
@@ -28,7 +31,7 @@ export const replyIds = (db: Reader, ability: Ability) =>
     .select('sourceReply.id')
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
 
-/** The other findings that the same letter reported. */
+/** Lists the other findings that were reported in the same letter as this finding. */
 export const ofSameLetter = (db: Reader, row: FindingTable) =>
   db
     .selectFrom('finding')
@@ -42,7 +45,7 @@ export const ofSameLetter = (db: Reader, row: FindingTable) =>
     .orderBy('id')
     .execute()
 
-/** Findings to which a reply is still owed, whether they are open or closed. */
+/** Builds a query for the findings, open or closed, for which a reply to the reporting body is still owed. */
 export const owingReply = (db: Reader, rows: SqlCondition) =>
   db.selectFrom('finding').where(rows).where('finding.replyDueOn', '>', '')
 
@@ -69,7 +72,10 @@ const subjects = (db: Reader, ability: Ability) =>
 export const subjectOf = async (db: Reader, ability: Ability, id: string | null) =>
   id === null ? undefined : subjects(db, ability).where('id', '=', id).executeTakeFirst()
 
-/** The subjects of the universe since a fiscal year, each once, as it stands in its latest year. */
+/**
+ * Lists the auditable areas from a fiscal year onwards. An area that occurs in several years is returned once, in its
+ * latest version.
+ */
 export async function subjectsSince(db: Reader, ability: Ability, fiscalYear: number) {
   const rows = await subjects(db, ability)
     .where('fiscalYear', '>=', fiscalYear)
@@ -79,7 +85,7 @@ export async function subjectsSince(db: Reader, ability: Ability, fiscalYear: nu
   return [...new Map(rows.map((row) => [`${row.agencyId} ${row.kind} ${row.name}`, row])).values()]
 }
 
-/** The unit's own findings that came without an engagement, each with its last follow-up. */
+/** Lists the audit unit's own findings that were imported without an engagement, each with its last follow-up. */
 export const earlierFindings = (db: Reader, unitId: string) =>
   db
     .selectFrom('finding')

@@ -1,4 +1,5 @@
-// Findings of other bodies, registered to be followed up on the same board.
+// Findings made by other bodies, such as the State Audit Office. They are followed up together with the audit unit's
+// own findings.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type Day, daysBetween} from '#thai'
@@ -8,10 +9,10 @@ import type {FindingTable, SourceReplyTable} from '../tables.ts'
 
 export const othersPath = `${findingsPath}/others`
 
-/** The files of a reply. */
+/** The subject name under which the attachments of a reply to another body are stored. */
 export const replyFiles = 'SourceReply'
 
-/** Who audits or inspects a province besides its own auditors. Words `followUp.source.<source>`. */
+/** The external bodies that audit or inspect a province. Their labels are the messages `followUp.source.<source>`. */
 export const otherSources = [
   'state-audit-office',
   'auditor-general',
@@ -23,7 +24,7 @@ export const otherSources = [
   'other',
 ] as const
 
-/** The Auditor General's demand for compensation or discipline has time limits of its own. */
+/** Whether the finding is the Auditor General's demand for compensation or discipline, which has its own deadlines. */
 export const isDemand = ({source}: Pick<FindingTable, 'source'>): boolean => source === 'auditor-general'
 
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
@@ -40,7 +41,10 @@ export function replyProblems({sentOn, nextDueOn}: ReplyDays, {issuedOn}: Findin
 export const lastReply = (all: readonly SourceReplyTable[]) =>
   all.findLast(({withdrawnReason}) => withdrawnReason === null)
 
-/** The reply that is owed, or else the last one that was sent, as a badge. Null if there is neither. */
+/**
+ * Builds a badge with the due date of the reply owed to the reporting body, or else the date of the last reply. Returns
+ * null if no reply is owed and none was sent.
+ */
 export function replyStanding(
   {replyDueOn: day}: Pick<FindingTable, 'replyDueOn'>,
   last: SourceReplyTable | undefined,

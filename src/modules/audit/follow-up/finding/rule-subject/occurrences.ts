@@ -1,4 +1,4 @@
-// The duties that one finding can owe several times: follow-ups, reports to the Auditor General, and responses.
+// The duties that can recur for one finding: follow-ups, reports to the Auditor General, and the agency's responses.
 import type {Occurrence} from '#core/rules'
 import {type IntervalOccurrence, intervalOccurrences, numberedOccurrence} from '#modules/compliance'
 import {bangkokDay, type Day} from '#thai'
@@ -54,7 +54,10 @@ export function demandReportOccurrences(
   return intervalsWhileOpen(steps, {...timing, startsOn: isDemand(finding) ? finding.receivedOn : null, acts})
 }
 
-/** Lists the intervals of a duty that rests while the finding is closed, and counts anew from each reopening. */
+/**
+ * Lists the intervals of a recurring duty. The duty is suspended while the finding is closed, and its intervals restart
+ * at each reopening.
+ */
 function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): IntervalOccurrence[] {
   if (duty.startsOn === null) return []
   const datesOf = (kind: StoredStep['kind']) => steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
@@ -67,7 +70,7 @@ function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): IntervalO
       endedOn: closures[index] ?? duty.endedOn,
     }),
   )
-  // The gap before the office's records has no name, and takes no number.
+  // The unnamed occurrence covers the period before the office's records begin, and is not numbered.
   const numbered = occurrences
     .filter(({name}) => name)
     .map((each, index) => ({...each, ...numberedOccurrence(index + 1)}))
@@ -75,8 +78,9 @@ function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): IntervalO
 }
 
 /**
- * An amendment gives the agency its time anew, and a closure ends the duty to respond. In both cases, a deadline that
- * had already passed without a response stays a breach.
+ * Lists the periods in which the agency must respond to a finding. An amendment restarts the response period, and a
+ * closure ends the duty to respond. In both cases, a deadline that had already passed without a response remains a
+ * breach.
  */
 export function responseOccurrences(
   {issuedOn, reissuedOn, respondedOn, closedOn}: FindingFacts,

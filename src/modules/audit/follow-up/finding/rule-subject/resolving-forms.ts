@@ -1,4 +1,5 @@
-// Finds the form that resolves a finding's result. The auditors also record what the agency sends by letter.
+// Finds the form that resolves a compliance result about a finding. The forms are for auditors, who also record what
+// the agency sends by letter.
 
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
@@ -41,20 +42,27 @@ async function findForm(finding: FindingRow, context: MendContext): Promise<Reso
       ? paperEntryForm(deps.db, {subject: 'Finding', id}, 'agency-answered', 'withdrawal')
       : `${path}/answer-letter`
   if (!completionRules.includes(ruleId)) return null
-  // The earliest verification dates the completion, so the same form corrects a date that was typed too late.
+  // The earliest verification sets the completion date, so the verification form also corrects a date that is later
+  // than the real completion.
   return `${path}/${notHeard(finding, deps.clock.today()) ? 'answer-letter' : 'verification'}`
 }
 
 const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit/demand-completed']
 
-/** Only the last reply can be withdrawn, so the result of an earlier reply has no form. */
+/**
+ * Returns the path of the form that withdraws the reply behind a compliance result. Returns null unless that reply is
+ * the finding's last, because earlier replies cannot be withdrawn.
+ */
 async function replyCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
   const act = (await readFindingRounds(deps, finding, 'demandReport')).find(({key}) => key === occurrence)?.act
   const isLast = act && act.id === lastReply(await repliesTo(deps.db, [finding.id]))?.id
   return isLast ? `${findingPath(finding.id)}/source-reply/withdrawal` : null
 }
 
-/** Returns the form that withdraws the follow-up which answered the result's round. */
+/**
+ * Returns the path of the form that withdraws the follow-up behind a compliance result, or null if the follow-up cannot
+ * be withdrawn.
+ */
 async function followUpCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
   const act = (await readFindingRounds(deps, finding, 'followUp')).find(({key}) => key === occurrence)?.act
   const steps = (await followUpsOf(deps.db, [finding.id])).get(finding.id) ?? []

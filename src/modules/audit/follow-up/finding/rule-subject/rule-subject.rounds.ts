@@ -1,4 +1,5 @@
-// Reads the rounds of one finding for forms and links, numbered as the rules number them.
+// Reads the rounds of a finding's recurring duty (follow-ups, or reports to the Auditor General) for forms and links.
+// The rounds have the same numbers as in the compliance results.
 import type {Deps} from '#core'
 import {beginningOfRecords, deadlines, type Round} from '#modules/compliance'
 import type {Day} from '#thai'

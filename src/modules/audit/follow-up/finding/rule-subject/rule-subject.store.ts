@@ -1,4 +1,4 @@
-// The facts about findings that the rules check: a constant number of queries for each batch.
+// Loads the facts about findings that the compliance rules check, with a constant number of queries per batch.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Batch, type Database, inBatches, type Reader, readInBatches} from '#core'
@@ -7,7 +7,10 @@ import {notWithdrawn, withoutWithdrawals} from '../follow-up/follow-up.store.ts'
 import {type Completion, completionIn, setsDueDay, undoesReport} from '../follow-up/follow-up.ts'
 import type {FollowUpTable} from '../tables.ts'
 
-/** Each part is 1 if it has text. */
+/**
+ * The text columns of a finding that the rules check. The query returns 1 for a column with text and 0 for an empty
+ * one.
+ */
 const parts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation', 'owner'] as const
 
 const findings = (db: Reader) =>
@@ -26,7 +29,10 @@ export type FindingFacts = Awaited<ReturnType<ReturnType<typeof findings>['execu
 
 type Followed = Pick<FindingFacts, 'dueOn' | 'lastFollowedUpOn' | 'closedOn' | 'closureVerified'>
 
-/** Only issued findings: drafts belong to the audit unit alone, and withdrawn ones oblige nobody. */
+/**
+ * Loads the facts for a batch of issued findings. Drafts are internal to the audit unit and withdrawn findings impose
+ * no duties, so both are excluded.
+ */
 export async function findingFacts(db: Reader, which: Batch): Promise<FindingFacts[]> {
   const issued = findings(db).where(isIssued)
   if ('ids' in which) return readInBatches(which.ids, (ids) => issued.where('id', 'in', ids))
@@ -41,7 +47,7 @@ type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDu
 type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>
 export type StoredStep = Step & Pick<FollowUpTable, 'id' | 'roundCountsFrom'>
 
-/** What has happened to each finding since its issue, in order of day. */
+/** Loads the follow-up steps of the findings, keyed by finding ID and sorted by date. Withdrawn steps are excluded. */
 export async function followUpsOf(db: Reader, ids: readonly string[]) {
   const rows: StoredStep[] = []
   await inBatches([...ids], async (some) => {
@@ -63,7 +69,7 @@ export const followUpDays = (db: Reader, after: Day) =>
     .unionAll(db.selectFrom('sourceReply').select(['findingId as id', 'sentOn as day']).where('sentOn', '>', after))
     .execute()
 
-/** A verification counts as a follow-up, whatever its result. */
+/** Whether a step counts as a follow-up by the auditors. A verification counts, whatever its result. */
 export const isFollowUp = ({kind}: FollowUpFacts): boolean =>
   kind === 'followed-up' || kind === 'verified' || kind === 'not-verified'
 
@@ -74,7 +80,7 @@ type Standing = {
   closureVerified: boolean
 }
 
-/** The state of a finding today. */
+/** Returns a finding's current due date, last follow-up date and closure status. */
 export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}: FindingFacts): Standing => ({
   dueOn,
   lastFollowedUpOn,
@@ -83,7 +89,8 @@ export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}:
 })
 
 /**
- * The state of a finding on a past day, from its history. `dueOn` is undefined if a later step overwrote it without keeping it.
+ * Reconstructs a finding's status on a past date from its follow-up steps. `dueOn` is undefined if a later step
+ * replaced the due date without storing the old one.
  */
 export function standingThen(now: Followed, followUps: readonly FollowUpFacts[], day: Day): Standing {
   const then = followUps.filter(({onDay}) => onDay <= day)
@@ -118,7 +125,7 @@ export const completionThen = (now: Completion, steps: readonly Step[], day: Day
 
 type Reported = Followed & Completion & {returned: number | null; atIssue: number | null}
 
-/** A finding as every report of that day counts it. */
+/** Returns a finding's due date, repaid amount, completion and closure as of a date, for use by all reports. */
 export function findingThen(now: Reported, steps: readonly Step[], day: Day) {
   const totals = steps.filter(({returned}) => returned !== null)
   const total = totals.findLast(({onDay}) => onDay <= day)

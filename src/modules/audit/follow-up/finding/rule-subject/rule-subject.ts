@@ -69,7 +69,7 @@ const owedByAgency = [
   'state-audit/demand-completed',
 ]
 
-/** Issued findings, as the rules check them. */
+/** Supplies the facts about issued findings to the compliance rules. */
 export const findingRuleSubject: RuleSubject = {
   subject: auditFinding,
   record: 'Finding',
@@ -123,13 +123,19 @@ export const findingRuleSubject: RuleSubject = {
   mend: findingResolvingForm,
 }
 
-/** The agency's report dates the completion, but meets no rule before it is verified: until then that is undecided. */
+/**
+ * Builds the rule facts about the completion of a corrective action. The agency's report sets the completion date, but
+ * the rule's result stays undecided until an auditor verifies the completion.
+ */
 const completionFacts = ({doneReportedOn, verifiedOn}: Completion) => ({
   completedOn: earliest(doneReportedOn, verifiedOn),
   completionVerified: verifiedOn === null ? undefined : true,
 })
 
-/** An agency that had not answered yet has its time anew from the day of an amendment. */
+/**
+ * Returns the date from which the agency's response period runs. An amendment restarts the period if the agency had not
+ * yet responded.
+ */
 const issuedOn = (row: FindingFacts, on: string | null) =>
   row.reissuedOn !== null && (on === null || row.reissuedOn <= on) ? row.reissuedOn : row.issuedOn
 

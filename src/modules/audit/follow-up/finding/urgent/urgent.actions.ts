@@ -11,8 +11,10 @@ import {urgentLetter} from './urgent.paper.ts'
 type UrgentReport = OriginalInput & {reportedOn: string; letter: string; reason?: string | null; version: number}
 
 /**
- * Records the letter that informed the governor or, with a reason, corrects its day and number.
- * @throws Refusal invalid: before the finding was noted, or in the future; conflict: not serious, or reported already
+ * Records the letter that reported a serious finding to the governor. With a `reason`, corrects the letter's date and
+ * number.
+ * @throws Refusal invalid: the date is in the future or before the finding was noted; conflict: the finding is not
+ * serious, or was already reported
  */
 export async function reportUrgently(
   tx: Tx,
@@ -36,7 +38,8 @@ export async function reportUrgently(
     'serious-reported',
     reason ? {reason} : {},
   )
-  // drawn anew after an amendment, the letter would say what the governor was never told
+  // A correction does not regenerate the letter of an amended finding, because the letter would then contain text that
+  // the governor never received.
   if (!reason || row.edition === null)
     await archiveIssued(tx, deps, urgentLetter, id, {
       on: reportedOn,

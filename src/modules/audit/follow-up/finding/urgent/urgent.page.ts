@@ -7,7 +7,10 @@ import {severityBadge} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {type UrgentClock, type UrgentStanding, urgentStanding} from './urgent.ts'
 
-/** One sentence: when and by which letter the governor was informed, or by when he must be. */
+/**
+ * Builds the notice that says when and by which letter a serious finding was reported to the governor, or when the
+ * report is due.
+ */
 export function urgentNotice(
   {dueOn, left, reportedOn, late}: UrgentStanding,
   {seriousLetter, seriousNotedOn}: Pick<FindingTable, 'seriousLetter' | 'seriousNotedOn'>,
@@ -32,7 +35,7 @@ export function urgentNotice(
 
 type Urgent = {rows: FindingRow[]; severities: readonly string[]; clock: UrgentClock}
 
-/** `/audit/findings/urgent`: findings the governor must be informed of, the longest waiting first. */
+/** Builds `/audit/findings/urgent`, the list of serious findings not yet reported to the governor, oldest first. */
 export function urgentPage({rows, severities, clock}: Urgent, {lang, today, t}: PageReader) {
   const items = rows.map((row) => {
     const standing = urgentStanding(row, clock, today)

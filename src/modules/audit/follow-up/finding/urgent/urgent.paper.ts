@@ -14,7 +14,10 @@ const shipped = `
   {ข้อตรวจพบ}
   จึงเรียนมาเพื่อโปรดทราบและพิจารณาสั่งการ`
 
-/** รายงานด่วน: informs the governor of what is known so far, before the audit is finished. */
+/**
+ * Builds the urgent report (รายงานด่วน), a memo that informs the governor of a serious finding before the audit is
+ * finished.
+ */
 const urgentMemo = (row: FindingRow, unitName: string) => ({
   title: `รายงานด่วนข้อตรวจพบที่อาจก่อให้เกิดความเสียหายต่อทางราชการ: ${row.title}`,
   ...shippedBody({

@@ -20,8 +20,8 @@ import {urgentClock, urgentPath} from './urgent.ts'
 const report = `${findingsPath}/:id/urgent-report`
 
 /**
- * Findings the governor must be informed of, and the letter about one. Register before the routes of a single finding,
- * whose `:id` would match the list too.
+ * Registers the list of serious findings to report to the governor, and the routes of the urgent report letter. Call
+ * this before registering the routes of a single finding, whose `:id` would also match the list.
  */
 export function urgentRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: urgentPath, view: 'audit/finding/urgent', page: (ctx) => loadUrgent(ctx, deps)})

@@ -9,8 +9,8 @@ import {findingsPath} from '../finding.ts'
 export const urgentPath = `${findingsPath}/urgent`
 
 /**
- * The law says 'at once' (IA-08). One working day is our reading of it, and the office can change the number in this
- * rule.
+ * The rule that sets the deadline for reporting a serious finding. The law says 'at once' (IA-08), which Mukda
+ * interprets as one working day. The office can change that number.
  */
 const rule = 'comptroller-general/serious-finding-reported-at-once'
 
@@ -23,7 +23,10 @@ export async function urgentClock(deps: Deps, db: Reader, today: Day): Promise<U
 
 export type UrgentStanding = {
   dueOn: Day | null
-  /** Days left until the last day. Negative if late, null if there is no table of holidays for it. */
+  /**
+   * The days left until the due date, negative if overdue. Null if the due date is unknown because the holiday table is
+   * missing.
+   */
   left: number | null
   reportedOn: Day | null
   late: boolean
@@ -31,7 +34,10 @@ export type UrgentStanding = {
 
 type Noted = Pick<FindingTable, 'seriousNotedOn' | 'seriousReportedOn'>
 
-/** Null if the finding is not serious. */
+/**
+ * Calculates when a finding must be reported to the governor and whether the report is late. Returns null if the
+ * finding is not serious.
+ */
 export function urgentStanding(finding: Noted, clock: UrgentClock, today: Day): UrgentStanding | null {
   const {seriousNotedOn: noted, seriousReportedOn: reportedOn} = finding
   if (noted === null) return null

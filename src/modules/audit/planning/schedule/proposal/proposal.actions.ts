@@ -12,13 +12,15 @@ type Items = readonly Item<NamedWork>[]
 
 const thai = translator('th')
 
-/** The form carries it, so that only what was shown is saved. */
+/** Hashes a schedule proposal. The form submits the hash, so that only the proposal that the user saw is saved. */
 export const fingerprintOf = (items: Items): string =>
   hash('sha256', JSON.stringify(items.map(({work, cuts, additions}) => [work.what, cuts, additions])))
 
 /**
- * Saves the ticked items of a proposal, all or none. @returns how many
- * @throws Refusal conflict: the proposal is no longer the one shown; invalid: an item needs one that is not ticked
+ * Saves all the selected items of a schedule proposal, or none.
+ * @returns the number of items saved
+ * @throws Refusal conflict: the proposal has changed since it was shown; invalid: a selected item depends on an
+ * unselected one
  */
 export async function acceptProposal(
   tx: Tx,
@@ -39,21 +41,25 @@ export async function acceptProposal(
   if (problems.length > 0) throw invalid(problems)
   try {
     for (const cut of ticked.flatMap(({cuts}) => cuts)) await saveCut(tx, cut)
-    // Advice comes last, because joining its team bars from audits of the agency at once.
+    // Consulting engagements are saved last, because joining a consulting team immediately bars an auditor from
+    // auditing that agency.
     const isAdvice = ({work}: Items[number]) => Number(work.kind === 'consulting')
     const hasCuts = items.some(({cuts}) => cuts.length > 0)
     for (const item of ticked.toSorted((a, b) => isAdvice(a) - isAdvice(b))) await saveAdditions(tx, item, hasCuts)
   } catch (error) {
-    // Somebody has taken the days since the proposal was worked out.
+    // A validation error means that someone has booked the days since the proposal was calculated.
     throw error instanceof Refusal && error.kind === 'invalid' ? conflict('proposal.problem.stale') : error
   }
   return ticked.length
 }
 
-/** What remains lies within the slot, so whatever speaks against it stood in the schedule before. */
+/**
+ * Shortens, splits or removes an existing slot. All warnings are accepted, because the remaining days were already
+ * scheduled.
+ */
 async function saveCut(tx: Tx, {slot: {id, what, version}, remains: [first, ...rest]}: Item['cuts'][number]) {
   const {reason} = await slots.locked(tx, id, version)
-  // its neighbours and the rest of the team may have cuts of their own
+  // Changes only this slot, without merging, because adjacent slots and the rest of the team may have their own cuts.
   const accepted = {alone: true, unmerged: true, accept: warningKinds, reason: reason ?? thai('proposal.storedReason')}
   if (first) await moveSlot(tx, id, {...first, ...accepted, version})
   else await removeSlot(tx, id, version)
@@ -65,9 +71,10 @@ async function saveAdditions(tx: Tx, {work, additions}: Items[number], hasCuts: 
   const what = `engagement.${id}`
   await endUnstaffedSlots(tx, id, work.unitId)
   for (const slot of additions) {
-    // A slot that is left unticked on somebody's leave still counts against his month.
+    // Accepts capacity warnings, because a slot that overlaps leave still counts against the auditor's month if its cut
+    // was not selected.
     const accept: WarningKind[] = hasCuts ? ['afterLastDay', 'capacity'] : ['afterLastDay']
-    // Work that runs on from last year is past the months of its plan anyway.
+    // Work carried over from last year is always outside its planned months.
     if (work.fiscalYear < fiscalYearOf(slot.fromDay)) accept.push('outsideMonths')
     await placeSlot(tx, {...slot, what, accept, reason: thai('proposal.storedReason')})
   }

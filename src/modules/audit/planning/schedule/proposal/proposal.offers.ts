@@ -1,4 +1,5 @@
-// Where the schedule offers a proposal: always for what is unscheduled, and anew when something has come between.
+// The schedule page's links to a proposal: one for unscheduled work, and one to reschedule after leave or an unplanned
+// audit disrupts the schedule.
 import {can} from '#core'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {type PageReader, withQuery} from '#web'
@@ -7,7 +8,10 @@ import {formatSpan, type ScheduleRead} from '../schedule.page.ts'
 import {hullOf, overlap, type Span, workingDaysIn} from '../working-time.ts'
 import {proposalPath} from './proposal.ts'
 
-/** Leave on working days of a slot. A slot that was put over it for a reason counts only if the auditor is ill. */
+/**
+ * Lists the periods in which leave overlaps a slot's working days. A slot deliberately scheduled over existing leave is
+ * ignored, unless it is sick leave.
+ */
 const collisionsOf = ({slots, leaves, calendar}: ScheduleRead, ahead: Span) =>
   leaves.flatMap((leave) =>
     slots.flatMap((slot) => {

@@ -10,7 +10,9 @@ import type {NamedWork} from './read-situation.ts'
 
 const anchorOf = (what: string): string => what.replace('.', '-')
 
-/** The year as it would be, each item with its reasons, and what does not fit. */
+/**
+ * Builds the page that previews the proposed schedule, with the reasons for each item and the work that does not fit.
+ */
 export function proposalPage(
   read: ScheduleRead,
   {items, unfit}: Proposal<NamedWork>,

@@ -30,7 +30,7 @@ export function proposalRoutes(router: Routes, deps: Deps): void {
     page: ({read: {year}, from, proposal}) => ({
       action: withQuery(proposalPath, {year, from}),
       back: scheduleOf(year),
-      // also on a refused form, which shows the proposal as it is now
+      // A rejected form also gets the current hash, because it shows the recalculated proposal.
       hidden: [{name: 'fingerprint', value: fingerprintOf(proposal.items)}],
     }),
     view: 'audit/schedule/proposal',
@@ -54,7 +54,10 @@ export function proposalRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Only for the head of the unit, because its reasons tell of other people's impairments. */
+/**
+ * Calculates the schedule proposal. Only the chief audit executive may see it, because its reasons reveal other
+ * auditors' impairments.
+ */
 async function loadProposal(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()

@@ -1,4 +1,4 @@
-// A proposal for the schedule: what it is made from, and what it says. It is never stored.
+// The input and output types of an automatic schedule proposal. A proposal is never stored.
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import type {RiskLevel} from '../../plan/planning-basis.ts'
@@ -8,48 +8,54 @@ import type {Span} from '../working-time.ts'
 
 export const proposalPath = `${schedulePath}/proposal`
 
-/** An engagement, or an item of the plan that has none yet. */
+/** Work to be scheduled: an engagement, or a plan item that has no engagement yet. */
 export type Work = {
-  /** As `placeSlot` names it. */
+  /** The work's key, either `engagement.<id>` or `item.<lineageId>`. */
   what: string
-  /** Person-days still to be placed; negative if it has more than were planned. */
+  /** The person-days still to be scheduled. Negative if more were scheduled than planned. */
   unplaced: number
-  /** Calendar months, 1 to 12. Null outside the plan. */
+  /** The planned calendar months, 1 to 12. Null for work outside the plan. */
   months: readonly number[] | null
   times: number
   isOrdered: boolean
-  /** The day by which its order wants the report. */
+  /** The report's due date, as set by the order for a special audit. */
   specialDueOn?: Day | null
   risk: number | null
   level: RiskLevel | null
   team: readonly string[]
-  /** Those with a declared interest in the agency. They get no new days, and keep those they were assigned. */
+  /** The auditors with a declared interest in the agency. They get no new days, but keep those already assigned. */
   tied: readonly string[]
-  /** Advice to an agency and an audit of it are rivals: nobody may do both. */
+  /** The keys of conflicting work. Consulting for an agency conflicts with auditing it, so no auditor may do both. */
   rivals: readonly string[]
-  /** What bars an auditor from working on a day, if the work begins on `start`. */
+  /** Returns the reason why an auditor is barred from this work on `day` if the work begins on `start`, or null. */
   barOf(officialId: string, start: Day, day: Day): Message | null
 }
 
 export type Slot = Placing & {id: string; what: string; version: number}
 
-/** A slot or what remains of one, with its id; or new days, without. */
+/** Days booked in a proposal. `id` is that of the existing slot that they come from, or null for new days. */
 export type Booking = Placing & {id: string | null; what: string}
 
 export type Situation<W extends Work = Work> = Omit<Diary, 'slots'> & {
   works: readonly W[]
   auditors: readonly string[]
   slots: readonly Slot[]
-  /** From the first day that may change to the end of the fiscal year. */
+  /** The period to schedule, from the first date that may change to the end of the fiscal year. */
   span: Span
-  /** Whether existing slots may give up days. */
+  /** Whether existing slots may be shortened or removed. */
   isAnew: boolean
 }
 
-/** Words `proposal.reason.<kind>`. `what` is another work. */
+/**
+ * An explanation in a proposal, shown with the message `proposal.reason.<kind>`. `what` is the key of other work that
+ * the message mentions.
+ */
 export type Reason = {kind: string; officialId?: string; what?: string; bar?: Message; values?: Message['values']}
 
-/** What is accepted or not as a whole. `needs`: the works whose slots must make room for it. */
+/**
+ * The proposed changes for one engagement or plan item, which are accepted together. `needs` lists the work whose slots
+ * must be cut to make room.
+ */
 export type Item<W extends Work = Work> = {
   work: W
   cuts: {slot: Slot; remains: Placing[]}[]

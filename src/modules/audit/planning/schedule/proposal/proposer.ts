@@ -1,4 +1,4 @@
-// Proposes a schedule. The same situation always gives the same proposal.
+// Calculates a proposed audit schedule. The same input always gives the same proposal.
 import {addDays, type Day, daysBetween, endOfTime, monthOf} from '#thai'
 import {runsOf} from '../free-days.ts'
 import type {Placing} from '../slot.ts'
@@ -15,11 +15,10 @@ import {
 } from './proposal.ts'
 import {type Aim, exclusionOf, findDays, type Search} from './search.ts'
 
-// Takes days out of a slot, and leaves as much of it as possible where it is.
 
 /**
- * What remains of a slot without these periods and its auditor's leave. The part before the proposal's first day stays,
- * with its share of the person-days less those that leave made impossible.
+ * Returns the parts of a slot that remain after removing these periods and the auditor's leave. The part before the
+ * proposal's start date is kept, with its share of the person-days less those lost to leave.
  */
 function cut(slot: Booking, periods: readonly Span[], {span, leaves, calendar}: Situation): Booking[] {
   const {officialId, personDays} = slot
@@ -40,7 +39,7 @@ function cut(slot: Booking, periods: readonly Span[], {span, leaves, calendar}: 
   ].filter((part) => part.personDays > 0)
 }
 
-/** Why a slot cannot stay as it is, and the days that it loses. Null if it can. */
+/** Returns the reason why a slot must change and the days that it loses, or null if the slot can stay. */
 function obstacleOf(slot: Slot, work: Work, situation: Situation): {reason: Reason; lost: Span} | null {
   const {span, auditors, slots, leaves, calendar} = situation
   const {officialId} = slot
@@ -57,13 +56,16 @@ function obstacleOf(slot: Slot, work: Work, situation: Situation): {reason: Reas
   return lost ? {reason: {kind: 'away', officialId, values: lost}, lost} : null
 }
 
-/** The schedule as it would be so far, with the reasons and the usable days of each work. */
+/** The proposal under construction, with the reasons and usable days for each piece of work. */
 type Draft = {situation: Situation; bookings: Booking[]; reasons: Map<string, Reason[]>; days: Map<Work, Day[]>}
 
-/** An ordered audit ends up to so many days later rather than displace anything. */
+/** The number of days by which a specially ordered audit may finish later in order to avoid displacing other work. */
 const patience = 7
 
-/** Whose days an ordered audit may take, from the mildest step to the hardest. */
+/**
+ * The risk levels of the work that a specially ordered audit may displace, for each attempt from least to most
+ * disruptive.
+ */
 const displaceable: Work['level'][][] = [[], [null, 'low'], [null, 'low', 'medium'], [null, 'low', 'medium', 'high']]
 
 const ofWork = <B extends {what: string}>(all: readonly B[], work: Work) => all.filter(({what}) => what === work.what)
@@ -82,7 +84,7 @@ export function propose<W extends Work>(situation: Situation<W>): Proposal<W> {
       (a.months?.length ?? 12) - (b.months?.length ?? 12),
   )
   const working = workingDaysOf(situation.span, situation.calendar)
-  // an order that is overdue already is still carried out
+  // A special audit's due date is ignored if it has already passed, so that the audit is still scheduled.
   const suits = ({months, specialDueOn: last}: Work, day: Day) =>
     (months?.includes(monthOf(day)) ?? true) && (!last || day <= last || last < working[0]!)
   const days = new Map(works.map((work) => [work, working.filter((day) => suits(work, day))]))
@@ -138,14 +140,17 @@ function place(draft: Draft, work: Work, later: readonly Work[]): void {
   if (rounds.length > 0) explain(draft, work.what, {kind: 'rounds', values: {times: work.times}})
 }
 
-/** For what the plan has audited several times: its months in as many groups. */
+/** Splits the usable days by month into one group per round, for an audit that the plan repeats several times. */
 function roundsOf(days: readonly Day[], times: number): Day[][] {
   const months = [...new Set(days.map(monthOf))]
   const rounds = Map.groupBy(days, (day) => Math.floor((months.indexOf(monthOf(day)) * times) / months.length))
   return rounds.size > 1 ? [...rounds.values()] : []
 }
 
-/** Each work is spread evenly over its team and its months, so that one with a choice leaves room for those without. */
+/**
+ * Estimates how many person-days the remaining work needs per auditor and month, assuming an even spread. Flexible work
+ * can then leave room for work with fewer options.
+ */
 function demandOf(draft: Draft, works: readonly Work[]): Search['demandOn'] {
   const demands = works.map((work) => {
     const months = new Set(draft.days.get(work)?.map(monthOf))
@@ -159,7 +164,7 @@ function demandOf(draft: Draft, works: readonly Work[]): Search['demandOn'] {
     )
 }
 
-/** Finds the days of an ordered audit, and takes them from the slots that had them. */
+/** Finds days for a specially ordered audit, and cuts those days from the slots that occupy them. */
 function displace(draft: Draft, search: Search): Booking[] {
   const {situation} = draft
   const attempts = displaceable.map((levels) => {

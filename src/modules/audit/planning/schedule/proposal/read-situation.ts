@@ -1,4 +1,4 @@
-// Gathers what a proposal is made from, above all who is independent of which work.
+// Loads the input for a schedule proposal, including which auditors are independent of which work.
 
 import type {Ability, Deps} from '#core'
 import {tiedTo} from '#services/interests'
@@ -18,7 +18,10 @@ import type {Situation, Work} from './proposal.ts'
 
 export type NamedWork = Work & WorkRow
 
-/** `anewFrom`: the day from which existing slots may change, or null if none may. Days before today never do. */
+/**
+ * Loads the input for a schedule proposal. `rescheduleFrom` is the date from which existing slots may change, or null
+ * if none may. Days before today never change.
+ */
 export async function readSituation(
   deps: Deps,
   ability: Ability,
@@ -58,7 +61,10 @@ export async function readSituation(
   }
 }
 
-/** The proposer asks about every day, so only those who are barred at some time are looked at again. */
+/**
+ * Builds the function that checks whether an auditor is barred from the work. It is called for every day, so it caches
+ * results and skips auditors who are never barred.
+ */
 function barsOf(work: WorkRow, records: ImpairmentRecords, {fromDay, toDay}: Span): Work['barOf'] {
   const cache = new Map<string, Impairment[]>()
   const barsOn = (firstSlot: Day, day: Day) =>

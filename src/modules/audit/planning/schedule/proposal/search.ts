@@ -1,11 +1,11 @@
-// Finds people and days for one work: it tries every first day, and takes the best.
+// Finds auditors and days for one piece of work, by trying every start date and choosing the best.
 import {sum} from '#lib'
 import {type Day, dayNumber, endOfTime, fiscalYearOf, monthOf} from '#thai'
 import {freeDays, runsOf} from '../free-days.ts'
 import {hullOf, lengthOf, overlap, type Span, spanOfYear, workingDaysIn} from '../working-time.ts'
 import {type Booking, personDaysOf, type Reason, type Situation, type Work} from './proposal.ts'
 
-/** What decides between days that would all do. Words `proposal.reason.<aim>`. */
+/** The goal that decides between possible dates. Its explanation is the message `proposal.reason.<aim>`. */
 export type Aim = 'soonest' | 'nearest' | 'early' | 'even'
 
 export type Search = {
@@ -16,17 +16,17 @@ export type Search = {
   personDays: number
   /** The working days that may be used, in order. */
   days: readonly Day[]
-  /** The person-days that the works after this one are likely to need. */
+  /** Estimates the person-days that work scheduled later will need from an auditor in a month. */
   demandOn(officialId: string, month: number): number
 }
 
 type Auditor = {id: string; free: Set<Day>; spare: Map<number, number>; load: number}
 type Shift = {auditor: Auditor; day: Day}
 
-/** For work that names nobody: one to audit, one to review. */
+/** The team size for work without named auditors: one to audit and one to review. */
 const usualTeam = 2
 
-/** Why an auditor gets none of these days of the work. */
+/** Returns the reason why an auditor cannot do this work on these days, or null. */
 export function exclusionOf(
   {work, bookings}: Pick<Search, 'work' | 'bookings'>,
   officialId: string,
@@ -40,7 +40,10 @@ export function exclusionOf(
   return rival ? {kind: 'rival', officialId, what: rival.what} : null
 }
 
-/** As many of the person-days as fit. Others join the team one by one, and only while it cannot do them all. */
+/**
+ * Books as many of the required person-days as fit. Auditors from outside the team are added one at a time, only while
+ * the team cannot cover all the days.
+ */
 export function findDays(search: Search): Booking[] {
   const {situation, bookings, work, personDays} = search
   const auditors = candidatesFor(search)
@@ -68,7 +71,7 @@ export function findDays(search: Search): Booking[] {
   )
 }
 
-/** Those with the least work first; for what is urgent, those who would be done first. */
+/** Lists the available auditors, least loaded first. For urgent work, those who could finish soonest come first. */
 function candidatesFor(search: Search): Auditor[] {
   const {situation, bookings, days, aim, personDays, demandOn} = search
   const fromDay = days[0]
@@ -102,7 +105,8 @@ function bestShifts(search: Search, crew: readonly Auditor[], all: readonly Audi
   const costOf = costsFor(search, all)
   let best = {shifts: [] as Shift[], cost: [Infinity]}
   for (const [at, fromDay] of days.entries()) {
-    // The look-back counts from the first day of the work, so an earlier start can bar those who are on it already.
+    // The cooling-off period counts back from the work's first day, so an earlier start can bar auditors who are
+    // already booked.
     if (fromDay < start && own.some((each) => work.barOf(each.officialId, fromDay, each.toDay))) continue
     const rest = {fromDay, toDay: days.at(-1) ?? fromDay}
     const allowed = crew.filter(({id}) => !exclusionOf({work, bookings: own}, id, rest))
@@ -125,7 +129,10 @@ function fill(crew: readonly Auditor[], days: readonly Day[], personDays: number
   return shifts
 }
 
-/** What speaks against some days, the weightiest first. Among equals the earliest win. */
+/**
+ * Builds the cost function for a choice of days. It returns a list of costs, most important first. Of choices with
+ * equal costs, the earliest wins.
+ */
 function costsFor({situation, work, aim}: Search, all: readonly Auditor[]) {
   const before = hullOf(situation.slots.filter(({what}) => what === work.what))
   return (shifts: readonly Shift[], span: Span): number[] => {
@@ -140,9 +147,10 @@ function costsFor({situation, work, aim}: Search, all: readonly Auditor[]) {
         room += length * Math.round(spare + average)
       }
     }
-    // It is shortest where the whole team works together, without a break.
+    // The duration is shortest if the whole team works together without a break.
     const duration = workingDaysIn(span, situation.calendar)
-    // The agency may have been notified of the first day.
+    // Starting earlier than already scheduled costs the most, because the agency may have been notified of the start
+    // date.
     if (before)
       return [Number(span.fromDay < before.fromDay), crowdedOut, lengthOf(hullOf([before, span]) ?? span), duration]
     return aim === 'early' ? [crowdedOut, duration] : [crowdedOut, duration, -room]

@@ -1,4 +1,5 @@
-// Lays the bars of a row and their names out in as few lanes as keep them apart. Across, all is in percent.
+// Arranges the bars and labels of a timeline row in as few lanes as possible without overlap. Horizontal positions are
+// percentages.
 import {daysBetween} from '#thai'
 import {lengthOf, overlap, type Span} from '../working-time.ts'
 import {lettersIn} from './short-name.ts'
@@ -6,11 +7,14 @@ import {lettersIn} from './short-name.ts'
 type Extent = {x: number; width: number}
 type Bar = Extent & {what: string; name: string; kind: string}
 
-/** The stylesheet shrinks the letters with the track, so that they are never wider than this. */
+/**
+ * The maximum width of a letter, in percent of the timeline. The stylesheet scales the text with the timeline to stay
+ * within it.
+ */
 const letterWidth = 0.92
 const gap = 0.6
 
-/** Parts of one work that are nearer than this share a name. */
+/** Bars of the same work share one label if they are closer than this many percent. */
 const near = 4
 
 export const rounded = (percent: number): number => Math.round(percent * 100) / 100
@@ -33,14 +37,16 @@ function groupsOf<B extends Bar>(bars: readonly B[]) {
   return groups
 }
 
-/** Where the name can stand, the best first, and from where to where the lane is then taken. */
+/**
+ * Lists the possible positions of a group's label, best first, each with the range of the lane that it would occupy.
+ */
 function placesOf(group: [Bar, ...Bar[]]) {
   const from = group[0].x
   const to = endOf(group)
   const room = lettersIn(group[0].name) * letterWidth + 2 * gap
   const host = group.find(({width, kind}) => width >= room && kind !== 'vacated')
   if (host) return [{from, to, x: host.x + gap, anchor: 'start', on: host.kind}]
-  // On a hatched bar a name gets a rim, which makes it legible over anything.
+  // Uses the label style of proposed (hatched) bars, whose outline is legible on any background.
   const inside = {from, to: Math.max(to, from + room), x: from + gap, anchor: 'start', on: 'proposed'}
   const beside = [
     {from, to: to + room, x: to + gap, anchor: 'start', on: null},
@@ -53,7 +59,7 @@ export function inLanes<B extends Bar>(bars: readonly B[], laneHeight: number) {
   const ends: number[] = []
   const groups = groupsOf(bars).map((group) => {
     const {lane, to, x, anchor, on} = placesOf(group)
-      // rounding must not part bars that only touch
+      // The tolerance prevents rounding errors from putting adjacent bars in different lanes.
       .map((place) => ({...place, lane: [...ends, 0].findIndex((end) => end <= place.from + 0.02)}))
       .reduce((best, place) => (place.lane < best.lane ? place : best))
     ends[lane] = to

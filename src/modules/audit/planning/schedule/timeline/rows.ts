@@ -21,10 +21,10 @@ export type Drawing = {
   reader: PageReader
 }
 
-/** In pixels. `least` has room for a name of two lines. */
+/** Heights in pixels. `least` is the minimum row height, which fits a name on two lines. */
 const heights = {lane: 23, load: 20, least: 45}
 
-/** With more auditors than this, names are shorter, so that they need fewer lanes. */
+/** With more auditors than this, bar labels are shortened further so that they need fewer lanes. */
 const fewAuditors = 6
 
 function barsFor({read, auditors, entries, axis, view, reader: {ability, today, lang, t}}: Drawing) {
@@ -74,7 +74,7 @@ function leaveBars({read, axis, view, reader: {ability, lang, t}}: Drawing, offi
     }))
 }
 
-/** An auditor's person-days in each month, and the working days that he is there. */
+/** Calculates an auditor's scheduled, proposed and available days in each month. */
 export function loadsOf({read, entries}: Drawing, {id, former, months}: Row) {
   const shares = entries
     .filter(({officialId}) => officialId === id)
@@ -97,7 +97,7 @@ export function auditorRows(drawing: Drawing) {
     const loads = loadsOf(drawing, auditor).filter(({placed, proposed}) => placed + proposed > 0)
     return {
       name,
-      // A browser would break a Thai surname in the middle.
+      // The name is split at spaces, because a browser would otherwise wrap a Thai surname in the middle.
       nameParts: name.split(' '),
       href: former ? null : auditorPath(id),
       officialId: former ? null : id,
@@ -114,7 +114,7 @@ export function auditorRows(drawing: Drawing) {
   })
 }
 
-/** The slots of a team that run together are one bar. */
+/** Merges a team's overlapping or adjacent slots for the same work into one bar. */
 function visitsOf(entries: readonly Entry[]) {
   const visits: (Entry & {team: string[]})[] = []
   for (const entry of entries.toSorted((a, b) => a.fromDay.localeCompare(b.fromDay))) {
@@ -130,7 +130,7 @@ function visitsOf(entries: readonly Entry[]) {
   return visits
 }
 
-/** In the order in which they are first visited. */
+/** Builds one timeline row per agency, ordered by the date of its first audit visit. */
 export function agencyRows(drawing: Drawing) {
   const barOf = barsFor(drawing)
   const namesOf = (team: string[]) =>

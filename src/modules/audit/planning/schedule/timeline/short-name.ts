@@ -1,11 +1,11 @@
-// Names short enough to stand in or beside a bar.
+// Shortens engagement titles so that they fit in or beside a timeline bar.
 import {splitWords} from '#thai'
 
-/** What nearly every title begins with. */
+/** Matches the generic words, such as 'audit of', with which most titles begin. */
 const opening = /^(?:(?:งาน)?ตรวจสอบ|การ(?!เงิน|คลัง)|โครงการ|audit of (?:the )?|\s)+/i
 const looseEnd = /(?:(?:และ|ของ|เพื่อ|ผ่าน|\s)(?:การ)?)+$/
 
-/** Thai vowels and tone marks above and below a letter take no room. */
+/** Counts the characters that take up width, which excludes Thai vowels and tone marks above or below a letter. */
 export const lettersIn = (text: string): number => text.replace(/\p{Mn}/gu, '').length
 
 function beginningOf(text: string, most: number): string {
@@ -21,7 +21,10 @@ const subjectOf = (title: string) => title.replace(opening, '') || title
 
 const shortened = (text: string, most: number) => (lettersIn(text) <= most ? text : `${beginningOf(text, most)}…`)
 
-/** By title. Titles that begin alike are told apart by the words at which they part. */
+/**
+ * Maps each title to a short label. Titles with the same beginning are distinguished by the first words in which they
+ * differ.
+ */
 export function shortNames(titles: readonly string[], most: number): Map<string, string> {
   const names = new Map<string, string>()
   for (const [name, alike] of Map.groupBy(new Set(titles), (title) => shortened(subjectOf(title), most))) {

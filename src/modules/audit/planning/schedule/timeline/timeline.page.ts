@@ -13,7 +13,7 @@ import {extentOf, rounded} from './lanes.ts'
 import {agencyRows, auditorRows, type Drawing, loadsOf} from './rows.ts'
 import {type Entry, hrefOf, type View} from './timeline.ts'
 
-/** The height of the rows, in pixels, that fits on one A4 at each size of print in `timeline.css`. */
+/** The total row height in pixels that fits on one A4 page, for each print size in `timeline.css`. */
 const printable = [370, 620, 1080, 1700, 2100]
 
 /** The height in pixels of a month's column when everybody is busy. */

@@ -1,4 +1,4 @@
-// What the timeline draws, and which part of the year it shows in which way.
+// The entries of the schedule's timeline, and its view settings (year or month, by auditor or by agency).
 import {withQuery} from '#web'
 import {engagementPath, isOver} from '../../../fieldwork/engagement/engagement.ts'
 import {dragOf} from '../schedule.page.ts'
@@ -6,7 +6,7 @@ import type {SlotRow} from '../slot.store.ts'
 import {type Placing, schedulePath, slotPath} from '../slot.ts'
 import {type Month, monthsOfYear} from '../working-time.ts'
 
-/** `vacated`: a slot as it stands before a proposal changes it. */
+/** One bar in the timeline. The kind `vacated` shows a slot's original dates before a proposal changes them. */
 export type Entry = Placing & {
   kind: 'placed' | 'proposed' | 'vacated'
   what: string
@@ -26,7 +26,7 @@ export const entryOf = (slot: SlotRow): Entry => ({
   drag: isOver(slot) ? null : dragOf(slot),
 })
 
-/** `from` is the day of a proposal, as it was typed. */
+/** The timeline's view settings. `from` is the start date of a schedule proposal, as the user entered it. */
 export type View = {path: string; year: number; month: Month | null; byAgency: boolean; from?: string}
 
 export const viewOf = ({month, by}: Record<string, string>, year: number): View => ({
